@@ -4,7 +4,7 @@
  */
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { RunAccumulator, summarizeModel } from "../src/metrics/accumulators/run-accumulator.ts";
-import { estimateAssumptions } from "../src/metrics/definitions/service/assumptions.ts";
+import { estimateAssumptionEffects } from "../src/metrics/definitions/service/assumptions.ts";
 import { unavailabilitiesOfRun } from "../src/metrics/definitions/service/unavailability.ts";
 import type { Model } from "../src/model/model.ts";
 import { learn } from "./learn.ts";
@@ -32,7 +32,7 @@ export function assumptionOverhead(model: Model): number {
   const unavailabilities = unavailabilitiesOfRun(withAssumptions, 0.95);
   const propagating = cpuSecondsOf(() => {
     for (const [service, unavailability] of unavailabilities.entries())
-      estimateAssumptions(withAssumptions, service, unavailability, 0.95);
+      estimateAssumptionEffects(withAssumptions, service, unavailability, 0.95);
   });
   return (tracing + propagating) / simulating;
 }

@@ -3,7 +3,7 @@ import seedrandom from "seedrandom";
 import { fitAndRecommend } from "../src/analysis/fit/analysis.ts";
 import { failureModeYamlLines } from "../src/analysis/fit/fragment.ts";
 import { fitInputFromOutageLog } from "../src/analysis/fit/outages.ts";
-import { readLog } from "../src/scenario/logs/read.ts";
+import { parseOutageLog } from "../src/scenario/logs/read.ts";
 
 const HOUR = 3_600_000;
 const TICKETS_PER_HOST = 4;
@@ -30,7 +30,7 @@ export function fitting(tickets: number): () => number {
   const options = { confidence: 0.95, seed: "1", simulations: undefined };
   return () => {
     failureModeYamlLines(
-      fitInputFromOutageLog(readLog(text, { namedBy: "command" }), {}).observed.map((times) =>
+      fitInputFromOutageLog(parseOutageLog(text, { namedBy: "command" }), {}).observed.map((times) =>
         fitAndRecommend(times, options),
       ),
     );

@@ -6,7 +6,7 @@
 import FlatQueue from "flatqueue";
 import { StateArrays } from "../src/kernel/arrays.ts";
 import { exponential, sample } from "../src/kernel/distributions.ts";
-import { Streams } from "../src/kernel/streams.ts";
+import { RandomStreams } from "../src/kernel/streams.ts";
 
 const HOSTS = 1_000;
 const NEEDED = 985;
@@ -33,7 +33,7 @@ export function specializedLoop(replication: number): number {
     { length: 2 * HOSTS },
     (_, i) => `host ${i >> 1}|${i % 2 === 0 ? "lifetime" : "repair"}`,
   );
-  const streams = new Streams(new StateArrays(), names);
+  const streams = new RandomStreams(new StateArrays(), names);
   streams.reseed("bench", replication);
   const lifetime = exponential(1_000 * HOUR);
   const repair = exponential(10 * HOUR);

@@ -2,7 +2,7 @@
  * Benchmarks host selection and the rebalancing controller in clusters of 16 to 4,096 hosts with three
  * instances per host. It compares the capacity index with a scan of all hosts.
  */
-import { Placement } from "../src/engine/mechanisms/placement/placement.ts";
+import { HostSelector } from "../src/engine/mechanisms/placement/placement.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import { compile, parseScenario } from "../src/scenario/index.ts";
 import { printTable, takeTurns } from "./measure.ts";
@@ -51,7 +51,7 @@ function scan({ context: { state, model } }: Simulation, instance: number): numb
 const rows = SIZES.map((hosts) => {
   const simulation = clusterOf(hosts);
   simulation.begin("bench", 0);
-  const placement = new Placement(simulation.context);
+  const placement = new HostSelector(simulation.context);
   const { state } = simulation.context;
   const moveAround = (choose: (instance: number) => number) => () => {
     for (let i = 0; i < CHOICES; i++) {

@@ -7,8 +7,8 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { simulateRoll } from "../src/analysis/whatif/roll.ts";
-import { answerTable } from "../src/analysis/whatif/whatif.ts";
+import { simulateRollingReboot } from "../src/analysis/whatif/roll.ts";
+import { buildWhatIfTable } from "../src/analysis/whatif/whatif.ts";
 import { selectedMachines } from "../src/import/live-state/selection.ts";
 import { readLiveSite } from "../src/import/live-state/site.ts";
 import { packagePath } from "../src/package-path.ts";
@@ -59,9 +59,9 @@ async function rollAgainstTable(files: readonly string[]): Promise<number> {
     upTo(WORKERS).map((i) => `node${i}`),
   );
   const start = performance.now();
-  answerTable(site);
+  buildWhatIfTable(site);
   const middle = performance.now();
-  const { roll } = simulateRoll(site, workers, 1, {});
+  const { roll } = simulateRollingReboot(site, workers, 1, {});
   if (roll.steps.length < WORKERS) throw new Error("the roll was blocked");
   return (performance.now() - middle) / (middle - start);
 }

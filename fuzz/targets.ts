@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parse } from "yaml";
 import { MACHINE_PLATFORMS } from "../src/catalog/platforms/index.ts";
-import { starterText } from "../src/cli/starters/starter.ts";
+import { starterScenarioYaml } from "../src/cli/starters/starter.ts";
 import { damaged } from "./mutations/bytes.ts";
 import { mutatedCsv } from "./mutations/csv.ts";
 import { mutateFolder } from "./mutations/folder.ts";
@@ -41,7 +41,7 @@ const SCENARIOS: Tree[] = [
     .filter((name) => name.endsWith(".yaml") && !/two-hundred|google|trace|same-workload-/.test(name))
     .sort()
     .map((name) => textOf(`scenarios/${name}`)),
-  ...MACHINE_PLATFORMS.map((platform) => starterText(platform, "FILE")),
+  ...MACHINE_PLATFORMS.map((platform) => starterScenarioYaml(platform, "FILE")),
 ].map((text) => parse(text, { merge: true }));
 /**
  * The sample scenarios with their weights. Short scenarios are chosen more often, because they run faster.

@@ -9,8 +9,13 @@ import type { BranchingSimulation } from "../src/engine/rare-events/branching-si
 import { type PrescannedOutage, prescanOutages } from "../src/engine/rare-events/outage-prescan.ts";
 import { type UnluckyPlacements, unluckyPlacements } from "../src/engine/rare-events/unlucky-placements.ts";
 import type { Model } from "../src/model/model.ts";
-import { structureOf } from "../src/model/structure/structure.ts";
-import { findPath, type PathRequest, type RecordedPath, recordPath } from "./sample-paths.ts";
+import { withUniformFailureRates } from "../src/model/structure/structure.ts";
+import {
+  findSamplePath,
+  type RecordedSamplePath,
+  recordSamplePath,
+  type SamplePathRequest,
+} from "./sample-paths.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
 /** An auxiliary simulation task. `model` is an index into the models of the worker setup. */
@@ -23,7 +28,7 @@ export type AuxiliaryTask = { readonly model: number } & (
        * The sample path to record. Its `model` is set only if uncertain parameters make it differ from the
        * model in the worker setup.
        */
-      readonly request: Omit<PathRequest, "model"> & { readonly model: Model | undefined };
+      readonly request: Omit<SamplePathRequest, "model"> & { readonly model: Model | undefined };
     }
 );
 
@@ -31,7 +36,7 @@ export type AuxiliaryTaskValue =
   | readonly SampledPlacement[]
   | readonly PrescannedOutage[]
   | readonly UnluckyPlacements[]
-  | RecordedPath
+  | RecordedSamplePath
   | undefined;
 
 /**
@@ -46,14 +51,14 @@ export function runAuxiliaryTask(
   try {
     if (task.kind === "placements") return { ok: true, value: sampledPlacements(model, task.count) };
     if (task.kind === "prescan") {
-      // `structureOf` removes the model's name. Restore it, because an error must say which scenario caused
-      // it.
-      return { ok: true, value: prescanOutages({ ...structureOf(model), name: model.name }) };
+      // `withUniformFailureRates` removes the model's name. Restore it, because an error must say which
+      // scenario caused it.
+      return { ok: true, value: prescanOutages({ ...withUniformFailureRates(model), name: model.name }) };
     }
     if (task.kind !== "path") return { ok: true, value: unluckyPlacements(model) };
     const request = { ...task.request, model: task.request.model ?? model };
-    const path = findPath(request, request.model === model ? branching : undefined);
-    return { ok: true, value: path && recordPath(request.model, path) };
+    const path = findSamplePath(request, request.model === model ? branching : undefined);
+    return { ok: true, value: path && recordSamplePath(request.model, path) };
   } catch (error) {
     return toTaskFailure(error);
   }

@@ -10,10 +10,10 @@ import type { Model } from "../src/model/model.ts";
 import { causeNames } from "../src/model/parts.ts";
 import {
   groupOutagesIntoFailures,
-  type LogCoverage,
+  type OutageLogCoverage,
   type OutageSpan,
   outageStatistics,
-  recordedOutages,
+  outagesAsLogged,
   withUnknownDurations,
 } from "../src/scenario/logs/statistics.ts";
 import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
@@ -22,7 +22,7 @@ import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
 export interface BacktestSetup {
   readonly model: Model;
   readonly seed: string;
-  readonly view: LogCoverage;
+  readonly view: OutageLogCoverage;
   /**
    * The simulated time, in seconds, that corresponds to the start of the period covered by the outage log.
    */
@@ -44,7 +44,7 @@ export interface BacktestSetup {
 }
 
 /** The statistics of the outage log that one simulated replication would produce. */
-export interface SimulatedLog {
+export interface SimulatedOutageLogStatistics {
   /**
    * The outage statistics of every tested group of components, in one flat array, group after group. Within a
    * group, they follow the order of `BACKTEST_STATISTICS`.
@@ -67,7 +67,7 @@ export class BacktestSimulator {
   }
 
   /** Simulates `replications`, which must all use the same draw of the uncertain parameters. */
-  run(replications: readonly number[]): SimulatedLog[] {
+  run(replications: readonly number[]): SimulatedOutageLogStatistics[] {
     const { seed, view, lead, unnoticed, given, unknownShares = [] } = this.#setup;
     const { model, simulation, downTimes } = this.#simulationFor(replications[0]);
     const names = causeNames(model);
@@ -78,7 +78,7 @@ export class BacktestSimulator {
         .take()
         .filter(({ part, start, end }) => view.parts.has(part) && end - start > unnoticed)
         .map((span) => ({ ...span, start: span.start - lead, end: span.end - lead }));
-      const bySubject = recordedOutages(spans, view);
+      const bySubject = outagesAsLogged(spans, view);
       const withGiven = bySubject.map((outages, i) =>
         [...withUnknownDurations(outages, unknownShares[i] ?? 0), ...given[i]].sort(
           (a, b) => a.start - b.start,

@@ -3,14 +3,14 @@
  * in-process.
  */
 import { workerData } from "node:worker_threads";
-import { BacktestSimulator, type SimulatedLog } from "./backtest-task.ts";
+import { BacktestSimulator, type SimulatedOutageLogStatistics } from "./backtest-task.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
 const simulator = new BacktestSimulator(workerData);
 
 export default function backtests(
   replications: readonly number[],
-): { readonly ok: true; readonly value: SimulatedLog[] } | TaskFailure {
+): { readonly ok: true; readonly value: SimulatedOutageLogStatistics[] } | TaskFailure {
   try {
     return { ok: true, value: simulator.run(replications) };
   } catch (error) {

@@ -3,14 +3,18 @@
  * it can be tested in-process.
  */
 import { workerData } from "node:worker_threads";
-import { type ContingencyBatch, ContingencySimulator, type ContingencyTask } from "./contingency-task.ts";
+import {
+  ContingencySimulator,
+  type ContingencyTask,
+  type ContingencyTaskResult,
+} from "./contingency-task.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
 let simulator: ContingencySimulator | undefined;
 
 export default function contingencies(
   task: ContingencyTask,
-): { readonly ok: true; readonly value: ContingencyBatch } | TaskFailure {
+): { readonly ok: true; readonly value: ContingencyTaskResult } | TaskFailure {
   try {
     simulator ??= new ContingencySimulator(workerData);
     return { ok: true, value: simulator.run(task) };

@@ -4,10 +4,10 @@
  * and, for sequential failures, one after each failure but the last.
  */
 
-import { FailureProbe } from "../src/engine/failure-tests/failure-probe.ts";
+import { FailureTestSimulation } from "../src/engine/failure-tests/failure-probe.ts";
 import type { SimulationOptions, SimulationSnapshot } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
-import type { ColumnBatch, Table } from "../src/tables/table.ts";
+import type { ColumnBatch, TableDefinition } from "../src/tables/table.ts";
 import { OUTAGES, REPLICATIONS } from "../src/tables/tables.ts";
 
 /** The data that each contingency worker receives once, at startup. */
@@ -52,7 +52,7 @@ export const OUTCOME_UNAFFECTED = 0;
  */
 const INTERRUPTED = 1;
 /** The code for the outcome in which a service is still down at the end of a simulated failure test. */
-export const OUTCOME_LOST = 2;
+export const OUTCOME_STILL_DOWN = 2;
 
 /**
  * Returns the number of sets of `size` components in `sets`. For size 0, there is exactly one: the empty set.
@@ -64,8 +64,8 @@ export function countFailureSets(size: number, sets: Int32Array): number {
 /** The effect that each set of failed components in a batch has on each service. */
 export interface ContingencyEffects {
   /**
-   * The worst outcome (`OUTCOME_UNAFFECTED`, `INTERRUPTED` or `OUTCOME_LOST`) in any placement, indexed by set of failed
-   * components and then by service.
+   * The worst outcome (`OUTCOME_UNAFFECTED`, `INTERRUPTED` or `OUTCOME_STILL_DOWN`) in any placement, indexed
+   * by set of failed components and then by service.
    */
   readonly effects: Uint8Array<ArrayBuffer>;
   /**
@@ -82,7 +82,7 @@ export interface ContingencyEffects {
   readonly shares: Float64Array<ArrayBuffer>;
 }
 
-export interface ContingencyBatch extends ContingencyTask, ContingencyEffects {
+export interface ContingencyTaskResult extends ContingencyTask, ContingencyEffects {
   /**
    * The same figures for degraded time instead of downtime. A service with any degraded time gets the outcome
    * `INTERRUPTED`.
@@ -95,7 +95,7 @@ export interface ContingencyBatch extends ContingencyTask, ContingencyEffects {
 
 export class ContingencySimulator {
   readonly #setup: ContingencySetup;
-  readonly #simulation: FailureProbe;
+  readonly #simulation: FailureTestSimulation;
   readonly #services: number;
   /**
    * The snapshots of the simulation. Entry i is the state after the first i components in `#failed` have
@@ -110,10 +110,10 @@ export class ContingencySimulator {
     this.#setup = setup;
     const { model, hostOrder } = setup;
     this.#services = model.services.length;
-    this.#simulation = new FailureProbe(model, { hostOrder });
+    this.#simulation = new FailureTestSimulation(model, { hostOrder });
   }
 
-  run({ size, sets, placements = 1 }: ContingencyTask): ContingencyBatch {
+  run({ size, sets, placements = 1 }: ContingencyTask): ContingencyTaskResult {
     const start = performance.now();
     const count = countFailureSets(size, sets);
     const services = this.#services;
@@ -227,14 +227,14 @@ function outageEffects(tables: readonly ColumnBatch[]): Map<number, { effect: nu
   for (let row = 0; row < rows; row++) {
     const { effect = INTERRUPTED, seconds = 0 } = effects.get(service[row]) ?? {};
     effects.set(service[row], {
-      effect: censored[row] === 1 ? OUTCOME_LOST : effect,
+      effect: censored[row] === 1 ? OUTCOME_STILL_DOWN : effect,
       seconds: seconds + duration[row],
     });
   }
   return effects;
 }
 
-function columnsOf(tables: readonly ColumnBatch[], table: Table, names: readonly string[]) {
+function columnsOf(tables: readonly ColumnBatch[], table: TableDefinition, names: readonly string[]) {
   const batch = tables.find((candidate) => candidate.table === table.name);
   if (batch === undefined) throw new Error(`the simulation returned no table ${table.name}`);
   const columns = names.map(

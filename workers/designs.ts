@@ -4,11 +4,16 @@
  */
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
-import { withoutOwnFaults } from "../src/model/causes/own-faults.ts";
+import { withoutServiceSoftwareFaults } from "../src/model/causes/own-faults.ts";
 import type { Model } from "../src/model/model.ts";
 import { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { RecentlyUsed } from "./recently-used.ts";
-import { type ReplicationTask, runTask, type Simulator, type TaskResult } from "./task.ts";
+import { LruCache } from "./recently-used.ts";
+import {
+  type ReplicationTask,
+  type ReplicationTaskResult,
+  runReplicationTask,
+  type Simulator,
+} from "./task.ts";
 
 export interface DesignTask extends ReplicationTask {
   /**
@@ -27,7 +32,7 @@ export interface DesignTask extends ReplicationTask {
 /** The number of simulations that a thread keeps for reuse. */
 const KEPT = 4;
 
-const simulators = new RecentlyUsed<string, Simulator>(KEPT);
+const simulators = new LruCache<string, Simulator>(KEPT);
 
 function simulatorFor({ key, model, faultless, plan, isTuning }: DesignTask): Simulator {
   // Sample the uncertain parameters except in the pilot, which tunes importance sampling with all of them at
@@ -36,9 +41,10 @@ function simulatorFor({ key, model, faultless, plan, isTuning }: DesignTask): Si
   const name = `${key} ${isSampled} ${plan === undefined}`;
   return simulators.use(name, () =>
     isSampled
-      ? new ParameterSampleSimulator(model, {}, (sample) => withoutOwnFaults(sample, faultless))
+      ? new ParameterSampleSimulator(model, {}, (sample) => withoutServiceSoftwareFaults(sample, faultless))
       : new (plan === undefined ? Simulation : BranchingSimulation)(model),
   );
 }
 
-export default (task: DesignTask): TaskResult => runTask(() => simulatorFor(task), task);
+export default (task: DesignTask): ReplicationTaskResult =>
+  runReplicationTask(() => simulatorFor(task), task);

@@ -9,7 +9,7 @@ import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts"
 import type { Model } from "../src/model/model.ts";
 import { sampledLifetimes } from "../src/scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
-import { parameterSampleOf } from "../src/statistics/uncertainty/parameter-samples.ts";
+import { parameterSampleIndexOf } from "../src/statistics/uncertainty/parameter-samples.ts";
 import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 import type { Simulator } from "./task.ts";
 
@@ -67,7 +67,7 @@ export class ParameterSampleSimulator implements Simulator {
       simulator.reweight(lifetimes);
       return { model: this.#model, simulator };
     }
-    const key = `${parameterSampleOf(replication)} ${hasBranches} ${seed}`;
+    const key = `${parameterSampleIndexOf(replication)} ${hasBranches} ${seed}`;
     const cached = this.#samples.get(key);
     if (cached !== undefined) return cached;
     const model = this.#adjust(sampledModel(this.#model, seed, replication));

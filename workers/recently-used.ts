@@ -1,5 +1,5 @@
 /** A least-recently-used (LRU) cache, which limits how many simulations a thread keeps. */
-export class RecentlyUsed<Key, Value> {
+export class LruCache<Key, Value> {
   readonly #capacity: number;
   /** The cached values, ordered from least to most recently used. */
   readonly #values = new Map<Key, Value>();

@@ -3,16 +3,16 @@
  * that it can be tested in-process.
  */
 import { workerData } from "node:worker_threads";
-import { type RecoveryReplication, RecoverySimulator } from "./recovery-task.ts";
+import { DisasterRecoverySimulator, type DisasterReplicationOutcomes } from "./recovery-task.ts";
 import { type TaskFailure, toTaskFailure } from "./task.ts";
 
-let simulator: RecoverySimulator | undefined;
+let simulator: DisasterRecoverySimulator | undefined;
 
 export default function recoveries(
   replication: number,
-): { readonly ok: true; readonly value: RecoveryReplication } | TaskFailure {
+): { readonly ok: true; readonly value: DisasterReplicationOutcomes } | TaskFailure {
   try {
-    simulator ??= new RecoverySimulator(workerData);
+    simulator ??= new DisasterRecoverySimulator(workerData);
     return { ok: true, value: simulator.run(replication) };
   } catch (error) {
     return toTaskFailure(error);

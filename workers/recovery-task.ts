@@ -4,25 +4,29 @@
  */
 
 import {
+  type DisasterOutcome,
   DisasterTest,
   type DisasterTimes,
-  type LossOutcome,
   type RecoveryOutcome,
 } from "../src/engine/failure-tests/disaster-test.ts";
 import type { SimulationOptions } from "../src/engine/simulation.ts";
 import type { DisasterCase } from "../src/model/injection/disaster-cases.ts";
-import { type Disaster, hasFallibleFailover, isDestructible } from "../src/model/injection/disasters.ts";
+import {
+  canDestroyComponents,
+  type Disaster,
+  hasFallibleFailover,
+} from "../src/model/injection/disasters.ts";
 import type { Model } from "../src/model/model.ts";
 
 /** The data that each worker receives once, at startup. */
-export interface RecoverySetup extends DisasterTimes {
+export interface DisasterRecoverySetup extends DisasterTimes {
   readonly model: Model;
   readonly disasters: readonly Disaster[];
   readonly seed: string;
   readonly hostOrder?: SimulationOptions["hostOrder"];
 }
 
-export interface RecoveryReplication {
+export interface DisasterReplicationOutcomes {
   /** For each service, whether it was up before the loss. */
   readonly wasUp: readonly boolean[];
   /**
@@ -32,13 +36,13 @@ export interface RecoveryReplication {
   readonly disasters: readonly Partial<Record<DisasterCase, readonly RecoveryOutcome[]>>[];
 }
 
-export class RecoverySimulator {
-  readonly #setup: RecoverySetup;
+export class DisasterRecoverySimulator {
+  readonly #setup: DisasterRecoverySetup;
   readonly #test: DisasterTest;
   /** A variant of `#test` in which failovers fail. Undefined if no failover in the model can fail. */
   readonly #failing: DisasterTest | undefined;
 
-  constructor(setup: RecoverySetup) {
+  constructor(setup: DisasterRecoverySetup) {
     const { model, disasters, hostOrder } = setup;
     const testWith = (failoversFail: boolean) =>
       new DisasterTest(model, disasters, setup, { hostOrder, failoversFail });
@@ -47,7 +51,7 @@ export class RecoverySimulator {
     this.#failing = hasFallibleFailover(model) ? testWith(true) : undefined;
   }
 
-  run(replication: number): RecoveryReplication {
+  run(replication: number): DisasterReplicationOutcomes {
     const { model, disasters, seed } = this.#setup;
     const wasUp = this.#test.begin(seed, replication);
     this.#failing?.begin(seed, replication);
@@ -56,7 +60,7 @@ export class RecoverySimulator {
       disasters: disasters.map((disaster) => {
         const loss = this.#test.lose(disaster, false);
         const [down, returned] = withRepair(loss);
-        const [destroyed, rebuilt] = isDestructible(model, disaster)
+        const [destroyed, rebuilt] = canDestroyComponents(model, disaster)
           ? withRepair(this.#test.lose(disaster, true))
           : [];
         // A service that stays down until the repair keeps its outcome from the `down` case, because a failed
@@ -74,7 +78,7 @@ export class RecoverySimulator {
  * Returns two lists with each service's outcome: one for the loss, and one for its repair. If a service stays
  * down until the repair, the data that it discards afterward is attributed to the loss.
  */
-function withRepair({ outcomes, repair }: LossOutcome): RecoveryOutcome[][] {
+function withRepair({ outcomes, repair }: DisasterOutcome): RecoveryOutcome[][] {
   const [loss, after] = [[...outcomes], [...repair()]];
   for (const [service, { outage, dataLoss }] of outcomes.entries()) {
     if (outage < Infinity) continue;

@@ -1,21 +1,21 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { type AuxiliaryTask, runAuxiliaryTask } from "./auxiliary-tasks.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { RecentlyUsed } from "./recently-used.ts";
+import { LruCache } from "./recently-used.ts";
 import { createTaskHandler } from "./simulators.ts";
-import type { ModelTask, WorkerSetup } from "./task.ts";
+import type { ReplicationTaskWithModelIndex, ReplicationWorkerSetup } from "./task.ts";
 
 /**
  * Returns the handler for the tasks of a `ReplicationPool`. `Sampler` is required for models with uncertain
  * parameters. Result rows are copied to the main thread, not transferred: once a thread has detached a
  * buffer, V8 checks every typed array access, which costs 13 % in speed.
  */
-export function createThreadHandler(
-  setup: WorkerSetup,
+export function createReplicationTaskHandler(
+  setup: ReplicationWorkerSetup,
   Sampler?: typeof ParameterSampleSimulator,
-): (task: ModelTask | AuxiliaryTask) => unknown {
+): (task: ReplicationTaskWithModelIndex | AuxiliaryTask) => unknown {
   const { models, migrations, keptModels = Infinity } = setup;
-  const branching = new RecentlyUsed<number, BranchingSimulation>(keptModels);
+  const branching = new LruCache<number, BranchingSimulation>(keptModels);
   const replicate = createTaskHandler(setup, Sampler, branching);
   return (task) => {
     if ("seed" in task) return replicate(task);

@@ -3,6 +3,6 @@
  * that it receives. The logic is in task.ts, so that it can be tested in-process.
  */
 import { workerData } from "node:worker_threads";
-import { createThreadHandler } from "./replication-thread.ts";
+import { createReplicationTaskHandler } from "./replication-thread.ts";
 
-export default createThreadHandler(workerData);
+export default createReplicationTaskHandler(workerData);

@@ -9,7 +9,7 @@ import { BranchingSimulation } from "../src/engine/rare-events/branching-simulat
 import { strataOf, stratumCount } from "../src/engine/rare-events/strata.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
-import { sourceNames } from "../src/model/source-numbers.ts";
+import { failureSourceNames } from "../src/model/source-numbers.ts";
 import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 
 /** The number of time slices in a replay. Events are handed to the caller after each slice. */
@@ -34,7 +34,7 @@ export interface SamplePath {
 }
 
 /** Identifies a sample path by its replication and branch numbers, as they appear in the result tables. */
-export interface PathRequest {
+export interface SamplePathRequest {
   readonly model: Model;
   readonly seed: string;
   readonly replication: number;
@@ -52,23 +52,23 @@ export interface PathRequest {
  * The number of events simulated for a sample path, and the rows that the path produced for the result
  * tables.
  */
-export interface SimulatedPath {
+export interface SamplePathResult {
   readonly events: number;
   readonly batches: readonly ColumnBatch[];
 }
 
-export interface RecordedPath {
+export interface RecordedSamplePath {
   readonly path: SamplePath;
   /** The results and all events of the path. Undefined if there are too many events to keep. */
-  readonly rows?: SimulatedPath & { readonly timeline: ColumnBatch };
+  readonly rows?: SamplePathResult & { readonly timeline: ColumnBatch };
 }
 
 /**
  * Returns the path that `request` identifies, or undefined if there is no such branch. `branching` can supply
  * an existing simulation of the model.
  */
-export function findPath(
-  { model, seed, replication, branch: number, plan, reweighted }: PathRequest,
+export function findSamplePath(
+  { model, seed, replication, branch: number, plan, reweighted }: SamplePathRequest,
   branching = (): BranchingSimulation => new BranchingSimulation(reweighted ?? model),
 ): SamplePath | undefined {
   if (number === undefined) return { seed, replication };
@@ -84,7 +84,7 @@ export function findPath(
   simulation.take();
   simulation.takePilotStatistics();
   if (branch === undefined) return undefined;
-  const names = sourceNames(model);
+  const names = failureSourceNames(model);
   return {
     seed,
     replication,
@@ -96,18 +96,18 @@ export function findPath(
  * Returns the time in seconds at which a sample path ends. That is normally the simulation horizon. A path on
  * which importance sampling injected failures has its own end, usually when the system has recovered.
  */
-export function pathEndTime({ horizon }: Model, { branch }: SamplePath): number {
+export function samplePathEndTime({ horizon }: Model, { branch }: SamplePath): number {
   return branch?.end ?? horizon;
 }
 
 /** Returns a simulation at the start of a sample path. */
-export function beginPath(
+export function beginSamplePath(
   model: Model,
   { seed, replication, branch }: SamplePath,
   options: SimulationOptions,
 ): Simulation {
   if (branch !== undefined) {
-    const names = sourceNames(model);
+    const names = failureSourceNames(model);
     const branchPoints = branch.branchPoints
       .map((branchPoint, i) => ({ ...branchPoint, source: names.indexOf(branch.sources[i]) }))
       .filter(({ source }) => source >= 0);
@@ -122,13 +122,13 @@ export function beginPath(
  * Simulates `path` in equal steps of time, and passes the events of each step to `onEvents`. Stops early if
  * `onEvents` returns false.
  */
-export function simulatePath(
+export function simulateSamplePath(
   model: Model,
   path: SamplePath,
   onEvents: (batch: ColumnBatch) => boolean,
-): SimulatedPath {
-  const simulation = beginPath(model, path, { timeline: true });
-  const end = pathEndTime(model, path);
+): SamplePathResult {
+  const simulation = beginSamplePath(model, path, { timeline: true });
+  const end = samplePathEndTime(model, path);
   let events = 0;
   for (let slice = 1; slice <= SLICES; slice++) {
     events += simulation.advance(end * (slice / SLICES));
@@ -139,10 +139,14 @@ export function simulatePath(
 }
 
 /** Simulates `path` once, and keeps its events unless there are more than `limit`. */
-export function recordPath(model: Model, path: SamplePath, limit = RECORDED_ROWS_MAX): RecordedPath {
+export function recordSamplePath(
+  model: Model,
+  path: SamplePath,
+  limit = RECORDED_ROWS_MAX,
+): RecordedSamplePath {
   const slices: ColumnBatch[] = [];
   let count = 0;
-  const simulated = simulatePath(model, path, (batch) => {
+  const simulated = simulateSamplePath(model, path, (batch) => {
     if (batch.rows > 0 || slices.length === 0) slices.push(batch);
     count += batch.rows;
     return count <= limit;

@@ -4,6 +4,6 @@
  */
 import { workerData } from "node:worker_threads";
 import { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { createThreadHandler } from "./replication-thread.ts";
+import { createReplicationTaskHandler } from "./replication-thread.ts";
 
-export default createThreadHandler(workerData, ParameterSampleSimulator);
+export default createReplicationTaskHandler(workerData, ParameterSampleSimulator);

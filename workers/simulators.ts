@@ -1,8 +1,13 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { RecentlyUsed } from "./recently-used.ts";
-import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./task.ts";
+import { LruCache } from "./recently-used.ts";
+import {
+  type ReplicationTaskResult,
+  type ReplicationTaskWithModelIndex,
+  type ReplicationWorkerSetup,
+  runReplicationTask,
+} from "./task.ts";
 
 /**
  * Returns the task handler of one thread, in Node or in a browser. Each simulation is created on first use
@@ -11,13 +16,13 @@ import { type ModelTask, runTask, type TaskResult, type WorkerSetup } from "./ta
  * `branching`, keyed by model index.
  */
 export function createTaskHandler(
-  { models, migrations, overlap = 1, keptModels = Infinity }: WorkerSetup,
+  { models, migrations, overlap = 1, keptModels = Infinity }: ReplicationWorkerSetup,
   Sampler?: typeof ParameterSampleSimulator,
-  branching = new RecentlyUsed<number, BranchingSimulation>(keptModels),
-): (task: ModelTask) => TaskResult {
-  const plain = new RecentlyUsed<number, Simulation>(keptModels);
-  const sampled = new RecentlyUsed<number, ParameterSampleSimulator>(overlap);
-  const simulatorFor = ({ model, plan, isTuning }: ModelTask) => {
+  branching = new LruCache<number, BranchingSimulation>(keptModels),
+): (task: ReplicationTaskWithModelIndex) => ReplicationTaskResult {
+  const plain = new LruCache<number, Simulation>(keptModels);
+  const sampled = new LruCache<number, ParameterSampleSimulator>(overlap);
+  const simulatorFor = ({ model, plan, isTuning }: ReplicationTaskWithModelIndex) => {
     // Sample the uncertain parameters except in the pilot, which tunes importance sampling with all of them
     // at their medians.
     if (models[model].unknowns !== undefined && !isTuning) {
@@ -28,5 +33,5 @@ export function createTaskHandler(
     if (plan === undefined) return plain.use(model, () => new Simulation(models[model], { migrations }));
     return branching.use(model, () => new BranchingSimulation(models[model], { migrations }));
   };
-  return (task) => runTask(() => simulatorFor(task), task);
+  return (task) => runReplicationTask(() => simulatorFor(task), task);
 }

@@ -5,12 +5,12 @@
 
 import type { BranchPlan } from "../src/engine/rare-events/branch-plan.ts";
 import type { PilotStatistics } from "../src/engine/rare-events/pilot-statistics.ts";
-import { Runaway } from "../src/kernel/runaway.ts";
+import { RunawaySimulationError } from "../src/kernel/runaway.ts";
 import type { Model } from "../src/model/model.ts";
 import type { ColumnBatch } from "../src/tables/table.ts";
 
 /** The data that each replication worker receives once, at startup. */
-export interface WorkerSetup {
+export interface ReplicationWorkerSetup {
   /** The models that tasks can refer to, such as the variants of a comparison. */
   readonly models: readonly Model[];
   readonly migrations: boolean;
@@ -56,7 +56,7 @@ export interface ReplicationTask {
 }
 
 /** A replication task with the index of its model in the worker setup. */
-export interface ModelTask extends ReplicationTask {
+export interface ReplicationTaskWithModelIndex extends ReplicationTask {
   readonly model: number;
 }
 
@@ -86,7 +86,7 @@ export interface TaskFailure {
   readonly stack: string;
 }
 
-export type TaskResult =
+export type ReplicationTaskResult =
   | { readonly ok: true; readonly value: ReplicationBatch }
   | (TaskFailure & { readonly replication: number });
 
@@ -133,7 +133,7 @@ export class ReplicationError extends Error {
  * Runs the replications of a task, and returns any error as data. `simulator` is a factory, so that errors in
  * creating the simulation are caught too.
  */
-export function runTask(simulator: () => Simulator, task: ReplicationTask): TaskResult {
+export function runReplicationTask(simulator: () => Simulator, task: ReplicationTask): ReplicationTaskResult {
   const { seed, from, to, plan, isTuning } = task;
   const start = performance.now();
   let replication = from;
@@ -157,5 +157,5 @@ export function runTask(simulator: () => Simulator, task: ReplicationTask): Task
 export function toTaskFailure(error: unknown): TaskFailure {
   const message = error instanceof Error ? error.message : String(error);
   const stack = error instanceof Error ? (error.stack ?? message) : message;
-  return { ok: false, isRunaway: error instanceof Runaway, message, stack };
+  return { ok: false, isRunaway: error instanceof RunawaySimulationError, message, stack };
 }

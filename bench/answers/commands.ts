@@ -6,7 +6,7 @@ import { tableFromIPC } from "apache-arrow";
 import type { Advice } from "../../src/analysis/advise/advice.ts";
 import type { SweepManifest } from "../../src/analysis/sweep/manifest.ts";
 import type { ComparisonManifest, RunManifest } from "../../src/metrics/estimates/manifest.ts";
-import { negligibleDowntime } from "../../src/statistics/nines.ts";
+import { negligibleDowntimeThreshold } from "../../src/statistics/nines.ts";
 import { SWEEP_FILE } from "../../src/storage/run-folder.ts";
 import { YEAR } from "../../src/text/units.ts";
 
@@ -91,7 +91,7 @@ function sweepFigures(folder: string): Pick<Measured, "verdicts" | "widths"> {
   return {
     verdicts: rows.map(({ verdict }) => verdict),
     widths: rows.map((row) =>
-      row.downtime_per_year_s < negligibleDowntime((1 - row.objective) * YEAR)
+      row.downtime_per_year_s < negligibleDowntimeThreshold((1 - row.objective) * YEAR)
         ? 0
         : row.downtime_per_year_s_upper - row.downtime_per_year_s_lower,
     ),

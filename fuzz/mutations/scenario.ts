@@ -3,7 +3,7 @@
  * compiler and the engine.
  */
 import { stringify } from "yaml";
-import { jsonSchema } from "../../src/scenario/index.ts";
+import { scenarioJsonSchema } from "../../src/scenario/index.ts";
 import type { Random } from "../random.ts";
 import { damaged } from "./bytes.ts";
 import { extremeOf } from "./odd-values.ts";
@@ -22,7 +22,7 @@ interface Schema {
   readonly items?: Schema;
 }
 
-const LANGUAGE = jsonSchema() as unknown as Schema & { $defs: { time: Schema } };
+const LANGUAGE = scenarioJsonSchema() as unknown as Schema & { $defs: { time: Schema } };
 
 /**
  * Returns the text of `sample` with a few mutations, some of which copy values from the scenarios in

@@ -1,8 +1,8 @@
 /** The `advise` function of the public API. */
 import type { Advice } from "../analysis/advise/advice.ts";
-import { adviseOn, baselineDesignForAdvice } from "../analysis/advise/advise.ts";
+import { baselineDesignForAdvice, runAndStoreAdviceSearch } from "../analysis/advise/advise.ts";
 import type { Progress } from "../runner/pool/progress.ts";
-import { checkOptionNames, checkScenario, resolveCommonOptions } from "./options.ts";
+import { checkIsLoadedScenario, checkOptionNames, resolveCommonOptions } from "./options.ts";
 import type { RunOptions } from "./run.ts";
 import type { LoadedScenario } from "./scenario.ts";
 
@@ -29,8 +29,8 @@ const OPTIONS = [
  * script, or is in the 0.1.0 format.
  */
 export async function advise(scenario: LoadedScenario, options: AdviseOptions = {}): Promise<Advice> {
-  checkScenario(scenario);
+  checkIsLoadedScenario(scenario);
   checkOptionNames(options, OPTIONS);
   const request = { ...options, ...resolveCommonOptions(options) };
-  return adviseOn(baselineDesignForAdvice(scenario.compiled().resolved), request);
+  return runAndStoreAdviceSearch(baselineDesignForAdvice(scenario.compiled().resolved), request);
 }

@@ -7,10 +7,10 @@ import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Progress } from "../runner/pool/progress.ts";
-import { variantFolder } from "../storage/folder/variant-folder.ts";
+import { variantFolderName } from "../storage/folder/variant-folder.ts";
 import type { Warning } from "../warnings/warning.ts";
-import { checkScenario } from "./options.ts";
-import { checkUniqueNames, type RunOptions, runnerOptions } from "./run.ts";
+import { checkIsLoadedScenario } from "./options.ts";
+import { checkScenarioNamesDiffer, type RunOptions, resolveRunnerOptions } from "./run.ts";
 import type { LoadedScenario } from "./scenario.ts";
 import { type StudyTables, withOutputFolder } from "./study.ts";
 
@@ -42,12 +42,17 @@ export async function batch(
 ): Promise<Batch> {
   if (!Array.isArray(scenarios) || scenarios.length === 0)
     throw new RangeError("a batch requires an array of at least one scenario");
-  scenarios.forEach(checkScenario);
-  checkUniqueNames(scenarios, variantFolder);
+  scenarios.forEach(checkIsLoadedScenario);
+  checkScenarioNamesDiffer(scenarios, variantFolderName);
   const { folder, signal, onProgress, ...shared } = options;
   const members = scenarios.map((each: LoadedScenario): BatchMember => {
     const { scenario, model } = each.compiled();
-    return { scenario, model, folder: variantFolder(model.name), options: runnerOptions(shared, [model]) };
+    return {
+      scenario,
+      model,
+      folder: variantFolderName(model.name),
+      options: resolveRunnerOptions(shared, [model]),
+    };
   });
   const { runs, designs, grid } = await withOutputFolder(folder, (path) =>
     executeBatch(members, { folder: path, signal, onProgress }),

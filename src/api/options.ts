@@ -3,7 +3,7 @@
  * have no type checker.
  */
 import type { RunnerOptions } from "../runner/options.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { defaultWorkerCount } from "../runner/pool/default-workers.ts";
 import { version } from "../version.ts";
 import { LoadedScenario } from "./scenario.ts";
 
@@ -16,7 +16,7 @@ type CommonOptions = Pick<RunnerOptions, "seed" | "confidence" | "workers">;
 export function resolveCommonOptions(
   options: Partial<CommonOptions>,
 ): CommonOptions & Pick<RunnerOptions, "version"> {
-  const { confidence = 0.95, workers = defaultWorkers(), seed = "1" } = options;
+  const { confidence = 0.95, workers = defaultWorkerCount(), seed = "1" } = options;
   if (typeof seed !== "string") throw new RangeError(`seed must be a string, got ${seed}`);
   checkPositiveInteger("workers", workers);
   if (!(confidence > 0 && confidence < 1))
@@ -30,7 +30,7 @@ export function checkOptionNames(options: object, names: readonly string[]): voi
     throw new RangeError(`unknown option ${JSON.stringify(unknown)}; valid options: ${names.join(", ")}`);
 }
 
-export function checkScenario(scenario: unknown): void {
+export function checkIsLoadedScenario(scenario: unknown): void {
   if (!(scenario instanceof LoadedScenario))
     throw new TypeError("expected a scenario returned by loadScenario or parseScenario");
 }
@@ -40,7 +40,7 @@ export function checkPositiveInteger(name: string, value: number): void {
     throw new RangeError(`${name} must be a positive integer, got ${JSON.stringify(value)}`);
 }
 
-export function checkMethod(method: string | undefined): void {
+export function checkSamplingMethod(method: string | undefined): void {
   if (method !== undefined && !["forced", "plain"].includes(method))
     throw new RangeError(`method must be "forced" or "plain", got ${JSON.stringify(method)}`);
 }

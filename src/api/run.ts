@@ -4,7 +4,7 @@ import { runVariantComparison } from "../analysis/compare/compare.ts";
 import { studyWarnings } from "../analysis/study/warnings.ts";
 import {
   type Difference,
-  legacyDefaults,
+  legacyDefaultRunOptions,
   type Result,
   withLegacyComparisonFields,
   withLegacyResultFields,
@@ -18,10 +18,10 @@ import { DEFAULT_PRECISION_GOAL, type PrecisionGoal } from "../runner/precision.
 import { executeRun } from "../runner/run.ts";
 import type { Warning } from "../warnings/warning.ts";
 import {
-  checkMethod,
+  checkIsLoadedScenario,
   checkOptionNames,
   checkPositiveInteger,
-  checkScenario,
+  checkSamplingMethod,
   resolveCommonOptions,
 } from "./options.ts";
 import type { LoadedScenario } from "./scenario.ts";
@@ -81,9 +81,9 @@ export interface Comparison {
  * an option is invalid, and with a ResultsError if `options.folder` cannot be used.
  */
 export async function run(scenario: LoadedScenario, options: RunOptions = {}): Promise<Result> {
-  checkScenario(scenario);
+  checkIsLoadedScenario(scenario);
   const { scenario: source, model } = scenario.compiled();
-  const { result } = await executeRun(source, model, runnerOptions(options, [model]));
+  const { result } = await executeRun(source, model, resolveRunnerOptions(options, [model]));
   return withLegacyResultFields(result, model);
 }
 
@@ -102,7 +102,7 @@ export async function compare(
   const models = compiled.map(({ model }) => model);
   const { runs, differences, interrupted, omittedInputs } = await runVariantComparison(
     compiled,
-    runnerOptions(options, models),
+    resolveRunnerOptions(options, models),
   );
   return {
     ...withLegacyComparisonFields(runs, differences, models),
@@ -117,17 +117,20 @@ function withVariants(scenario: LoadedScenario): LoadedScenario[] {
 }
 
 function checkVariants(variants: readonly LoadedScenario[]): void {
-  variants.forEach(checkScenario);
+  variants.forEach(checkIsLoadedScenario);
   if (variants.length < 2)
     throw new RangeError(`a comparison requires at least two scenarios, got ${variants.length}`);
-  checkUniqueNames(variants);
+  checkScenarioNamesDiffer(variants);
 }
 
 /**
  * Throws a RangeError if two scenarios have the same name. Names are compared after `keyOf` has been applied
  * to them.
  */
-export function checkUniqueNames(scenarios: readonly LoadedScenario[], keyOf = (name: string) => name): void {
+export function checkScenarioNamesDiffer(
+  scenarios: readonly LoadedScenario[],
+  keyOf = (name: string) => name,
+): void {
   const keys = scenarios.map(({ name }) => keyOf(name));
   const duplicate = scenarios.find((_, i) => keys.indexOf(keys[i]) < i);
   if (duplicate !== undefined) {
@@ -138,11 +141,11 @@ export function checkUniqueNames(scenarios: readonly LoadedScenario[], keyOf = (
 }
 
 /** Validates the options and fills in their defaults. Throws a RangeError for an invalid option. */
-export function runnerOptions(options: RunOptions, models: readonly Model[]): RunnerOptions {
+export function resolveRunnerOptions(options: RunOptions, models: readonly Model[]): RunnerOptions {
   checkNames(options);
   const precision = precisionGoalOf(options);
   const common = resolveCommonOptions(options);
-  const defaults = legacyDefaults(models);
+  const defaults = legacyDefaultRunOptions(models);
   const {
     replications = defaults.replications,
     method = defaults.method ?? "forced",
@@ -180,7 +183,7 @@ const OPTIONS = [
  */
 function checkNames(options: RunOptions): void {
   checkOptionNames(options, OPTIONS);
-  checkMethod(options.method);
+  checkSamplingMethod(options.method);
 }
 
 /**

@@ -1,9 +1,9 @@
 /** The functions of the public API that load and modify scenarios. */
-import { DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
+import { LEGACY_DEFAULT_REPLICATIONS } from "../compat/api/index.ts";
 import type { Model } from "../model/model.ts";
 import { describeScenarioForRun, type RunScenario } from "../runner/stored/scenario.ts";
 import { compile, parseScenario as parse, type ResolvedScenario } from "../scenario/index.ts";
-import { scenarioText } from "../scenario/input-files.ts";
+import { readScenarioText } from "../scenario/input-files.ts";
 
 /** A scenario value as in YAML, such as `16`, `"4h"` or `{mtbf: "1y", mttr: "4h"}`. Null removes a key. */
 export type ScenarioValue =
@@ -47,7 +47,7 @@ export class LoadedScenario {
    * a file in the 0.1.0 scenario format, or 200.
    */
   get replications(): number {
-    return this.#model.legacy?.replications ?? DEFAULT_REPLICATIONS;
+    return this.#model.legacy?.replications ?? LEGACY_DEFAULT_REPLICATIONS;
   }
 
   /** The names of the services, in the order of the scenario. */
@@ -98,7 +98,7 @@ export class LoadedScenario {
  * If the file cannot be read, the ScenarioError also has the system error `code`, such as ENOENT.
  */
 export function loadScenario(path: string, changes: Changes = {}): LoadedScenario {
-  return new LoadedScenario(scenarioText(path), path, changes);
+  return new LoadedScenario(readScenarioText(path), path, changes);
 }
 
 /**

@@ -5,7 +5,7 @@ import { sizePlatforms } from "../analysis/size/size.ts";
 import type { Sizing } from "../analysis/size/sizing.ts";
 import { PRODUCTION_SETUPS } from "../catalog/production.ts";
 import type { AdviseOptions } from "./advise.ts";
-import { checkOptionNames, checkScenario, resolveCommonOptions } from "./options.ts";
+import { checkIsLoadedScenario, checkOptionNames, resolveCommonOptions } from "./options.ts";
 import type { LoadedScenario } from "./scenario.ts";
 
 /** The options of `size`. By default, it sizes the current platform with the current hosts. */
@@ -32,7 +32,7 @@ const OPTIONS = [
  * ScenarioError if the scenario cannot be sized or the price sheet is invalid.
  */
 export async function size(scenario: LoadedScenario, options: SizeOptions = {}): Promise<Sizing> {
-  checkScenario(scenario);
+  checkIsLoadedScenario(scenario);
   checkOptionNames(options, OPTIONS);
   const { platforms, growth = 0, host = {}, vcpuRatio = 1, headroom = 0, storage = "keep" } = options;
   checkOptionNames(host, ["cpu", "memory", "disk"]);

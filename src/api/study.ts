@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { ServiceCause } from "../metrics/estimates/causes.ts";
+import type { ServiceRootCauseRow } from "../metrics/estimates/causes.ts";
 import type { MetricRow } from "../metrics/estimates/metric-rows.ts";
 
 /** A row of designs.arrow: the key `variant`, and the value of each input that differs between designs. */
@@ -12,7 +12,7 @@ export type DesignRow = Readonly<Record<string, number | string | boolean | null
 export interface StudyTables {
   readonly designs: readonly DesignRow[];
   readonly metrics: readonly MetricRow[];
-  readonly causes: readonly ServiceCause[];
+  readonly causes: readonly ServiceRootCauseRow[];
 }
 
 /** Calls `work` with `folder`, or else with a temporary folder that is removed afterwards. */

@@ -1,20 +1,20 @@
 /** The `sweep` function of the public API. */
 import { requestedSweep } from "../analysis/sweep/request.ts";
 import { runSweep } from "../analysis/sweep/run-sweep.ts";
-import { sweepPlanFromOptions } from "../analysis/sweep/sampling-choice.ts";
+import { designMethodFromOptions } from "../analysis/sweep/sampling-choice.ts";
 import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
 import { studyRows } from "../analysis/sweep/study-rows.ts";
 import { sweepRows } from "../analysis/sweep/tables.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
-import { conclusionOf, type SweepConclusion } from "../report/json/sweep.ts";
-import { sweepDataOf } from "../report/read/sweep.ts";
+import { type SweepConclusionJson, sweepConclusionJson } from "../report/json/sweep.ts";
+import { sweepReportDataOf } from "../report/read/sweep.ts";
 import { UsageError } from "../usage-error.ts";
 import type { Warning } from "../warnings/warning.ts";
 import {
-  checkMethod,
+  checkIsLoadedScenario,
   checkOptionNames,
   checkPositiveInteger,
-  checkScenario,
+  checkSamplingMethod,
   resolveCommonOptions,
 } from "./options.ts";
 import { precisionGoalOf, type RunOptions } from "./run.ts";
@@ -59,7 +59,7 @@ export interface SweepResult extends StudyTables {
   readonly points: readonly DesignRow[];
   readonly sensitivity: readonly Sensitivity[];
   /** The recommended design, or null if the sweep has neither an SLO nor `select`. */
-  readonly conclusion: SweepConclusion | null;
+  readonly conclusion: SweepConclusionJson | null;
   readonly warnings: readonly Warning[];
   /** True if `signal` stopped the sweep early. */
   readonly interrupted: boolean;
@@ -83,7 +83,7 @@ export async function sweep(
 ): Promise<SweepResult> {
   const all = [scenarios].flat();
   if (all.length === 0) throw new RangeError("a sweep requires at least one scenario");
-  all.forEach(checkScenario);
+  all.forEach(checkIsLoadedScenario);
   checkOptions(options, all.length);
   const compiled = all.map((scenario) => scenario.compiled());
   const models = compiled.map(({ model }) => model);
@@ -93,7 +93,7 @@ export async function sweep(
   const select = options.select ? { indifference } : undefined;
   const { method, replications } = withLegacySweepDefaults(options, models);
   const planned = withRangeErrors(() => {
-    const plan = sweepPlanFromOptions(options, designs !== undefined);
+    const plan = designMethodFromOptions(options, designs !== undefined);
     const request = {
       set: Object.entries(set).map(settingText),
       table: designs && tableText(designs),
@@ -106,14 +106,14 @@ export async function sweep(
     runSweep(planned, { ...common, method, replications, precision, select, folder, signal, onProgress }),
   );
   const rows = studyRows(planned.parameters, planned.inputs, outcome.points);
-  const data = sweepDataOf(outcome);
+  const data = sweepReportDataOf(outcome);
   return {
     designs: rows.designs.rows,
     metrics: [...rows.metrics],
     causes: [...rows.causes],
     points: sweepRows(planned.parameters, outcome.points),
     sensitivity: outcome.sensitivities,
-    conclusion: conclusionOf(data),
+    conclusion: sweepConclusionJson(data),
     warnings: data.run.diagnostics ?? [],
     interrupted: outcome.interrupted,
   };
@@ -121,7 +121,7 @@ export async function sweep(
 
 function checkOptions(options: SweepOptions, scenarios: number): void {
   checkOptionNames(options, OPTIONS);
-  checkMethod(options.method);
+  checkSamplingMethod(options.method);
   for (const name of COUNTS) if (options[name] !== undefined) checkPositiveInteger(name, options[name]);
   if (options.indifference !== undefined && !(options.indifference > 0))
     throw new RangeError(`indifference must be a positive number of seconds, got ${options.indifference}`);

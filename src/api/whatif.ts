@@ -1,12 +1,12 @@
 /** The library's counterpart of `quorate whatif`. */
 import type { WhatIfAnswer, WhatIfTable } from "../analysis/whatif/answer.ts";
-import { answerRoll } from "../analysis/whatif/roll.ts";
-import type { LiveSite, SiteTarget } from "../analysis/whatif/site.ts";
+import { answerRollingReboot } from "../analysis/whatif/roll.ts";
+import type { LiveSite, QuestionTarget } from "../analysis/whatif/site.ts";
 import { targetNamed } from "../analysis/whatif/targets.ts";
-import { type AnswerOptions, answerQuestion, answerTable } from "../analysis/whatif/whatif.ts";
+import { type AnswerOptions, answerQuestion, buildWhatIfTable } from "../analysis/whatif/whatif.ts";
 import { selectedMachines } from "../import/live-state/selection.ts";
 import { readLiveSite } from "../import/live-state/site.ts";
-import { parseUnit } from "../text/units.ts";
+import { parseNumberWithUnit } from "../text/units.ts";
 import { UsageError } from "../usage-error.ts";
 
 /** The options that `whatif` and `whatifTable` share. */
@@ -60,7 +60,7 @@ export async function whatif(files: readonly string[], options: WhatIfOptions): 
   const settings = answerOptionsOf(options);
   const site = await readLiveSite(files);
   if (roll !== undefined)
-    return answerRoll(site, selectedMachines(site, [roll].flat()), parallel ?? 1, {
+    return answerRollingReboot(site, selectedMachines(site, [roll].flat()), parallel ?? 1, {
       ...settings,
       onProgress,
     });
@@ -83,11 +83,12 @@ export async function whatifTable(
   options: WhatIfTableOptions = {},
 ): Promise<WhatIfTable> {
   const settings = answerOptionsOf(options);
-  return answerTable(await readLiveSite(files), { ...settings, onProgress });
+  return buildWhatIfTable(await readLiveSite(files), { ...settings, onProgress });
 }
 
 function answerOptionsOf({ strict, tolerate, ignore = [], force }: WhatIfTableOptions): AnswerOptions {
-  const parsed = typeof tolerate === "string" ? parseUnit(tolerate, "duration") : { value: tolerate };
+  const parsed =
+    typeof tolerate === "string" ? parseNumberWithUnit(tolerate, "duration") : { value: tolerate };
   if ("problem" in parsed) throw new RangeError(`tolerate: ${parsed.problem}`);
   if (parsed.value !== undefined && !(parsed.value >= 0 && parsed.value < Infinity))
     throw new RangeError("tolerate must be a finite number of seconds, and not negative");
@@ -95,11 +96,11 @@ function answerOptionsOf({ strict, tolerate, ignore = [], force }: WhatIfTableOp
   return { strict, force, tolerate: parsed.value, ignore: patterns };
 }
 
-function targetsNamed(site: LiveSite, names: readonly string[]): SiteTarget[] {
+function targetsNamed(site: LiveSite, names: readonly string[]): QuestionTarget[] {
   return [...new Set(names.map((name) => targetNamed(site, name)))];
 }
 
-function drainable(site: LiveSite, names: readonly string[]): SiteTarget[] {
+function drainable(site: LiveSite, names: readonly string[]): QuestionTarget[] {
   const targets = targetsNamed(site, names);
   const empty = targets.find(({ hosts }) => hosts.length === 0);
   if (empty !== undefined)

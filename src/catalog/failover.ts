@@ -4,7 +4,7 @@
 
 import type { FailoverManager, FailoverManagerPolicy } from "../model/service-data.ts";
 import { BACKUP_RESTORE_TIME } from "./platforms/server.ts";
-import { TIME_GUESSED } from "./plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME } from "./plausible-ranges.ts";
 import { assumed, type DefaultTree, sourced } from "./sourced-default.ts";
 
 const PATRONI = "patroni docs/dynamic_configuration.rst";
@@ -12,7 +12,7 @@ const PATRONI = "patroni docs/dynamic_configuration.rst";
 const ANY_FAILOVER: DefaultTree = {
   by: assumed("automatic", "database operators and Patroni fail over by themselves"),
   fails: assumed("0%", "no rate per attempt is published, so failovers fail only if you say how often"),
-  repair: assumed("15m..1h", "a responder finds the cause and promotes a standby", TIME_GUESSED),
+  repair: assumed("15m..1h", "a responder finds the cause and promotes a standby", RANGE_OF_GUESSED_TIME),
   switchover: assumed("5s..20s", "CloudNativePG's end-to-end tests allow a switchover 20 s"),
   restart: assumed("5s..15s", "a demoted primary retakes its lock within one loop of 10 s, and is promoted"),
   failback: sourced("never", "in Patroni and CloudNativePG, the old primary returns as a standby"),

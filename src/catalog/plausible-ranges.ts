@@ -4,40 +4,40 @@
  */
 import type { PlausibleRange } from "./sourced-default.ts";
 
-export const RATE_MEASURED_ELSEWHERE: PlausibleRange = {
+export const RANGE_OF_RATE_MEASURED_ELSEWHERE: PlausibleRange = {
   errorFactor: 3,
   reason:
     "measured at other sites, and such studies differ threefold (0.085 failures per machine-year at Los Alamos, 0.26 in Birke et al.)",
 };
 
-export const RATE_FROM_SURVEYS: PlausibleRange = {
+export const RANGE_OF_SURVEYED_RATE: PlausibleRange = {
   errorFactor: 4,
   reason:
     "derived from surveys and shares of incidents; change failure rates alone range from 5 to 40 % (DORA)",
 };
 
-export const RATE_EXTRAPOLATED: PlausibleRange = {
+export const RANGE_OF_EXTRAPOLATED_RATE: PlausibleRange = {
   errorFactor: 5,
   reason: "a judgment based on vendor claims or on figures for other kinds of sites",
 };
 
-export const RATE_GUESSED: PlausibleRange = {
+export const RANGE_OF_GUESSED_RATE: PlausibleRange = {
   errorFactor: 10,
   reason: "no measurement was found, so only the order of magnitude is known",
 };
 
-export const TIME_MEASURED_ELSEWHERE: PlausibleRange = {
+export const RANGE_OF_TIME_MEASURED_ELSEWHERE: PlausibleRange = {
   errorFactor: 2,
   reason:
     "observed at other sites, and such records differ twofold (median 38 min at Los Alamos, 74 min at GitHub)",
 };
 
-export const TIME_OF_AUTOMATIC_STEP: PlausibleRange = {
+export const RANGE_OF_AUTOMATIC_STEP_TIME: PlausibleRange = {
   errorFactor: 2,
   reason: "the step is automatic, but its duration depends on the hardware",
 };
 
-export const TIME_GUESSED: PlausibleRange = {
+export const RANGE_OF_GUESSED_TIME: PlausibleRange = {
   errorFactor: 3,
   reason:
     "it depends on staff and spare parts; published median repairs range from 1 h (Los Alamos) to 8 h (Birke et al.)",

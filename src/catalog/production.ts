@@ -146,7 +146,7 @@ export const PRODUCTION_SETUPS: Readonly<Record<string, ProductionSetup>> = {
 export const CONTROLLER_HOSTS = { count: 3, cpu: 16, memory: "128GiB", disk: "0B" };
 
 /** The share of a datastore's raw capacity that is assumed to be usable if the platform states no limit. */
-export const DEFAULT_MAX_FILL = 0.8;
+export const DEFAULT_DATASTORE_MAX_FILL = 0.8;
 
 /**
  * Returns the CPU cores and bytes of memory that a platform and its `datastores` use on one host. With

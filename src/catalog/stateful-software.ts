@@ -63,11 +63,11 @@ const STORE_PORTS: ReadonlySet<number> = new Set([
  * Returns whether the `name` of a store identifies it as something other than a database, such as a cache,
  * broker or search engine.
  */
-export function isAuxiliaryStore(name: string): boolean {
+export function isNonDatabaseStore(name: string): boolean {
   return AUXILIARY.test(name);
 }
 
-export function isStorePort(port: number): boolean {
+export function isStatefulSoftwarePort(port: number): boolean {
   return STORE_PORTS.has(port);
 }
 
@@ -75,7 +75,7 @@ export function isStorePort(port: number): boolean {
  * Returns whether the name of `image` suggests a proxy, which listens on a store's port only to forward
  * connections.
  */
-export function isProxy(image: string): boolean {
+export function isProxyImage(image: string): boolean {
   return /proxy|pgbouncer|pgpool|pgcat|envoy|ingress|traefik/.test(image);
 }
 

@@ -5,9 +5,13 @@
 
 import type { Command } from "commander";
 import type { ResolvedScenario } from "../scenario/load/load.ts";
-import type { RealNames } from "../scenario/real-names.ts";
+import type { RealObjectsByCluster } from "../scenario/real-names.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { createSetOption, parseSetOverrides, warnOfMisspelledSettings } from "./options/scenario.ts";
+import {
+  createScenarioOverrideOption,
+  parseSetOverrides,
+  warnOfMisspelledSettings,
+} from "./options/scenario.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
@@ -17,7 +21,7 @@ export function register(program: Command): void {
     .command("advise")
     .description("find the changes that save most downtime, and the cheapest way to meet an SLO")
     .argument("<file>", "scenario file")
-    .addOption(createSetOption());
+    .addOption(createScenarioOverrideOption());
   withSearchOptions(command, "advice", "each change's patch, commands and side effects")
     .addHelpText("after", HELP)
     .action(advise);
@@ -57,15 +61,15 @@ export async function adviseAndReport(
   resolved: ResolvedScenario,
   folder: () => string,
   options: SearchArguments,
-  realNames?: RealNames,
+  realNames?: RealObjectsByCluster,
 ): Promise<void> {
-  const { baselineDesignForAdvice, adviseOn } = await import("../analysis/advise/advise.ts");
+  const { baselineDesignForAdvice, runAndStoreAdviceSearch } = await import("../analysis/advise/advise.ts");
   const { adviceOutput } = await import("../report/views/advise/output.ts");
   const baseline = baselineDesignForAdvice(resolved, realNames);
   return searchAndReport(
     folder(),
     options,
-    (request) => adviseOn(baseline, request),
+    (request) => runAndStoreAdviceSearch(baseline, request),
     (advice, written) => adviceOutput(advice, written, options),
   );
 }

@@ -2,25 +2,25 @@
 
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
+import { defaultWorkerCount } from "../runner/pool/default-workers.ts";
 import { UTC } from "../scenario/logs/zones.ts";
-import { parseLogFile } from "./input/log.ts";
+import { parseOutageLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import {
-  addCoverageOptions,
-  addLogOptions,
-  type LogArguments,
-  type LogCoverageArguments,
-  logOptionsOf,
-  periodOf,
+  addOutageLogCoverageOptions,
+  addOutageLogOptions,
+  type OutageLogArguments,
+  type OutageLogCoverageArguments,
+  outageLogOptionsOf,
+  outageLogPeriodOf,
 } from "./options/log.ts";
 import { EXIT_OBJECTIVE_MISSED } from "./options/run.ts";
 import { parseBacktestReplications, parseSeed, parseWorkers } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
 
-interface BacktestArguments extends LogArguments, LogCoverageArguments {
+interface BacktestArguments extends OutageLogArguments, OutageLogCoverageArguments {
   readonly cause?: string;
   readonly planned?: boolean;
   readonly variant?: string;
@@ -41,8 +41,8 @@ export function register(program: Command): void {
       "<log>",
       "ticket export (CSV or JSON), Prometheus range query result, or status page incidents.json",
     );
-  addLogOptions(command, "start of the observation period (default: first time in the log)");
-  addCoverageOptions(
+  addOutageLogOptions(command, "start of the observation period (default: first time in the log)");
+  addOutageLogCoverageOptions(
     command,
     "what the log covers, such as hosts,kubernetes-api (default: what appears in it)",
   )
@@ -74,14 +74,14 @@ model, this happens with at most 5 % of logs. See docs/guides/calibrate.md.`;
 
 async function run(file: string, logFile: string, options: BacktestArguments): Promise<void> {
   const { backtest } = await import("../analysis/backtest/backtest.ts");
-  const { readLog } = await import("../scenario/logs/read.ts");
+  const { parseOutageLog } = await import("../scenario/logs/read.ts");
   const { cause, of, name: names = {}, shortest, planned, seed, zone = UTC, variant } = options;
-  const period = periodOf(options);
+  const period = outageLogPeriodOf(options);
   const [{ model, scenario }] = await readScenarios([file], {}, { variant });
-  const log = await parseLogFile(logFile, (text) =>
-    readLog(text, { ...logOptionsOf(options), cause, withServices: true }),
+  const log = await parseOutageLogFile(logFile, (text) =>
+    parseOutageLog(text, { ...outageLogOptionsOf(options), cause, withServices: true }),
   );
-  const work = { histories: options.replications, workers: options.workers ?? defaultWorkers(), seed };
+  const work = { histories: options.replications, workers: options.workers ?? defaultWorkerCount(), seed };
   const result = await withProgress(options.quiet, (onProgress) =>
     backtest(model, log, {
       ...period,
@@ -109,5 +109,5 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
   const { backtestView } = await import("../report/views/backtest.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const view = backtestView(model.name, logFile, result, options.full);
-  process.stdout.write(renderTerminal(withImportGaps(view, gaps), appearanceOf(process.stdout)));
+  process.stdout.write(renderTerminal(withImportGaps(view, gaps), terminalAppearanceOf(process.stdout)));
 }

@@ -3,24 +3,24 @@ import { existsSync } from "node:fs";
 import { dirname, relative, resolve, sep } from "node:path";
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
+import { defaultWorkerCount } from "../runner/pool/default-workers.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
-import { parseLogFile } from "./input/log.ts";
+import { parseOutageLogFile } from "./input/log.ts";
 import {
-  addCoverageOptions,
-  addLogOptions,
-  type LogArguments,
-  type LogCoverageArguments,
-  logOptionsOf,
-  periodOf,
+  addOutageLogCoverageOptions,
+  addOutageLogOptions,
+  type OutageLogArguments,
+  type OutageLogCoverageArguments,
+  outageLogOptionsOf,
+  outageLogPeriodOf,
 } from "./options/log.ts";
 import { parseSeed, parseWorkers } from "./options/values.ts";
 import { withProgress } from "./running/progress.ts";
 import { writeOutputFile } from "./running/write-file.ts";
 
-interface CalibrateArguments extends LogArguments, LogCoverageArguments {
+interface CalibrateArguments extends OutageLogArguments, OutageLogCoverageArguments {
   readonly planned?: boolean;
   readonly allowFolder?: readonly string[];
   readonly out?: string;
@@ -37,8 +37,8 @@ export function register(program: Command): void {
     .description("scale a scenario's failures to your own outage log")
     .argument("<file>", "scenario file")
     .argument("<log>", "outages of services, in any format that backtest reads");
-  addLogOptions(command, "start of the observation period (default: first time in the log)", "unknown");
-  addCoverageOptions(command, "services that the log covers (default: those that appear in it)")
+  addOutageLogOptions(command, "start of the observation period (default: first time in the log)", "unknown");
+  addOutageLogCoverageOptions(command, "services that the log covers (default: those that appear in it)")
     .option("--planned", "the log includes the scenario's planned work (default: inferred)")
     .option("--no-planned", "every outage in the log is unplanned")
     .option("-o, --out <file>", "scenario to write (default: NAME-calibrated.yaml beside the original)")
@@ -56,15 +56,15 @@ export function register(program: Command): void {
 
 async function run(file: string, logFile: string, options: CalibrateArguments): Promise<void> {
   const { calibrate } = await import("../analysis/calibrate/calibrate.ts");
-  const { calibratedScenario, calibrationView } = await import("../report/views/calibrate.ts");
+  const { calibratedScenarioYaml, calibrationView } = await import("../report/views/calibrate.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const { loadScenario } = await import("../scenario/load/files.ts");
-  const { readLog } = await import("../scenario/logs/read.ts");
+  const { parseOutageLog } = await import("../scenario/logs/read.ts");
   const {
     out = `${file.replace(/\.ya?ml$/, "")}-calibrated.yaml`,
     force = false,
     name: names = {},
-    workers = defaultWorkers(),
+    workers = defaultWorkerCount(),
     of,
     shortest,
     missingEnd,
@@ -86,12 +86,12 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
   if (inputs.includes(resolve(out))) throw new UsageError(`--out ${out} is an input; choose another file`);
   if (existsSync(out) && !force)
     throw new UsageError(`${out}: the file already exists; use --force to overwrite it`);
-  const log = await parseLogFile(logFile, (text) =>
-    readLog(text, { ...logOptionsOf(options), withServices: true, withoutCauses: true }),
+  const log = await parseOutageLogFile(logFile, (text) =>
+    parseOutageLog(text, { ...outageLogOptionsOf(options), withServices: true, withoutCauses: true }),
   );
   const result = await withProgress(options.quiet, (onProgress) =>
     calibrate(resolved, log, {
-      ...periodOf(options),
+      ...outageLogPeriodOf(options),
       of,
       names,
       planned: options.planned,
@@ -102,8 +102,8 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
       onProgress,
     }),
   );
-  writeOutputFile(out, calibratedScenario(original, result), force);
-  const { manifestHead } = await import("../metrics/estimates/manifest.ts");
+  writeOutputFile(out, calibratedScenarioYaml(original, result), force);
+  const { leadingManifestFields } = await import("../metrics/estimates/manifest.ts");
   const { diagnosticsField } = await import("../warnings/warning.ts");
   const { withImportGaps } = await import("../report/views/import-gaps.ts");
   const { importGapWarnings } = await import("../warnings/import-gaps.ts");
@@ -112,7 +112,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
   process.stdout.write(
     options.json
       ? jsonText({
-          ...manifestHead(version()),
+          ...leadingManifestFields(version()),
           command: "calibrate",
           scenario: resolved.name,
           seed,
@@ -122,7 +122,7 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
         })
       : renderTerminal(
           withImportGaps(calibrationView(resolved.name, out, result, options.allowFolder), gaps),
-          appearanceOf(process.stdout),
+          terminalAppearanceOf(process.stdout),
         ),
   );
 }

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CompareOutcome } from "../analysis/compare/compare.ts";
 import { jsonText } from "../report/json/text.ts";
-import { variantFolder } from "../storage/folder/variant-folder.ts";
+import { variantFolderName } from "../storage/folder/variant-folder.ts";
 import { UsageError } from "../usage-error.ts";
 import type { GateArguments } from "./gate.ts";
-import { checkSameCosts } from "./input/same-costs.ts";
+import { checkSameCurrencyAndCostPeriod } from "./input/same-costs.ts";
 import {
   type CompiledInputScenario,
   checkUniqueScenarioNames,
@@ -19,9 +19,9 @@ import {
   checkRunOptions,
   EXIT_OBJECTIVE_MISSED,
   missesObjective,
-  overridesOf,
   type RunArguments,
   runOptionsOf,
+  scenarioOverridesOf,
   withRunOptions,
 } from "./options/run.ts";
 import { parseDuration } from "./options/values.ts";
@@ -31,7 +31,7 @@ import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./
 import { writeHtmlReports } from "./running/pages.ts";
 import { printNote } from "./running/print-error.ts";
 import { withProgress } from "./running/progress.ts";
-import { render } from "./running/render.ts";
+import { renderForStdout } from "./running/render.ts";
 import { executeRunShard } from "./running/shard.ts";
 
 export function register(program: Command): void {
@@ -104,7 +104,7 @@ export async function compareAndReport(
   options: RunArguments,
 ): Promise<void> {
   const interrupt = installInterruptHandlers(options);
-  const { runVariantComparison, hasResults } = await import("../analysis/compare/compare.ts");
+  const { runVariantComparison, hasAnyVariantResult } = await import("../analysis/compare/compare.ts");
   const outcome = await withProgress(options.quiet, (show) =>
     runVariantComparison(variants, {
       ...runOptionsOf(
@@ -118,7 +118,7 @@ export async function compareAndReport(
   ).finally(interrupt.finish);
   if (shouldPrintResult(interrupt, options)) {
     process.stdout.write(await formatOutcome(outcome, folder, options));
-    if (options.report && hasResults(outcome))
+    if (options.report && hasAnyVariantResult(outcome))
       await writeHtmlReports([folder], options.json ?? options.markdown ?? false);
   }
   if (outcome.omittedInputs) {
@@ -138,7 +138,7 @@ async function readVariants(
   options: RunArguments,
 ): Promise<CompiledInputScenario[]> {
   const { variant } = options;
-  const read = (choice: VariantSelection) => readScenarios(files, overridesOf(options), choice);
+  const read = (choice: VariantSelection) => readScenarios(files, scenarioOverridesOf(options), choice);
   if (variant !== undefined && files.length > 1)
     throw new UsageError("--variant takes a single file, and compares that variant with its baseline");
   const variants = await read(files.length === 1 && variant === undefined ? "all" : { variant: undefined });
@@ -149,7 +149,7 @@ async function readVariants(
     );
   }
   checkUniqueScenarioNames(variants);
-  checkSameCosts(variants);
+  checkSameCurrencyAndCostPeriod(variants);
   checkSharedServices(variants);
   return variants.map((each) => withMetricsOnly(each, options.metricsOnly));
 }
@@ -190,17 +190,21 @@ async function formatOutcome(
     const { compareJson } = await import("../report/json/compare.ts");
     return jsonText(compareJson(outcome, folder));
   }
-  const { hasResults } = await import("../analysis/compare/compare.ts");
+  const { hasAnyVariantResult } = await import("../analysis/compare/compare.ts");
   const { interruptedRunDocument } = await import("../report/views/interrupted-run.ts");
-  if (!hasResults(outcome)) return render(interruptedRunDocument("Comparison", folder), options);
+  if (!hasAnyVariantResult(outcome))
+    return renderForStdout(interruptedRunDocument("Comparison", folder), options);
   const { severalRunsOutput } = await import("../report/views/compare/output.ts");
   const { comparisonHeadline } = await import("../report/views/compare/headline.ts");
   const { runs, differences, notRun, replaced } = outcome;
   const finished = runs.map((result) => ({
     result,
     replaced,
-    folder: join(folder, variantFolder(result.run.scenario.name)),
+    folder: join(folder, variantFolderName(result.run.scenario.name)),
   }));
   const several = { title: comparisonHeadline(outcome), finished, differences, notRun, folder };
-  return render(severalRunsOutput(several, options.report ? [] : [`Results: ${folder}`], options), options);
+  return renderForStdout(
+    severalRunsOutput(several, options.report ? [] : [`Results: ${folder}`], options),
+    options,
+  );
 }

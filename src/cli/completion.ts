@@ -35,8 +35,8 @@ compinit in .zshrc):
   quorate completion fish > ~/.config/fish/completions/quorate.fish`;
 
 async function complete(program: Command, words: readonly string[]): Promise<void> {
-  const { candidatesFor } = await import("./completion/candidates.ts");
-  const found = await candidatesFor(program, words);
+  const { completionsFor } = await import("./completion/candidates.ts");
+  const found = await completionsFor(program, words);
   const lines =
     typeof found === "string"
       ? [`:${found}`]

@@ -3,10 +3,10 @@
  */
 
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { CandidateKind } from "../model/injection/contingency.ts";
+import type { ContingencyCandidateKind } from "../model/injection/contingency.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
+import { defaultWorkerCount } from "../runner/pool/default-workers.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
@@ -25,12 +25,12 @@ import { withProgress } from "./running/progress.ts";
 
 const HOUR = 3600;
 const DAY = 24 * HOUR;
-const KINDS: readonly CandidateKind[] = ["hosts", "domains", "instances"];
+const KINDS: readonly ContingencyCandidateKind[] = ["hosts", "domains", "instances"];
 
 interface ContingencyArguments {
   readonly variant?: string;
   readonly size: number;
-  readonly of: readonly CandidateKind[];
+  readonly of: readonly ContingencyCandidateKind[];
   readonly for: number;
   readonly at: number;
   readonly sequential?: number;
@@ -131,7 +131,7 @@ async function contingency(file: string, options: ContingencyArguments, command:
       kinds: options.of,
       isTimeFixed: command.getOptionValueSource("at") !== "default",
       seed: options.seed,
-      workers: options.workers ?? defaultWorkers(),
+      workers: options.workers ?? defaultWorkerCount(),
       folder,
       version: version(),
       signal: interrupt.signal,
@@ -145,12 +145,12 @@ async function contingency(file: string, options: ContingencyArguments, command:
     const { contingencyView } = await import("../report/views/contingency.ts");
     const { renderTerminal } = await import("../report/document/terminal.ts");
     const view = contingencyView(outcome, folder, model.unknowns !== undefined);
-    process.stdout.write(renderTerminal(view, appearanceOf(process.stdout)));
+    process.stdout.write(renderTerminal(view, terminalAppearanceOf(process.stdout)));
   }
   process.exitCode = interrupt.exitCode;
 }
 
-function parseKinds(text: string): CandidateKind[] {
+function parseKinds(text: string): ContingencyCandidateKind[] {
   const names = text.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !KINDS.some((kind) => kind === name));
   if (unknown !== undefined) throw new InvalidArgumentError(`Specify one or more of: ${KINDS.join(", ")}.`);

@@ -132,7 +132,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
 };
 
 /** Appends the examples and the location of the documentation to the help of the program and its commands. */
-export function addExamples(program: Command): void {
+export function addExamplesToHelp(program: Command): void {
   for (const command of [program, ...program.commands]) {
     const examples = EXAMPLES[command.name()];
     if (examples !== undefined) command.addHelpText("after", `\nExamples:${examples}`);

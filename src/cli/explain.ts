@@ -1,9 +1,9 @@
 /** `quorate explain`: prints every value of a scenario, including defaults, and where it comes from. */
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import {
-  createSetOption,
+  createScenarioOverrideOption,
   parseSetOverrides,
   refuseMultiValueSettings,
   warnOfMisspelledSettings,
@@ -22,7 +22,7 @@ export function register(program: Command): void {
     .description("print every value of a scenario, including defaults, with its origin and source")
     .argument("<file>", "scenario file")
     .option(...VARIANT_OPTION)
-    .addOption(createSetOption())
+    .addOption(createScenarioOverrideOption())
     .option("--json", "print JSON")
     .addHelpText("after", HELP)
     .action(explain);
@@ -41,12 +41,12 @@ In the JSON, such a value has "fixed", and "setWith" if another key sets it.`;
 
 async function explain(file: string, { json = false, variant, set }: ExplainArguments): Promise<void> {
   const { compile, resolveNames, ScenarioError } = await import("../scenario/index.ts");
-  const { scenarioText } = await import("../scenario/input-files.ts");
+  const { readScenarioText } = await import("../scenario/input-files.ts");
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { explainView } = await import("../report/views/explain.ts");
-  const { renderBlocks } = await import("../report/document/terminal.ts");
+  const { renderBlocksForTerminal } = await import("../report/document/terminal.ts");
   const resolved = await parseSetOverrides({ set })
-    .then((settings) => parseVariant(scenarioText(file), file, variant, settings))
+    .then((settings) => parseVariant(readScenarioText(file), file, variant, settings))
     .catch(async (error: unknown) => {
       if (error instanceof ScenarioError) await refuseMultiValueSettings(set, error.problems);
       throw error;
@@ -55,8 +55,8 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
   // Resolving the names also compiles the scenario, so compiler errors are reported too.
   const names = resolveNames(resolved);
   const { name } = resolved;
-  const { valuesWithFixedFlags } = await import("../scenario/load/fixed-values.ts");
-  const values = valuesWithFixedFlags(resolved).map((row) => {
+  const { valuesWithUnsettableFlags } = await import("../scenario/load/fixed-values.ts");
+  const values = valuesWithUnsettableFlags(resolved).map((row) => {
     const standsFor = names.get(row.path);
     return standsFor === undefined || standsFor === row.value ? row : { ...row, standsFor };
   });
@@ -74,6 +74,9 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
           values,
           ...diagnosticsField(gaps),
         })
-      : renderBlocks([explainView(values), importGapsSection(gaps)], appearanceOf(process.stdout)),
+      : renderBlocksForTerminal(
+          [explainView(values), importGapsSection(gaps)],
+          terminalAppearanceOf(process.stdout),
+        ),
   );
 }

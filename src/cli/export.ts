@@ -6,9 +6,9 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { CLEAR_LINE, canRepaint } from "../report/terminal/appearance.ts";
 import type { ExportedTable } from "../storage/export/export-tables.ts";
 import { EXPORT_FORMATS, type ExportFormat } from "../storage/export/formats.ts";
-import type { RunTable } from "../storage/export/tables-of-run.ts";
+import type { ResultTableFile } from "../storage/export/tables-of-run.ts";
 import { textOfFile } from "../storage/folder/entries.ts";
-import { RUN_FILE } from "../storage/run-folder.ts";
+import { RUN_MANIFEST_FILE } from "../storage/run-folder.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
 import { checkedBatchMemberFolders } from "./batch/stored.ts";
@@ -75,7 +75,11 @@ async function exportRun(run: string, options: ExportArguments): Promise<void> {
  * Returns `tables` without the table `designs` if exporting it would overwrite a designs.csv that is not an
  * earlier export. Such a file is often the input of `sweep --designs`.
  */
-function withoutDesignInput(tables: RunTable[], folder: string, format: ExportFormat): RunTable[] {
+function withoutDesignInput(
+  tables: ResultTableFile[],
+  folder: string,
+  format: ExportFormat,
+): ResultTableFile[] {
   const path = join(folder, "designs.csv");
   const kept = tables.filter(({ name }) => name !== "designs");
   if (format !== "csv" || kept.length === tables.length || !existsSync(path)) return tables;
@@ -93,7 +97,7 @@ function parseNames(text: string): string[] {
 
 function defaultFolder(run: string, format: ExportFormat): string {
   const folder = join(run, format);
-  if (!existsSync(join(folder, RUN_FILE))) return folder;
+  if (!existsSync(join(folder, RUN_MANIFEST_FILE))) return folder;
   throw new UsageError(
     `${folder} contains the results of a variant or scenario; specify another folder with --out`,
   );
@@ -105,7 +109,7 @@ function defaultFolder(run: string, format: ExportFormat): string {
 function progressLine() {
   if (!canRepaint(process.stderr)) return undefined;
   const clear = () => process.stderr.write(CLEAR_LINE);
-  const show = ({ variant, name }: RunTable, rows: number) => {
+  const show = ({ variant, name }: ResultTableFile, rows: number) => {
     clear();
     process.stderr.write(`${join(variant, name)}: ${formatCount(rows)} rows`);
   };

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { loadLegacyJsonModule } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import { requireEntryByName } from "./input/named-entry.ts";
 
 export function register(program: Command): void {
@@ -25,19 +25,21 @@ async function fieldData(name: string | undefined, { json = false }: { json?: bo
   const { FIELD_DATA } = await import("../catalog/field-data/index.ts");
   const dataSet = name === undefined ? undefined : requireEntryByName("data set", name, FIELD_DATA);
   if (json) {
-    const { withLegacyLevelNames, withLegacyLevels } = await loadLegacyJsonModule();
+    const { withLegacyDataSetSummaryFields, withLegacyDataSetFields } = await loadLegacyJsonModule();
     const list = FIELD_DATA.map(({ name, title, kinds }) => ({ name, title, kinds: Object.keys(kinds) }));
     const fields =
-      dataSet === undefined ? { fieldData: list.map(withLegacyLevelNames) } : withLegacyLevels(dataSet);
+      dataSet === undefined
+        ? { fieldData: list.map(withLegacyDataSetSummaryFields) }
+        : withLegacyDataSetFields(dataSet);
     process.stdout.write(jsonText({ version: 1, ...fields }));
     return;
   }
   const { dataSetsView, dataSetView } = await import("../report/views/catalog.ts");
-  const { renderBlocks, renderTerminal } = await import("../report/document/terminal.ts");
-  const style = appearanceOf(process.stdout);
+  const { renderBlocksForTerminal, renderTerminal } = await import("../report/document/terminal.ts");
+  const style = terminalAppearanceOf(process.stdout);
   process.stdout.write(
     dataSet === undefined
-      ? renderBlocks(dataSetsView(FIELD_DATA), style)
+      ? renderBlocksForTerminal(dataSetsView(FIELD_DATA), style)
       : renderTerminal(dataSetView(dataSet), style),
   );
 }

@@ -1,19 +1,24 @@
 /** `quorate fit`: fits lifetime and repair-time distributions to a failure log. */
 import { type Command, Option } from "commander";
-import type { SpecifiedColumns } from "../analysis/fit/columns.ts";
+import type { SpecifiedDurationColumns } from "../analysis/fit/columns.ts";
 import type { FitInput } from "../analysis/fit/observed.ts";
 import { loadLegacyFitJsonModule } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import { formatCount } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
-import { parseLogFile } from "./input/log.ts";
+import { parseOutageLogFile } from "./input/log.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { addLogOptions, type LogArguments, logOptionsOf, periodOf } from "./options/log.ts";
+import {
+  addOutageLogOptions,
+  type OutageLogArguments,
+  outageLogOptionsOf,
+  outageLogPeriodOf,
+} from "./options/log.ts";
 import { parseBootstrapSampleCount, parsePercentage, parsePopulation, parseSeed } from "./options/values.ts";
 import { writeOutputFile } from "./running/write-file.ts";
 
-interface FitArguments extends SpecifiedColumns, LogArguments {
+interface FitArguments extends SpecifiedDurationColumns, OutageLogArguments {
   readonly scenario?: string;
   readonly population?: number;
   readonly confidence: number;
@@ -31,7 +36,7 @@ export function register(program: Command): void {
       "<file>",
       "tickets or events (CSV, JSON, JSON Lines, or a folder of pages), CSV of durations, Prometheus range query result, or status page incidents.json",
     );
-  addLogOptions(command, "time at which all components entered service")
+  addOutageLogOptions(command, "time at which all components entered service")
     .option(
       "--scenario <file>",
       "count only this scenario's hosts; with --from, include those that never failed",
@@ -92,7 +97,7 @@ async function fit(file: string, options: FitArguments): Promise<void> {
   }
   const { fitView } = await import("../report/views/fit/fit.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
-  const style = appearanceOf(process.stdout);
+  const style = terminalAppearanceOf(process.stdout);
   const view = fitView(reading, analyses, { file, confidence, seed, fragment, width: style.width });
   process.stdout.write(renderTerminal(view, style));
 }
@@ -133,18 +138,25 @@ async function readObservations(file: string, options: FitArguments): Promise<Fi
     throw new UsageError("--column and --duration both name the column of durations; use only one of them");
   const { readDurations } = await import("../analysis/fit/durations.ts");
   const { fitInputFromOutageLog } = await import("../analysis/fit/outages.ts");
-  const { LogError } = await import("../scenario/logs/problems.ts");
-  const { isJsonText, readLog } = await import("../scenario/logs/read.ts");
+  const { OutageLogError } = await import("../scenario/logs/problems.ts");
+  const { isJsonText, parseOutageLog } = await import("../scenario/logs/read.ts");
   const { scenario, population, column, duration, censored, count, unit } = options;
   // Loading the scenario reader takes longer than fitting a small log, so it is skipped unless it is needed.
   const [site] = scenario === undefined ? [] : await readScenarios([scenario], {}, { variant: undefined });
-  const fleet = { ...periodOf(options), population, hosts: site?.model.hosts };
-  return parseLogFile(file, (text) => {
+  const fleet = { ...outageLogPeriodOf(options), population, hosts: site?.model.hosts };
+  return parseOutageLogFile(file, (text) => {
     try {
       if (durationOption === undefined)
-        return fitInputFromOutageLog(readLog(text, { ...logOptionsOf(options), withoutCauses: true }), fleet);
+        return fitInputFromOutageLog(
+          parseOutageLog(text, { ...outageLogOptionsOf(options), withoutCauses: true }),
+          fleet,
+        );
     } catch (error) {
-      if (!(error instanceof LogError && error.isNoLog) || outageOption !== undefined || isJsonText(text))
+      if (
+        !(error instanceof OutageLogError && error.isNoLog) ||
+        outageOption !== undefined ||
+        isJsonText(text)
+      )
         throw error;
     }
     return readDurations(

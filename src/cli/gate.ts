@@ -4,14 +4,14 @@
  */
 
 import { isAbsolute, relative } from "node:path";
-import { expectedChanges } from "../analysis/compare/expected-changes.ts";
+import { withSimultaneousIntervals } from "../analysis/compare/expected-changes.ts";
 import { matchServices } from "../analysis/gate/matching.ts";
 import { gateFailures, inconclusiveServices } from "../analysis/gate/verdict.ts";
-import { editsBetween } from "../import/changes.ts";
-import { manifestHead } from "../metrics/estimates/manifest.ts";
+import { describeScenarioEdits } from "../import/changes.ts";
+import { leadingManifestFields } from "../metrics/estimates/manifest.ts";
 import { jsonText } from "../report/json/text.ts";
-import { gateView } from "../report/views/gate.ts";
-import type { GateRequest } from "../runner/checkpoints/request.ts";
+import { regressionGateView } from "../report/views/gate.ts";
+import type { RegressionGateRequest } from "../runner/checkpoints/request.ts";
 import { version } from "../version.ts";
 import { diagnosticsField } from "../warnings/warning.ts";
 import { scenarioAtRevision } from "./input/revision.ts";
@@ -24,19 +24,19 @@ import {
 import {
   checkRunOptions,
   EXIT_OBJECTIVE_MISSED,
-  overridesOf,
   type RunArguments,
   runOptionsOf,
+  scenarioOverridesOf,
 } from "./options/run.ts";
 import { writeHtmlReports } from "./running/pages.ts";
-import { render } from "./running/render.ts";
-import { simulateVersions } from "./running/versions.ts";
+import { renderForStdout } from "./running/render.ts";
+import { simulateScenarioVersions } from "./running/versions.ts";
 
 export interface GateArguments extends RunArguments {
   readonly against?: string;
   /** The allowed increase in a service's expected downtime, in seconds per year. */
   readonly tolerate?: number;
-  readonly renamed?: GateRequest["renamed"];
+  readonly renamed?: RegressionGateRequest["renamed"];
   readonly acceptUnmatched?: boolean;
   readonly acceptDataLoss?: boolean;
 }
@@ -44,7 +44,7 @@ export interface GateArguments extends RunArguments {
 /**
  * The default of `--tolerate`: the allowed increase in a service's expected downtime, in seconds per year.
  */
-export const GATE_TOLERANCE = 60;
+export const DEFAULT_GATE_DOWNTIME_TOLERANCE = 60;
 
 /**
  * Compares the scenario in `file` with its version at the Git revision `against`, prints the result and sets
@@ -55,11 +55,15 @@ export async function compareAgainstRevision(
   against: string,
   options: GateArguments,
 ): Promise<void> {
-  const { variant, tolerate = GATE_TOLERANCE, renamed } = options;
-  const [current] = await readScenarios([file], { ...overridesOf(options), name: "after" }, { variant });
+  const { variant, tolerate = DEFAULT_GATE_DOWNTIME_TOLERANCE, renamed } = options;
+  const [current] = await readScenarios(
+    [file],
+    { ...scenarioOverridesOf(options), name: "after" },
+    { variant },
+  );
   const { old, isAhead } = scenarioAtRevision(against, {
     ...current.resolved.asWritten,
-    overrides: { ...overridesOf(options), name: "before" },
+    overrides: { ...scenarioOverridesOf(options), name: "before" },
   });
   const versions = [...(old ? [await compileForRun(old.source.fileName, old)] : []), current].map((each) =>
     withMetricsOnly(each, options.metricsOnly),
@@ -83,7 +87,7 @@ export async function compareAgainstRevision(
  */
 export async function gateAndReport(
   versions: readonly CompiledInputScenario[],
-  request: GateRequest,
+  request: RegressionGateRequest,
   folder: string | undefined,
   options: RunArguments,
 ): Promise<void> {
@@ -96,13 +100,13 @@ export async function gateAndReport(
   const run = runOptionsOf(options, models);
   const outcome = isSame
     ? undefined
-    : await simulateVersions(
+    : await simulateScenarioVersions(
         versions,
         { ...run, checks: { ...run.checks, gate: request }, folder, formerNames },
         options,
       );
   const { runs = [], differences = [], interrupted = false } = outcome ?? {};
-  const expected = interrupted ? [] : expectedChanges(differences, models);
+  const expected = interrupted ? [] : withSimultaneousIntervals(differences, models);
   const failures = interrupted
     ? ["the comparison was interrupted"]
     : isSame
@@ -110,7 +114,7 @@ export async function gateAndReport(
       : gateFailures({ models, runs, match, expected }, request, options.failOn);
   const result = {
     against: request.against,
-    changes: editsBetween(before, now, match.renamed),
+    changes: describeScenarioEdits(before, now, match.renamed),
     failures,
     interrupted,
     differences,
@@ -122,10 +126,13 @@ export async function gateAndReport(
   };
   process.stdout.write(
     options.json
-      ? jsonText({ ...manifestHead(version()), command: "compare", ...result })
-      : render(gateView(request, { ...result, match, runs: interrupted ? [] : runs }, options.full), {
-          markdown: true,
-        }),
+      ? jsonText({ ...leadingManifestFields(version()), command: "compare", ...result })
+      : renderForStdout(
+          regressionGateView(request, { ...result, match, runs: interrupted ? [] : runs }, options.full),
+          {
+            markdown: true,
+          },
+        ),
   );
   if (interrupted) return;
   if (options.report && folder !== undefined && !isSame) await writeHtmlReports([folder], true);

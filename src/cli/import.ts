@@ -1,6 +1,6 @@
 /** `quorate import`: turns inventory exports into estate.yaml and a scenario that includes it. */
 import { type Command, Option } from "commander";
-import { METHOD_OPTION } from "./options/run.ts";
+import { SAMPLING_METHOD_OPTION } from "./options/run.ts";
 import { parseDuration, parseReplications, parseSeed, parseWorkers } from "./options/values.ts";
 
 export function register(program: Command): void {
@@ -23,7 +23,7 @@ export function register(program: Command): void {
       "number of replications for the comparison with the last import (default: chosen automatically)",
       parseReplications,
     )
-    .addOption(METHOD_OPTION)
+    .addOption(SAMPLING_METHOD_OPTION)
     .option("-s, --seed <text>", "random seed", parseSeed, "1")
     .option("-w, --workers <number>", "number of worker threads (default: one per core)", parseWorkers)
     .option("-q, --quiet", "do not show progress")

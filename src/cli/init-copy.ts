@@ -3,18 +3,18 @@ import { lstatSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { packagePath } from "../package-path.ts";
 import { type Blocks, text } from "../report/document/document.ts";
-import { renderBlocks } from "../report/document/terminal.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { renderBlocksForTerminal } from "../report/document/terminal.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import { createdScenarioView, examplesView } from "../report/views/init.ts";
 import { SHELL_STREAM_PATH } from "../scenario/load/read-file.ts";
-import { AtomicFile } from "../storage/atomic-file.ts";
+import { AtomicFileWriter } from "../storage/atomic-file.ts";
 import { withFileErrorContext } from "../storage/results-error.ts";
 import { mostSimilarName } from "../text/nearest.ts";
-import { shellWord } from "../text/shell-word.ts";
+import { quoteForShell } from "../text/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
 import { writeOutputFile } from "./running/write-file.ts";
-import { type Example, examples } from "./starters/examples.ts";
-import { SAMPLES, type SampleName } from "./starters/samples.ts";
+import { type BundledExample, bundledExamples } from "./starters/examples.ts";
+import { SAMPLE_INPUT_FILES, type SampleInputName } from "./starters/samples.ts";
 
 const HOW_TO_LIST = "run quorate init --example to list the examples";
 
@@ -24,7 +24,7 @@ const HOW_TO_LIST = "run quorate init --example to list the examples";
  */
 export function listExamples(path: string | undefined): void {
   if (path !== undefined) throw new UsageError(`--example requires a name; ${HOW_TO_LIST}`);
-  print(examplesView(examples()));
+  print(examplesView(bundledExamples()));
 }
 
 export function copyExample(wanted: string, path: string | undefined, force: boolean): void {
@@ -52,24 +52,28 @@ export function copyExample(wanted: string, path: string | undefined, force: boo
   print(createdScenarioView(file, notes, commands));
 }
 
-export function copySample(sample: SampleName, path: string | undefined, force: boolean): void {
+export function copySampleInputFiles(
+  sample: SampleInputName,
+  path: string | undefined,
+  force: boolean,
+): void {
   if (path !== undefined) {
     throw new UsageError(
-      `--sample always copies into the current folder; remove the argument ${shellWord(path)}`,
+      `--sample always copies into the current folder; remove the argument ${quoteForShell(path)}`,
     );
   }
-  const sources = SAMPLES[sample].map((file) => packagePath(`examples/${file}`));
+  const sources = SAMPLE_INPUT_FILES[sample].map((file) => packagePath(`examples/${file}`));
   const copies = copyFiles(sources, ".", force);
   const command = sample === "tutorial" ? "whatif" : sample;
   print(text(`Copied ${copies.join(", ")}.`, `For usage examples, run: quorate ${command} --help`));
 }
 
 function print(blocks: Blocks): void {
-  process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));
+  process.stdout.write(renderBlocksForTerminal(blocks, terminalAppearanceOf(process.stdout)));
 }
 
-function findExample(wanted: string): Example {
-  const available = examples();
+function findExample(wanted: string): BundledExample {
+  const available = bundledExamples();
   // The documentation refers to examples by path, as in scenarios/kind-laptop.yaml.
   const stem = wanted.replace(/^scenarios\//, "").replace(/\.yaml$/, "");
   const example = available.find(({ name }) => name === stem);
@@ -94,10 +98,10 @@ function copyFiles(
     path: join(folder, basename(source)),
     bytes: readFileSync(source),
   }));
-  const staged: AtomicFile[] = [];
+  const staged: AtomicFileWriter[] = [];
   try {
     for (const { path, bytes } of copies.filter((copy) => needsWriting(copy.path, copy.bytes, force))) {
-      const file = new AtomicFile(path);
+      const file = new AtomicFileWriter(path);
       staged.push(file);
       file.write(bytes);
       file.finish();

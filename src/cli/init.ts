@@ -3,20 +3,20 @@ import { type Command, Option } from "commander";
 import pc from "picocolors";
 import type { Platform } from "../catalog/platforms/index.ts";
 import { code, text } from "../report/document/document.ts";
-import { renderBlocks } from "../report/document/terminal.ts";
-import { appearanceOf, terminalWidthOf } from "../report/terminal/appearance.ts";
+import { renderBlocksForTerminal } from "../report/document/terminal.ts";
+import { terminalAppearanceOf, terminalWidthOf } from "../report/terminal/appearance.ts";
 import { createdScenarioView } from "../report/views/init.ts";
-import { shellWord } from "../text/shell-word.ts";
+import { quoteForShell } from "../text/shell-word.ts";
 import { UsageError } from "../usage-error.ts";
 import { requireEntryByName } from "./input/named-entry.ts";
 import { writeOutputFile } from "./running/write-file.ts";
-import { SAMPLES, type SampleName } from "./starters/samples.ts";
+import { SAMPLE_INPUT_FILES, type SampleInputName } from "./starters/samples.ts";
 
 interface InitArguments {
   readonly platform?: string;
   /** The name of the example to copy, or `true` if `--example` was given without a name. */
   readonly example?: string | true;
-  readonly sample?: SampleName;
+  readonly sample?: SampleInputName;
   readonly force?: boolean;
 }
 
@@ -37,7 +37,7 @@ export function register(program: Command): void {
         "--sample <command>",
         "copy sample input files for a command, or the tutorial, into this folder",
       )
-        .choices(Object.keys(SAMPLES))
+        .choices(Object.keys(SAMPLE_INPUT_FILES))
         .conflicts(["platform", "example"]),
     )
     .option("-f, --force", "overwrite existing files")
@@ -56,8 +56,8 @@ async function init(path: string | undefined, options: InitArguments): Promise<v
   const { platform, example, sample, force = false } = options;
   if (path === "") throw new UsageError("the file name is empty; specify a file, or - for standard output");
   if (example === undefined && sample === undefined) return writeStarter(path, platform, force);
-  const { copyExample, copySample, listExamples } = await import("./init-copy.ts");
-  if (sample !== undefined) copySample(sample, path, force);
+  const { copyExample, copySampleInputFiles, listExamples } = await import("./init-copy.ts");
+  if (sample !== undefined) copySampleInputFiles(sample, path, force);
   else if (typeof example === "string") copyExample(example, path, force);
   else listExamples(path);
 }
@@ -72,24 +72,24 @@ async function writeStarter(
   // anything else.
   if (wanted === undefined) throw new UsageError(await missingPlatformMessage(ALL_PLATFORMS, path));
   const platform = requireEntryByName("platform", wanted, ALL_PLATFORMS);
-  const { starterText } = await import("./starters/starter.ts");
+  const { starterScenarioYaml } = await import("./starters/starter.ts");
   const file = path ?? `${platform.name}.yaml`;
   if (file === STANDARD_OUTPUT) {
-    process.stdout.write(starterText(platform, "FILE"));
+    process.stdout.write(starterScenarioYaml(platform, "FILE"));
     return;
   }
-  writeOutputFile(file, starterText(platform, inComment(file)), force);
+  writeOutputFile(file, starterScenarioYaml(platform, inComment(file)), force);
   const notes = [
     `Created ${file}, a starter scenario for the ${platform.name} platform.`,
     "You can run it now, and then edit it to describe your own infrastructure.",
   ];
   const view = createdScenarioView(file, notes, ["validate", "run", "compare"]);
-  process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
+  process.stdout.write(renderBlocksForTerminal(view, terminalAppearanceOf(process.stdout)));
 }
 
 async function missingPlatformMessage(known: readonly Platform[], path: string | undefined): Promise<string> {
   const { platformsView } = await import("../report/views/catalog.ts");
-  const file = path === undefined ? "" : ` ${shellWord(path)}`;
+  const file = path === undefined ? "" : ` ${quoteForShell(path)}`;
   const blocks = [
     text("--platform is required; specify one of these platforms:"),
     platformsView(known),
@@ -99,7 +99,7 @@ async function missingPlatformMessage(known: readonly Platform[], path: string |
   ];
   // This text becomes an error message. Turn colors off, because `printError` would show the color codes as
   // literal text.
-  return renderBlocks(blocks, {
+  return renderBlocksForTerminal(blocks, {
     colors: pc.createColors(false),
     width: terminalWidthOf(process.stderr),
   }).trimEnd();
@@ -110,5 +110,5 @@ async function missingPlatformMessage(known: readonly Platform[], path: string |
  * end the comment, is replaced by a placeholder.
  */
 function inComment(file: string): string {
-  return /\p{Cc}/u.test(file) ? "FILE" : shellWord(file);
+  return /\p{Cc}/u.test(file) ? "FILE" : quoteForShell(file);
 }

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { loadLegacyJsonModule } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import { requireEntryByName } from "./input/named-entry.ts";
 
 export function register(program: Command): void {
@@ -42,11 +42,11 @@ async function platforms(
     return;
   }
   const { platformsView, platformView } = await import("../report/views/catalog.ts");
-  const { renderBlocks, renderTerminal } = await import("../report/document/terminal.ts");
-  const style = appearanceOf(process.stdout);
+  const { renderBlocksForTerminal, renderTerminal } = await import("../report/document/terminal.ts");
+  const style = terminalAppearanceOf(process.stdout);
   process.stdout.write(
     platform === undefined
-      ? renderBlocks(platformsView(ALL_PLATFORMS), style)
+      ? renderBlocksForTerminal(platformsView(ALL_PLATFORMS), style)
       : renderTerminal(platformView(platform, full), style),
   );
 }

@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Command } from "commander";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import { safeFileName } from "../storage/file-name.ts";
 import { version } from "../version.ts";
 import type { PlayStartOptions } from "./input/opening.ts";
@@ -40,15 +40,15 @@ const FOLDER = "results";
 
 async function play(paths: string[], options: PlayStartOptions & { readonly out?: string }): Promise<void> {
   const { readPlayStart } = await import("./input/opening.ts");
-  const { snapshotOf } = await import("../report/topology/snapshot.ts");
+  const { simulateTopologySnapshot } = await import("../report/topology/snapshot.ts");
   const { renderPlaygroundHtml } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
   const { importGapsLine } = await import("../report/views/import-gaps.ts");
-  const { text, warn } = await import("../report/document/document.ts");
-  const { renderBlocks } = await import("../report/document/terminal.ts");
+  const { text, warningToneLine } = await import("../report/document/document.ts");
+  const { renderBlocksForTerminal } = await import("../report/document/terminal.ts");
   const inputs = await Promise.all(paths.map((path) => readPlayStart(path, options)));
   const [{ model, opening, gaps }] = inputs;
-  const still = snapshotOf(model, opening.history, opening.at);
+  const still = simulateTopologySnapshot(model, opening.history, opening.at);
   const page = renderPlaygroundHtml(
     inputs.map((input) => input.opening),
     still,
@@ -57,8 +57,11 @@ async function play(paths: string[], options: PlayStartOptions & { readonly out?
   const file = options.out ?? inResults(`${safeFileName(model.name)}.html`);
   writeOutputFile(file, page);
   const warnings = new Set(inputs.flatMap((input) => input.opening.warning ?? []));
-  const blocks = [text(...[...warnings].map(warn), importGapsLine(gaps)), playView(file, still, opening.at)];
-  process.stdout.write(renderBlocks(blocks, appearanceOf(process.stdout)));
+  const blocks = [
+    text(...[...warnings].map(warningToneLine), importGapsLine(gaps)),
+    playView(file, still, opening.at),
+  ];
+  process.stdout.write(renderBlocksForTerminal(blocks, terminalAppearanceOf(process.stdout)));
   if (options.out === undefined) openInBrowser(file);
 }
 

@@ -6,8 +6,8 @@ import { withLegacyCommands } from "../compat/cli/index.ts";
 import { InputError } from "../input-error.ts";
 import { WorkerError } from "../runner/pool/worker-error.ts";
 import { version } from "../version.ts";
-import { addExamples } from "./examples.ts";
-import { addAllowFolder } from "./options/scenario.ts";
+import { addExamplesToHelp } from "./examples.ts";
+import { addAllowFolderOption } from "./options/scenario.ts";
 import { sanitizeOutputStreams } from "./running/guard-output.ts";
 import { printError } from "./running/print-error.ts";
 
@@ -68,8 +68,8 @@ async function createProgram(): Promise<Command> {
   for (const [heading, modules] of Object.entries(COMMANDS))
     for (const { register } of await Promise.all(modules)) register(program.commandsGroup(heading));
   program.helpCommand("help [command]", "print help for a command");
-  addAllowFolder(program);
-  addExamples(program);
+  addAllowFolderOption(program);
+  addExamplesToHelp(program);
   return program;
 }
 

@@ -3,17 +3,17 @@
 import type { Command } from "commander";
 import type { ReplaySource } from "../analysis/replay/source.ts";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
+import { defaultWorkerCount } from "../runner/pool/default-workers.ts";
 import type { ReplayOverview } from "../runner/replay/replay.ts";
 import type { SamplePath } from "../runner/replay/sample-path.ts";
 import type { RunWithOutages } from "../runner/replay/worst-outage.ts";
-import { storedCommand } from "../storage/folder/stored-command.ts";
+import { commandOfStoredResult } from "../storage/folder/stored-command.ts";
 import { formatCount, formatDuration } from "../text/format/format.ts";
 import { returnPeriodText } from "../text/format/return-period.ts";
 import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
-import { refuseBatch } from "./batch/stored.ts";
+import { refuseBatchFolder } from "./batch/stored.ts";
 import { parseIndex, parseSeed, parseSimulatedTime } from "./options/values.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { withProgress } from "./running/progress.ts";
@@ -78,16 +78,16 @@ importance sampling, an outage of a length expected about once in 1,000 years.
 A sweep stores no outages, so --worst simulates the design again to find one.`;
 
 async function replay(path: string, options: ReplayArguments): Promise<void> {
-  if (options.variant === undefined) await refuseBatch(path);
+  if (options.variant === undefined) await refuseBatchFolder(path);
   checkOptions(options);
-  const { replaySource } = await import("../analysis/replay/source.ts");
+  const { readReplaySource } = await import("../analysis/replay/source.ts");
   const { JSON_INCIDENT_LIMITS, TEXT_INCIDENT_LIMITS, selectForReplay } = await import(
     "../analysis/replay/selection.ts"
   );
   const { fidelityWarning, matchesStoredOutages } = await import("../analysis/replay/fidelity.ts");
   const source =
-    options.design === undefined && storedCommand(path) !== "sweep"
-      ? replaySource(path, options.seed, options.variant)
+    options.design === undefined && commandOfStoredResult(path) !== "sweep"
+      ? readReplaySource(path, options.seed, options.variant)
       : (await import("../analysis/replay/design.ts")).replaySourceOfDesign(path, options);
   const { samplePath, isSubstitute, isNew = false, ...found } = await findTarget(source, options);
   const overview = await simulate(source, samplePath, options.arrow);
@@ -129,7 +129,9 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
     return;
   }
   const { replayText } = await import("../report/views/replay.ts");
-  process.stdout.write(replayText(source.model, selection, { warning, notes }, appearanceOf(process.stdout)));
+  process.stdout.write(
+    replayText(source.model, selection, { warning, notes }, terminalAppearanceOf(process.stdout)),
+  );
 }
 
 /**
@@ -195,7 +197,7 @@ async function worstOfDesign(
 ): Promise<ReplayTarget> {
   const { tuneSamplingForDesign } = await import("../analysis/replay/design.ts");
   const plan = await withProgress(options.quiet, (show) =>
-    tuneSamplingForDesign(source, service, defaultWorkers(), (now) => show(now, "")),
+    tuneSamplingForDesign(source, service, defaultWorkerCount(), (now) => show(now, "")),
   );
   if (plan === undefined) return worstReplication(source, service, options);
   const { model, seed, replications: finished } = source;
@@ -243,7 +245,7 @@ async function worstReplication(
   const { replication, downtime, of } =
     run === undefined
       ? await withProgress(quiet, (show) =>
-          worstSimulatedReplication(model, seed, replications, service, defaultWorkers(), show),
+          worstSimulatedReplication(model, seed, replications, service, defaultWorkerCount(), show),
         )
       : await worstStoredReplication(run, service);
   if (replication === undefined) throw neverDown(service, of);
@@ -287,8 +289,8 @@ async function simulate(
   samplePath: SamplePath,
   arrow: string | undefined,
 ): Promise<ReplayOverview> {
-  const { overviewOf } = await import("../runner/replay/replay.ts");
-  if (arrow === undefined) return overviewOf(model, samplePath);
+  const { simulateReplayOverview } = await import("../runner/replay/replay.ts");
+  if (arrow === undefined) return simulateReplayOverview(model, samplePath);
   const { writeTimeline } = await import("../analysis/replay/timeline-file.ts");
   const metadata = { scenario: scenario.name, scenario_hash: scenario.sha256, version: version() };
   return writeTimeline(arrow, model, samplePath, metadata);

@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import type { PrintableRun } from "../report/views/run/output.ts";
-import { shellWord } from "../text/shell-word.ts";
+import { quoteForShell } from "../text/shell-word.ts";
 import { startBatch } from "./batch/start.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import { type CompiledInputScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
@@ -10,18 +10,22 @@ import {
   checkRunOptions,
   EXIT_OBJECTIVE_MISSED,
   missesObjective,
-  overridesOf,
   type RunArguments,
   runOptionsOf,
+  scenarioOverridesOf,
   withRunOptions,
 } from "./options/run.ts";
-import { createSetOption, parseSetOverrides, warnOfMisspelledSettings } from "./options/scenario.ts";
+import {
+  createScenarioOverrideOption,
+  parseSetOverrides,
+  warnOfMisspelledSettings,
+} from "./options/scenario.ts";
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
 import { writeHtmlReports } from "./running/pages.ts";
 import { withProgress } from "./running/progress.ts";
-import { render } from "./running/render.ts";
+import { renderForStdout } from "./running/render.ts";
 import { executeRunShard } from "./running/shard.ts";
 
 export function register(program: Command): void {
@@ -29,7 +33,7 @@ export function register(program: Command): void {
     .command("run")
     .description("estimate the availability of each service, and check its SLO")
     .argument("<file|folder...>", "scenario files, or folders of them");
-  withRunOptions(command.option(...VARIANT_OPTION).addOption(createSetOption()), OUT)
+  withRunOptions(command.option(...VARIANT_OPTION).addOption(createScenarioOverrideOption()), OUT)
     .addHelpText("after", HELP)
     .action(run);
 }
@@ -56,7 +60,12 @@ async function run(
   const found = await scenarioFilesIn(paths);
   const settings = await parseSetOverrides(options);
   const scenarios = (
-    await readScenarios(found.files, { ...settings, ...overridesOf(options) }, { variant }, options.set)
+    await readScenarios(
+      found.files,
+      { ...settings, ...scenarioOverridesOf(options) },
+      { variant },
+      options.set,
+    )
   ).map((read) => withMetricsOnly(read, options.metricsOnly));
   for (const { resolved } of scenarios) await warnOfMisspelledSettings(resolved);
   checkRunOptions(
@@ -106,8 +115,8 @@ async function formatRun(
   const { replayHint, runOutput } = await import("../report/views/run/output.ts");
   const hasVariants = planned.variants.length > 0 && options.variant === undefined;
   const hints = [
-    ...(hasVariants ? [`Next: quorate compare ${shellWord(planned.label)}`] : replayHint(run)),
+    ...(hasVariants ? [`Next: quorate compare ${quoteForShell(planned.label)}`] : replayHint(run)),
     ...(options.report ? [] : [`Results: ${folder}`]),
   ];
-  return render(runOutput(run, hints, options), options);
+  return renderForStdout(runOutput(run, hints, options), options);
 }

@@ -8,7 +8,7 @@ export function register(program: Command): void {
       "print the JSON Schema (draft 2020-12) for scenario files, for completion and validation in editors",
     )
     .action(async () => {
-      const { jsonSchema } = await import("../scenario/index.ts");
-      process.stdout.write(`${JSON.stringify(jsonSchema(), null, 2)}\n`);
+      const { scenarioJsonSchema } = await import("../scenario/index.ts");
+      process.stdout.write(`${JSON.stringify(scenarioJsonSchema(), null, 2)}\n`);
     });
 }

@@ -4,7 +4,7 @@ import type { PreparedSizing, SizeInputs } from "../analysis/size/question.ts";
 import { PRODUCTION_SETUPS } from "../catalog/production.ts";
 import { readScenarios } from "./input/scenarios.ts";
 import { type SearchArguments, withSearchOptions } from "./options/search.ts";
-import { parseCores, parseShareUpTo, parseSizeText } from "./options/values.ts";
+import { parseCores, parsePercentageUpTo, parseSizeText } from "./options/values.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
 
@@ -26,7 +26,9 @@ export function register(program: Command): void {
     .option("--host-cpu <cores>", "cores of each target host (default: as today)", parseCores)
     .option("--host-memory <size>", "memory of each target host (default: as today)", parseSizeText)
     .option("--host-disk <size>", "raw disk capacity of each target host (default: as today)", parseSizeText)
-    .option("--growth <percentage>", "added load and data, such as 20%", (text) => parseShareUpTo(text, 1000))
+    .option("--growth <percentage>", "added load and data, such as 20%", (text) =>
+      parsePercentageUpTo(text, 1000),
+    )
     .option(
       "--vcpu-ratio <ratio>",
       "most vCPUs per thread after a failure (default: 4, or today's if higher)",
@@ -35,7 +37,7 @@ export function register(program: Command): void {
     .option(
       "--headroom <percentage>",
       "CPU, memory and disk that stay free after a failure (default: 0%)",
-      (text) => parseShareUpTo(text, 90),
+      (text) => parsePercentageUpTo(text, 90),
     )
     .addOption(
       new Option(

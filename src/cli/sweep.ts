@@ -2,7 +2,7 @@
 
 import { type Command, Option } from "commander";
 import { hasSweepResult, type SweepOutcome } from "../analysis/sweep/outcome.ts";
-import { type SweepSamplingOptions, sweepPlanFromOptions } from "../analysis/sweep/sampling-choice.ts";
+import { designMethodFromOptions, type SweepSamplingOptions } from "../analysis/sweep/sampling-choice.ts";
 import type { SweptScenario } from "../analysis/sweep/scenarios.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
@@ -10,7 +10,7 @@ import { interruptedRunDocument } from "../report/views/interrupted-run.ts";
 import type { Shard } from "../runner/checkpoints/job.ts";
 import type { StoredSweepRequest } from "../runner/checkpoints/request.ts";
 import type { SamplingMethod } from "../runner/method.ts";
-import { defaultWorkers } from "../runner/pool/default-workers.ts";
+import { defaultWorkerCount } from "../runner/pool/default-workers.ts";
 import type { Progress } from "../runner/pool/progress.ts";
 import { REQUEST_FILE } from "../storage/run-folder.ts";
 import { decodeText } from "../text/decode.ts";
@@ -21,8 +21,8 @@ import { scenarioFilesIn } from "./input/scenario-files.ts";
 import {
   checkRunOptions,
   EXIT_OBJECTIVE_MISSED,
-  overridesOf,
   precisionGoalOf,
+  scenarioOverridesOf,
   withRunSizeOptions,
   withSimulationOptions,
 } from "./options/run.ts";
@@ -33,7 +33,7 @@ import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./
 import { writeHtmlReports } from "./running/pages.ts";
 import { printNote } from "./running/print-error.ts";
 import { type ShowProgress, withProgress } from "./running/progress.ts";
-import { render } from "./running/render.ts";
+import { renderForStdout } from "./running/render.ts";
 import { executeShard } from "./running/shard.ts";
 
 interface SweepArguments extends SweepSamplingOptions {
@@ -138,10 +138,10 @@ async function sweep(
 ): Promise<void> {
   const { set = [], select, indifference, out, seed, variant = [] } = options;
   checkRunOptions(options);
-  const plan = sweepPlanFromOptions(options, options.designs !== undefined);
+  const plan = designMethodFromOptions(options, options.designs !== undefined);
   const { files } = await scenarioFilesIn(paths);
   const { readSweptScenarios } = await import("./input/swept-scenarios.ts");
-  const scenarios = await readSweptScenarios(files, variant, overridesOf(options));
+  const scenarios = await readSweptScenarios(files, variant, scenarioOverridesOf(options));
   if (set.length === 0 && options.designs === undefined && scenarios.length === 1)
     throw new UsageError(
       "--set is required; specify a parameter to vary, such as --set clusters.prod.hosts.esx.count=8,12,16, a table with --designs, or several files or variants",
@@ -170,8 +170,8 @@ export async function sweepAndReport(
   options: SweepArguments,
 ): Promise<void> {
   const { requestedSweep } = await import("../analysis/sweep/request.ts");
-  const { runSweep, sweepShard } = await import("../analysis/sweep/run-sweep.ts");
-  const { seed, method, replications, confidence, workers = defaultWorkers(), shard, resumes } = options;
+  const { runSweep, runAndSaveSweepShard } = await import("../analysis/sweep/run-sweep.ts");
+  const { seed, method, replications, confidence, workers = defaultWorkerCount(), shard, resumes } = options;
   const { sweep, note } = requestedSweep(scenarios, request, seed, options.designs ?? REQUEST_FILE);
   if (note !== undefined) printNote(note);
   const label = `${formatCount(sweep.design.points.length)} designs: `;
@@ -191,7 +191,7 @@ export async function sweepAndReport(
   });
   if (shard !== undefined)
     return executeShard(shard, options, (...args) =>
-      sweepShard(sweep, { ...sweepOptions(...args), part: shard }),
+      runAndSaveSweepShard(sweep, { ...sweepOptions(...args), part: shard }),
     );
   const folder = folderOf();
   const interrupt = installInterruptHandlers(options);
@@ -227,8 +227,10 @@ async function formatOutcome(outcome: SweepOutcome, { json, full }: SweepArgumen
   }
   const { sweep, options, replaced } = outcome;
   if (!hasSweepResult(outcome))
-    return render(interruptedRunDocument(sweep.scenarios[0].title, options.folder));
-  const { sweepDataOf } = await import("../report/read/sweep.ts");
+    return renderForStdout(interruptedRunDocument(sweep.scenarios[0].title, options.folder));
+  const { sweepReportDataOf } = await import("../report/read/sweep.ts");
   const { sweepSummary } = await import("../report/views/sweep/summary.ts");
-  return render(sweepSummary(sweepDataOf(outcome), { folder: options.folder, replaced, full }));
+  return renderForStdout(
+    sweepSummary(sweepReportDataOf(outcome), { folder: options.folder, replaced, full }),
+  );
 }

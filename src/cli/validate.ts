@@ -1,12 +1,12 @@
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
-import { appearanceOf } from "../report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import type { ValidScenario } from "../report/views/validate.ts";
 import type { Problem } from "../scenario/index.ts";
 import type { ScenarioWarning } from "../warnings/warnings.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import {
-  createSetOption,
+  createScenarioOverrideOption,
   parseSetOverrides,
   refuseMultiValueSettings,
   warnOfMisspelledSettings,
@@ -20,7 +20,7 @@ export function register(program: Command): void {
     .description("check scenario files and report their capacity, defaults and warnings")
     .argument("<file|folder...>", "scenario files, or folders of them")
     .option(...VARIANT_OPTION)
-    .addOption(createSetOption())
+    .addOption(createScenarioOverrideOption())
     .option("--json", "print the results as JSON")
     .addHelpText("after", HELP)
     .action(validate);
@@ -36,14 +36,14 @@ async function validate(
 ): Promise<void> {
   const { files, skipped, hasFolder } = await scenarioFilesIn(paths);
   const { ScenarioError } = await import("../scenario/index.ts");
-  const { scenarioText } = await import("../scenario/input-files.ts");
+  const { readScenarioText } = await import("../scenario/input-files.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
-  const { validateViews } = await import("../report/views/validate.ts");
+  const { validationOutput } = await import("../report/views/validate.ts");
   const scenarios = [];
   const valid: ValidScenario[] = [];
   for (const file of files) {
     try {
-      const text = scenarioText(file);
+      const text = readScenarioText(file);
       const contents = await contentsOf(file, text, variant, await parseSetOverrides({ set }));
       scenarios.push(contents);
       valid.push(contents);
@@ -57,7 +57,7 @@ async function validate(
   }
   const views = json
     ? []
-    : validateViews(valid).map((view) => renderTerminal(view, appearanceOf(process.stdout)));
+    : validationOutput(valid).map((view) => renderTerminal(view, terminalAppearanceOf(process.stdout)));
   process.stdout.write(
     json ? jsonText({ version: 1, scenarios, ...(hasFolder && { skipped }) }) : views.join("\n"),
   );
@@ -73,18 +73,24 @@ async function contentsOf(
   only: string | undefined,
   changes: Record<string, unknown>,
 ) {
-  const { collectOrThrow, compile, notesOnDefaults, parseVariants, scenarioHash, defaultRates } =
-    await import("../scenario/index.ts");
+  const {
+    runAllOrThrowProblems,
+    compile,
+    notesOnDefaults,
+    parseVariants,
+    scenarioHash,
+    defaultFailureRates,
+  } = await import("../scenario/index.ts");
   const { parseVariant } = await import("../scenario/load/single-variant.ts");
   const { importGapWarnings } = await import("../warnings/import-gaps.ts");
-  const { overrideWarning, suspectOverrides } = await import("../warnings/override-paths.ts");
+  const { suspectOverrideWarning, suspectOverrides } = await import("../warnings/override-paths.ts");
   const { withVariantLabel, warningGroupKey } = await import("../warnings/warning.ts");
   const { singlePointWarnings } = await import("../warnings/single-points/single-point-warnings.ts");
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file, changes) : [parseVariant(text, file, only, changes)];
-  const { capacityOf, largestHostLosses } = await import("../warnings/capacity.ts");
+  const { clusterCapacityAndDemand, impactsOfLosingLargestHost } = await import("../warnings/capacity.ts");
   const { plainWarning, scenarioWarnings } = await import("../warnings/warnings.ts");
-  const [model, ...models] = collectOrThrow(
+  const [model, ...models] = runAllOrThrowProblems(
     [resolved, ...variants].map((scenario) => () => compile(scenario)),
   );
   await warnOfMisspelledSettings(resolved);
@@ -100,7 +106,7 @@ async function contentsOf(
     ),
   );
   const singlePoints = singlePointWarnings(model);
-  const losses = largestHostLosses(model);
+  const losses = impactsOfLosingLargestHost(model);
   return {
     file,
     valid: true,
@@ -114,15 +120,15 @@ async function contentsOf(
     services: model.services.length,
     variants: resolved.variants,
     clusters: model.clusters.map((cluster, i) => ({
-      ...capacityOf(model, cluster),
+      ...clusterCapacityAndDemand(model, cluster),
       without: losses[i],
     })),
-    defaults: defaultRates(resolved),
+    defaults: defaultFailureRates(resolved),
     notes: notesOnDefaults(resolved, variants),
     shared_fates: singlePoints.map(({ message }) => message),
     warnings: [...warnings, ...variantWarnings].map(asProblem),
     diagnostics: [
-      ...suspectOverrides(resolved).map(overrideWarning),
+      ...suspectOverrides(resolved).map(suspectOverrideWarning),
       ...warnings.map((warning) => plainWarning(warning)),
       ...variantWarnings.map((warning) => withVariantLabel(plainWarning(warning), warning.variant)),
       ...singlePoints,

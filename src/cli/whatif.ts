@@ -5,7 +5,7 @@ import { jsonText } from "../report/json/text.ts";
 import { secondsSince } from "../runner/pool/progress.ts";
 import { UsageError } from "../usage-error.ts";
 import { EXIT_OBJECTIVE_MISSED } from "./options/run.ts";
-import { parseRollStepSize, parseTolerance } from "./options/values.ts";
+import { parseNonNegativeDuration, parseRollStepSize } from "./options/values.ts";
 import { withProgress } from "./running/progress.ts";
 
 interface WhatIfArguments {
@@ -48,7 +48,7 @@ export function register(program: Command): void {
     .option(
       "--tolerate <duration>",
       "accept each interruption up to this length; unlike in compare, this is not a downtime per year",
-      parseTolerance,
+      parseNonNegativeDuration,
     )
     .option(
       "--ignore <pattern>",
@@ -82,7 +82,7 @@ Examples:
 async function whatif(files: readonly string[], options: WhatIfArguments): Promise<void> {
   const api = await import("../api/whatif.ts");
   const { whatifTableView, whatifView } = await import("../report/views/whatif.ts");
-  const { render } = await import("./running/render.ts");
+  const { renderForStdout } = await import("./running/render.ts");
   const { json, markdown = false, quiet, drain, reboot, fail, roll, parallel } = options;
   const started = performance.now();
   const reporting = <T>(
@@ -99,12 +99,12 @@ async function whatif(files: readonly string[], options: WhatIfArguments): Promi
     const answer = await reporting(" parts of the roll and its search", (onProgress) =>
       api.whatif(files, { ...options, onProgress }),
     );
-    process.stdout.write(json ? jsonText(answer) : render(whatifView(answer, view), options));
+    process.stdout.write(json ? jsonText(answer) : renderForStdout(whatifView(answer, view), options));
     if (answer.verdict !== "safe") process.exitCode = EXIT_OBJECTIVE_MISSED;
     return;
   }
   const table = await reporting(" drains, failures and reboots", (onProgress) =>
     api.whatifTable(files, onProgress, options),
   );
-  process.stdout.write(json ? jsonText(table) : render(whatifTableView(table, view), options));
+  process.stdout.write(json ? jsonText(table) : renderForStdout(whatifTableView(table, view), options));
 }

@@ -3,12 +3,12 @@
  * as one that the scenario scripts for that moment.
  *
  * The simulation needs two things:
- * - A model from `withInjectionPoints`, which lets any host, instance or failure domain be failed on demand.
+ * - A model from `withInjectableFailures`, which lets any host, instance or failure domain be failed on demand.
  * - The option `conditions: true`, which records the status changes that a preview reads.
  *
  * Parameters named `part` are component indices.
  */
-import { isInService } from "../model/moment.ts";
+import { isComponentServing } from "../model/moment.ts";
 import type { Simulation } from "./simulation.ts";
 
 /** The predicted downtime that a user action, such as injecting a failure, causes one service. */
@@ -124,7 +124,7 @@ export class FaultInjector {
     changes.parts.forEach((part, row) => {
       if (part < parts.firstService) return;
       const outcome = outcomes[part - parts.firstService];
-      outcome.lasts = !isInService(changes, row);
+      outcome.lasts = !isComponentServing(changes, row);
       outcome.down += (outcome.lasts ? 1 : -1) * (until - changes.times[row]);
     });
     return outcomes;

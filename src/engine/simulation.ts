@@ -4,26 +4,26 @@
  * mechanisms react to events, and startup.ts what happens at time 0.
  */
 
-import type { Snapshot } from "../kernel/arrays.ts";
+import type { StateArraysSnapshot } from "../kernel/arrays.ts";
 import type { Distribution } from "../kernel/distributions.ts";
 import { Engine } from "../kernel/engine.ts";
 import { type LoopHooks, runUntil } from "../kernel/event-loop.ts";
 import { NONE } from "../kernel/none.ts";
-import { Runaway } from "../kernel/runaway.ts";
+import { RunawaySimulationError } from "../kernel/runaway.ts";
 import type { Model } from "../model/model.ts";
 import type { Moment, MomentChanges } from "../model/moment.ts";
-import { Parts } from "../model/parts.ts";
+import { ComponentNumbering } from "../model/parts.ts";
 import { FailureSourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { DisplayStatusTracker } from "./attribution/conditions.ts";
-import { consequences } from "./consequences/index.ts";
+import { orderedEventHandlers } from "./consequences/index.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
-import type { Context } from "./mechanisms/context.ts";
+import type { MechanismContext } from "./mechanisms/context.ts";
 import { connectListeners, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
 import { Events } from "./mechanisms/events.ts";
 import { createIsUp } from "./mechanisms/is-up.ts";
 import { InitialPlacementSampler } from "./mechanisms/placement/placement-draws.ts";
-import { checkVolumes } from "./mechanisms/storage/volume-invariants.ts";
+import { checkVolumeInvariants } from "./mechanisms/storage/volume-invariants.ts";
 import { Observers, type ObserversSnapshot } from "./observers/observers.ts";
 import { scheduleInitialEvents, startAllComponents } from "./startup.ts";
 import { FailureOnDemandChances } from "./state/chances.ts";
@@ -33,7 +33,7 @@ import { ClusterState } from "./state/state.ts";
 import { kubernetesTimelineHandlers } from "./timeline/kubernetes.ts";
 import { overloadTimelineHandlers } from "./timeline/overload.ts";
 import { siteTimelineHandlers } from "./timeline/sites.ts";
-import { Timeline } from "./timeline/timeline.ts";
+import { TimelineRecorder } from "./timeline/timeline.ts";
 import { whyUnplaced } from "./timeline/unplaced.ts";
 
 export interface SimulationOptions {
@@ -58,7 +58,7 @@ export interface SimulationOptions {
    * extension can still allocate state and timers.
    */
   readonly extension?: (
-    context: Context,
+    context: MechanismContext,
     mechanisms: Mechanisms,
     causeOf: (incident: number) => number,
   ) => SimulationExtension;
@@ -75,18 +75,18 @@ export interface SimulationExtension {
 }
 
 export interface SimulationSnapshot {
-  readonly arrays: Snapshot;
-  readonly counts: Snapshot;
+  readonly arrays: StateArraysSnapshot;
+  readonly counts: StateArraysSnapshot;
   readonly observed: ObserversSnapshot;
   readonly timeline: readonly number[];
 }
 
 export class Simulation {
-  readonly context: Context;
+  readonly context: MechanismContext;
   private readonly engine = new Engine();
   readonly mechanisms: Mechanisms;
   private readonly observers: Observers;
-  private readonly timeline: Timeline | undefined;
+  private readonly timeline: TimelineRecorder | undefined;
   private readonly conditions: DisplayStatusTracker | undefined;
   /**
    * An event dispatcher that notifies only the listeners that record results, so the simulated system does
@@ -98,7 +98,7 @@ export class Simulation {
    * event, such as a failure or maintenance, together with its consequences.
    */
   private readonly incidents: Int32Array;
-  private readonly initialCounts: Snapshot;
+  private readonly initialCounts: StateArraysSnapshot;
   private readonly placements: InitialPlacementSampler;
   private readonly isListedOrder: boolean;
   private readonly hooks: LoopHooks | undefined;
@@ -107,7 +107,11 @@ export class Simulation {
     const engine = this.engine;
     const state = new ClusterState(model, engine);
     const path = new CurrentSamplePath(engine.arrays, model.clusters.length);
-    const [parts, sources, events] = [new Parts(model), new FailureSourceNumbers(model), new Events()];
+    const [parts, sources, events] = [
+      new ComponentNumbering(model),
+      new FailureSourceNumbers(model),
+      new Events(),
+    ];
     this.context = {
       model,
       engine,
@@ -121,7 +125,7 @@ export class Simulation {
     const { context } = this;
     this.mechanisms = createMechanisms(context);
     this.observers = new Observers(context, this.mechanisms.volumes, options.migrations ?? false);
-    this.timeline = options.timeline ? new Timeline(context) : undefined;
+    this.timeline = options.timeline ? new TimelineRecorder(context) : undefined;
     const conditions = options.conditions
       ? new DisplayStatusTracker(context, this.observers.reasons, this.mechanisms.degradation)
       : undefined;
@@ -170,7 +174,7 @@ export class Simulation {
     ].flat();
     const recorders = [incidentNumbering, ...optional, ...this.observers.listeners, ...others];
     connectListeners(this.recordOnly, recorders);
-    connectListeners(context.events, [...recorders, ...consequences(context, mechanisms)]);
+    connectListeners(context.events, [...recorders, ...orderedEventHandlers(context, mechanisms)]);
   }
 
   /**
@@ -223,14 +227,16 @@ export class Simulation {
 
   /**
    * Simulates up to `time`, in seconds, unless an extension stops it sooner, and returns the number of
-   * events. Throws `Runaway` if the simulation would never reach that time.
+   * events. Throws `RunawaySimulationError` if the simulation would never reach that time.
    */
   advance(time: number): number {
     const { queue, timers } = this.engine;
     try {
       return runUntil(queue, time, timers.handlers, timers.kinds, timers.subjects, this.hooks);
     } catch (error) {
-      throw error instanceof Runaway ? new Runaway(`${this.context.model.name}: ${error.message}`) : error;
+      throw error instanceof RunawaySimulationError
+        ? new RunawaySimulationError(`${this.context.model.name}: ${error.message}`)
+        : error;
     }
   }
 
@@ -345,6 +351,6 @@ export class Simulation {
 
   private check(): void {
     checkInvariants(this.context);
-    checkVolumes(this.context, this.mechanisms.volumes);
+    checkVolumeInvariants(this.context, this.mechanisms.volumes);
   }
 }

@@ -6,15 +6,19 @@
 import { builtInCauseIndex } from "../model/parts.ts";
 import { outermostFirst } from "../model/structure/nesting.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
-import type { Context } from "./mechanisms/context.ts";
+import type { MechanismContext } from "./mechanisms/context.ts";
 import type { Events } from "./mechanisms/events.ts";
-import { LOST } from "./state/phases.ts";
+import { INSTANCE_LOST } from "./state/phases.ts";
 
 /**
  * Starts all components at the beginning of a simulation. Any that cannot start are reported only through
  * `recordOnly`, which records them as down without triggering the platform's reaction to a failure.
  */
-export function startAllComponents(context: Context, mechanisms: Mechanisms, recordOnly: Events): void {
+export function startAllComponents(
+  context: MechanismContext,
+  mechanisms: Mechanisms,
+  recordOnly: Events,
+): void {
   const { model, parts, events } = context;
   const { hosts, quorums, detection, services } = mechanisms;
   mechanisms.volumes.replicas.drawPlacement();
@@ -67,13 +71,13 @@ function bringUpInstance({ instances, nesting, volumes }: Mechanisms, instance: 
  * per affected cluster, with the cause "not yet started".
  */
 function queueUnplaced(
-  { model, state, parts, events }: Context,
+  { model, state, parts, events }: MechanismContext,
   { restart, kubernetes }: Mechanisms,
   recordOnly: Events,
 ): void {
   const cause = builtInCauseIndex(model, "not yet started");
   model.clusters.forEach(({ instances }, cluster) => {
-    const unplaced = instances.filter((instance) => state.phase[instance] === LOST);
+    const unplaced = instances.filter((instance) => state.phase[instance] === INSTANCE_LOST);
     if (unplaced.length > 0) events.incidentOpened(cause, parts.firstCluster + cluster);
     for (const instance of unplaced) {
       recordOnly.instanceLost(instance);

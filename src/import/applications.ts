@@ -28,7 +28,7 @@ export interface InventoryService {
    * if the evidence is weak.
    */
   readonly quorumGuess?: string;
-  readonly define?: ServiceDefinition;
+  readonly define?: ServiceKeysBuilder;
   readonly calls: Map<InventoryService, InventoryCall>;
   /**
    * True if the service gets its scenario name after all other services. In a name clash, this service is
@@ -61,7 +61,7 @@ export function isEntryPoint({ members }: InventoryService): boolean {
 }
 
 /** Returns a service's keys in scenario syntax, given the names of its pods and of the Kubernetes API. */
-export type ServiceDefinition = (names: {
+export type ServiceKeysBuilder = (names: {
   podsOf(ids: readonly number[]): string;
   nameOf(service: InventoryService): string | undefined;
   api?: string;

@@ -5,14 +5,14 @@ import {
   sampledPlacements,
 } from "../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
-import type { Part } from "../model/services.ts";
-import { majority } from "../model/structure/terms.ts";
+import type { ComponentRef } from "../model/services.ts";
+import { majoritySize } from "../model/structure/terms.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
-import { asMap, isMap, type KeyPath, pathText, type RawMap, valueAt } from "../scenario/paths.ts";
+import { asMap, formatKeyPath, isMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
 import { sumBy } from "../statistics/sum.ts";
-import { formatCount, pluralize } from "../text/format/format.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { nameList } from "../text/format/name-list.ts";
+import { formatCount, formatCountWithNoun } from "../text/format/format.ts";
+import { groupByKey } from "../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../text/format/name-list.ts";
 import {
   type SinglePointOfFailure,
   singlePointsOfFailure,
@@ -50,7 +50,7 @@ const DESCRIPTIVE_KEYS = ["vms", "gaps", "exported"];
  * `known` describe changes that were already found, and come first in the result. An imported value that the
  * scenario overrides does not count as changed.
  */
-export function changesBetween(
+export function changesBetweenImports(
   before: ImportSnapshot,
   now: ImportSnapshot,
   known: readonly string[] = [],
@@ -132,7 +132,7 @@ function significantDisks({ hosts, groups, stores }: Model): unknown[] {
 }
 
 /** Describes every key that differs between two versions of a scenario, except where instances start. */
-export function editsBetween(
+export function describeScenarioEdits(
   before: ImportSnapshot,
   now: ImportSnapshot,
   renamed: readonly { readonly from: string; readonly to: string }[] = [],
@@ -148,9 +148,9 @@ export function editsBetween(
       [a, b],
     ].map(([one, other]) => (isOfEntries ? without(Object.keys(one), Object.keys(other)) : []));
     return [
-      ...added.map((key) => `${pathText([...path, key])} was added.`),
-      ...removed.map((key) => `${pathText([...path, key])} was removed.`),
-      ...changedKeys(pathText(path) || "scenario", a, b, [
+      ...added.map((key) => `${formatKeyPath([...path, key])} was added.`),
+      ...removed.map((key) => `${formatKeyPath([...path, key])} was removed.`),
+      ...changedKeys(formatKeyPath(path) || "scenario", a, b, [
         ...nested.map(([key]) => key),
         ...added,
         ...removed,
@@ -183,13 +183,13 @@ export function newSinglePointMessages(before: Model, now: Model, exempt?: Reado
   const [old, current] = [before, now].map((model) => {
     const points = new SinglePointFinder(model);
     const placements = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE);
-    const kindsOf = (members: readonly Part[]) =>
+    const kindsOf = (members: readonly ComponentRef[]) =>
       placements.flatMap((placement) =>
-        grouped(
+        groupByKey(
           members.flatMap((member) => points.of(member, placement, false)),
           (point) => point,
         ).flatMap(([point, lost]) =>
-          members.length - lost.length < majority(members.length)
+          members.length - lost.length < majoritySize(members.length)
             ? [model.domains[point]?.level ?? "host"]
             : [],
         ),
@@ -232,12 +232,12 @@ function singlePointChanges(before: Model, now: Model): string[] {
       (candidate) =>
         !others.some((other) => other.point === candidate.point && other[key] === candidate[key]),
     );
-    return grouped(only, ({ isPlace, loss }) => `${isPlace} ${loss}`).map(([, same]) => {
+    return groupByKey(only, ({ isPlace, loss }) => `${isPlace} ${loss}`).map(([, same]) => {
       const [{ isPlace, loss }] = same;
       const [singular, plural] = isPlace
         ? [`${when} holds`, `${when} each hold`]
         : [`is ${when} a dependency of`, `are ${when} each a dependency of`];
-      return `${nameList(
+      return `${formatAbridgedNameList(
         same.map(({ point }) => point),
         NAMES_MAX,
       )} ${same.length > 1 ? plural : singular} ${loss}.`;
@@ -254,7 +254,7 @@ function without(names: readonly string[], others: readonly string[]): string[] 
 function describeNames(names: readonly string[], noun: string, change: string): string[] {
   return names.length === 0
     ? []
-    : [`${pluralize(names.length, noun)} ${change}: ${nameList(names, NAMES_MAX)}.`];
+    : [`${formatCountWithNoun(names.length, noun)} ${change}: ${formatAbridgedNameList(names, NAMES_MAX)}.`];
 }
 
 function addedAndRemoved(noun: string, [before, now]: readonly string[][]): string[] {
@@ -378,7 +378,7 @@ function moves(before: Model, now: Model): string[] {
         : beginsOn.map((host) => ({ group: groups[group].name, host: hosts[host].name })),
     );
     return new Map(
-      grouped(placements, ({ group }) => group).map(([group, groupPlacements]) => [
+      groupByKey(placements, ({ group }) => group).map(([group, groupPlacements]) => [
         group,
         groupPlacements.map(({ host }) => host.slice(host.indexOf("/") + 1)),
       ]),
@@ -396,7 +396,7 @@ function moves(before: Model, now: Model): string[] {
     return count === 0
       ? []
       : [
-          `${group}: ${pluralize(count, workloads.has(group) ? "pod" : "VM")} moved from ${nameList(from, NAMES_MAX)} to ${nameList(to, NAMES_MAX)}.`,
+          `${group}: ${formatCountWithNoun(count, workloads.has(group) ? "pod" : "VM")} moved from ${formatAbridgedNameList(from, NAMES_MAX)} to ${formatAbridgedNameList(to, NAMES_MAX)}.`,
         ];
   });
 }
@@ -430,7 +430,7 @@ function newlyLocated(before: Model, now: Model): string[] {
  * Returns whether the only change is that the starting hosts of VMs have become known. Changes to single
  * points of failure are allowed too, because they follow from those hosts.
  */
-export function onlyRevealStartingHosts(
+export function isOnlyChangeKnownStartingHosts(
   changes: readonly ImportChange[],
   before: Model,
   now: Model,

@@ -5,31 +5,31 @@ import {
   sampledPlacements,
 } from "../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../model/model.ts";
-import { MODEL_LIMITS } from "../scenario/compile/limits.ts";
+import { MODEL_SIZE_LIMITS } from "../scenario/compile/limits.ts";
 import { compile, parseScenario, ScenarioError } from "../scenario/index.ts";
 import { SCENARIO_BYTES_MAX } from "../scenario/input-files.ts";
 import { diagnosticCodeOf } from "../scenario/load/problems.ts";
 import { MB } from "../scenario/load/read-file.ts";
-import { TOKEN_LIMIT_TEXT } from "../scenario/load/yaml.ts";
+import { YAML_TOKENS_MAX_TEXT } from "../scenario/load/yaml.ts";
 import { sumBy } from "../statistics/sum.ts";
-import { pluralize } from "../text/format/format.ts";
+import { formatCountWithNoun } from "../text/format/format.ts";
 import { UsageError } from "../usage-error.ts";
-import { LIVE_FORMATS } from "./formats/index.ts";
+import { WHATIF_IMPORT_FORMATS } from "./formats/index.ts";
 import { noteUnmatchedCalls } from "./formats/observed-calls.ts";
 import type { InventoryCluster } from "./inventory.ts";
 import { joinCeph } from "./join/ceph.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillMissingSizes } from "./join/gaps.ts";
-import { completeMemoryUse } from "./join/memory-use.ts";
+import { fillMissingMemoryUse } from "./join/memory-use.ts";
 import { joinNodes } from "./join/nodes.ts";
-import { assignHostLocations, notePartialPlaces } from "./join/places.ts";
+import { assignHostLocations, noteIncompleteHostLocations } from "./join/places.ts";
 import { assignScenarioPriorities } from "./join/priorities.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
 import { recordHostSizeLimits } from "./join/widths.ts";
 import { joinWitnesses } from "./join/witnesses.ts";
-import { readFiles } from "./read-files.ts";
+import { readInventoryFiles } from "./read-files.ts";
 import { ESTATE_FILE, type Estate, writeEstate } from "./write/estate.ts";
-import { RELAXATION_FACTORS } from "./write/limits.ts";
+import { OVERCOMMIT_RETRY_FACTORS } from "./write/limits.ts";
 
 const IN_PARTS = "split the inventory and import each part separately";
 
@@ -46,7 +46,7 @@ export async function importEstate(files: readonly string[], isAnonymous = false
         `${ESTATE_FILE} would exceed the ${SCENARIO_BYTES_MAX / MB} MB limit for a scenario file; ${IN_PARTS}`,
       );
     const tight = clustersWithUnplacedVms(estate).filter(
-      ({ relaxations }) => relaxations < RELAXATION_FACTORS.length - 1,
+      ({ relaxations }) => relaxations < OVERCOMMIT_RETRY_FACTORS.length - 1,
     );
     if (tight.length === 0) return estate;
     for (const cluster of tight) cluster.relaxations++;
@@ -55,14 +55,14 @@ export async function importEstate(files: readonly string[], isAnonymous = false
 
 function checkSize(clusters: readonly InventoryCluster[]): void {
   const sizes = [
-    [clusters.length, MODEL_LIMITS.clusters, "cluster"],
-    [sumBy(clusters, ({ hosts }) => hosts.length), MODEL_LIMITS.hosts, "host"],
-    [sumBy(clusters, ({ vms }) => vms.length), MODEL_LIMITS.instances, "running VM"],
+    [clusters.length, MODEL_SIZE_LIMITS.clusters, "cluster"],
+    [sumBy(clusters, ({ hosts }) => hosts.length), MODEL_SIZE_LIMITS.hosts, "host"],
+    [sumBy(clusters, ({ vms }) => vms.length), MODEL_SIZE_LIMITS.instances, "running VM"],
   ] as const;
   for (const [count, limit, word] of sizes)
     if (count > limit)
       throw new UsageError(
-        `the files list ${pluralize(count, word)}, but a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
+        `the files list ${formatCountWithNoun(count, word)}, but a scenario may have at most ${limit.toLocaleString("en-US")}; ${IN_PARTS}`,
       );
 }
 
@@ -90,7 +90,7 @@ export function compileEstate(text: string): Model {
     const { path, message } = problem;
     if (diagnosticCodeOf(problem) === "too-many-tokens")
       throw new UsageError(
-        `${ESTATE_FILE} would exceed the limit of ${TOKEN_LIMIT_TEXT} for a scenario file; ${IN_PARTS}`,
+        `${ESTATE_FILE} would exceed the limit of ${YAML_TOKENS_MAX_TEXT} for a scenario file; ${IN_PARTS}`,
       );
     const hint =
       diagnosticCodeOf(problem) === "reservations-exceed-capacity"
@@ -107,11 +107,11 @@ export async function readInventory(
   files: readonly string[],
   isAnonymous: boolean,
   keepsLiveState = false,
-): ReturnType<typeof readFiles> {
-  const { inventory, titles } = await readFiles(
+): ReturnType<typeof readInventoryFiles> {
+  const { inventory, titles } = await readInventoryFiles(
     files,
     isAnonymous,
-    keepsLiveState ? LIVE_FORMATS : undefined,
+    keepsLiveState ? WHATIF_IMPORT_FORMATS : undefined,
     keepsLiveState,
   );
   noteUnmatchedCalls(inventory);
@@ -120,14 +120,14 @@ export async function readInventory(
   const omitted = assignHostLocations(inventory);
   const inferred = joinFaultDomains(inventory);
   joinStretchedStorage(inventory);
-  notePartialPlaces(inventory, omitted, inferred);
+  noteIncompleteHostLocations(inventory, omitted, inferred);
   joinCeph(inventory);
   for (const cluster of inventory.clusters) {
     recordHostSizeLimits(cluster, inventory);
     assignScenarioPriorities(cluster, inventory);
   }
   fillMissingSizes(inventory);
-  for (const cluster of inventory.clusters) completeMemoryUse(cluster);
+  for (const cluster of inventory.clusters) fillMissingMemoryUse(cluster);
   if (inventory.clusters.length === 0) {
     const what =
       inventory.places.length > 0 ? "the files contain only host locations" : "the files list no hosts";

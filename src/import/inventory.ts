@@ -4,14 +4,14 @@
  */
 
 import type { HostLossLimit } from "../analysis/whatif/site.ts";
-import type { CheckName } from "../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../catalog/checks/index.ts";
 import type { HostRefusal } from "../catalog/checks/refusal.ts";
 import type { HostSize } from "../model/host-size.ts";
 import type { RawMap } from "../scenario/paths.ts";
 import { UsageError } from "../usage-error.ts";
 import type { InventoryApplications, InventoryService, ObservedCall } from "./applications.ts";
 import type { KubernetesNode } from "./node.ts";
-import type { AffectedAnswer, NoteDefinition, NoteKind } from "./notes/definition.ts";
+import type { AffectedAnswer, NoteDefinition, NoteHeading } from "./notes/definition.ts";
 import type { VmFact } from "./vm-fact.ts";
 
 export const MIB = 2 ** 20;
@@ -24,20 +24,20 @@ export interface Inventory {
    */
   readonly keepsLiveState?: boolean;
   readonly clusters: InventoryCluster[];
-  readonly kubernetes: InventoryKubernetes[];
+  readonly kubernetes: InventoryKubernetesCluster[];
   /** The Deployments and StatefulSets of each Kubernetes cluster that has any. */
-  readonly workloads: Map<InventoryKubernetes, InventoryApplications>;
+  readonly workloads: Map<InventoryKubernetesCluster, InventoryApplications>;
   /**
    * The location (such as the rack) of each machine, as listed in the imported files. A machine's name may be
    * spelled differently from that of the matching host, and some machines are not hosts.
    */
-  readonly places: { readonly host: string; readonly place: Place }[];
+  readonly places: { readonly host: string; readonly place: HostLocationAndSupplies }[];
   observedCalls?: readonly ObservedCall[];
   readonly stretchModes: CephStretchMode[];
   /** The Ceph clusters whose OSD tree or monitor map is among the files. */
   readonly ceph: CephState[];
   readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason; readonly cluster?: InventoryCluster }[];
-  readonly notes: Note[];
+  readonly notes: ImportNote[];
 }
 
 export interface InventoryCluster {
@@ -93,13 +93,13 @@ export interface InventoryCluster {
 
 /** What the readers have found about a whole cluster, for `whatif` to report. */
 export interface ClusterFacts {
-  readonly missingInputs: Set<CheckName>;
+  readonly missingInputs: Set<PlatformCheckName>;
   /**
    * The open questions ("doubts") that the exports cannot answer. A doubt without `hosts` concerns all hosts
    * of the cluster.
    */
   readonly doubts: {
-    readonly check: CheckName;
+    readonly check: PlatformCheckName;
     readonly text: string;
     readonly hosts?: readonly InventoryHost[];
     /** True if the doubt is listed beside the verdict but does not change it. */
@@ -119,7 +119,8 @@ export interface ClusterFacts {
   /** True if stopped OpenStack servers still hold resources on the cluster's hosts. */
   hasStoppedServers?: boolean;
   /**
-   * Caches the result of each `HostRequirement` under the test's key, because thousands of VMs can share one test.
+   * Caches the result of each `HostRequirement` under the test's key, because thousands of VMs can share one
+   * test.
    */
   readonly limits: Map<string, readonly HostExclusion[]>;
 }
@@ -140,7 +141,7 @@ export interface InventoryDatastore {
  * object.
  */
 export interface HostExclusion {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   readonly refusal: HostRefusal;
   readonly excluded: ReadonlySet<InventoryHost>;
   /**
@@ -266,7 +267,7 @@ export interface InventoryHost {
   readonly isVirtual?: boolean;
   /** The host's Kubernetes role, if it is a bare-metal node. */
   readonly node?: NodeRole;
-  place: Place;
+  place: HostLocationAndSupplies;
 }
 
 /**
@@ -284,7 +285,7 @@ export type HostSupplyKind = (typeof HOST_SUPPLY_KINDS)[number];
  * The location of a host, and its switches and power feeds. The host needs at least one of the switches and
  * one of the feeds to work.
  */
-export type Place = { readonly [L in LocationLevel]?: string } & {
+export type HostLocationAndSupplies = { readonly [L in LocationLevel]?: string } & {
   readonly [S in HostSupplyKind]?: readonly string[];
 };
 
@@ -374,7 +375,7 @@ export const VM_SETTINGS = [
 ] as const;
 
 /** The reasons why a VM is excluded, phrased to follow a count as in "1 template", with their plurals. */
-export const EXCLUSION_PLURALS = {
+export const VM_EXCLUSION_REASON_PLURALS = {
   "powered off": "powered off",
   template: "templates",
   placeholder: "placeholders",
@@ -384,7 +385,7 @@ export const EXCLUSION_PLURALS = {
   "without a cluster": "without a cluster",
 } as const;
 
-export type ExclusionReason = keyof typeof EXCLUSION_PLURALS;
+export type ExclusionReason = keyof typeof VM_EXCLUSION_REASON_PLURALS;
 
 /** A placement rule: anti-affinity (`apart`), VM-VM affinity (`together`) or VM-host affinity (`on`). */
 export interface InventoryRule {
@@ -419,7 +420,7 @@ export interface InventoryRule {
 }
 
 /** A Kubernetes cluster in the inventory. */
-export interface InventoryKubernetes {
+export interface InventoryKubernetesCluster {
   readonly name: string;
   readonly nodes: readonly KubernetesNode[];
   /** The KubeVirt cluster that has the same nodes. Only `whatif` simulates its pods. */
@@ -431,7 +432,7 @@ export interface InventoryKubernetes {
  * member. Some clusters have separate nodes for the two jobs.
  */
 export interface NodeRole {
-  readonly of: InventoryKubernetes;
+  readonly of: InventoryKubernetesCluster;
   readonly object: KubernetesNode;
   readonly role: KubernetesNode["role"];
 }
@@ -440,12 +441,12 @@ export interface NodeRole {
  * Something that the import could not read or had to assume. `notes/` defines the kinds, and `addNote`
  * creates one.
  */
-export interface Note extends NoteScope {
+export interface ImportNote extends NoteScope {
   readonly code: string;
   readonly definition: NoteDefinition;
   /** The values other than object names that appear in the note's text. */
   readonly details?: unknown;
-  readonly kind: NoteKind;
+  readonly kind: NoteHeading;
   readonly affects: readonly AffectedAnswer[];
   /** The singular noun for the objects, if the text counts them. */
   readonly noun?: string;

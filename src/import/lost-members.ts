@@ -2,10 +2,10 @@
 
 import type { Model } from "../model/model.ts";
 import { valueAt } from "../scenario/paths.ts";
-import { pluralize } from "../text/format/format.ts";
-import { nameList } from "../text/format/name-list.ts";
+import { formatCountWithNoun } from "../text/format/format.ts";
+import { formatAbridgedNameList } from "../text/format/name-list.ts";
 import type { ImportSnapshot } from "./changes.ts";
-import { forDisplay } from "./files/table.ts";
+import { sanitizeForDisplay } from "./files/table.ts";
 
 const MEMBER_KEYS = ["needs", "quorum", "primary", "standbys"];
 
@@ -27,7 +27,7 @@ export function describeLostMembers(
     const kept = new Set(membersIn(now.model, name, areNamed));
     const lost = membersIn(before.model, name, areNamed).filter((member) => !kept.has(member));
     if (lost.length === 0) return [];
-    return `${name} lost ${pluralize(lost.length, "member")}${areNamed ? ` (${nameList(lost.map(forDisplay), 3)})` : ""}`;
+    return `${name} lost ${formatCountWithNoun(lost.length, "member")}${areNamed ? ` (${formatAbridgedNameList(lost.map(sanitizeForDisplay), 3)})` : ""}`;
   });
 }
 

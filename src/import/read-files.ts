@@ -7,16 +7,16 @@ import { readInputFileOrStdin } from "../scenario/input-files.ts";
 import type { RawMap } from "../scenario/paths.ts";
 import { UsageError } from "../usage-error.ts";
 import { type InputPath, inputPaths } from "./files/folders.ts";
-import { filterListing, type Listing } from "./files/listing.ts";
-import { forDisplay } from "./files/table.ts";
-import { isLog } from "./files/text-syntax.ts";
-import { TrackedTable } from "./files/tracked-table.ts";
-import type { Format } from "./formats/format.ts";
-import { FORMATS } from "./formats/index.ts";
+import { filterListing, type ObjectListing } from "./files/listing.ts";
+import { sanitizeForDisplay } from "./files/table.ts";
+import { looksLikePlainText } from "./files/text-syntax.ts";
+import { ReadTrackingTable } from "./files/tracked-table.ts";
+import type { ImportFormat } from "./formats/format.ts";
+import { IMPORT_FORMATS } from "./formats/index.ts";
 import type { Inventory } from "./inventory.ts";
 import { addNote } from "./notes/add.ts";
-import { type CompanionFile, type KnownContent, recognizeInputFile } from "./recognize.ts";
-import { notesOnUnused, notesOnUnusedParts } from "./unused.ts";
+import { type CompanionFile, type RecognizedContent, recognizeInputFile } from "./recognize.ts";
+import { notesNamingUnusedInput, notesOnUnusedInput } from "./unused.ts";
 
 /** The maximum size of an input file in bytes, just below the longest string that Node can hold. */
 const BYTES_MAX = 500e6;
@@ -31,10 +31,10 @@ const HEAD_LENGTH = 2000;
  * names of the formats found. Its notes name whatever was not used. Throws a UsageError if a file is invalid
  * or unsupported, unless that file was merely found in a folder.
  */
-export async function readFiles(
+export async function readInventoryFiles(
   paths: readonly string[],
   isAnonymous = false,
-  allFormats: readonly Format[] = FORMATS,
+  allFormats: readonly ImportFormat[] = IMPORT_FORMATS,
   keepsLiveState = false,
 ): Promise<{ inventory: Inventory; titles: string[] }> {
   const { known, otherSheets, empty, unsupported, invalid } = await sortInputs(inputPaths(paths), allFormats);
@@ -65,27 +65,29 @@ export async function readFiles(
   const emptyPages = empty.flatMap(({ listing }) => listing.pages);
   const inputs = formats.map((format) => {
     const contents = known.filter((input) => input.format === format).map(({ content }) => content);
-    const tables = contents.filter((content) => "header" in content).map((table) => new TrackedTable(table));
+    const tables = contents
+      .filter((content) => "header" in content)
+      .map((table) => new ReadTrackingTable(table));
     const listings = contents.filter((content) => "items" in content);
     const unmodeled = new Map<string, Set<string>>();
     const unused = (noun: string, name: string): void => {
-      unmodeled.set(noun, (unmodeled.get(noun) ?? new Set<string>()).add(forDisplay(name)));
+      unmodeled.set(noun, (unmodeled.get(noun) ?? new Set<string>()).add(sanitizeForDisplay(name)));
     };
     format.read({ tables: tables.map(({ table }) => table), listings, emptyFiles, unused }, inventory);
     const sheets = otherSheets.filter((other) => other.format === format).map(({ sheet }) => sheet);
     return { tables, listings, otherSheets: sheets, emptyPages, unmodeled };
   });
   inventory.notes.push(
-    ...formats.flatMap((format, i) => notesOnUnused(format, inputs[i], isAnonymous)),
-    ...notesOnUnusedParts("not-used-folder", [["file", unsupported]], isAnonymous),
+    ...formats.flatMap((format, i) => notesOnUnusedInput(format, inputs[i], isAnonymous)),
+    ...notesNamingUnusedInput("not-used-folder", [["file", unsupported]], isAnonymous),
   );
   return { inventory, titles: formats.map(({ title }) => title) };
 }
 
 interface SortedInputs {
-  readonly known: KnownContent[];
-  readonly otherSheets: { format: Format; sheet: string }[];
-  readonly empty: { listing: Listing; isNamed: boolean }[];
+  readonly known: RecognizedContent[];
+  readonly otherSheets: { format: ImportFormat; sheet: string }[];
+  readonly empty: { listing: ObjectListing; isNamed: boolean }[];
   /**
    * `unsupported` lists the files found in folders that no format reads. `invalid` lists the files found in
    * folders that could not be parsed.
@@ -95,7 +97,10 @@ interface SortedInputs {
 }
 
 /** Parses each distinct file, and sorts the files by whether a format recognizes them. */
-async function sortInputs(inputs: readonly InputPath[], formats: readonly Format[]): Promise<SortedInputs> {
+async function sortInputs(
+  inputs: readonly InputPath[],
+  formats: readonly ImportFormat[],
+): Promise<SortedInputs> {
   const sorted: SortedInputs = { known: [], otherSheets: [], empty: [], unsupported: [], invalid: [] };
   const seen = new Set<string>();
   const companions: { input: InputPath; why: string; file: CompanionFile }[] = [];
@@ -107,7 +112,7 @@ async function sortInputs(inputs: readonly InputPath[], formats: readonly Format
   const noteInvalid = (input: InputPath, error: unknown): void => {
     const name = input.inFolder;
     if (name === undefined || !(error instanceof InputError)) throw error;
-    if (isLog(name, heads.get(input))) sorted.unsupported.push(name);
+    if (looksLikePlainText(name, heads.get(input))) sorted.unsupported.push(name);
     else sorted.invalid.push({ name, error });
   };
   const add = async (input: InputPath) => {
@@ -164,9 +169,9 @@ async function sortInputs(inputs: readonly InputPath[], formats: readonly Format
 
 /**
  * Splits a listing among formats. Items go to another format in `takers` if it claims them (see
- * `Format.isCompanion`), and the rest stay with the listing's own format.
+ * `ImportFormat.isCompanion`), and the rest stay with the listing's own format.
  */
-function divided(known: KnownContent, takers: readonly Format[]): KnownContent[] {
+function divided(known: RecognizedContent, takers: readonly ImportFormat[]): RecognizedContent[] {
   const { format, content } = known;
   if (!("items" in content)) return [known];
   for (const taker of takers) {

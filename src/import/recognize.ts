@@ -1,24 +1,24 @@
 /** Parses one input file, and finds the format that each of its tables or listings belongs to. */
 
-import { ESTATE_MARK, isRealNamesFileText } from "../scenario/real-names.ts";
+import { IMPORTED_FILE_MARKER, isRealNamesFileText } from "../scenario/real-names.ts";
 import { decodeText } from "../text/decode.ts";
 import { UsageError } from "../usage-error.ts";
 import { csvTable } from "./files/csv-table.ts";
 import { parseJsonDocuments } from "./files/documents.ts";
 import type { InputPath } from "./files/folders.ts";
-import { type Listing, listingOf } from "./files/listing.ts";
-import { forDisplay, type InputTable, type IsHeader } from "./files/table.ts";
+import { listingOf, type ObjectListing } from "./files/listing.ts";
+import { type InputTable, type IsHeader, sanitizeForDisplay } from "./files/table.ts";
 import { cleanExportText, isClearlyJson, kubernetesKindsIn, syntaxOf } from "./files/text-syntax.ts";
 import { readWorkbook } from "./files/workbook.ts";
 import { yamlDocuments } from "./files/yaml-documents.ts";
-import type { Format } from "./formats/format.ts";
+import type { ImportFormat } from "./formats/format.ts";
 import { neededSheets } from "./formats/rvtools-sheets.ts";
 import { ESTATE_FILE } from "./write/estate.ts";
 
 /** A table or listing, with the format that reads it. */
-export interface KnownContent {
-  readonly format: Format;
-  readonly content: InputTable | Listing;
+export interface RecognizedContent {
+  readonly format: ImportFormat;
+  readonly content: InputTable | ObjectListing;
 }
 
 /**
@@ -27,8 +27,8 @@ export interface KnownContent {
  */
 export type FileRecognition =
   /** `otherSheets` names the sheets of a workbook that no format receives. */
-  | { readonly is: "known"; readonly contents: KnownContent[]; readonly otherSheets: string[] }
-  | { readonly is: "empty list"; readonly listing: Listing }
+  | { readonly is: "known"; readonly contents: RecognizedContent[]; readonly otherSheets: string[] }
+  | { readonly is: "empty list"; readonly listing: ObjectListing }
   | { readonly is: "own output" }
   /**
    * `asCompanion` is set if the file is useless alone, but can be read together with another file of the same
@@ -38,8 +38,8 @@ export type FileRecognition =
 
 /** A file that is useless alone, but adds to another file of the same `format`. */
 export interface CompanionFile {
-  readonly format: Format;
-  readonly read: () => Listing;
+  readonly format: ImportFormat;
+  readonly read: () => ObjectListing;
 }
 
 /**
@@ -65,7 +65,7 @@ const WHY_UNSUPPORTED = {
 export async function recognizeInputFile(
   input: InputPath,
   bytes: Buffer,
-  formats: readonly Format[],
+  formats: readonly ImportFormat[],
 ): Promise<FileRecognition> {
   const file = input.path;
   const formatOf = (table: Pick<InputTable, "file" | "sheet" | "header">) =>
@@ -92,7 +92,7 @@ export async function recognizeInputFile(
     };
     const contents = knownAmong(await readWorkbook(file, bytes, choose, isHeader));
     const otherSheets = sheets
-      .map(forDisplay)
+      .map(sanitizeForDisplay)
       .filter((name) => !contents.some(({ content }) => content.sheet === name));
     return contents.length > 0
       ? { is: "known", contents, otherSheets }
@@ -118,7 +118,7 @@ export async function recognizeInputFile(
     case "json":
       return recognizeListing(listingOf(file, text, parseJsonDocuments(file, text)), "JSON", formats);
     case "yaml": {
-      const read = (): Listing => listingOf(file, text, yamlDocuments(file, text));
+      const read = (): ObjectListing => listingOf(file, text, yamlDocuments(file, text));
       // Support bundles consist mostly of kinds that no format reads, and parsing them would take minutes.
       const outline = { file, items: kinds.map((kind) => ({ kind })), envelope: {}, pages: [] };
       if (
@@ -138,7 +138,11 @@ export async function recognizeInputFile(
   }
 }
 
-function recognizeListing(listing: Listing, syntax: string, formats: readonly Format[]): FileRecognition {
+function recognizeListing(
+  listing: ObjectListing,
+  syntax: string,
+  formats: readonly ImportFormat[],
+): FileRecognition {
   if (listing.items.length === 0) return { is: "empty list", listing };
   const format = formats.find((candidate) => candidate.knowsListing?.(listing));
   if (format === undefined) return unsupportedListing(listing, () => listing, syntax, formats);
@@ -146,10 +150,10 @@ function recognizeListing(listing: Listing, syntax: string, formats: readonly Fo
 }
 
 function unsupportedListing(
-  outline: Listing,
-  read: () => Listing,
+  outline: ObjectListing,
+  read: () => ObjectListing,
   syntax: string,
-  formats: readonly Format[],
+  formats: readonly ImportFormat[],
 ): FileRecognition {
   const format = formats.find(({ isCompanion }) =>
     outline.items.some((item) => isCompanion?.(item, outline)),
@@ -160,5 +164,7 @@ function unsupportedListing(
 
 /** Returns true for estate.yaml and for a scenario that includes it. */
 function isOwnOutput(text: string): boolean {
-  return text.startsWith(ESTATE_MARK) || (/^include: .*/m.exec(text)?.[0].includes(ESTATE_FILE) ?? false);
+  return (
+    text.startsWith(IMPORTED_FILE_MARKER) || (/^include: .*/m.exec(text)?.[0].includes(ESTATE_FILE) ?? false)
+  );
 }

@@ -3,9 +3,9 @@
  * exports differently.
  */
 import type { Model } from "../model/model.ts";
-import { Parts } from "../model/parts.ts";
-import type { Part } from "../model/services.ts";
-import { needsByPart } from "../model/structure/needs.ts";
+import { ComponentNumbering } from "../model/parts.ts";
+import type { ComponentRef } from "../model/services.ts";
+import { requirementsServedByComponent } from "../model/structure/needs.ts";
 import { reachableFrom } from "../scenario/compile/reach.ts";
 import { type KeyPath, valueAt } from "../scenario/paths.ts";
 import type { ImportSnapshot } from "./changes.ts";
@@ -27,7 +27,7 @@ export function dependentsOfChangedSettings(before: ImportSnapshot, now: ImportS
   const differs = (path: KeyPath): boolean =>
     new Set([before, now].map(({ resolved }) => JSON.stringify(valueAt(resolved.written, path)))).size > 1;
   const ofPods = dependentsOfPods(model);
-  const services = model.services.flatMap(({ name, cycleLead }, index): Part[] =>
+  const services = model.services.flatMap(({ name, cycleLead }, index): ComponentRef[] =>
     ofPods.has(name) && differs(["services", name]) ? [{ kind: "service", index: cycleLead ?? index }] : [],
   );
   const pods = podsOf(model, (group) => {
@@ -39,16 +39,16 @@ export function dependentsOfChangedSettings(before: ImportSnapshot, now: ImportS
   return dependentsOf(model, [...services, ...pods]);
 }
 
-function podsOf({ instances, groups }: Model, isWanted: (group: string) => boolean): Part[] {
+function podsOf({ instances, groups }: Model, isWanted: (group: string) => boolean): ComponentRef[] {
   const wanted = groups.map(({ name, workload }) => workload && isWanted(name));
-  return instances.flatMap(({ group }, index): Part[] =>
+  return instances.flatMap(({ group }, index): ComponentRef[] =>
     wanted[group] ? [{ kind: "instance", index }] : [],
   );
 }
 
-function dependentsOf(model: Model, roots: readonly Part[]): Set<string> {
-  const parts = new Parts(model);
-  const needs = needsByPart(model, parts);
+function dependentsOf(model: Model, roots: readonly ComponentRef[]): Set<string> {
+  const parts = new ComponentNumbering(model);
+  const needs = requirementsServedByComponent(model, parts);
   const starts = roots.map((root) => parts.of(root));
   const reached = reachableFrom(starts, (part) => needs[part]?.map(({ dependent }) => dependent) ?? []);
   return new Set(

@@ -2,14 +2,14 @@
  * Records on which hosts a VM can run, and why it cannot migrate or restart. Both `import` and `whatif` use
  * these records.
  */
-import type { CheckName } from "../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../catalog/checks/index.ts";
 import type { HostRefusal } from "../catalog/checks/refusal.ts";
 import type { HostExclusion, InventoryCluster, InventoryHost, Vm } from "./inventory.ts";
 import type { VmFact } from "./vm-fact.ts";
 
 /** A condition that a host must meet to run a VM. */
 export interface HostRequirement {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   readonly refusal: HostRefusal;
   /**
    * Returns whether the host can run the VM, or undefined if the exports do not say. Only a test with
@@ -33,7 +33,7 @@ export interface HostRequirement {
 }
 
 /** Keeps `vm` off the hosts of `cluster` that fail `test`. */
-export function limitHosts(cluster: InventoryCluster, vm: Vm, test: HostRequirement): void {
+export function restrictVmHosts(cluster: InventoryCluster, vm: Vm, test: HostRequirement): void {
   for (const limit of limitsOf(cluster, test)) {
     const isContradicted =
       limit.unless === undefined &&
@@ -52,7 +52,7 @@ export function limitHosts(cluster: InventoryCluster, vm: Vm, test: HostRequirem
  * immovable for the reason `messageSuffix` and returns true. Otherwise, restricts the VM to the hosts that
  * pass, which also applies to restarts unless the test has `only`.
  */
-export function limitMigration(
+export function restrictMigrationTargets(
   cluster: InventoryCluster,
   vm: Vm,
   test: HostRequirement,
@@ -62,7 +62,7 @@ export function limitMigration(
   const isStuck =
     excluded !== undefined && cluster.hosts.every((host) => host === vm.host || excluded.has(host));
   if (isStuck) addVmRestriction(vm, test.check, "immovable", messageSuffix);
-  else limitHosts(cluster, vm, test);
+  else restrictVmHosts(cluster, vm, test);
   return isStuck;
 }
 
@@ -89,7 +89,7 @@ function limitsOf({ hosts, facts }: InventoryCluster, test: HostRequirement): re
 /** Records that `check` restricts `vm`. `messageSuffix` follows the VM's name in the message. */
 export function addVmRestriction(
   vm: Vm,
-  check: CheckName,
+  check: PlatformCheckName,
   effect: VmFact["effect"],
   messageSuffix: string,
 ): void {
@@ -107,8 +107,8 @@ export function findVmRestriction({ facts }: Vm, effect: VmFact["effect"]): VmFa
  */
 export function recordMissingCheckInputs(
   { facts }: InventoryCluster,
-  hasInput: Readonly<Partial<Record<CheckName, boolean>>>,
+  hasInput: Readonly<Partial<Record<PlatformCheckName, boolean>>>,
 ): void {
   for (const [check, isExported] of Object.entries(hasInput))
-    if (!isExported) facts.missingInputs.add(check as CheckName);
+    if (!isExported) facts.missingInputs.add(check as PlatformCheckName);
 }

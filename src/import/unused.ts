@@ -6,26 +6,26 @@
 
 import { basename } from "node:path";
 import { isMap } from "../scenario/paths.ts";
-import { pluralize } from "../text/format/format.ts";
+import { formatCountWithNoun } from "../text/format/format.ts";
 import { joined } from "../text/format/joined.ts";
-import { nameList } from "../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../text/format/name-list.ts";
 import { isPagingKey } from "../text/json/paging.ts";
 import { escapeAndTruncate } from "../text/visible.ts";
-import { kindOfItem, type Listing, schemasOf } from "./files/listing.ts";
+import { kindOfItem, type ObjectListing, schemasUsedToParse } from "./files/listing.ts";
 import { incompleteLists, type ListingPage } from "./files/pages.ts";
 import { normalizeHeading } from "./files/table.ts";
-import type { TrackedTable } from "./files/tracked-table.ts";
+import type { ReadTrackingTable } from "./files/tracked-table.ts";
 import { addUnreadFields } from "./files/unread-fields.ts";
-import type { Format, IrrelevantParts } from "./formats/format.ts";
-import type { Note } from "./inventory.ts";
+import type { IgnorableInput, ImportFormat } from "./formats/format.ts";
+import type { ImportNote } from "./inventory.ts";
 import { createNote } from "./notes/add.ts";
 import type { UnusedInputCode } from "./notes/unused.ts";
-import { problemOf } from "./notes/wording.ts";
+import { noteProblemSentence } from "./notes/wording.ts";
 
 /** The input of one format, after the format has read it. */
 export interface FormatInput {
-  readonly tables: readonly TrackedTable[];
-  readonly listings: readonly Listing[];
+  readonly tables: readonly ReadTrackingTable[];
+  readonly listings: readonly ObjectListing[];
   /** The sheets of the format's workbooks that were not given to any format. */
   readonly otherSheets: readonly string[];
   /** The list responses that have no items, collected from all input files. */
@@ -38,7 +38,7 @@ export interface FormatInput {
 }
 
 /** The names of unused parts of one kind. `noun` is singular, such as "column". */
-export type UnusedParts = readonly [noun: string, names: readonly string[]];
+export type UnusedInputNames = readonly [noun: string, names: readonly string[]];
 
 /**
  * The maximum number of names of each kind that the terminal shows (`SHOWN_MAX`) and that estate.yaml lists
@@ -57,9 +57,13 @@ const NOTE_MAX = 230;
 const TYPE_FIELD = /(^|\.)(\$objectType|_typeName)$|^(kind|apiVersion)$/;
 
 /** Returns the notes on what `format` did not read, and on pages that its files lack. */
-export function notesOnUnused(format: Format, input: FormatInput, isAnonymous: boolean): Note[] {
+export function notesOnUnusedInput(
+  format: ImportFormat,
+  input: FormatInput,
+  isAnonymous: boolean,
+): ImportNote[] {
   const matters = (
-    part: Exclude<keyof IrrelevantParts, "reason">,
+    part: Exclude<keyof IgnorableInput, "reason">,
     isNamed: (name: string) => boolean,
     text: string,
   ) =>
@@ -78,7 +82,7 @@ export function notesOnUnused(format: Format, input: FormatInput, isAnonymous: b
 
   const unread = input.tables.filter(({ isRead }) => !isRead).map(({ table }) => table);
   const { kinds, usages } = usageInListings(input.listings);
-  const parts: UnusedParts[] = [
+  const parts: UnusedInputNames[] = [
     ["file", unread.flatMap(({ file, sheet }) => (sheet ? [] : basename(file))).filter(sheetMatters)],
     ["sheet", [...unread.flatMap(({ sheet }) => sheet ?? []), ...input.otherSheets].filter(sheetMatters)],
     ["column", unreadNames(input.tables.map(usageOf), columnMatters)],
@@ -86,18 +90,18 @@ export function notesOnUnused(format: Format, input: FormatInput, isAnonymous: b
     ["object type", kinds.filter(kindMatters)],
     ...[...input.unmodeled.keys()]
       .sort()
-      .map((noun): UnusedParts => [noun, [...(input.unmodeled.get(noun) ?? [])]]),
+      .map((noun): UnusedInputNames => [noun, [...(input.unmodeled.get(noun) ?? [])]]),
     ["field", unreadNames(usages, fieldMatters).sort()],
   ];
   return [
     ...incompleteLists(
       input.listings.flatMap(({ pages }) => pages),
       input.emptyPages,
-    ).map(({ file, count, total }): Note => {
+    ).map(({ file, count, total }): ImportNote => {
       const details = { format: format.title, ...(total !== undefined && { count, total }) };
       return { ...createNote("missing-pages", { details }), names: [basename(file)] };
     }),
-    ...notesOnUnusedParts(format.unusedNote, parts, isAnonymous),
+    ...notesNamingUnusedInput(format.unusedNote, parts, isAnonymous),
   ];
 }
 
@@ -105,21 +109,21 @@ export function notesOnUnused(format: Format, input: FormatInput, isAnonymous: b
  * Returns a short warning that names `parts` and, if it cannot name them all, a full list for estate.yaml. An
  * anonymous import only counts the parts, because headings and keys can contain the user's names.
  */
-export function notesOnUnusedParts(
+export function notesNamingUnusedInput(
   code: UnusedInputCode,
-  parts: readonly UnusedParts[],
+  parts: readonly UnusedInputNames[],
   isAnonymous: boolean,
-): Note[] {
+): ImportNote[] {
   const distinct = parts
     .map(([noun, names]) => [noun, [...new Set(names)]] as const)
     .filter(([, names]) => names.length > 0);
   if (distinct.length === 0) return [];
   const describe = (limit: number): string => {
     const phrases = distinct.map(([noun, names]) => {
-      const count = pluralize(names.length, noun);
+      const count = formatCountWithNoun(names.length, noun);
       return isAnonymous
         ? count
-        : `${count} (${nameList(
+        : `${count} (${formatAbridgedNameList(
             names.map((name) => escapeAndTruncate(name, NAME_MAX)),
             limit,
           )})`;
@@ -128,7 +132,7 @@ export function notesOnUnusedParts(
   };
   const [short, full] = [describe(SHOWN_MAX), describe(LISTED_MAX)];
   const complete = createNote(code, { details: { parts: full } });
-  if (short === full || problemOf(complete, "").length <= NOTE_MAX) return [complete];
+  if (short === full || noteProblemSentence(complete, "").length <= NOTE_MAX) return [complete];
   return [
     createNote(code, { details: { parts: short, isShortened: true } }),
     // The full list repeats the short note, so only the short note becomes a gap.
@@ -136,7 +140,7 @@ export function notesOnUnusedParts(
   ];
 }
 
-function unreadRowsOf(tracked: TrackedTable): string[] {
+function unreadRowsOf(tracked: ReadTrackingTable): string[] {
   const { file, sheet } = tracked.table;
   return tracked.unreadRows().map(({ line }) => `${sheet ?? basename(file)}:${line}`);
 }
@@ -148,7 +152,7 @@ interface Usage {
   readonly unread: Set<string>;
 }
 
-function usageOf(tracked: TrackedTable): Usage {
+function usageOf(tracked: ReadTrackingTable): Usage {
   const { file, sheet } = tracked.table;
   return {
     owner: sheet ?? basename(file),
@@ -169,7 +173,7 @@ function unreadNames(usages: readonly Usage[], matters: (name: string) => boolea
 }
 
 /** Returns the types of the items that no schema parsed, and the usage of the other items' fields. */
-function usageInListings(listings: readonly Listing[]): { kinds: string[]; usages: Usage[] } {
+function usageInListings(listings: readonly ObjectListing[]): { kinds: string[]; usages: Usage[] } {
   const usages = new Map<string, Usage>();
   const usageFor = (owner = "") => {
     const usage = usages.get(owner) ?? { owner, read: new Set(), unread: new Set() };
@@ -179,7 +183,7 @@ function usageInListings(listings: readonly Listing[]): { kinds: string[]; usage
   const kinds = new Set<string>();
   for (const { file, envelope, items, key } of listings.flatMap(({ pages }) => pages)) {
     for (const item of items) {
-      const [schemas, kind] = [schemasOf(item), kindOfItem(item, envelope)];
+      const [schemas, kind] = [schemasUsedToParse(item), kindOfItem(item, envelope)];
       if (schemas.length === 0) kinds.add(kind ?? `unrecognized entries in ${basename(file)}`);
       else addUnreadFields(item, schemas, usageFor(kind));
       if (kind !== undefined && kind === item.type) usageFor(kind).unread.delete("type");

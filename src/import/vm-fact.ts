@@ -1,9 +1,9 @@
 /** Declares the facts that the readers record about a VM. */
-import type { CheckName } from "../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../catalog/checks/index.ts";
 
 /** Something that a check has found about a VM. */
 export interface VmFact {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   /**
    * - `immovable`: the VM cannot be live-migrated. The estate has only this effect.
    * - `blocks`: the VM blocks a drain, even if its platform restarts VMs that cannot migrate.

@@ -10,11 +10,11 @@
  */
 
 import { Arena, type ArenaSnapshot } from "./arena.ts";
-import { Journal, Savepoints } from "./journal.ts";
+import { Savepoints, UndoJournal } from "./journal.ts";
 import { JournaledTimes } from "./times.ts";
 
 /** A copy of all state arrays at one moment. It can be restored any number of times. */
-export type Snapshot = readonly [short: ArenaSnapshot, long: ArenaSnapshot];
+export type StateArraysSnapshot = readonly [short: ArenaSnapshot, long: ArenaSnapshot];
 
 /**
  * State that saves itself at a mark (a savepoint) and undoes its later changes, instead of being copied
@@ -63,10 +63,10 @@ export class StateArrays {
 
   /**
    * Creates an undo log for arrays that have `rows` rows of `width` values. The caller must call
-   * `Journal.changing` before each write to a row.
+   * `UndoJournal.changing` before each write to a row.
    */
-  journal(rows: number, width = 1): Journal {
-    return new Journal(this.long, this.marks, rows, width);
+  journal(rows: number, width = 1): UndoJournal {
+    return new UndoJournal(this.long, this.marks, rows, width);
   }
 
   /**
@@ -102,7 +102,7 @@ export class StateArrays {
   }
 
   /** Returns a copy of the current contents of all state arrays. */
-  snapshot(): Snapshot {
+  snapshot(): StateArraysSnapshot {
     return [this.short.snapshot(), this.long.snapshot()];
   }
 
@@ -110,7 +110,7 @@ export class StateArrays {
    * Restores a snapshot of these arrays without allocating. Throws if arrays were added after the snapshot
    * was taken, because their contents at that time are unknown.
    */
-  restore([short, long]: Snapshot): void {
+  restore([short, long]: StateArraysSnapshot): void {
     this.short.restore(short);
     this.long.restore(long);
   }

@@ -12,7 +12,7 @@
 import { exp, expm1, log } from "../statistics/numerics/elementary.ts";
 import { gammaFunction, normalQuantile } from "../statistics/numerics/special-functions.ts";
 import { sum } from "../statistics/sum.ts";
-import type { Streams } from "./streams.ts";
+import type { RandomStreams } from "./streams.ts";
 
 // The values of `Distribution.kind`, exported for code that reads a distribution's raw parameters.
 export const FIXED = 0;
@@ -215,11 +215,12 @@ export function isExponential(d: Distribution): boolean {
 }
 
 /** Draws one value of `d` from the random stream with index `stream`, without allocating. */
-export function sample(d: Distribution, streams: Streams, stream: number): number {
+export function sample(d: Distribution, streams: RandomStreams, stream: number): number {
   switch (d.kind) {
     case FIXED:
       return d.a;
-    // This repeats the exponential case of `valueAt`, which is too long for the JIT compiler to inline.
+    // This repeats the exponential case of `inverseTransformValue`, which is too long for the JIT compiler to
+    // inline.
     case EXPONENTIAL:
       return -log(streams.uniform(stream)) * d.a;
     case GAMMA:
@@ -227,7 +228,7 @@ export function sample(d: Distribution, streams: Streams, stream: number): numbe
     case MIXTURE:
       return sample(d.parts[partAt(d.table, streams.uniform(stream))], streams, stream);
     default:
-      return valueAt(d, streams.uniform(stream));
+      return inverseTransformValue(d, streams.uniform(stream));
   }
 }
 
@@ -235,7 +236,7 @@ export function sample(d: Distribution, streams: Streams, stream: number): numbe
  * Maps a uniform number `u` (0 < u < 1) to a value of `d` by inverse transform. Returns NaN for a gamma
  * distribution, which needs several uniform numbers.
  */
-export function valueAt(d: Distribution, u: number): number {
+export function inverseTransformValue(d: Distribution, u: number): number {
   switch (d.kind) {
     case FIXED:
       return d.a;
@@ -258,7 +259,7 @@ export function valueAt(d: Distribution, u: number): number {
     default: {
       const part = partAt(d.table, u);
       const from = part === 0 ? 0 : d.table[part - 1];
-      return valueAt(d.parts[part], (u - from) / (d.table[part] - from));
+      return inverseTransformValue(d.parts[part], (u - from) / (d.table[part] - from));
     }
   }
 }
@@ -267,7 +268,12 @@ export function valueAt(d: Distribution, u: number): number {
  * Draws the remaining lifetime of a component that has reached `age`, where `d` is a piecewise hazard. The
  * result does not depend on earlier failures, and equals `sample` at age 0. It consumes one uniform number.
  */
-export function sampleFromAge(d: Distribution, age: number, streams: Streams, stream: number): number {
+export function sampleRemainingLifetime(
+  d: Distribution,
+  age: number,
+  streams: RandomStreams,
+  stream: number,
+): number {
   return timeOfHazard(d.table, -log(streams.uniform(stream)), age);
 }
 
@@ -291,7 +297,7 @@ export function cumulativeHazard(d: Distribution, from: number, to: number): num
  * for generating gamma variables", ACM TOMS 26, which needs about 1.05 attempts. For a shape below 1 it uses
  * their boost, gamma(shape + 1) * U^(1 / shape).
  */
-function sampleGamma(shape: number, streams: Streams, stream: number): number {
+function sampleGamma(shape: number, streams: RandomStreams, stream: number): number {
   if (shape < 1) {
     const power = exp(log(streams.uniform(stream)) / shape);
     return power * sampleGamma(shape + 1, streams, stream);

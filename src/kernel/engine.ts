@@ -4,7 +4,7 @@
  */
 import { StateArrays } from "./arrays.ts";
 import { EventQueue } from "./event-queue.ts";
-import { Streams } from "./streams.ts";
+import { RandomStreams } from "./streams.ts";
 import { Timers } from "./timers.ts";
 
 export class Engine {
@@ -18,7 +18,7 @@ export class Engine {
   private readonly streamNames: string[] = [];
   /** The event queue. Like `streams`, it is undefined until `seal` is called. */
   queue!: EventQueue;
-  streams!: Streams;
+  streams!: RandomStreams;
 
   /** Registers a random stream that is seeded from `name`, and returns its index. */
   stream(name: string): number {
@@ -28,6 +28,6 @@ export class Engine {
   /** Creates the event queue and the random streams. No timer or stream can be registered afterward. */
   seal(): void {
     this.queue = new EventQueue(this.arrays, this.timers.count);
-    this.streams = new Streams(this.arrays, this.streamNames);
+    this.streams = new RandomStreams(this.arrays, this.streamNames);
   }
 }

@@ -2,7 +2,7 @@
 
 import type { EventQueue } from "./event-queue.ts";
 import { NONE } from "./none.ts";
-import { checkEventBudget, eventsBetweenChecks } from "./runaway.ts";
+import { checkEventBudget, eventsBetweenRunawayChecks } from "./runaway.ts";
 import type { TimerHandler } from "./timers.ts";
 
 /**
@@ -22,7 +22,7 @@ export interface LoopHooks {
  * current incident. With an infinite horizon, the loop runs until nothing is pending and the clock stays at
  * the last event.
  *
- * Throws a RangeError if `horizon` is NaN or before `queue.now`, and `Runaway` if the simulation advances too
+ * Throws a RangeError if `horizon` is NaN or before `queue.now`, and `RunawaySimulationError` if the simulation advances too
  * slowly to reach it.
  */
 export function runUntil(
@@ -35,7 +35,7 @@ export function runUntil(
 ): number {
   if (!(horizon >= queue.now)) throw new RangeError(`horizon ${horizon} is before now, ${queue.now}`);
   const from = queue.now;
-  const maxEvents = eventsBetweenChecks(kinds.length);
+  const maxEvents = eventsBetweenRunawayChecks(kinds.length);
   let events = 0;
   for (let checks = 1; ; checks++) {
     const before = queue.now;

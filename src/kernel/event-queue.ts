@@ -10,7 +10,7 @@
  * outnumber live ones. Deleting at once would require tracking heap positions. That costs a random write per
  * move and is slower above about 10,000 pending events.
  *
- * If the heap grows large, entries in the distant future move to an unsorted list, `FarEvents`.
+ * If the heap grows large, entries in the distant future move to an unsorted list, `FarFutureEventList`.
  *
  * With n pending events, the costs are:
  * - `schedule`: amortized O(log n). A push alone takes O(1) on average.
@@ -38,18 +38,20 @@
  */
 
 import type { StateArrays } from "./arrays.ts";
-import { estimateKthSmallest, FarEvents } from "./far-events.ts";
-import type { Journal } from "./journal.ts";
+import { estimateKthSmallest, FarFutureEventList } from "./far-events.ts";
+import type { UndoJournal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
 /** The number by which canceled heap entries may outnumber live ones before the heap is compacted. */
 const DEAD_SLACK = 64;
 
-/** The heap size above which the entries that are due latest move to the unsorted `FarEvents` list. */
+/**
+ * The heap size above which the entries that are due latest move to the unsorted `FarFutureEventList` list.
+ */
 const NEAR_MAX = 16_384;
 /**
  * The minimum number of events with which the event queue refills its heap once the heap is empty. They come
- * from `FarEvents`, an unsorted list in which distant events wait so that the heap stays small.
+ * from `FarFutureEventList`, an unsorted list in which distant events wait so that the heap stays small.
  */
 const NEAR_MIN = 2_048;
 
@@ -66,7 +68,7 @@ const NEXT_TAG = 1;
 const ORDERED = 2;
 /**
  * The index in the array `clock` of the cutoff time between near and distant events. Events due after the
- * cutoff wait in the unsorted `FarEvents` list, which keeps the heap small.
+ * cutoff wait in the unsorted `FarFutureEventList` list, which keeps the heap small.
  */
 const BOUNDARY = 3;
 
@@ -81,7 +83,7 @@ const DEAD = 2;
 const INCIDENT = 3;
 /**
  * The index in `counts` at which the heap's size limit is stored. When the heap outgrows that limit, the
- * events furthest in the future move to an unsorted list (`FarEvents`).
+ * events furthest in the future move to an unsorted list (`FarFutureEventList`).
  */
 const SPLIT_AT = 4;
 
@@ -132,8 +134,8 @@ export class EventQueue {
    */
   private readonly live: Float64Array;
   private readonly incidents: Int32Array;
-  private readonly journal: Journal;
-  private readonly far: FarEvents;
+  private readonly journal: UndoJournal;
+  private readonly far: FarFutureEventList;
   private readonly timers: number;
   /**
    * The bit mask, 2^k - 1, that extracts the timer index from a heap entry's tag (sequence * 2^k + timer).
@@ -164,7 +166,7 @@ export class EventQueue {
     this.journal = arrays.journal(timers);
     this.live = this.journal.float64();
     this.incidents = this.journal.int32();
-    this.far = new FarEvents(arrays, capacity > NEAR_MAX ? capacity : 0);
+    this.far = new FarFutureEventList(arrays, capacity > NEAR_MAX ? capacity : 0);
     this.counts[SPLIT_AT] = NEAR_MAX;
     this.clock[NEXT_TAG] = span;
     this.clock[ORDERED] = Number.NaN;

@@ -29,7 +29,7 @@ export function estimateKthSmallest(values: Float64Array, count: number, wanted:
   return samples[Math.min(SAMPLES - 1, Math.floor((SAMPLES * wanted) / count))];
 }
 
-export class FarEvents {
+export class FarFutureEventList {
   private readonly times: Float64Array;
   private readonly tags: Float64Array;
   private readonly counts: Int32Array;

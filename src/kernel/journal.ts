@@ -17,7 +17,7 @@ export class Savepoints {
   /** The number of marks that are currently set. */
   depth = 0;
   /** The journals whose logs are not empty, in the order of their first records. */
-  readonly changed: Journal[] = [];
+  readonly changed: UndoJournal[] = [];
 
   /** Restores all journaled rows to their values at the most recent mark, and removes that mark. */
   rollBack(): void {
@@ -27,7 +27,7 @@ export class Savepoints {
   }
 }
 
-export class Journal {
+export class UndoJournal {
   private readonly marks: Savepoints;
   /**
    * For each row, the number of nested marks (savepoints) that were set when the row was last saved to the

@@ -7,7 +7,7 @@
  */
 
 import { exp } from "../statistics/numerics/elementary.ts";
-import { type Distribution, mean, valueAt } from "./distributions.ts";
+import { type Distribution, inverseTransformValue, mean } from "./distributions.ts";
 
 /** The number of probability bins on each side of the median. They narrow geometrically toward the tails. */
 const BINS_PER_SIDE = 64;
@@ -60,7 +60,7 @@ export class LengthBiasedSampler {
     // probabilities.
     const chances = Float64Array.from({ length: bins }, (_, i) => {
       const width = EDGES[i + 1] - EDGES[i];
-      const value = valueAt(distribution, (EDGES[i] + EDGES[i + 1]) / 2);
+      const value = inverseTransformValue(distribution, (EDGES[i] + EDGES[i + 1]) / 2);
       return expected > 0 && value < Infinity ? width * (0.5 + value / (2 * expected)) : width;
     });
     const total = chances.reduce((sum, chance) => sum + chance, 0);
@@ -85,7 +85,10 @@ export class LengthBiasedSampler {
     }
     const within = Math.min(1, (number - below[low]) / (below[low + 1] - below[low]));
     const u = EDGES[low] + within * (EDGES[low + 1] - EDGES[low]);
-    this.duration = valueAt(this.distribution, Math.min(1 - 2 ** -53, Math.max(Number.MIN_VALUE, u)));
+    this.duration = inverseTransformValue(
+      this.distribution,
+      Math.min(1 - 2 ** -53, Math.max(Number.MIN_VALUE, u)),
+    );
     this.weight = Number.isNaN(this.duration) ? 1 : this.ratio[low];
   }
 }

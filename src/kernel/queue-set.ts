@@ -5,7 +5,7 @@
 
 import type { StateArrays } from "./arrays.ts";
 import { BitSet } from "./bit-set.ts";
-import type { Journal } from "./journal.ts";
+import type { UndoJournal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
 export class QueueSet {
@@ -20,7 +20,7 @@ export class QueueSet {
   private readonly ownerOf: Int32Array;
   private readonly length: Int32Array;
   /** The undo log of the arrays that are indexed by member. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   constructor(arrays: StateArrays, owners: number, members: number) {
     this.first = arrays.int32(owners).fill(NONE);

@@ -23,7 +23,7 @@ const CHECKS_MAX = 40;
 const MIN_ADVANCE = 60;
 
 /** The error for a scenario that needs too many events to simulate. It indicates bad input, not a bug. */
-export class Runaway extends InputError {
+export class RunawaySimulationError extends InputError {
   override readonly name = "Runaway";
 }
 
@@ -31,7 +31,7 @@ export class Runaway extends InputError {
  * Returns the number of events between two checks for a runaway replication, in a model with this many
  * timers.
  */
-export function eventsBetweenChecks(timers: number): number {
+export function eventsBetweenRunawayChecks(timers: number): number {
   return BETWEEN_CHECKS + PER_TIMER * timers;
 }
 
@@ -48,15 +48,15 @@ interface Pace {
 }
 
 /**
- * Throws `Runaway` if simulated time has stalled, or if the replication is on course to exceed its event
- * budget.
+ * Throws `RunawaySimulationError` if simulated time has stalled, or if the replication is on course to exceed
+ * its event budget.
  */
 export function checkEventBudget({ events, checks, sinceLastCheck, passed, length }: Pace): void {
   // The events before the first progress check do not count against the replication's event limit, because
   // one early burst of events may be legitimate.
   if (sinceLastCheck >= MIN_ADVANCE && (checks - 1) / CHECKS_MAX <= passed / length) return;
   const count = `${Math.floor(events / 1e6)} million events`;
-  throw new Runaway(
+  throw new RunawaySimulationError(
     sinceLastCheck < MIN_ADVANCE
       ? `simulated time stopped advancing after ${count} in one replication; check the scenario for a duration that is 0s or has the wrong unit`
       : `a replication has too many events: ${count} in the first ${Number(((100 * passed) / length).toPrecision(2))} % of its simulated time; check the units of the durations in the scenario, or shorten the horizon`,

@@ -5,15 +5,15 @@
  */
 
 import type { StateArrays } from "./arrays.ts";
-import type { Journal } from "./journal.ts";
+import type { UndoJournal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
 export class SortedListSet {
   private readonly heads: Int32Array;
   private readonly links: Int32Array;
   private readonly counts: Int32Array;
-  private readonly memberJournal: Journal;
-  private readonly ownerJournal: Journal;
+  private readonly memberJournal: UndoJournal;
+  private readonly ownerJournal: UndoJournal;
 
   /**
    * Creates empty lists; `owners` is their number. The lists hold integers from 0 to `members` - 1, and each

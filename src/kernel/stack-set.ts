@@ -4,7 +4,7 @@
  */
 
 import type { StateArrays } from "./arrays.ts";
-import type { Journal } from "./journal.ts";
+import type { UndoJournal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
 /** The value of `below[i]`, the link to the next element down, while the integer i is not on any stack. */
@@ -13,7 +13,7 @@ const UNSTACKED = -2;
 export class StackSet {
   private readonly top: Int32Array;
   private readonly below: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /**
    * Creates a set of empty stacks of integers. `owners` is the number of stacks, which are numbered from 0.

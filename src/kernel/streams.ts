@@ -13,7 +13,7 @@
  */
 import seedrandom from "seedrandom";
 import type { StateArrays } from "./arrays.ts";
-import type { Journal } from "./journal.ts";
+import type { UndoJournal } from "./journal.ts";
 
 /** The number of 32-bit words in the state of a Tyche-i generator. */
 const WORDS = 4;
@@ -34,7 +34,7 @@ const UNSEEDED_STATE = Int32Array.of(0, 0, 2654435769, 1367130551);
  * fills the generator's state before the name is mixed in. A closing "|" marks the end of the name, so that
  * "host1" is not hashed as a prefix of "host10".
  */
-export function streamKey(name: string): Int32Array {
+export function randomStreamKey(name: string): Int32Array {
   return seededState(`quorate/1|stream|${name}|`);
 }
 
@@ -76,7 +76,7 @@ function mixIn(words: Int32Array, at: number, text: string): void {
   words[at + 3] = d;
 }
 
-export class Streams {
+export class RandomStreams {
   private readonly names: readonly string[];
   /**
    * The indexes of the streams that have the same name as an earlier stream. Undefined until the first draw.
@@ -95,7 +95,7 @@ export class Streams {
    * word counts the calls to `reseed`.
    */
   private readonly replication: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /**
    * Creates one random stream per entry of `names`, seeded from a hash of the name. If a name is repeated,
@@ -197,7 +197,7 @@ export class Streams {
     if (name === undefined)
       throw new RangeError(`stream ${stream} is not one of 0..${this.names.length - 1}`);
     this.repeated ??= repeatedAmong(this.names);
-    this.keys.set(streamKey(this.repeated.has(stream) ? `${name}|${stream}` : name), WORDS * stream);
+    this.keys.set(randomStreamKey(this.repeated.has(stream) ? `${name}|${stream}` : name), WORDS * stream);
     this.hasKey[stream] = 1;
   }
 }

@@ -1,11 +1,11 @@
 /** A large array of times, in seconds, that records each write in an undo log automatically. */
-import type { Journal } from "./journal.ts";
+import type { UndoJournal } from "./journal.ts";
 
 export class JournaledTimes {
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   private readonly values: Float64Array;
 
-  constructor(journal: Journal, initial: number) {
+  constructor(journal: UndoJournal, initial: number) {
     this.journal = journal;
     this.values = journal.float64().fill(initial);
   }

@@ -1,6 +1,6 @@
 /** The rules that decide which side of a stretched datastore keeps serving after a failure or partition. */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 
 /** One side of a stretched datastore, which has a full copy of the data and one vote. */
 export interface StorageSide {
@@ -17,12 +17,12 @@ export interface StorageSide {
  * The voters of a stretched datastore. The datastore is available only on a side where a majority of the
  * voters can reach each other.
  */
-export interface Arbitration {
+export interface DatastoreArbitration {
   /** The sides that hold data, with the preferred one first. The list is empty if `monitors` vote instead. */
   readonly sides: readonly StorageSide[];
   /** The tiebreaker, which votes but holds no data. */
-  readonly witness?: Part;
-  readonly monitors: readonly Part[];
+  readonly witness?: ComponentRef;
+  readonly monitors: readonly ComponentRef[];
   /**
    * The time that a side must serve alone before it becomes the owner of the data, in seconds, or Infinity
    * for never. Until the other side has caught up, the datastore is then unavailable without the owner, but
@@ -36,6 +36,6 @@ export interface Arbitration {
 }
 
 /** Returns the component that stands for a side: its domain, or else its only host. */
-export function partOfSide({ place, hosts }: StorageSide): Part {
+export function componentOfStorageSide({ place, hosts }: StorageSide): ComponentRef {
   return place < 0 ? { kind: "host", index: hosts[0] } : { kind: "domain", index: place };
 }

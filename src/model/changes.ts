@@ -4,19 +4,19 @@
  */
 import type { Distribution } from "../kernel/distributions.ts";
 import type { FailureOwnerKind } from "./failures.ts";
-import type { Hours } from "./hours.ts";
+import type { WeeklySchedule } from "./hours.ts";
 import type { MaintenancePolicy } from "./policies/maintenance.ts";
 
 /** A recurring piece of planned work. Each execution of it is a rollout. */
-export interface Change {
+export interface PlannedChange {
   readonly name: string;
   /** The interval between rollouts, in seconds, or Infinity if there are none. */
   readonly every: number;
   /** The time at which the first rollout is due, in seconds. */
   readonly first: number;
   /** The maintenance window, if any. Work starts only within these hours, but may continue past them. */
-  readonly hours?: Hours;
-  readonly stages: readonly Stage[];
+  readonly hours?: WeeklySchedule;
+  readonly stages: readonly RolloutStage[];
   /**
    * The delay between finishing one stage (group of components) of a rollout and starting the next, in
    * seconds.
@@ -37,7 +37,7 @@ export interface Change {
  * One stage of a rollout: components of one kind, in the order in which they are worked on. The hosts or
  * instances of a stage all belong to one cluster.
  */
-export interface Stage {
+export interface RolloutStage {
   readonly kind: FailureOwnerKind;
   /**
    * The components that this stage of the rollout works on, as indices among the components of the stage's
@@ -55,7 +55,7 @@ export interface Stage {
 /**
  * A defect that a rollout may carry, such as a bad patch, which makes the components that receive it fail.
  */
-export interface BadChange {
+export interface RolloutDefect {
   /** The unique name of this defect, which seeds its random number streams. */
   readonly name: string;
   /** The change whose rollouts can be bad, as an index into `Model.changes`. */

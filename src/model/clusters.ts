@@ -6,12 +6,12 @@ import type { AdmissionPolicy } from "./policies/admission.ts";
 import type { MaintenancePolicy } from "./policies/maintenance.ts";
 import type { MigrationPolicy } from "./policies/migration.ts";
 import type { PlacementPolicy } from "./policies/placement.ts";
-import type { ProactivePolicy } from "./policies/proactive.ts";
+import type { FailureWarningReactionPolicy } from "./policies/proactive.ts";
 import { isDeschedulerStrategy, type RebalancingPolicy } from "./policies/rebalancing.ts";
 import type { RecoveryPolicy } from "./policies/recovery.ts";
 
 /** A resource pool of a cluster. */
-export interface Pool {
+export interface ResourcePool {
   readonly name: string;
 }
 
@@ -38,7 +38,7 @@ export interface Cluster {
   /** The hosts that serve as the witness of a datastore. */
   readonly witnesses?: readonly number[];
   readonly instances: readonly number[];
-  readonly pools: readonly Pool[];
+  readonly pools: readonly ResourcePool[];
   /**
    * The management plane, as an index into `Model.services`, or -1 if it never fails. No migration,
    * rebalancing or maintenance starts while that service is down.
@@ -62,7 +62,7 @@ export interface Cluster {
   readonly usedMemoryLimit?: number;
   readonly rebalancing: RebalancingPolicy;
   readonly maintenance: MaintenancePolicy;
-  readonly proactive: ProactivePolicy;
+  readonly proactive: FailureWarningReactionPolicy;
   /** The limits at which a lack of CPU or memory harms an instance. Absent if it has no effect. */
   readonly overload?: OverloadLimits;
   /** The settings of the Kubernetes node controller, if it monitors the cluster's hosts. */

@@ -2,7 +2,7 @@
 import { mean } from "../kernel/distributions.ts";
 import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 import { transitiveDependencies } from "./structure/terms.ts";
 
 /**
@@ -24,7 +24,7 @@ export function isForceableColdStartFailure(
  * instances that it needs or, if it needs only one, all hosts of that machine's cluster. If that is still a
  * single machine, the result is empty, because the machine's own failure modes cover its start.
  */
-export function coldStartMachines(model: Model, service: number): Part[] {
+export function machinesOffBeforeColdStart(model: Model, service: number): ComponentRef[] {
   const { clusters, hosts, groups, instances } = model;
   const reached = transitiveDependencies(model, { kind: "service", index: service });
   const machines = reached.filter(({ kind }) => kind === "host" || kind === "instance");

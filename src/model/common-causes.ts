@@ -30,7 +30,7 @@ export interface CommonCause {
  * Returns whether a common cause is a failure on demand: a single component that may fail at the moment when
  * another does, such as a generator that fails to start or a standby that fails to take over.
  */
-export function isOnDemand({ trigger, processes, spread }: CommonCause): boolean {
+export function isFailureOnDemand({ trigger, processes, spread }: CommonCause): boolean {
   return trigger !== undefined && processes.length === 1 && spread === undefined;
 }
 

@@ -4,7 +4,7 @@
  * The cost of the modeled infrastructure and of its downtime, in one currency. Costs are not simulated, but
  * are computed from the estimates afterward.
  */
-export interface Cost {
+export interface CostModel {
   /** The currency code: three capital letters, such as USD. */
   readonly currency: string;
   /** The period over which costs are totaled, in seconds. */
@@ -16,7 +16,7 @@ export interface Cost {
 
 export interface CostItem {
   readonly name: string;
-  /** The cost of the item over the whole `Cost.period`. */
+  /** The cost of the item over the whole `CostModel.period`. */
   readonly total: number;
   /** Whether the item is optional. Totals are reported both with and without optional items. */
   readonly optional: boolean;

@@ -1,8 +1,8 @@
 /** Datastores, which hold the volumes of instances. */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Arbitration } from "./arbitration.ts";
-import type { Replication } from "./service-data.ts";
-import type { Part } from "./services.ts";
+import type { DatastoreArbitration } from "./arbitration.ts";
+import type { DataReplicationMode } from "./service-data.ts";
+import type { ComponentRef } from "./services.ts";
 
 /** A datastore: an array, a mirrored pair of arrays, or storage replicated on the hosts of a cluster. */
 export type Datastore = ExternalDatastore | MirroredDatastore | ReplicatedDatastore;
@@ -14,7 +14,7 @@ export interface MirroredDatastore {
   readonly cluster: number;
   /** For each side of `arbitration`, the index of the failure domain that represents its array. */
   readonly arrays: readonly number[];
-  readonly arbitration: Arbitration;
+  readonly arbitration: DatastoreArbitration;
   /** The time for which I/O pauses when an array is lost. */
   readonly pause: Distribution;
   /** The time that a returning array takes to catch up. */
@@ -50,7 +50,7 @@ export interface ReplicatedDatastore {
    * The dedicated host or domain that holds every volume's witness and no replicas. By default, witnesses are
    * placed like replicas.
    */
-  readonly witnessAt?: Part;
+  readonly witnessAt?: ComponentRef;
   /**
    * The data layout. With "volumes", each volume has its replicas on a few hosts. With "spread", every volume
    * is striped across all hosts.
@@ -69,9 +69,9 @@ export interface ReplicatedDatastore {
    */
   readonly copiesPerPlace?: number;
   /** The voters, if the datastore is stretched over two sites or has monitors. */
-  readonly arbitration?: Arbitration;
+  readonly arbitration?: DatastoreArbitration;
   /** How far the replicas on other hosts are behind, if replication is asynchronous. */
-  readonly replication?: Replication;
+  readonly replication?: DataReplicationMode;
   /** The time for which a volume's I/O pauses when it loses a replica, in seconds. */
   readonly pause: Distribution;
   /**
@@ -165,4 +165,4 @@ export function replicaCounts({
  * The state changes of a datastore's host during a gray failure, in which the host is flapping or slow but
  * not down.
  */
-export type StorageHostChange = "flapping" | "slow" | "removed" | "dropped" | "readmitted";
+export type StorageHostGrayFailureEvent = "flapping" | "slow" | "removed" | "dropped" | "readmitted";

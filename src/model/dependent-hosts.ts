@@ -6,7 +6,7 @@ import type { Model } from "./model.ts";
  * ascending order. It follows each host's own dependencies, because testing every host for every domain takes
  * quadratic time if each host has domains of its own, such as power supplies.
  */
-export function hostsByDomain({ hosts, domains }: Pick<Model, "hosts" | "domains">): number[][] {
+export function dependentHostsByDomain({ hosts, domains }: Pick<Model, "hosts" | "domains">): number[][] {
   const dependents = domains.map((): number[] => []);
   for (const [host, { requirements }] of hosts.entries()) {
     const pending = [...requirements];

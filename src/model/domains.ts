@@ -1,13 +1,13 @@
 /** Failure domains: the locations and shared equipment that hosts and other domains depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Effect, Slowness } from "./effects.ts";
+import type { FailureEffect, SlowedHostCapacity } from "./effects.ts";
 
 /**
  * A k-of-n dependency of a host or failure domain: unless at least `need` of `domains` are up, the dependent
  * component suffers `effect`, such as losing power or its network.
  */
-export interface Requirement {
-  readonly effect: Effect;
+export interface DomainRequirement {
+  readonly effect: FailureEffect;
   readonly need: number;
   readonly domains: readonly number[];
   /**
@@ -41,7 +41,7 @@ export interface Requirement {
    */
   readonly recharge?: number;
   /** The severity of the slowdown, if `effect` is "slow". */
-  readonly slow?: Slowness;
+  readonly slow?: SlowedHostCapacity;
 }
 
 /** A failure domain: a site, room, rack, switch, power feed, array or other shared dependency. */
@@ -53,7 +53,7 @@ export interface Domain {
    * Set if the domain is a location, such as a site, room or rack, rather than equipment that serves hosts.
    */
   readonly isPlace?: true;
-  readonly effect: Effect;
+  readonly effect: FailureEffect;
   /**
    * For a link, the two locations that it joins. The locations are partitioned while all links between them
    * are down.
@@ -70,16 +70,16 @@ export interface Domain {
    * The domain's dependencies on other failure domains. The domain is down while any of these dependencies is
    * unmet.
    */
-  readonly requirements: readonly Requirement[];
+  readonly requirements: readonly DomainRequirement[];
 }
 
 /**
  * The kind of domain that represents a cluster's storage software, either of a replicated datastore or of
  * shared storage that the scenario does not name.
  */
-export const DATASTORE_SOFTWARE = "datastore-software";
+export const STORAGE_SOFTWARE_DOMAIN_KIND = "datastore-software";
 
 /** Returns whether a domain stands for software, such as a control plane, and not for equipment. */
 export function isSoftwareDomain({ level }: Domain): boolean {
-  return level === "software" || level === DATASTORE_SOFTWARE;
+  return level === "software" || level === STORAGE_SOFTWARE_DOMAIN_KIND;
 }

@@ -1,7 +1,7 @@
 /** The ways in which a failure can affect a host, such as loss of power, network or storage. */
 
 /** The effect on a host of one of its own failures, or of losing a domain that it depends on. */
-export type Effect =
+export type FailureEffect =
   /** The host loses power, so it and all its instances are down. */
   | "down"
   /** The host loses all networks, so its instances keep running but are unreachable. */
@@ -25,7 +25,7 @@ export type Effect =
   /** Like "unmanage", but for KubeVirt's virt-handler. The kubelet still reports the node as ready. */
   | "stop-handler";
 
-export const EFFECTS = [
+export const FAILURE_EFFECTS = [
   "down",
   "cut-off",
   "isolate",
@@ -34,10 +34,10 @@ export const EFFECTS = [
   "slow",
   "unmanage",
   "stop-handler",
-] as const satisfies readonly Effect[];
+] as const satisfies readonly FailureEffect[];
 
 /** The capacity that a slowed host retains. */
-export interface Slowness {
+export interface SlowedHostCapacity {
   /** The fraction of the host's network bandwidth that remains, above 0. */
   readonly network: number;
   /** The fraction of the host's cores that remains, above 0. */

@@ -1,7 +1,7 @@
 /** Failure processes, which describe how components fail and are repaired, and the crews that repair them. */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Effect, Slowness } from "./effects.ts";
-import type { Hours } from "./hours.ts";
+import type { FailureEffect, SlowedHostCapacity } from "./effects.ts";
+import type { WeeklySchedule } from "./hours.ts";
 
 /** The kinds of component that can have failure processes. */
 export type FailureOwnerKind = "host" | "instance" | "domain" | "service";
@@ -81,13 +81,13 @@ export interface FailureProcess {
    * The effect of a failure on a host. The default is "down". On an instance, "stall" is a stun and "slow" is
    * a disk stall that only quorums notice.
    */
-  readonly effect?: Effect;
+  readonly effect?: FailureEffect;
   /** True if the effect reaches the host through a dependency, rather than arising in the host itself. */
   readonly isInherited?: true;
   /** Set if the failure ends when the replica's pod is replaced, as a failed readiness probe does. */
   readonly endsWithPod?: true;
   /** The severity of the slowdown, if `effect` is "slow". */
-  readonly slow?: Slowness;
+  readonly slow?: SlowedHostCapacity;
   /**
    * The probability that a failure destroys the disks of the host or instance, or of the hosts that the
    * domain takes down.
@@ -99,7 +99,7 @@ export interface FailureProcess {
    */
   readonly diskLossPerHost?: number;
   /** The advance warning that some of a host's failures give, for proactive HA. */
-  readonly warning?: FailureWarning;
+  readonly warning?: HostFailureForewarning;
 }
 
 /**
@@ -121,7 +121,7 @@ export function isDefragmentation({ slow }: Pick<FailureProcess, "slow">): boole
 }
 
 /** The advance warning of a host failure, such as a degraded fan or memory module. */
-export interface FailureWarning {
+export interface HostFailureForewarning {
   /** The fraction of failures that a warning announces. */
   readonly share: number;
   /** The time between the warning and the failure, in seconds, capped at the sampled time to failure. */
@@ -140,7 +140,7 @@ export interface Crew {
    */
   readonly response?: Distribution;
   /** The crew's working hours. By default, the crew is always at work. */
-  readonly hours?: Hours;
+  readonly hours?: WeeklySchedule;
   /**
    * The on-call response time outside the crew's working `hours`, in seconds. If omitted, the `response` time
    * elapses only during working hours.
@@ -151,7 +151,11 @@ export interface Crew {
    * service is down, the crew learns of failures after the extra delay `otherwise`, in seconds. That delay
    * elapses only during `hours`, when users are present.
    */
-  readonly alarms?: { readonly service: number; readonly otherwise: Distribution; readonly hours?: Hours };
+  readonly alarms?: {
+    readonly service: number;
+    readonly otherwise: Distribution;
+    readonly hours?: WeeklySchedule;
+  };
 }
 
 /**

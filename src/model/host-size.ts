@@ -12,7 +12,7 @@ export interface HostSize {
  * Returns the smallest host size that `policy` allows for a VM. `threads` or `memory` is 0 if the policy does
  * not check it.
  */
-export function minimumHostOf(
+export function minimumHostSizeForVm(
   { needsHostThreads, needsHostMemory }: PlacementPolicy,
   { cpu = 0, memory = 0 }: { readonly cpu?: number; readonly memory?: number },
 ): HostSize {

@@ -1,7 +1,7 @@
 /** Hosts: their capacity and the failure domains that they depend on. */
 import type { Distribution } from "../kernel/distributions.ts";
 import { sumBy } from "../statistics/sum.ts";
-import type { Requirement } from "./domains.ts";
+import type { DomainRequirement } from "./domains.ts";
 import type { HostSize } from "./host-size.ts";
 
 /** A powered-off VM: its vCPUs and bytes of memory, and the cores and bytes that placement counts for it. */
@@ -53,13 +53,16 @@ export interface Host {
    * a physical host.
    */
   readonly nestedIn?: number;
-  readonly requirements: readonly Requirement[];
+  readonly requirements: readonly DomainRequirement[];
   /** The counted resources that a Kubernetes node offers, such as GPUs, by name. */
   readonly resources?: ReadonlyMap<string, number>;
 }
 
 /** Returns the cores and bytes of memory that a host's stopped VMs reserve, capped at the host's capacity. */
-export function heldByStoppedVms({ stopped = [], cores, memory }: Host): { cpu: number; memory: number } {
+export function capacityHeldByStoppedVms({ stopped = [], cores, memory }: Host): {
+  cpu: number;
+  memory: number;
+} {
   return {
     cpu: Math.min(
       cores,

@@ -10,13 +10,13 @@ export const WEEK = 7 * 86_400;
  * A weekly schedule: one or more intervals [begin, end), in seconds from Monday 00:00. The intervals are
  * sorted, do not overlap, and lie within one week.
  */
-export type Hours = readonly (readonly [begin: number, end: number])[];
+export type WeeklySchedule = readonly (readonly [begin: number, end: number])[];
 
 /**
  * Returns the earliest time at or after `time` that lies within `hours`, in seconds. If `hours` is undefined,
  * every time qualifies.
  */
-export function nextTimeWithinHours(hours: Hours | undefined, time: number): number {
+export function nextTimeWithinHours(hours: WeeklySchedule | undefined, time: number): number {
   if (hours === undefined || time === Infinity) return time;
   const monday = time - (time % WEEK);
   for (const [begin, end] of hours) if (time < monday + end) return Math.max(time, monday + begin);
@@ -27,7 +27,7 @@ export function nextTimeWithinHours(hours: Hours | undefined, time: number): num
  * Returns the time at which `duration` has elapsed since `time`, counting only time within `hours`. All times
  * are in seconds.
  */
-export function addWorkingTime(hours: Hours, time: number, duration: number): number {
+export function addWorkingTime(hours: WeeklySchedule, time: number, duration: number): number {
   if (time + duration === Infinity) return Infinity;
   const timeOfWeek = time % WEEK;
   let openPerWeek = 0;
@@ -44,7 +44,7 @@ export function addWorkingTime(hours: Hours, time: number, duration: number): nu
 }
 
 /** Returns the fraction of a week that `hours` cover, which is 1 if `hours` is undefined. */
-export function shareOfWeek(hours: Hours | undefined): number {
+export function shareOfWeek(hours: WeeklySchedule | undefined): number {
   return secondsWithinHours(hours, 0, WEEK) / WEEK;
 }
 
@@ -52,7 +52,7 @@ export function shareOfWeek(hours: Hours | undefined): number {
  * Returns the number of seconds between `from` and `to` that lie within `hours`. If `hours` is undefined, the
  * whole interval counts.
  */
-export function secondsWithinHours(hours: Hours | undefined, from: number, to: number): number {
+export function secondsWithinHours(hours: WeeklySchedule | undefined, from: number, to: number): number {
   if (hours === undefined) return to - from;
   const monday = from - (from % WEEK);
   const sinceMonday = (time: number): number => {
@@ -69,7 +69,11 @@ export function secondsWithinHours(hours: Hours | undefined, from: number, to: n
 /**
  * Returns the intervals between `from` and `to` that lie within `hours`, in order. All times are in seconds.
  */
-export function intervalsWithinHours(hours: Hours | undefined, from: number, to: number): [number, number][] {
+export function intervalsWithinHours(
+  hours: WeeklySchedule | undefined,
+  from: number,
+  to: number,
+): [number, number][] {
   if (hours === undefined) return to > from ? [[from, to]] : [];
   const spans: [number, number][] = [];
   for (let monday = from - (from % WEEK); monday < to; monday += WEEK)

@@ -7,7 +7,7 @@ import type { PlacementPolicy } from "./policies/placement.ts";
 import type { RecoveryPolicy } from "./policies/recovery.ts";
 
 /** The CPU demand of an instance over time: a daily cycle with autocorrelated noise. */
-export interface DemandProfile {
+export interface CpuDemandProfile {
   /** The mean CPU demand, as a fraction of the configured vCPUs. */
   readonly mean: number;
   /**
@@ -28,7 +28,7 @@ export interface DemandProfile {
  * platform, an operator or nobody. `restartOnReturn` says whether a repaired host restarts its lost instances
  * by itself. If `by` is "nobody" and `restartOnReturn` is false, a person has to start the instance.
  */
-export type GroupRecovery = Pick<RecoveryPolicy, "by" | "restartOnReturn"> & {
+export type GroupRecoverySettings = Pick<RecoveryPolicy, "by" | "restartOnReturn"> & {
   /** The response time of the human responders who serve only this instance group, in seconds. */
   readonly operator?: Distribution;
 };
@@ -70,7 +70,7 @@ export interface InstanceGroup {
    * Overrides the cluster's recovery policy. If set, the platform's automatic recovery does not apply to the
    * group.
    */
-  readonly recovery?: GroupRecovery;
+  readonly recovery?: GroupRecoverySettings;
   /** True if responders must start the instance after an eviction or a shutdown of its host. */
   readonly staysOffAfterShutdown?: true;
   /** True if the VM never preempts VMs with a lower priority, even on a platform that allows preemption. */
@@ -134,7 +134,7 @@ export interface InstanceGroup {
   readonly usedMemory?: number;
   /** The writable working set, in bytes, which limits how much memory one pre-copy round can leave dirty. */
   readonly workingSet: number;
-  readonly demand: DemandProfile;
+  readonly demand: CpuDemandProfile;
   /** The Deployment or StatefulSet whose replicas the instances are, in a Kubernetes cluster. */
   readonly workload?: Workload;
 }
@@ -149,7 +149,7 @@ export interface Instance {
    * allow, and is free to move afterward.
    */
   readonly beginsOn?: readonly number[];
-  readonly variant?: ReplicaVariant;
+  readonly variant?: ReplicaOverrides;
   /**
    * For a Proxmox VE guest, maps each host in its HA rule to that host's priority. Only the models that
    * `whatif` builds from exports have this field.
@@ -161,12 +161,15 @@ export interface Instance {
  * The ways in which the pods of one replica differ from the settings of its group. Only the models that
  * `whatif` builds from exports have variants.
  */
-export interface ReplicaVariant extends Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory">> {
+export interface ReplicaOverrides extends Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory">> {
   readonly workload?: Partial<Workload>;
 }
 
 /** Returns the settings that apply to one instance of `group`. */
-export function withReplicaVariant(group: InstanceGroup, variant: ReplicaVariant | undefined): InstanceGroup {
+export function groupSettingsForReplica(
+  group: InstanceGroup,
+  variant: ReplicaOverrides | undefined,
+): InstanceGroup {
   if (variant === undefined) return group;
   return { ...group, ...variant, workload: { ...(group.workload as Workload), ...variant.workload } };
 }
@@ -197,6 +200,9 @@ export function placementCpuOf({ cpu, demand }: InstanceGroup, policy: Placement
 }
 
 /** Returns who restarts an instance of `group` elsewhere after its host has failed. */
-export function restartedElsewhereBy(group: InstanceGroup, policy: RecoveryPolicy): RecoveryPolicy["by"] {
+export function restarterAfterHostFailure(
+  group: InstanceGroup,
+  policy: RecoveryPolicy,
+): RecoveryPolicy["by"] {
   return group.restartsElsewhere ? (group.recovery ?? policy).by : "nobody";
 }

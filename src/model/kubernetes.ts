@@ -1,12 +1,12 @@
 /** Kubernetes clusters, whose hosts are nodes and whose instances are the replicas of workloads. */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 
 /** The name of the topology in which every node is a domain of its own. */
-export const NODE_TOPOLOGY = "host";
+export const PER_NODE_TOPOLOGY_NAME = "host";
 
 /** A node label that divides a cluster's nodes into topology domains, such as zones. */
-export interface Topology {
+export interface TopologyLabel {
   readonly name: string;
   /**
    * For each host of the model, the index of its topology domain, or -1 if it has none. A virtual node
@@ -24,7 +24,7 @@ export interface NodeMonitoring {
   /** The time without a lease renewal after which a node is NotReady, in seconds. */
   readonly gracePeriod: number;
   /** The node labels that the cluster uses. */
-  readonly topologies: readonly Topology[];
+  readonly topologies: readonly TopologyLabel[];
   /** The zone label, as an index into `topologies`, or -1 if the nodes have none. */
   readonly zone: number;
 }
@@ -51,7 +51,12 @@ export interface MachineHealthCheck {
  * cannot create its VM ("platform"). A control plane machine also waits if it is the only one ("second
  * machine"), if another is being replaced ("other machine"), or if etcd would lose its quorum ("quorum").
  */
-export type ReplacementObstacle = "health" | "platform" | "second machine" | "other machine" | "quorum";
+export type MachineReplacementObstacle =
+  | "health"
+  | "platform"
+  | "second machine"
+  | "other machine"
+  | "quorum";
 
 export interface KubernetesSettings {
   /** The time to attach a volume to a node, in seconds. */
@@ -90,7 +95,7 @@ export function resolveCountOrShare(amount: CountOrShare, total: number, directi
 export type WorkloadSet = readonly number[];
 
 /** A service, domain or node agent (a DaemonSet's pod) without which a pod cannot start. */
-export interface StartNeed extends Part {
+export interface PodStartDependency extends ComponentRef {
   /**
    * Set if only new pods need this dependency, such as a webhook or a registry. Existing containers can then
    * restart on their node without it.
@@ -179,7 +184,7 @@ export interface Workload {
   readonly isDaemon?: true;
   /** Set if the pods name their node, so that they start on it even while it is cordoned. */
   readonly ignoresCordon?: true;
-  readonly startNeeds?: readonly StartNeed[];
+  readonly startNeeds?: readonly PodStartDependency[];
   /**
    * For each replica, the failure process that takes its running pod out of service while a node agent or
    * shared volume is down, as an index into `Model.processes`.
@@ -226,7 +231,7 @@ export interface Workload {
 }
 
 /** What a script does to nodes or pods through the Kubernetes API. */
-export interface ScriptedAction {
+export interface ScriptedKubernetesAction {
   readonly kind: "cordon" | "drain" | "delete-node" | "out-of-service" | "delete-pod" | "update" | "undo";
   readonly cluster: number;
   /** The nodes, as host indices, or the replicas, as instance indices. */

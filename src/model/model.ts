@@ -5,10 +5,10 @@
  * 1. Objects refer to each other by index. Names serve only for display and for deriving random streams.
  */
 
-import type { BadChange, Change, OperatorError } from "./changes.ts";
+import type { OperatorError, PlannedChange, RolloutDefect } from "./changes.ts";
 import type { Cluster } from "./clusters.ts";
 import type { CommonCause } from "./common-causes.ts";
-import type { Cost } from "./cost.ts";
+import type { CostModel } from "./cost.ts";
 import type { Datastore } from "./datastores.ts";
 import type { Domain } from "./domains.ts";
 import type { Crew, FailureProcess } from "./failures.ts";
@@ -16,12 +16,12 @@ import type { Host } from "./hosts.ts";
 import type { Instance, InstanceGroup } from "./instances.ts";
 import type { PodQuota } from "./kubernetes.ts";
 import type { Quorum } from "./quorums.ts";
-import type { AffinityGroup, Rule } from "./rules.ts";
+import type { AffinityGroup, PlacementRule } from "./rules.ts";
 import type { ScriptedEvent } from "./script.ts";
 import type { ServiceData } from "./service-data.ts";
 import type { Service } from "./services.ts";
-import type { Trace } from "./traces.ts";
-import type { AssumedRecovery, Assumptions } from "./uncertainty/assumptions.ts";
+import type { OutageTrace } from "./traces.ts";
+import type { AssumedRecovery, AssumptionScalings } from "./uncertainty/assumptions.ts";
 import type { UncertainParameters } from "./uncertainty/uncertain-parameters.ts";
 
 export interface Model {
@@ -37,16 +37,16 @@ export interface Model {
   readonly hosts: readonly Host[];
   readonly processes: readonly FailureProcess[];
   readonly commonCauses: readonly CommonCause[];
-  readonly changes: readonly Change[];
-  readonly badChanges: readonly BadChange[];
+  readonly changes: readonly PlannedChange[];
+  readonly badChanges: readonly RolloutDefect[];
   readonly operatorErrors: readonly OperatorError[];
   readonly script: readonly ScriptedEvent[];
-  readonly traces: readonly Trace[];
+  readonly traces: readonly OutageTrace[];
   readonly crews: readonly Crew[];
   readonly clusters: readonly Cluster[];
   readonly groups: readonly InstanceGroup[];
   readonly instances: readonly Instance[];
-  readonly rules: readonly Rule[];
+  readonly rules: readonly PlacementRule[];
   readonly affinityGroups?: readonly AffinityGroup[];
   readonly stores: readonly Datastore[];
   readonly quorums: readonly Quorum[];
@@ -56,9 +56,9 @@ export interface Model {
    * no service has either.
    */
   readonly data?: readonly ServiceData[];
-  readonly cost?: Cost;
+  readonly cost?: CostModel;
   /** The built-in failure rates and repair times that outages can depend on, if there are any. */
-  readonly assumptions?: Assumptions;
+  readonly assumptions?: AssumptionScalings;
   readonly assumedRecoveries?: readonly AssumedRecovery[];
   /** The uncertain parameters, if the scenario has any. */
   readonly unknowns?: UncertainParameters;

@@ -7,7 +7,7 @@
  * The conditions that a component can be in. Failure domains, quorum groups and services are only ever up or
  * down.
  */
-export const CONDITIONS = [
+export const COMPONENT_CONDITIONS = [
   // A component counts as in service if it is "up", "slow", "isolated", "emptying" or "migrating".
   "up",
   "slow",
@@ -34,13 +34,13 @@ export const CONDITIONS = [
   "starved",
 ] as const;
 
-export type Condition = (typeof CONDITIONS)[number];
+export type ComponentCondition = (typeof COMPONENT_CONDITIONS)[number];
 
 /** The condition (such as up or down) of every component, and the host of every instance, at one moment. */
 export interface Moment {
   /**
-   * The condition of each component, such as up or down, as an index into `CONDITIONS`. The array is indexed
-   * by the component numbers that `Parts` assigns.
+   * The condition of each component, such as up or down, as an index into `COMPONENT_CONDITIONS`. The array
+   * is indexed by the component numbers that `ComponentNumbering` assigns.
    */
   readonly conditions: Uint8Array;
   /**
@@ -58,12 +58,12 @@ export interface MomentChanges extends Moment {
   readonly parts: Int32Array;
 }
 
-export function conditionOf({ conditions }: Moment, part: number): Condition {
-  return CONDITIONS[conditions[part]];
+export function conditionOf({ conditions }: Moment, part: number): ComponentCondition {
+  return COMPONENT_CONDITIONS[conditions[part]];
 }
 
-const DOWN = CONDITIONS.indexOf("down");
+const DOWN = COMPONENT_CONDITIONS.indexOf("down");
 
-export function isInService({ conditions }: Moment, part: number): boolean {
+export function isComponentServing({ conditions }: Moment, part: number): boolean {
   return conditions[part] < DOWN;
 }

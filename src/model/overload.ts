@@ -1,11 +1,11 @@
 /** Computes the CPU and memory that instances claim on an overloaded host. */
 import type { InstanceGroup } from "./instances.ts";
 import type { Model } from "./model.ts";
-import type { Part } from "./services.ts";
-import { partsOfTerms } from "./structure/terms.ts";
+import type { ComponentRef } from "./services.ts";
+import { directlyNeededComponents } from "./structure/terms.ts";
 
 /** The resources that an instance can lack. */
-export const RESOURCES = ["cpu", "memory"] as const;
+export const OVERLOAD_RESOURCES = ["cpu", "memory"] as const;
 
 /** Returns the cores that an instance demands at the peak of the day, without random noise. */
 export function peakCpuOf({ cpu, demand }: InstanceGroup): number {
@@ -25,15 +25,15 @@ export function heldMemoryOf({ neededMemory, guaranteedMemory }: InstanceGroup):
  * nested cluster. These instances are never starved, because with the management plane down, nothing could
  * relieve the overload.
  */
-export function selfManagingInstances(model: Model): Set<number> {
+export function instancesRunningOwnManagement(model: Model): Set<number> {
   const found = new Set<number>();
   model.clusters.forEach(({ management, overload }, cluster) => {
     if (management < 0 || overload === undefined) return;
     const seen = new Set<string>();
-    const visit = ({ kind, index }: Part): void => {
+    const visit = ({ kind, index }: ComponentRef): void => {
       if (seen.has(`${kind} ${index}`)) return;
       seen.add(`${kind} ${index}`);
-      partsOfTerms(model, { kind, index }).forEach(visit);
+      directlyNeededComponents(model, { kind, index }).forEach(visit);
       if (kind === "host") {
         const { nestedIn } = model.hosts[index];
         if (nestedIn !== undefined) visit({ kind: "instance", index: nestedIn });

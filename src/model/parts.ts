@@ -6,13 +6,13 @@
 
 import type { FailureProcess } from "./failures.ts";
 import type { Model } from "./model.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 
 /**
  * Numbers all components ("parts") of a model in one sequence, with a contiguous range for each kind. Hosts
  * come first, so a host's part number equals its host index.
  */
-export class Parts {
+export class ComponentNumbering {
   readonly firstInstance: number;
   readonly firstDomain: number;
   readonly firstQuorum: number;
@@ -45,7 +45,7 @@ export class Parts {
   }
 
   /** Returns the global number of a component that is given by its kind and its index within that kind. */
-  of(part: Part): number {
+  of(part: ComponentRef): number {
     switch (part.kind) {
       case "host":
         return part.index;
@@ -65,7 +65,7 @@ export class Parts {
  * Returns the names of all components, indexed by their global number. Every "part" column of a result table
  * holds indexes into this list.
  */
-export function partNames(model: Model): string[] {
+export function allComponentNames(model: Model): string[] {
   const kinds = [
     model.hosts,
     model.instances,

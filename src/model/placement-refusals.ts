@@ -23,7 +23,7 @@ export const PLACEMENT_REFUSALS = [
 export type PlacementRefusal = (typeof PLACEMENT_REFUSALS)[number];
 
 /** Returns whether `refusal` is an ordinary lack of free capacity. */
-export function isShortage(refusal: PlacementRefusal): boolean {
+export function isCapacityShortage(refusal: PlacementRefusal): boolean {
   return refusal === "memory full" || refusal === "CPU full";
 }
 

@@ -1,6 +1,6 @@
 /** Quorum groups, such as etcd, whose members elect a leader and need a majority to serve. */
 import type { Distribution } from "../kernel/distributions.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 
 /**
  * The role of the unresponsive member that stalls a quorum group: the leader, a follower that is needed for a
@@ -11,7 +11,7 @@ export type UnresponsiveMemberRole = "leader" | "follower" | "member";
 export interface Quorum {
   readonly name: string;
   /** The voting members, which are hosts or instances. */
-  readonly members: readonly Part[];
+  readonly members: readonly ComponentRef[];
   /**
    * The election timeout T, in seconds. Without a heartbeat, a follower waits a uniform time between T and 2T
    * before it starts an election.

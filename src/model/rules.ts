@@ -1,6 +1,6 @@
 /** Placement rules, which restrict the hosts on which instances may run. */
 
-export interface Rule {
+export interface PlacementRule {
   readonly name: string;
   /** The kind of rule: anti-affinity ("separate"), host affinity ("pin") or a topology spread ("spread"). */
   readonly kind: "separate" | "pin" | "spread";

@@ -1,8 +1,8 @@
 /** Scripted fault injection: failures and maintenance that a scenario schedules for fixed times. */
 
-import type { ScriptedAction } from "./kubernetes.ts";
-import type { Part } from "./services.ts";
-import type { Dependent } from "./structure/dependents.ts";
+import type { ScriptedKubernetesAction } from "./kubernetes.ts";
+import type { ComponentRef } from "./services.ts";
+import type { RequirementWithDependent } from "./structure/dependents.ts";
 
 /** One scripted failure or maintenance event, which takes place at a fixed time and opens one incident. */
 export interface ScriptedEvent {
@@ -11,7 +11,7 @@ export interface ScriptedEvent {
   /** The cause of the incident, as an index into `Model.causes`. */
   readonly cause: number;
   /** The component or cluster that the results name as the place where this scripted event occurred. */
-  readonly part: Part | { readonly kind: "cluster"; readonly index: number };
+  readonly part: ComponentRef | { readonly kind: "cluster"; readonly index: number };
   /**
    * The failure processes (each one failure mode of one component) that the scripted event triggers. Unless
    * `mode` is set, they exist only for this event, and their repair time is the event's duration.
@@ -31,16 +31,16 @@ export interface ScriptedEvent {
    * the components, rather than ones created for this event.
    */
   readonly mode?: string;
-  readonly impairment?: Impairment;
+  readonly impairment?: ScriptedImpairment;
   /** What the event does through the API of a Kubernetes cluster. */
-  readonly action?: ScriptedAction;
+  readonly action?: ScriptedKubernetesAction;
 }
 
 /**
  * A scripted fault, such as a partition or slowdown, that leaves some failure domains up but affects the
  * hosts that depend on those domains.
  */
-export interface Impairment {
+export interface ScriptedImpairment {
   readonly domains: readonly number[];
   /** The duration of the impairment, in seconds. */
   readonly duration: number;
@@ -53,7 +53,7 @@ export interface Impairment {
   readonly paths: readonly ImpairmentPath[];
 }
 
-export interface ImpairmentPath extends Dependent {
+export interface ImpairmentPath extends RequirementWithDependent {
   /**
    * The host failure to trigger when a scripted fault spreads along this path to a host. For example, a
    * partition of a switch spreads to a host that needs the switch. The host then stays failed as long as the

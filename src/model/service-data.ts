@@ -1,9 +1,9 @@
 /** The data of a service: its primary and standbys, how they replicate and fail over, and its backups. */
 import { type Distribution, isNever } from "../kernel/distributions.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 
 /** How writes reach a copy of the data. Times are in seconds. */
-export type Replication =
+export type DataReplicationMode =
   | { readonly mode: "synchronous" }
   | { readonly mode: "lagging"; readonly lag: Distribution }
   | { readonly mode: "periodic"; readonly every: number };
@@ -32,7 +32,7 @@ export interface FailoverManagerPolicy {
 }
 
 /** How the primary role moves to a standby. Times are in seconds. */
-export interface Failover extends FailoverManagerPolicy {
+export interface FailoverSettings extends FailoverManagerPolicy {
   /**
    * The time until a standby serves. It is counted from the loss of the primary or, if the failover is
    * manual, from the arrival of responders.
@@ -52,12 +52,12 @@ export interface Failover extends FailoverManagerPolicy {
   /** The crew that decides on a failover or completes a failed one, or -1 for the default responders. */
   readonly crew: number;
   /** The services and quorums that a failover needs, such as the store of the leader lock. */
-  readonly needs: readonly Part[];
+  readonly needs: readonly ComponentRef[];
   /**
    * The subset of `needs` that the primary also requires in order to keep serving. The default is all of
    * `needs`.
    */
-  readonly locks?: readonly Part[];
+  readonly locks?: readonly ComponentRef[];
   /** The time for which a primary keeps serving without `locks`, or Infinity. */
   readonly lease: Distribution;
   /**
@@ -88,7 +88,11 @@ export interface Failover extends FailoverManagerPolicy {
  * Returns the services and quorums that a primary needs in order to keep serving. The list is empty if its
  * lease never expires.
  */
-export function locksNeededByPrimary({ needs, locks = needs, lease }: Failover): readonly Part[] {
+export function locksNeededByPrimary({
+  needs,
+  locks = needs,
+  lease,
+}: FailoverSettings): readonly ComponentRef[] {
   return isNever(lease) ? [] : locks;
 }
 
@@ -98,9 +102,9 @@ export interface ServiceData {
    * The primary, followed by the standbys in order of preference. The list is empty if the service has no
    * `primary`, in which case the components that it needs hold its only copy.
    */
-  readonly members: readonly Part[];
-  readonly replication: Replication;
-  readonly failover: Failover;
+  readonly members: readonly ComponentRef[];
+  readonly replication: DataReplicationMode;
+  readonly failover: FailoverSettings;
   /** The interval between backups, in seconds. */
   readonly backupEvery: number;
   /** The time to restore a backup, or to fill an empty standby, in seconds. */

@@ -1,14 +1,14 @@
 /** The links between sites, and the components that vote on stretched storage. */
 
 import { NONE } from "../kernel/none.ts";
-import type { Arbitration } from "./arbitration.ts";
+import type { DatastoreArbitration } from "./arbitration.ts";
 import type { Datastore } from "./datastores.ts";
-import type { Domain, Requirement } from "./domains.ts";
+import type { Domain, DomainRequirement } from "./domains.ts";
 import type { Model } from "./model.ts";
-import type { Part } from "./services.ts";
+import type { ComponentRef } from "./services.ts";
 
 /** The kind of domain that joins two sites. */
-export const SITE_LINK = "site-link";
+export const SITE_LINK_DOMAIN_KIND = "site-link";
 
 /** The maximum number of sites that links can join, so that a set of sites fits in a bit mask. */
 export const LINKED_SITES_MAX = 30;
@@ -27,7 +27,7 @@ export function hasSiteLinksOrVoters({ domains, stores }: Pick<Model, "domains" 
 /** Returns the site, among `sites`, that contains a component with these `requirements`, or -1. */
 export function enclosingSite(
   domains: readonly Domain[],
-  requirements: readonly Requirement[],
+  requirements: readonly DomainRequirement[],
   sites: readonly number[],
 ): number {
   const around = new Set(requirements.flatMap((each) => (each.isIn ? each.domains : [])));
@@ -44,25 +44,27 @@ export function siteOfDomain(domains: readonly Domain[], domain: number, sites: 
 }
 
 /** Returns the witness and the monitors of a datastore, which vote but hold no data. */
-export function tiebreakersOf({ witness, monitors }: Arbitration): Part[] {
+export function tiebreakersOf({ witness, monitors }: DatastoreArbitration): ComponentRef[] {
   return witness === undefined ? [...monitors] : [witness, ...monitors];
 }
 
 /** Returns the voters of `store` that the scenario names: mirrored arrays, a witness and monitors. */
-export function namedVotersOf(store: Datastore): Part[] {
+export function namedVotersOf(store: Datastore): ComponentRef[] {
   if (store.kind === "external") return [];
   const tiebreakers = store.arbitration === undefined ? [] : tiebreakersOf(store.arbitration);
   if (store.kind === "replicated") return store.witnessAt === undefined ? tiebreakers : [store.witnessAt];
-  return [...store.arrays.map((index): Part => ({ kind: "domain", index })), ...tiebreakers];
+  return [...store.arrays.map((index): ComponentRef => ({ kind: "domain", index })), ...tiebreakers];
 }
 
 /**
  * Returns the named voters of a datastore and all site links, whose failure could separate the voters. The
  * result is empty if the datastore has no `arbitration`.
  */
-export function votersAndLinks({ domains }: Pick<Model, "domains">, store: Datastore): Part[] {
+export function votersAndLinks({ domains }: Pick<Model, "domains">, store: Datastore): ComponentRef[] {
   if (store.kind === "external" || store.arbitration === undefined) return [];
-  const links = domains.flatMap(({ between }, index): Part[] => (between ? [{ kind: "domain", index }] : []));
+  const links = domains.flatMap(({ between }, index): ComponentRef[] =>
+    between ? [{ kind: "domain", index }] : [],
+  );
   return [...namedVotersOf(store), ...links];
 }
 

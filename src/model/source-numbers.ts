@@ -33,10 +33,10 @@ export class FailureSourceNumbers {
 
 /**
  * Returns a name for everything that can start a failure, such as a component's failure mode, a common cause
- * or an operator error, in the order of `FailureSourceNumbers`. Unlike the numbers, the names match across variants
- * of a scenario.
+ * or an operator error, in the order of `FailureSourceNumbers`. Unlike the numbers, the names match across
+ * variants of a scenario.
  */
-export function sourceNames(model: Model): string[] {
+export function failureSourceNames(model: Model): string[] {
   const { processes, commonCauses, badChanges, operatorErrors, instances } = model;
   return [
     ...processes.map(({ name }) => `process ${name}`),

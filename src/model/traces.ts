@@ -4,7 +4,7 @@
  * A log of outages, sorted by start time. It is either replayed as recorded or resampled by a block
  * bootstrap.
  */
-export interface Trace {
+export interface OutageTrace {
   readonly name: string;
   /** The cause to which the outages are attributed, as an index into `Model.causes`. */
   readonly cause: number;

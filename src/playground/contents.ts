@@ -1,6 +1,6 @@
 /** Defines the data that `quorate play` embeds in the playground page as JSON. */
 
-import type { WrittenScenario } from "../model/uncertainty/uncertain-parameters.ts";
+import type { ReloadableScenario } from "../model/uncertainty/uncertain-parameters.ts";
 import type { SamplePath } from "../runner/replay/sample-path.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { SamplePath } from "../runner/replay/sample-path.ts";
  */
 export interface InitialView {
   readonly name: string;
-  readonly written: WrittenScenario;
+  readonly written: ReloadableScenario;
   readonly history: SamplePath;
   /** The simulated time at which the page opens, in seconds. */
   readonly at: number;

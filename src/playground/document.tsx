@@ -3,9 +3,9 @@ import { contentSecurityHash, readBundle } from "../report/bundles.ts";
 import { THEME_CSS } from "../report/charts/theme.ts";
 import { escapeXml } from "../report/svg/xml.ts";
 import { TopologyPicture } from "../report/topology/picture.tsx";
-import type { SiteSnapshot } from "../report/topology/snapshot.ts";
+import type { TopologySnapshot } from "../report/topology/snapshot.ts";
 import type { InitialView, PlaygroundPageData } from "./contents.ts";
-import { ServiceTiles, ScenarioTitle, EngineVersionWarning } from "./services.tsx";
+import { EngineVersionWarning, ScenarioTitle, ServiceTiles } from "./services.tsx";
 
 const NOTICE = `quorate: Apache License 2.0. Comlink, (c) Google Inc.: Apache License 2.0.
 Preact and Preact Signals, (c) Jason Miller and the Preact Team, and seedrandom, (c) David Bau: MIT License.
@@ -18,7 +18,11 @@ freely granted, provided that this notice is preserved.`;
  * snapshot of `openings[0]` that is shown while the simulation starts. The same input always produces the
  * same bytes.
  */
-export function renderPlaygroundHtml(openings: readonly InitialView[], still: SiteSnapshot, version: string): string {
+export function renderPlaygroundHtml(
+  openings: readonly InitialView[],
+  still: TopologySnapshot,
+  version: string,
+): string {
   const style = THEME_CSS + readBundle("main.css");
   const script = readBundle("main.js");
   const contents: PlaygroundPageData = { openings, worker: readBundle("worker.js") };
@@ -45,7 +49,7 @@ export function renderPlaygroundHtml(openings: readonly InitialView[], still: Si
 `;
 }
 
-function StaticPage({ still, warning }: { readonly still: SiteSnapshot; readonly warning?: string }) {
+function StaticPage({ still, warning }: { readonly still: TopologySnapshot; readonly warning?: string }) {
   return (
     <>
       <header>

@@ -1,12 +1,12 @@
 /** Computes what a service depends on, and how many more failures it can tolerate. */
 
 import type { Model } from "../model/model.ts";
-import { isInService, type Moment } from "../model/moment.ts";
-import type { Failover } from "../model/service-data.ts";
+import { isComponentServing, type Moment } from "../model/moment.ts";
+import type { FailoverSettings } from "../model/service-data.ts";
 import { locksNeededByPrimary } from "../model/service-data.ts";
-import type { Part } from "../model/services.ts";
-import { partsOfTerms, termsOf } from "../model/structure/terms.ts";
-import type { SitePlan } from "../report/topology/plan.ts";
+import type { ComponentRef } from "../model/services.ts";
+import { directlyNeededComponents, serviceOrQuorumRequirements } from "../model/structure/terms.ts";
+import type { TopologyLayout } from "../report/topology/plan.ts";
 
 /**
  * A k-of-n condition. `need` is k, the number of components that must be up, and `parts` lists the n
@@ -22,19 +22,19 @@ interface KOfN {
  * Returns the k-of-n conditions that must hold for `service` to be up. They include the conditions of each
  * quorum and service that it requires, such as the lock store that holds its primary's lease.
  */
-export function needsOf(plan: SitePlan, service: number): KOfN[] {
+export function kOfNConditionsOfService(plan: TopologyLayout, service: number): KOfN[] {
   const { model, parts, names } = plan;
-  const atLeast = (need: number, members: readonly Part[], label?: string): KOfN[] => {
+  const atLeast = (need: number, members: readonly ComponentRef[], label?: string): KOfN[] => {
     const numbers = members.map((part) => parts.of(part));
     const stems = new Set(numbers.map((part) => names[part].replace(/-\d+$/, "")));
     return members.length === 0
       ? []
       : [{ need, parts: numbers, what: label ?? (stems.size === 1 ? [...stems][0] : "components") }];
   };
-  const isMadeOfOthers = ({ kind }: Part) => kind === "service" || kind === "quorum";
-  const behind = ({ kind, index }: Part): KOfN[] => {
-    if (kind === "service") return needsOf(plan, index);
-    const [{ need, parts: members }] = termsOf(model, { kind, index });
+  const isMadeOfOthers = ({ kind }: ComponentRef) => kind === "service" || kind === "quorum";
+  const behind = ({ kind, index }: ComponentRef): KOfN[] => {
+    if (kind === "service") return kOfNConditionsOfService(plan, index);
+    const [{ need, parts: members }] = serviceOrQuorumRequirements(model, { kind, index });
     return atLeast(need, members, `${model.quorums[index].name} members`);
   };
   const failover = failoverOf(model, service);
@@ -47,7 +47,7 @@ export function needsOf(plan: SitePlan, service: number): KOfN[] {
   });
 }
 
-function failoverOf({ data = [] }: Model, service: number): Failover | undefined {
+function failoverOf({ data = [] }: Model, service: number): FailoverSettings | undefined {
   return data.find((candidate) => candidate.service === service)?.failover;
 }
 
@@ -62,7 +62,7 @@ export function tightestConditionOf(
   return needs
     .map((condition) => ({
       ...condition,
-      have: condition.parts.reduce((sum, part) => sum + Number(isInService(moment, part)), 0),
+      have: condition.parts.reduce((sum, part) => sum + Number(isComponentServing(moment, part)), 0),
     }))
     .sort((a, b) => a.have - a.need - (b.have - b.need))[0];
 }
@@ -71,8 +71,8 @@ export function tightestConditionOf(
  * Returns the component numbers of `part` and, if it is a service or quorum, of its direct and indirect
  * dependencies.
  */
-export function partAndItsDependencies(plan: SitePlan, part: Part): number[] {
+export function componentAndItsDependencies(plan: TopologyLayout, part: ComponentRef): number[] {
   const locks = (part.kind === "service" && failoverOf(plan.model, part.index)?.needs) || [];
-  const needed = [...partsOfTerms(plan.model, part), ...locks];
-  return [plan.parts.of(part), ...needed.flatMap((inner) => partAndItsDependencies(plan, inner))];
+  const needed = [...directlyNeededComponents(plan.model, part), ...locks];
+  return [plan.parts.of(part), ...needed.flatMap((inner) => componentAndItsDependencies(plan, inner))];
 }

@@ -4,17 +4,18 @@
  */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { isInService, type Moment } from "../model/moment.ts";
-import { primaryOf, type SitePlan } from "../report/topology/plan.ts";
-import { formatCount, pluralize } from "../text/format/format.ts";
-import { needsOf, tightestConditionOf } from "./margin.ts";
+import { isComponentServing, type Moment } from "../model/moment.ts";
+import { primaryOf, type TopologyLayout } from "../report/topology/plan.ts";
+import { formatCount, formatCountWithNoun } from "../text/format/format.ts";
+import { kOfNConditionsOfService, tightestConditionOf } from "./margin.ts";
 
-export function ScenarioTitle({ plan: { model, site } }: { readonly plan: SitePlan }) {
+export function ScenarioTitle({ plan: { model, site } }: { readonly plan: TopologyLayout }) {
   return (
     <hgroup>
       <h1>{model.title}</h1>
       <p>
-        {pluralize(site.allHosts.length, "host")}, {pluralize(model.instances.length, "instance")}
+        {formatCountWithNoun(site.allHosts.length, "host")},{" "}
+        {formatCountWithNoun(model.instances.length, "instance")}
       </p>
     </hgroup>
   );
@@ -29,7 +30,7 @@ export function EngineVersionWarning({ text }: { readonly text: string | undefin
 }
 
 interface ServicesProps {
-  readonly plan: SitePlan;
+  readonly plan: TopologyLayout;
   readonly moment: Moment;
   readonly live?: {
     /** Returns the text shown after "down", which is the duration of the service's current outage. */
@@ -49,13 +50,13 @@ export function ServiceTiles({ plan, moment, live }: ServicesProps) {
   const { model, parts, letters } = plan;
   const isShort = model.services.length > TILES_MAX;
   const needs = useMemo(
-    () => model.services.map((_, service) => (isShort ? [] : needsOf(plan, service))),
+    () => model.services.map((_, service) => (isShort ? [] : kOfNConditionsOfService(plan, service))),
     [plan],
   );
   return (
     <div class={isShort ? "services many" : "services"}>
       {model.services.map(({ name }, service) => {
-        const isUp = isInService(moment, parts.firstService + service);
+        const isUp = isComponentServing(moment, parts.firstService + service);
         const isPointed = live?.pointed === service;
         const primary = primaryOf(plan, moment, service);
         return (

@@ -15,17 +15,20 @@ import { editableSettingsOf } from "../analysis/interactive/editable-settings.ts
 import { exportYaml } from "../analysis/interactive/export-yaml.ts";
 import type { InjectedFault } from "../analysis/interactive/injected-faults.ts";
 import { type LiveEstimate, refineEstimate } from "../analysis/interactive/live-estimate.ts";
-import { moveScenarioToPlatform, switchableClusters } from "../analysis/interactive/other-platform.ts";
-import { Recorder } from "../analysis/interactive/recorder.ts";
+import {
+  clustersAbleToChangePlatform,
+  moveScenarioToPlatform,
+} from "../analysis/interactive/other-platform.ts";
+import { PlaybackRecorder } from "../analysis/interactive/recorder.ts";
 import { MACHINE_PLATFORM_NAMES } from "../catalog/platforms/index.ts";
 import type { Model } from "../model/model.ts";
-import type { WrittenScenario } from "../model/uncertainty/uncertain-parameters.ts";
+import type { ReloadableScenario } from "../model/uncertainty/uncertain-parameters.ts";
 import type { SamplePath } from "../runner/replay/sample-path.ts";
 import { compile } from "../scenario/compile/compile.ts";
 import { type ResolvedScenario, readScenario } from "../scenario/load/load.ts";
 
 /** A scenario for the playground. If `platform` is set, it overrides the scenario's own platform. */
-export interface PlaygroundDesign extends WrittenScenario {
+export interface PlaygroundDesign extends ReloadableScenario {
   readonly platform?: string;
 }
 
@@ -35,7 +38,7 @@ export class PlaygroundSimulator {
   readonly #leftOut: readonly string[];
   readonly #converted: readonly string[];
   readonly #run: ReturnType<typeof createTaskHandler>;
-  #recorder!: Recorder;
+  #recorder!: PlaybackRecorder;
 
   /** Compiles `design`. Throws a ScenarioError if it is invalid. */
   constructor(design: PlaygroundDesign) {
@@ -52,12 +55,12 @@ export class PlaygroundSimulator {
 
   /**
    * Starts recording one simulated timeline (`samplePath`) and returns the initial data for the page. Call
-   * this before `setFaults`, `record` and `lookAhead`, which delegate to the `Recorder`.
+   * this before `setFaults`, `record` and `lookAhead`, which delegate to the `PlaybackRecorder`.
    */
   begin(samplePath: SamplePath) {
     const model = this.#model;
-    this.#recorder = new Recorder(model, samplePath);
-    const currentPlatform = switchableClusters(model).at(0)?.platform;
+    this.#recorder = new PlaybackRecorder(model, samplePath);
+    const currentPlatform = clustersAbleToChangePlatform(model).at(0)?.platform;
     return {
       ...this.#recorder.opening,
       model,
@@ -78,11 +81,11 @@ export class PlaygroundSimulator {
     this.#recorder.setFaults(faults);
   }
 
-  record(...args: Parameters<Recorder["record"]>) {
+  record(...args: Parameters<PlaybackRecorder["record"]>) {
     return this.#recorder.record(...args);
   }
 
-  lookAhead(...args: Parameters<Recorder["lookAhead"]>) {
+  lookAhead(...args: Parameters<PlaybackRecorder["lookAhead"]>) {
     return this.#recorder.lookAhead(...args);
   }
 

@@ -5,15 +5,15 @@ import { ADVICE_MANIFEST } from "../analysis/advise/advice.ts";
 import { SIZING_MANIFEST } from "../analysis/size/sizing.ts";
 import { readManifest } from "../metrics/estimates/read-manifest.ts";
 import { writeAtomically } from "../storage/atomic-file.ts";
-import { watchForReplacement } from "../storage/folder/checksums.ts";
+import { resultReplacementGuard } from "../storage/folder/checksums.ts";
 import { entryExists, textOfFile } from "../storage/folder/entries.ts";
-import { ORIGINAL_REPORT_FILE, REPORT_FILE, RUN_FILE } from "../storage/run-folder.ts";
+import { ORIGINAL_REPORT_FILE, REPORT_FILE, RUN_MANIFEST_FILE } from "../storage/run-folder.ts";
 import type { Document } from "./document/document.ts";
 import { renderHtml } from "./document/html.tsx";
 import { readBatchData } from "./read/batch.ts";
 import { replayForReport } from "./read/replayed.ts";
-import { readResults, type SeveralRuns } from "./read/results.ts";
-import type { ReportedRun, RunData, ShellCommand } from "./read/run-data.ts";
+import { readResultsForReport, type SeveralRuns } from "./read/results.ts";
+import type { RunReportData, RunReportWithCommands, ShellCommand } from "./read/run-data.ts";
 import { readSearchManifest } from "./read/search.ts";
 import { readSweep } from "./read/sweep.ts";
 import { adviceReport } from "./views/advise/report.ts";
@@ -21,14 +21,14 @@ import { batchDocument } from "./views/batch/page.ts";
 import {
   commandsForBatch,
   commandsForRun,
-  commandsForSeveral,
+  commandsForSeveralRuns,
   commandsForVariant,
 } from "./views/commands.ts";
 import { comparisonDocument } from "./views/compare/page.ts";
 import { runSections } from "./views/run/page.ts";
 import { sizingReport } from "./views/size/size.ts";
 import { sweepReport } from "./views/sweep/page.ts";
-import { engineBanner } from "./views/warnings.ts";
+import { engineVersionMismatchWarning } from "./views/warnings.ts";
 
 /**
  * Writes the HTML report of `folder` to `file`. Returns its path, its size in bytes and the path of any older
@@ -39,7 +39,7 @@ export async function writeReport(
   folder: string,
   file = join(folder, REPORT_FILE),
 ): Promise<{ readonly file: string; readonly size: number; readonly original?: string }> {
-  const check = watchForReplacement(folder);
+  const check = resultReplacementGuard(folder);
   const { document, manifest } = await reportOf(folder, file);
   const text = renderHtml(document, `Availability report, simulated by quorate ${manifest.quorate}`);
   check();
@@ -80,7 +80,7 @@ async function reportOf(
       manifest: found.batch,
     };
   }
-  const results = await readResults(folder);
+  const results = await readResultsForReport(folder);
   return results.kind === "run"
     ? { document: await runDocument(results.run), manifest: results.run.result.run }
     : { document: await severalDocument(results, folder), manifest: results.runs[0].result.run };
@@ -92,28 +92,34 @@ async function reportOf(
  */
 function finishedCommand(folder: string): unknown {
   try {
-    return JSON.parse(textOfFile(join(folder, RUN_FILE))).command;
+    return JSON.parse(textOfFile(join(folder, RUN_MANIFEST_FILE))).command;
   } catch {
     return undefined;
   }
 }
 
-async function runDocument(run: RunData): Promise<Document> {
+async function runDocument(run: RunReportData): Promise<Document> {
   const sections = runSections(await withTimeline(run, commandsForRun(run)), "");
-  return { title: run.result.run.scenario.title, blocks: [engineBanner([run.result.run]), sections] };
+  return {
+    title: run.result.run.scenario.title,
+    blocks: [engineVersionMismatchWarning([run.result.run]), sections],
+  };
 }
 
 async function severalDocument({ runs, differences }: SeveralRuns, folder: string): Promise<Document> {
-  const variants: ReportedRun[] = [];
+  const variants: RunReportWithCommands[] = [];
   for (const run of runs) variants.push(await withTimeline(run, commandsForVariant(run, folder)));
   return comparisonDocument(
     variants,
     differences,
-    commandsForSeveral(runs, folder, differences !== undefined),
+    commandsForSeveralRuns(runs, folder, differences !== undefined),
   );
 }
 
-async function withTimeline(run: RunData, commands: readonly ShellCommand[]): Promise<ReportedRun> {
+async function withTimeline(
+  run: RunReportData,
+  commands: readonly ShellCommand[],
+): Promise<RunReportWithCommands> {
   return { run: { ...run, ...(await replayForReport(run)) }, commands };
 }
 

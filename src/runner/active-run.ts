@@ -5,26 +5,30 @@ import { withWholeOutageCounts } from "../compat/storage/old-columns.ts";
 import { cacheSampledPlacements } from "../engine/failure-tests/sampled-placements.ts";
 import type { PrescannedOutage } from "../engine/rare-events/outage-prescan.ts";
 import { RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
-import { shareOfTime } from "../metrics/definitions/estimators.ts";
+import { estimateShareOfTime } from "../metrics/definitions/estimators.ts";
 import { estimateRun } from "../metrics/estimates/estimate.ts";
-import { inputRows } from "../metrics/estimates/inputs.ts";
+import { uncertainParameterRows } from "../metrics/estimates/inputs.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
-import type { Estimates, Result } from "../metrics/estimates/result.ts";
-import { hasUnseenFailures, unseenFinding, unseenWarnings } from "../metrics/estimates/unseen-warnings.ts";
+import type { Result, RunEstimates } from "../metrics/estimates/result.ts";
+import {
+  describeWorstUnseenFailure,
+  hasUnseenFailures,
+  unseenFailureWarnings,
+} from "../metrics/estimates/unseen-warnings.ts";
 import { smallSampleWarnings } from "../metrics/estimates/warnings.ts";
 import { yearRows } from "../metrics/estimates/year-rows.ts";
 import type { Model } from "../model/model.ts";
 import { hasObjective } from "../model/services.ts";
-import { uncertaintyOf } from "../model/uncertainty/uncertain-parameters.ts";
+import { parameterUncertaintyOf } from "../model/uncertainty/uncertain-parameters.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { complementInterval } from "../statistics/nines.ts";
 import { writeRows } from "../storage/write-rows.ts";
-import type { RowOf, Table } from "../tables/table.ts";
+import type { RowOf, TableDefinition } from "../tables/table.ts";
 import { CAUSES, CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS, YEARS } from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
-import { placementsExamined } from "../warnings/single-points/fatal-losses.ts";
+import { examinedPlacementCount } from "../warnings/single-points/fatal-losses.ts";
 import type { Warning } from "../warnings/warning.ts";
-import { finishFolder } from "./finish-folder.ts";
+import { finishResultsFolder } from "./finish-folder.ts";
 import { runManifest } from "./manifest.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
@@ -37,19 +41,19 @@ import {
 } from "./plan.ts";
 import { markAsHandled } from "./pool/in-order.ts";
 import { secondsSince } from "./pool/progress.ts";
-import { replicate } from "./pool/replicate.ts";
+import { deliverReplicationsInOrder } from "./pool/replicate.ts";
 import type { PooledRunner } from "./pool/replication-pool.ts";
-import { type DecidingEstimate, precisionWarnings, type RunSizePlan } from "./precision.ts";
-import { expectedReplicationCount, provisionalDowntimes } from "./provisional.ts";
+import { precisionWarnings, type RunSizePlan, type RunSizingEstimate } from "./precision.ts";
+import { expectedReplicationCount, provisionalDowntimeLines } from "./provisional.ts";
 import {
-  type PathRecorder,
-  recordPathOnCurrentThread,
-  serviceToFeature,
+  firstServiceNamePreferringSlo,
+  recordSamplePathOnCurrentThread,
+  type SamplePathRecorder,
   type WorstSamplePath,
   worstSamplePath,
 } from "./replay/worst-case.ts";
-import { isStored, RunTables, type TableLayout } from "./run-tables.ts";
-import { decidingEstimates } from "./slo-intervals.ts";
+import { isTableStored, RunTableWriter, type TableLayout } from "./run-tables.ts";
+import { runSizingEstimates } from "./slo-intervals.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 
 /** A scenario that is ready to run. */
@@ -93,13 +97,13 @@ export class ActiveRun {
   plan: RunSizePlan | undefined;
   readonly #run: PlannedRun;
   readonly #layout: TableLayout;
-  #tables: RunTables | undefined;
+  #tables: RunTableWriter | undefined;
   /** The wall time spent on replications so far, in seconds. */
   #seconds = 0;
   /** The number of replications that were simulated, as opposed to read from checkpoints. */
   #simulated = 0;
   /** The estimates whose precision decided the size of the run, one for each service. */
-  #intervals: readonly DecidingEstimate[] = [];
+  #intervals: readonly RunSizingEstimate[] = [];
 
   constructor(run: PlannedRun) {
     const { scenario, model, options } = run;
@@ -107,7 +111,7 @@ export class ActiveRun {
     this.plan = run.plan;
     this.accumulator = new RunAccumulator(
       summarizeModel(model, run.sampling.runner.plan, run.prescanned),
-      uncertaintyOf(options.seed, model),
+      parameterUncertaintyOf(options.seed, model),
     );
     const hasWholeCounts = model.legacy !== undefined && run.sampling.runner.plan === undefined;
     this.#layout = {
@@ -125,12 +129,12 @@ export class ActiveRun {
     const { accumulator } = this;
     const { model, sampling, options } = this.#run;
     if (options.folder !== undefined)
-      this.#tables ??= new RunTables(options.folder, model, options.migrations, this.#layout);
+      this.#tables ??= new RunTableWriter(options.folder, model, options.migrations, this.#layout);
     const started = performance.now();
     const elapsed = () => this.#seconds + secondsSince(started);
     const current = () => currentAvailability(accumulator, options.confidence);
     const provisional = () =>
-      provisionalDowntimes(
+      provisionalDowntimeLines(
         runs.map((run) => run.accumulator),
         options.confidence,
       );
@@ -139,7 +143,7 @@ export class ActiveRun {
       runs.length /
       Math.max(...runs.map((run) => expectedReplicationCount(run.accumulator, run.plan, options.confidence)));
     this.plan &&= { ...this.plan, replications };
-    await replicate(
+    await deliverReplicationsInOrder(
       sampling.runner,
       { seed: options.seed, first: accumulator.replications, count: replications - accumulator.replications },
       ({ batches, from, to, busy }) => {
@@ -161,7 +165,7 @@ export class ActiveRun {
     this.#seconds = elapsed();
     if (options.signal?.aborted) return false;
     const { goal } = this.plan ?? {};
-    if (goal !== undefined) this.#intervals = decidingEstimates(accumulator, goal, options.confidence);
+    if (goal !== undefined) this.#intervals = runSizingEstimates(accumulator, goal, options.confidence);
     this.plan &&= extendForPrecision(this.plan, this.#intervals);
     this.plan &&= extendForDegradedSlos(this.plan, accumulator, options.confidence);
     this.plan &&= extendForRecoverySlos(this.plan, accumulator, options.confidence);
@@ -188,7 +192,7 @@ export class ActiveRun {
     // The workers compute the placements and replay the worst outage while this thread estimates the metrics.
     const placements = markAsHandled(
       this.#onThread(
-        (runner) => runner.placements(placementsExamined(model)),
+        (runner) => runner.placements(examinedPlacementCount(model)),
         () => [],
       ),
     );
@@ -225,19 +229,19 @@ export class ActiveRun {
     });
     const result = { run, ...estimates };
     if (folder !== undefined)
-      await finishFolder(folder, result, scenario, model, sampling.runner.plan, await worst?.path);
+      await finishResultsFolder(folder, result, scenario, model, sampling.runner.plan, await worst?.path);
     return { result, accumulator };
   }
 
-  #unseenWarnings({ services }: Estimates, compared: readonly string[]): Warning[] {
+  #unseenWarnings({ services }: RunEstimates, compared: readonly string[]): Warning[] {
     const { model, services: accumulators } = this.accumulator;
     const findings = services.flatMap((service, i) =>
       hasUnseenFailures(service) || compared.includes(service.name)
-        ? unseenFinding(service.name, accumulators[i], model.causes)
+        ? describeWorstUnseenFailure(service.name, accumulators[i], model.causes)
         : [],
     );
     const method = this.#run.sampling.plainBecause === undefined ? "requested" : "chosen";
-    return unseenWarnings(findings, { method });
+    return unseenFailureWarnings(findings, { method });
   }
 
   /**
@@ -247,7 +251,7 @@ export class ActiveRun {
   async #startWorstCase(folder: string): Promise<{ path?: Promise<WorstSamplePath | undefined> }> {
     const { model, sampling, options } = this.#run;
     const { replications: finished, services } = this.accumulator;
-    const service = serviceToFeature(
+    const service = firstServiceNamePreferringSlo(
       model.services.filter((_, i) => 1 - momentsOf(services[i].downtimeShares.values()).mean < 1),
       hasObjective,
     );
@@ -273,14 +277,14 @@ export class ActiveRun {
    * Returns the function that replays the worst outage. That function does nothing if replications are long
    * and no report will be written.
    */
-  #recorder(): PathRecorder {
+  #recorder(): SamplePathRecorder {
     const { events, replications } = this.accumulator;
     if (this.#run.options.omitsReport && events > LONG_REPLICATION_EVENTS * replications)
       return async () => undefined;
     return (request) =>
       this.#onThread(
         (runner) => runner.record(request),
-        () => recordPathOnCurrentThread(request),
+        () => recordSamplePathOnCurrentThread(request),
       );
   }
 
@@ -332,7 +336,7 @@ export async function simulateInStages(
 
 /** Writes the tables of estimates. Returns the row count of each by file name. */
 async function writeEstimates(
-  estimates: Estimates,
+  estimates: RunEstimates,
   years: readonly RowOf<typeof YEARS>[],
   model: Model,
   folder: string,
@@ -345,12 +349,12 @@ async function writeEstimates(
     [RISKS, risks],
     [CAUSES, causes],
     [YEARS, years],
-    ...(model.unknowns ? [[INPUTS, inputRows(model, metadata.seed)] as const] : []),
+    ...(model.unknowns ? [[INPUTS, uncertainParameterRows(model, metadata.seed)] as const] : []),
     [IMPORTANCE, services.flatMap(({ importance }) => importance)],
     [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],
   ] as const) {
-    if (!isStored(table, model)) continue;
-    await writeRows<Table>(join(folder, table.file), stored(table), rows, metadata);
+    if (!isTableStored(table, model)) continue;
+    await writeRows<TableDefinition>(join(folder, table.file), stored(table), rows, metadata);
     written[table.file] = rows.length;
   }
   return written;
@@ -371,7 +375,7 @@ function currentAvailability(accumulator: RunAccumulator, confidence: number) {
           services.findIndex(({ role }) => role === "entry"),
         );
   if (services.length === 0 || accumulator.replications === 0) return undefined;
-  const unavailability = shareOfTime(accumulator.services[index].downtimeShares.values(), {
+  const unavailability = estimateShareOfTime(accumulator.services[index].downtimeShares.values(), {
     confidence,
     uncertainty: accumulator.uncertainty,
   });

@@ -6,17 +6,17 @@ import { writeResolvedInputs } from "../metrics/estimates/resolved-inputs.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
 import { writeManifestAndChecksums } from "../storage/folder/checksums.ts";
-import { BRANCHES_FILE, writeJson, writeScenario } from "../storage/run-folder.ts";
+import { SAMPLING_PLAN_FILE, writeJson, writeScenario } from "../storage/run-folder.ts";
 import type { WorstSamplePath } from "./replay/worst-case.ts";
-import { timelineOf, writeWorstTimeline } from "./replay/worst-timeline.ts";
+import { extractWorstCaseTimeline, writeWorstTimeline } from "./replay/worst-timeline.ts";
 import type { RunScenario } from "./stored/scenario.ts";
-import { rememberModel } from "./stored/stored-run.ts";
+import { cacheCompiledModel } from "./stored/stored-run.ts";
 
 /**
  * Completes a results folder with the inputs, the importance sampling plan (if any), the timeline of the
  * worst outage, run.json and the checksums.
  */
-export async function finishFolder(
+export async function finishResultsFolder(
   folder: string,
   result: Result,
   scenario: RunScenario,
@@ -33,9 +33,9 @@ export async function finishFolder(
     // The fields are written in a fixed order, so that a plan read back from the saved pilot gives the same
     // bytes.
     const { classes, frequencies, lasting, effects } = plan;
-    writeJson(folder, BRANCHES_FILE, { classes, frequencies: [...frequencies], lasting, effects });
+    writeJson(folder, SAMPLING_PLAN_FILE, { classes, frequencies: [...frequencies], lasting, effects });
   }
-  if (worst !== undefined) writeWorstTimeline(folder, timelineOf(worst, model));
+  if (worst !== undefined) writeWorstTimeline(folder, extractWorstCaseTimeline(worst, model));
   writeManifestAndChecksums(folder, result.run);
-  if (!model.isMetricsOnly) rememberModel(scenario, model);
+  if (!model.isMetricsOnly) cacheCompiledModel(scenario, model);
 }

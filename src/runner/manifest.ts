@@ -3,23 +3,28 @@
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../metrics/definitions/cost.ts";
 import type { SloWithVerdict } from "../metrics/definitions/service/thresholds.ts";
-import { causeWarnings } from "../metrics/estimates/cause-warnings.ts";
+import { rebalancerAndRecoveryWarnings } from "../metrics/estimates/cause-warnings.ts";
 import { maintenanceWarnings } from "../metrics/estimates/maintenance-warnings.ts";
-import { manifestHead, type RunManifest } from "../metrics/estimates/manifest.ts";
-import type { Estimates, ServiceResult } from "../metrics/estimates/result.ts";
+import { leadingManifestFields, type RunManifest } from "../metrics/estimates/manifest.ts";
+import type { RunEstimates, ServiceResult } from "../metrics/estimates/result.ts";
 import { verdictReason } from "../metrics/estimates/verdict-reason.ts";
-import { assumedSharesOf, defaultRateWarnings } from "../metrics/estimates/warnings.ts";
+import { defaultRateWarnings, downtimeSharesByAssumption } from "../metrics/estimates/warnings.ts";
 import { omittedCauses } from "../model/causes/omitted-causes.ts";
-import type { Cost } from "../model/cost.ts";
+import type { CostModel } from "../model/cost.ts";
 import { isScriptOnly } from "../model/injection/without-random-faults.ts";
 import type { Model } from "../model/model.ts";
 import { singlePointWarnings } from "../warnings/single-points/single-point-warnings.ts";
-import { keyServiceCallWarnings } from "../warnings/uncertain-calls.ts";
+import { entryOrSloServiceCallWarnings } from "../warnings/uncertain-calls.ts";
 import { siteCapacity } from "../warnings/unequal-capacity.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
 import type { RunnerOptions } from "./options.ts";
-import { reportedServices } from "./pilot.ts";
-import { decidingService, type PrecisionGoal, precisionReached, type RunSizePlan } from "./precision.ts";
+import { servicePlansForPrecisionReport } from "./pilot.ts";
+import {
+  type PrecisionGoal,
+  precisionReached,
+  type RunSizePlan,
+  serviceNeedingMostReplications,
+} from "./precision.ts";
 import { manifestScenarioOf, type RunScenario } from "./stored/scenario.ts";
 
 /** The outcome of a run apart from its estimates. */
@@ -41,7 +46,7 @@ export function runManifest(
   scenario: RunScenario,
   model: Model,
   { seed, version, confidence, signal }: RunnerOptions,
-  { services }: Estimates,
+  { services }: RunEstimates,
   {
     isForced,
     plainBecause,
@@ -59,7 +64,7 @@ export function runManifest(
   const isScripted = isScriptOnly(model);
   const singlePoints = singlePointWarnings(model);
   return {
-    ...manifestHead(version),
+    ...leadingManifestFields(version),
     command: "run",
     scenario: manifestScenarioOf(scenario),
     seed,
@@ -85,14 +90,16 @@ export function runManifest(
       ...(interrupted ? [toWarning({ code: "interrupted", parts: [], figures: replications })] : []),
       ...scenario.warnings(),
       ...(isScripted ? [] : statisticalWarnings),
-      ...causeWarnings(accumulator),
+      ...rebalancerAndRecoveryWarnings(accumulator),
       ...singlePoints,
       ...maintenanceWarnings(accumulator),
-      ...(isScripted ? [] : defaultRateWarnings(scenario.defaultRates, services.map(assumedSharesOf))),
+      ...(isScripted
+        ? []
+        : defaultRateWarnings(scenario.defaultRates, services.map(downtimeSharesByAssumption))),
       ...(scenario.gaps?.() ?? []),
       ...(isScripted
         ? []
-        : keyServiceCallWarnings(
+        : entryOrSloServiceCallWarnings(
             model,
             services.map(({ metrics }) => metrics.downtime_per_year.estimate),
             scenario.imported,
@@ -132,7 +139,7 @@ function firstOutages({ model, services }: RunAccumulator): RunManifest["happene
 function stoppingRuleOf(
   { precision, maximum, events }: PrecisionGoal,
   plan: RunSizePlan,
-  estimates: Estimates["services"],
+  estimates: RunEstimates["services"],
 ): RunManifest["method"] {
   return {
     kind: "precision",
@@ -140,12 +147,14 @@ function stoppingRuleOf(
     maximum,
     ...(events !== undefined && { events }),
     pilot_replications: plan.pilotReplications,
-    decided_by: decidingService(plan)?.service ?? null,
-    services: reportedServices(plan, estimates).map(({ service, precision: target, replications }) => {
-      const found = estimates.find(({ name }) => name === service);
-      const reached = found && precisionReached(found);
-      return { service, precision: target, replications: replications ?? null, reached: reached ?? null };
-    }),
+    decided_by: serviceNeedingMostReplications(plan)?.service ?? null,
+    services: servicePlansForPrecisionReport(plan, estimates).map(
+      ({ service, precision: target, replications }) => {
+        const found = estimates.find(({ name }) => name === service);
+        const reached = found && precisionReached(found);
+        return { service, precision: target, replications: replications ?? null, reached: reached ?? null };
+      },
+    ),
     unreachable: plan.services
       .filter(({ replications }) => replications === undefined)
       .map(({ service }) => service),
@@ -153,7 +162,7 @@ function stoppingRuleOf(
 }
 
 /** Returns the `cost` field of run.json. It excludes the cost of downtime, which is a metric. */
-function costOf(cost: Cost): RunManifest["cost"] {
+function costOf(cost: CostModel): RunManifest["cost"] {
   const { least, most } = costTotals(cost);
   return {
     currency: cost.currency,
@@ -168,7 +177,7 @@ function costOf(cost: Cost): RunManifest["cost"] {
  * Rounds `share` to 12 significant digits, which removes floating-point noise from a value that the user
  * wrote.
  */
-export function roundShare(share: number): number {
+export function roundOffFloatNoise(share: number): number {
   return Number(share.toPrecision(12));
 }
 
@@ -183,17 +192,17 @@ function objectivesOf(service: ServiceResult): RunManifest["objectives"] {
     const { availability, longest, years, verdict, budget, measure, limit, words, recovery } = threshold;
     return {
       service: service.name,
-      ...(availability !== undefined && { availability: roundShare(availability) }),
+      ...(availability !== undefined && { availability: roundOffFloatNoise(availability) }),
       ...(longest !== undefined && { longest_s: longest }),
-      ...(years !== undefined && { years: roundShare(years) }),
+      ...(years !== undefined && { years: roundOffFloatNoise(years) }),
       ...(budget?.window !== undefined && {
         window_s: budget.window,
         window_kind: budget.isRolling ? ("rolling" as const) : ("calendar" as const),
       }),
-      ...(budget?.windows !== undefined && { windows: roundShare(budget.windows) }),
+      ...(budget?.windows !== undefined && { windows: roundOffFloatNoise(budget.windows) }),
       ...(budget?.excludesMaintenance && { excluding: "maintenance" as const }),
       ...(budget?.hoursText !== undefined && { hours: budget.hoursText }),
-      ...(measure === "degraded" && { degraded: roundShare(limit) }),
+      ...(measure === "degraded" && { degraded: roundOffFloatNoise(limit) }),
       ...(recovery !== undefined && { [`${recovery.kind}_s`]: recovery.limit }),
       ...((budget !== undefined || recovery !== undefined || measure === "degraded") && { name: words }),
       verdict,

@@ -13,18 +13,18 @@ import { type ModelSummary, RunAccumulator } from "../metrics/accumulators/run-a
 import type { ServiceEstimates } from "../metrics/estimates/result.ts";
 import { nextPilotSize, pilotIsEnough } from "../statistics/pilot.ts";
 import { replicationsNeeded } from "../statistics/replications-needed.ts";
-import { type ReplicateOptions, replicate } from "./pool/replicate.ts";
+import { deliverReplicationsInOrder, type ReplicationDeliveryOptions } from "./pool/replicate.ts";
 import {
   DEFAULT_PRECISION_GOAL,
-  type DecidingEstimate,
-  isDefaultGoal,
+  isDefaultPrecisionGoal,
   type PrecisionGoal,
-  precisionOf,
   precisionReached,
   type RunSizePlan,
+  type RunSizingEstimate,
+  relativeHalfWidthOf,
   replicationsForPrecision,
-  type ServicePlan,
-  serviceGoals,
+  type ServicePrecisionPlan,
+  targetPrecisionsByService,
 } from "./precision.ts";
 
 /**
@@ -38,7 +38,7 @@ export const FIRST_PILOT_REPLICATION = 1_000_000_000;
  */
 export const RUN_GROWTH_FACTOR_MAX = 3;
 
-interface PilotOptions extends ReplicateOptions {
+interface PilotOptions extends ReplicationDeliveryOptions {
   /**
    * Reports the progress of the pilot, the preliminary run that estimates how many replications are needed.
    * `done` of its `of` replications have finished. `of` grows if the pilot needs more data.
@@ -47,7 +47,7 @@ interface PilotOptions extends ReplicateOptions {
 }
 
 /** Runs a pilot and returns the number of replications that `goal` requires. Returns undefined if aborted. */
-export async function planReplications(
+export async function planRunSizeWithPilot(
   runner: ReplicationRunner,
   model: ModelSummary,
   seed: string,
@@ -64,7 +64,7 @@ export async function planReplications(
       first: FIRST_PILOT_REPLICATION + accumulator.replications,
       count: total - accumulator.replications,
     };
-    await replicate(
+    await deliverReplicationsInOrder(
       runner,
       range,
       ({ batches }) => {
@@ -75,7 +75,7 @@ export async function planReplications(
     );
     if (options.signal?.aborted) return undefined;
     const planned = planFromPilot(accumulator, goal, confidence);
-    const isEnough = serviceGoals(goal, accumulator.services.length).every(({ index }) =>
+    const isEnough = targetPrecisionsByService(goal, accumulator.services.length).every(({ index }) =>
       pilotIsEnough(accumulator.services[index].downtimeShares.values(), planned.replications),
     );
     if (isEnough) return planned;
@@ -88,14 +88,16 @@ export async function planReplications(
  * has more replications if the estimates miss the precision goal and the run is below its maximum size.
  * `shares` holds the estimated unavailability of each service.
  */
-export function extendForPrecision(previous: RunSizePlan, shares: readonly DecidingEstimate[]): RunSizePlan {
+export function extendForPrecision(previous: RunSizePlan, shares: readonly RunSizingEstimate[]): RunSizePlan {
   if (previous.goal === undefined) return previous;
   const { maximum } = previous.goal;
   const done = previous.replications;
-  const needed = serviceGoals(previous.goal, shares.length).map(({ index, precision }) =>
-    shares[index].exemption ? 1 : replicationsForPrecision(done, precisionOf(shares[index]), precision),
+  const needed = targetPrecisionsByService(previous.goal, shares.length).map(({ index, precision }) =>
+    shares[index].exemption
+      ? 1
+      : replicationsForPrecision(done, relativeHalfWidthOf(shares[index]), precision),
   );
-  const services = previous.services.map(({ service, precision }, i): ServicePlan => {
+  const services = previous.services.map(({ service, precision }, i): ServicePrecisionPlan => {
     return {
       service,
       precision,
@@ -115,12 +117,12 @@ export function extendForPrecision(previous: RunSizePlan, shares: readonly Decid
  * Returns the services for which a finished run reports its precision. Under the default goal, this includes
  * services that did not affect the run's size, each with the number of replications that it would need.
  */
-export function reportedServices(
+export function servicePlansForPrecisionReport(
   plan: RunSizePlan,
   estimates: readonly ServiceEstimates[],
-): readonly ServicePlan[] {
+): readonly ServicePrecisionPlan[] {
   const { goal, services, replications: done } = plan;
-  if (goal?.byService === undefined || !isDefaultGoal(goal)) return services;
+  if (goal?.byService === undefined || !isDefaultPrecisionGoal(goal)) return services;
   const { precision } = goal;
   const planned = new Map(services.map((each) => [each.service, each]));
   return estimates.map((estimate) => {
@@ -137,8 +139,8 @@ export function reportedServices(
  */
 function planFromPilot(accumulator: RunAccumulator, goal: PrecisionGoal, confidence: number): RunSizePlan {
   const { maximum } = goal;
-  const services = serviceGoals(goal, accumulator.services.length).map(
-    ({ index, precision }): ServicePlan => {
+  const services = targetPrecisionsByService(goal, accumulator.services.length).map(
+    ({ index, precision }): ServicePrecisionPlan => {
       const { name } = accumulator.model.services[index];
       const pilot = accumulator.services[index].downtimeShares.values();
       if (!pilotIsEnough(pilot)) return { service: name, precision };

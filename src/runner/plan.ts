@@ -1,20 +1,23 @@
 /** Determines the initial number of replications of a run. */
 
 import { legacyPrecisionGoal } from "../compat/api/run-defaults.ts";
-import { replicationsToSample, unfollowedEffects } from "../engine/rare-events/lasting-effects.ts";
-import { REPLICATIONS_MIN } from "../engine/rare-events/tuning.ts";
-import { Exceedances } from "../metrics/accumulators/exceedances.ts";
-import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
-import { unseenOverloadShare } from "../metrics/definitions/service/degraded.ts";
 import {
+  lastingEffectsMissedByBranches,
+  replicationsToSample,
+} from "../engine/rare-events/lasting-effects.ts";
+import { REPLICATIONS_MIN } from "../engine/rare-events/tuning.ts";
+import { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
+import { type RunAccumulator, summarizeModel } from "../metrics/accumulators/run-accumulator.ts";
+import { unseenOverloadTimeShare } from "../metrics/definitions/service/degraded.ts";
+import {
+  countReplicationsWithExceedance,
   exceedanceChance,
   REPLICATIONS_WITH_EVENTS_MIN,
-  replicationsExceeding,
-  replicationsToConfirm,
+  replicationsToConfirmChanceLimit,
 } from "../metrics/definitions/service/exceedance-chance.ts";
-import { shareWithMargins } from "../metrics/definitions/service/lasting-margins.ts";
+import { estimateWidenedTimeShare } from "../metrics/definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../metrics/definitions/service/objective.ts";
-import { isFromUnforcedYears, unforcedIfPoolingUnsafe } from "../metrics/definitions/service/pooling.ts";
+import { isFromUnforcedYears, unforcedYearsIfPoolingUnsafe } from "../metrics/definitions/service/pooling.ts";
 import { type Slo, slosOf } from "../metrics/definitions/service/thresholds.ts";
 import { estimateService } from "../metrics/estimates/estimate.ts";
 import type { Model } from "../model/model.ts";
@@ -22,19 +25,19 @@ import { hasObjective, type RecoveryObjective } from "../model/services.ts";
 import { normalQuantile } from "../statistics/distributions.ts";
 import { momentsOf } from "../statistics/moments.ts";
 import { log } from "../statistics/numerics/elementary.ts";
-import { SAMPLE_HALF_COUNT } from "../statistics/uncertainty/parameter-samples.ts";
+import { PARAMETER_SAMPLE_HALF_COUNT } from "../statistics/uncertainty/parameter-samples.ts";
 import type { SamplingSetup } from "./method.ts";
 import type { RunnerOptions } from "./options.ts";
-import { planReplications, RUN_GROWTH_FACTOR_MAX } from "./pilot.ts";
+import { planRunSizeWithPilot, RUN_GROWTH_FACTOR_MAX } from "./pilot.ts";
 import { secondsSince } from "./pool/progress.ts";
 import {
   DEFAULT_PRECISION_GOAL,
   DEFAULT_REPLICATION_COUNT,
-  forServicesWithSlo,
-  isDefaultGoal,
+  isDefaultPrecisionGoal,
   type PrecisionGoal,
   type RunSizePlan,
-  serviceGoals,
+  restrictGoalToServicesWithSlo,
+  targetPrecisionsByService,
 } from "./precision.ts";
 
 type PlanOptions = Omit<RunnerOptions, "workers" | "folder" | "migrations" | "version">;
@@ -43,7 +46,7 @@ type PlanOptions = Omit<RunnerOptions, "workers" | "folder" | "migrations" | "ve
  * Returns how many replications a run should start with. If necessary, it estimates the number from a short
  * preliminary run (the pilot). Returns undefined if the pilot was aborted.
  */
-export async function initialPlan(
+export async function initialRunSizePlan(
   sampling: SamplingSetup,
   model: Model,
   options: PlanOptions,
@@ -51,13 +54,13 @@ export async function initialPlan(
   const { seed, confidence, batchSize, signal, onProgress } = options;
   const size = goalOf(sampling, model, options);
   if (typeof size === "number") return { replications: size, pilotReplications: 0, services: [] };
-  const goal = isDefaultGoal(size) ? forServicesWithSlo(size, model.services) : size;
+  const goal = isDefaultPrecisionGoal(size) ? restrictGoalToServicesWithSlo(size, model.services) : size;
   const leastReplications = leastReplicationsFor(goal, model, sampling);
   if (model.unknowns !== undefined) return withAtLeast(planOverAllSamples(goal, model), leastReplications);
   if (sampling.runner.plan !== undefined)
     return withAtLeast(firstStage(legacyPrecisionGoal(goal, model), model, sampling), leastReplications);
   const started = performance.now();
-  const plan = await planReplications(
+  const plan = await planRunSizeWithPilot(
     sampling.runner,
     summarizeModel(model),
     seed,
@@ -77,9 +80,9 @@ export async function initialPlan(
  * services of `goal`. Harm too rare for even the largest run widens the confidence interval instead.
  */
 function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling: SamplingSetup): number {
-  const deciding = serviceGoals(goal, services.length).map(({ index }) => index);
+  const deciding = targetPrecisionsByService(goal, services.length).map(({ index }) => index);
   const names = new Set(deciding.map((service) => services[service].name));
-  return unfollowedEffects(sampling.runner.plan)
+  return lastingEffectsMissedByBranches(sampling.runner.plan)
     .filter(({ service, measure }) => names.has(service) && measure !== "overlaps")
     .map(replicationsToSample)
     .filter((count) => count <= goal.maximum)
@@ -114,7 +117,7 @@ function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup):
     goal,
     replications,
     pilotReplications: sampling.pilotReplications ?? 0,
-    services: serviceGoals(goal, services.length).map(({ index, precision }) => ({
+    services: targetPrecisionsByService(goal, services.length).map(({ index, precision }) => ({
       service: services[index].name,
       precision,
       replications,
@@ -132,12 +135,12 @@ export function extendForDegradedSlos(
   { model, services }: RunAccumulator,
   confidence: number,
 ): RunSizePlan {
-  if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
+  if (plan.goal === undefined || !isDefaultPrecisionGoal(plan.goal)) return plan;
   const { maximum } = plan.goal;
   const needs = model.services.flatMap(({ degraded = 0 }, i) => {
     const { degradedShares, observed } = services[i];
     if (!(momentsOf(degradedShares.values()).mean < degraded)) return [];
-    const need = Math.ceil((-log(1 - confidence) * unseenOverloadShare(observed)) / degraded);
+    const need = Math.ceil((-log(1 - confidence) * unseenOverloadTimeShare(observed)) / degraded);
     // A limit that even the largest run cannot confirm is not worth any extra replications.
     return need <= maximum ? need : [];
   });
@@ -160,12 +163,12 @@ export function extendForUnforcedYears(
   confidence: number,
 ): RunSizePlan {
   const { model, services, uncertainty, replications } = accumulator;
-  if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
+  if (plan.goal === undefined || !isDefaultPrecisionGoal(plan.goal)) return plan;
   const options = { confidence: 1 - (1 - confidence) / LOOKS, uncertainty };
   const isOpen = model.services.some((service, i) => {
     const hasShare = slosOf(service).some(({ measure }) => measure === "years" || measure === "windows");
-    if (!hasShare || unforcedIfPoolingUnsafe(services[i], uncertainty) === undefined) return false;
-    const unavailability = shareWithMargins(services[i], "downtime", options);
+    if (!hasShare || unforcedYearsIfPoolingUnsafe(services[i], uncertainty) === undefined) return false;
+    const unavailability = estimateWidenedTimeShare(services[i], "downtime", options);
     const { thresholds } = estimateService(service, services[i], unavailability, options.confidence, options);
     return thresholds.some(({ verdict, reached }) => verdict === "undecided" && isFromUnforcedYears(reached));
   });
@@ -182,7 +185,7 @@ export function extendForUnbreachedSlos(
   confidence: number,
 ): RunSizePlan {
   const { model, services, uncertainty, replications } = accumulator;
-  if (plan.goal === undefined || !isDefaultGoal(plan.goal)) return plan;
+  if (plan.goal === undefined || !isDefaultPrecisionGoal(plan.goal)) return plan;
   const { maximum } = plan.goal;
   const options = { confidence, uncertainty };
   const z = normalQuantile((1 + confidence) / 2);
@@ -196,7 +199,7 @@ export function extendForUnbreachedSlos(
     needOf(slo) <= maximum;
   const needs = model.services.flatMap((service, i) => {
     if (!slosOf(service).some(isWithinReach)) return [];
-    const unavailability = shareWithMargins(services[i], "downtime", options);
+    const unavailability = estimateWidenedTimeShare(services[i], "downtime", options);
     const { thresholds } = estimateService(service, services[i], unavailability, confidence, options);
     return thresholds
       .filter((slo) => isWithinReach(slo) && slo.verdict === "undecided" && slo.reached?.estimate === 1)
@@ -228,21 +231,22 @@ export function extendForRecoverySlos(
   confidence: number,
 ): RunSizePlan {
   const { goal, step = 1 } = plan;
-  if (goal === undefined || !isDefaultGoal(goal)) return plan;
+  if (goal === undefined || !isDefaultPrecisionGoal(goal)) return plan;
   const most = Math.min(CONFIRMATION_EFFORT * goal.maximum, DEFAULT_PRECISION_GOAL.maximum);
   const needs = services.flatMap(({ recovery }) =>
     recovery
       .filter(({ slo, breaches }) => {
-        if (replicationsExceeding(breaches) >= REPLICATIONS_WITH_EVENTS_MIN) return false;
+        if (countReplicationsWithExceedance(breaches) >= REPLICATIONS_WITH_EVENTS_MIN) return false;
         return exceedanceChance(breaches, { confidence, uncertainty }).lower <= 1 - slo.years;
       })
       .map(({ slo, breaches }) => step * Math.ceil(needToConfirm(slo, breaches, confidence) / step))
       .filter((need) => need <= most),
   );
-  const bounds = serviceGoals(goal, services.length).map(({ index }) => {
+  const bounds = targetPrecisionsByService(goal, services.length).map(({ index }) => {
     const { losses } = services[index];
-    const isRare = losses !== undefined && replicationsExceeding(losses.any) < REPLICATIONS_WITH_EVENTS_MIN;
-    return isRare ? replicationsToConfirm(UNSEEN_LOSS_CHANCE, losses.any.repeats, confidence) : 0;
+    const isRare =
+      losses !== undefined && countReplicationsWithExceedance(losses.any) < REPLICATIONS_WITH_EVENTS_MIN;
+    return isRare ? replicationsToConfirmChanceLimit(UNSEEN_LOSS_CHANCE, losses.any.repeats, confidence) : 0;
   });
   const confirming = { ...plan, replications: Math.max(plan.replications, ...new Set(needs)) };
   return withAtLeast(confirming, Math.max(0, ...new Set(bounds)));
@@ -251,10 +255,10 @@ export function extendForRecoverySlos(
 /** Returns the number of replications that confirm an RTO or RPO if none of them breaches it. */
 function needToConfirm(
   { years, isScripted }: RecoveryObjective,
-  { repeats }: Exceedances,
+  { repeats }: ExceedanceAccumulator,
   confidence: number,
 ): number {
-  return isScripted ? 0 : replicationsToConfirm(1 - years, repeats, confidence);
+  return isScripted ? 0 : replicationsToConfirmChanceLimit(1 - years, repeats, confidence);
 }
 
 /** Raises the replications of `plan` to `least`, as far as its goal's maximum allows. */
@@ -277,7 +281,7 @@ function goalOf(
   if (eventsPerReplication === undefined) {
     const slos = model.services.flatMap(({ recovery = [] }) => recovery);
     const needs = slos.map((slo) =>
-      needToConfirm(slo, new Exceedances(slo, model.warmUp, model.horizon), confidence),
+      needToConfirm(slo, new ExceedanceAccumulator(slo, model.warmUp, model.horizon), confidence),
     );
     return Math.max(DEFAULT_REPLICATION_COUNT, ...new Set(needs.filter((need) => need <= goal.maximum)));
   }
@@ -293,13 +297,13 @@ function planOverAllSamples(goal: PrecisionGoal, { services }: Model): RunSizePl
   const maximum =
     goal.events === undefined
       ? goal.maximum
-      : SAMPLE_HALF_COUNT * Math.max(1, Math.floor(goal.maximum / SAMPLE_HALF_COUNT));
+      : PARAMETER_SAMPLE_HALF_COUNT * Math.max(1, Math.floor(goal.maximum / PARAMETER_SAMPLE_HALF_COUNT));
   return {
     goal: { ...goal, maximum },
-    replications: Math.min(SAMPLE_HALF_COUNT, maximum),
+    replications: Math.min(PARAMETER_SAMPLE_HALF_COUNT, maximum),
     pilotReplications: 0,
-    step: SAMPLE_HALF_COUNT,
-    services: serviceGoals(goal, services.length).map(({ index, precision }) => ({
+    step: PARAMETER_SAMPLE_HALF_COUNT,
+    services: targetPrecisionsByService(goal, services.length).map(({ index, precision }) => ({
       service: services[index].name,
       precision,
     })),

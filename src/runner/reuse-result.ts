@@ -4,12 +4,12 @@
  */
 
 import { nameDictionariesOf } from "../metrics/accumulators/row-validation.ts";
-import { storedRows } from "../metrics/accumulators/stored-rows.ts";
-import { rowsOf } from "../tables/batch-rows.ts";
+import { readStoredRowBatches } from "../metrics/accumulators/stored-rows.ts";
+import { taskRowsForTable } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { ACTIVITY, CHAINS, LOSSES, OUTAGES, PARTS } from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
-import { designWithResultTables } from "./run-tables.ts";
+import { resultStorageSpecFor } from "./run-tables.ts";
 import type { StoredRun } from "./stored/stored-run.ts";
 
 /**
@@ -23,16 +23,20 @@ export async function checkpointStoredRun(
   designIndex: number,
   { migrations, signal }: { readonly migrations: boolean; readonly signal?: AbortSignal },
 ): Promise<void> {
-  const design = { ...designWithResultTables(run.model, designIndex, migrations), plan: run.plan };
+  const design = { ...resultStorageSpecFor(run.model, designIndex, migrations), plan: run.plan };
   const saved = checkpoints.of(design);
   const isAmbiguous = duplicateFlags(nameDictionariesOf(run.model).parts);
-  for await (const { from, to, batches } of storedRows(run, design.tables, nameDictionariesOf(run.model))) {
+  for await (const { from, to, batches } of readStoredRowBatches(
+    run,
+    design.tables,
+    nameDictionariesOf(run.model),
+  )) {
     if (signal?.aborted) break;
     const isSaved = [from, to - 1].every((replication) => saved.firstFrom(replication) === replication);
     // Result tables identify components by name, so a recorded failure is ambiguous if two components share
     // that name. Replications with such a failure are simulated again instead of being reused.
     if (isSaved || failedParts(batches).some((parts) => parts.some((part) => isAmbiguous[part]))) continue;
-    const events = rowsOf(batches, ACTIVITY).columns.events.reduce((sum, count) => sum + count, 0);
+    const events = taskRowsForTable(batches, ACTIVITY).columns.events.reduce((sum, count) => sum + count, 0);
     saved.save({ from, to, batches, events, pilotStatistics: [], busy: 0 });
   }
   checkpoints.flush();
@@ -51,8 +55,8 @@ function duplicateFlags(names: readonly string[]): boolean[] {
  * the `part` (component) columns of the `OUTAGES`, `PARTS` and `LOSSES` tables.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
-  const { part, step } = rowsOf(batches, CHAINS).columns;
+  const { part, step } = taskRowsForTable(batches, CHAINS).columns;
   const roots = part.filter((_, row) => step[row] === 0);
   const tables = [OUTAGES, PARTS, LOSSES].filter(({ name }) => batches.some(({ table }) => table === name));
-  return [roots, ...tables.map((table) => rowsOf(batches, table).columns.part)];
+  return [roots, ...tables.map((table) => taskRowsForTable(batches, table).columns.part)];
 }

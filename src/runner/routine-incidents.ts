@@ -5,7 +5,7 @@
 
 import type { Model } from "../model/model.ts";
 import { builtInCauseIndex } from "../model/parts.ts";
-import { batchOf, rowsOf } from "../tables/batch-rows.ts";
+import { columnBatchForTable, taskRowsForTable } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../tables/tables.ts";
 
@@ -15,13 +15,16 @@ const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout", "peak load"] as
  * Returns the incident rows in `batches`. A routine incident (rebalancing, planned work or peak load) is kept
  * only if it took something down, or if a causal chain or rule violation refers to it.
  */
-export function incidentsWithoutRoutine(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
+export function nonRoutineIncidentRows(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
   const routine = ROUTINE_CAUSES.map((cause) => builtInCauseIndex(model, cause));
-  const incidents = batchOf(batches, INCIDENTS);
-  const { cause, recovery_s, replication, incident } = rowsOf(batches, INCIDENTS).columns;
+  const incidents = columnBatchForTable(batches, INCIDENTS);
+  const { cause, recovery_s, replication, incident } = taskRowsForTable(batches, INCIDENTS).columns;
   if (!routine.some((code) => cause.includes(code))) return incidents;
   const referenced = new Map<number, Set<number>>();
-  for (const { rows, columns } of [rowsOf(batches, CHAINS), rowsOf(batches, VIOLATIONS)]) {
+  for (const { rows, columns } of [
+    taskRowsForTable(batches, CHAINS),
+    taskRowsForTable(batches, VIOLATIONS),
+  ]) {
     const { cause, replication, incident } = columns;
     for (let row = 0; row < rows; row++) {
       if (!routine.includes(cause[row])) continue;

@@ -2,7 +2,7 @@ import type { CompiledScenario } from "./active-run.ts";
 import { type Shard, shardRange } from "./checkpoints/job.ts";
 import type { MultiRunOptions } from "./options.ts";
 import { secondsSince } from "./pool/progress.ts";
-import { replicate } from "./pool/replicate.ts";
+import { deliverReplicationsInOrder } from "./pool/replicate.ts";
 import { RunSession } from "./session.ts";
 
 /**
@@ -33,7 +33,7 @@ export async function runShard(
           },
           i,
         );
-      await replicate(runner, range, reportProgress, options);
+      await deliverReplicationsInOrder(runner, range, reportProgress, options);
     }
     return !signal?.aborted;
   } catch (error) {

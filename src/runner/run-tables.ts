@@ -8,10 +8,10 @@ import { makeFolders } from "../storage/folder/entries.ts";
 import { rewriteTable } from "../storage/rewrite-table.ts";
 import { TableWriter } from "../storage/table-writer.ts";
 import { withDowntimePerYear } from "../storage/yearly-downtime-column.ts";
-import { batchOf } from "../tables/batch-rows.ts";
+import { columnBatchForTable } from "../tables/batch-rows.ts";
 import { INPUTS } from "../tables/schemas/inputs.ts";
 import { METRICS } from "../tables/schemas/metrics.ts";
-import type { ColumnBatch, Table } from "../tables/table.ts";
+import type { ColumnBatch, TableDefinition } from "../tables/table.ts";
 import {
   ACTIVITY,
   CHAINS,
@@ -26,18 +26,18 @@ import {
   VIOLATIONS,
 } from "../tables/tables.ts";
 import type { CheckpointedDesign } from "./checkpoints/checkpoint-store.ts";
-import { incidentsWithoutRoutine } from "./routine-incidents.ts";
+import { nonRoutineIncidentRows } from "./routine-incidents.ts";
 
 /**
  * Returns what a run must store for `model`: the result tables to write and any filter on their rows.
  * `number` is the model's index among those that are run together.
  */
-export function designWithResultTables(
+export function resultStorageSpecFor(
   model: Model,
   number: number,
   migrations: boolean,
 ): Omit<CheckpointedDesign, "plan"> {
-  const tables: Table[] = [
+  const tables: TableDefinition[] = [
     REPLICATIONS,
     ACTIVITY,
     OUTAGES,
@@ -56,29 +56,27 @@ export function designWithResultTables(
   // version 0.1.0 did.
   if (model.legacy !== undefined) return { number, model, tables };
   const thinned = (batches: readonly ColumnBatch[]) =>
-    batches.map((batch) =>
-      batch.table === INCIDENTS.name ? incidentsWithoutRoutine(batches, model) : batch,
-    );
+    batches.map((batch) => (batch.table === INCIDENTS.name ? nonRoutineIncidentRows(batches, model) : batch));
   return { number, model, tables, thinned };
 }
 
 /** Returns whether a run of `model` keeps `table` in its results folder. */
-export function isStored(table: Table, { isMetricsOnly }: Model): boolean {
-  return !isMetricsOnly || ([METRICS, INPUTS, REPLICATIONS, ACTIVITY] as Table[]).includes(table);
+export function isTableStored(table: TableDefinition, { isMetricsOnly }: Model): boolean {
+  return !isMetricsOnly || ([METRICS, INPUTS, REPLICATIONS, ACTIVITY] as TableDefinition[]).includes(table);
 }
 
 /** The metadata and column types with which the tables of one run are written. */
 export interface TableLayout {
   readonly metadata: Readonly<Record<string, string>>;
   /** Returns the definition of `table` as this run writes it to disk, where some column types may differ. */
-  readonly stored: (table: Table) => Table;
+  readonly stored: (table: TableDefinition) => TableDefinition;
 }
 
 /** The open table files of a run in progress. */
-export class RunTables {
+export class RunTableWriter {
   readonly #folder: string;
   readonly #model: Model;
-  readonly #writers: { table: Table; writer: TableWriter }[] = [];
+  readonly #writers: { table: TableDefinition; writer: TableWriter }[] = [];
 
   /** Opens all tables in `folder`. The caller must call `close` or `abort`. */
   constructor(folder: string, model: Model, migrations: boolean, layout: TableLayout) {
@@ -87,8 +85,8 @@ export class RunTables {
     this.#model = model;
     makeFolders(folder);
     try {
-      for (const table of designWithResultTables(model, 0, migrations).tables) {
-        if (!isStored(table, model)) continue;
+      for (const table of resultStorageSpecFor(model, 0, migrations).tables) {
+        if (!isTableStored(table, model)) continue;
         const writer = new TableWriter(
           join(folder, table.file),
           layout.stored(table),
@@ -104,7 +102,7 @@ export class RunTables {
   }
 
   append(batches: readonly ColumnBatch[]): void {
-    for (const { table, writer } of this.#writers) writer.append(batchOf(batches, table));
+    for (const { table, writer } of this.#writers) writer.append(columnBatchForTable(batches, table));
   }
 
   /**
@@ -114,7 +112,7 @@ export class RunTables {
   async close(replications: number): Promise<Record<string, number>> {
     const rows: Record<string, number> = {};
     for (const { table, writer } of this.#writers) rows[table.file] = writer.close().rows;
-    if (!isStored(OUTAGES, this.#model)) return rows;
+    if (!isTableStored(OUTAGES, this.#model)) return rows;
     const { horizon, warmUp } = this.#model;
     await rewriteTable(join(this.#folder, OUTAGES.file), (outages) =>
       withDowntimePerYear(outages, replications * (horizon - warmUp)),

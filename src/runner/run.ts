@@ -4,9 +4,9 @@ import type { Result } from "../metrics/estimates/result.ts";
 import type { Model } from "../model/model.ts";
 import { simulateInStages } from "./active-run.ts";
 import type { RunnerOptions } from "./options.ts";
-import { initialPlan } from "./plan.ts";
+import { initialRunSizePlan } from "./plan.ts";
 import { secondsSince } from "./pool/progress.ts";
-import { prescanIfPlain } from "./pool/replication-pool.ts";
+import { prescanIfPlainMonteCarlo } from "./pool/replication-pool.ts";
 import { RunSession } from "./session.ts";
 import type { RunScenario } from "./stored/scenario.ts";
 
@@ -37,8 +37,9 @@ export async function executeRun(
     // If the user interrupts the pilot run, `tuned` or `plan` is undefined, and the run ends without any
     // replications.
     const [tuned] = await session.tuneSampling(pool);
-    const plan = tuned && (await initialPlan(tuned, model, options));
-    const prescanned = plan && (await prescanIfPlain(pool.runner(), tuned.runner.plan, options.signal));
+    const plan = tuned && (await initialRunSizePlan(tuned, model, options));
+    const prescanned =
+      plan && (await prescanIfPlainMonteCarlo(pool.runner(), tuned.runner.plan, options.signal));
     const pilot = secondsSince(start);
 
     const sampling = tuned ?? { runner: pool.runner() };

@@ -1,16 +1,20 @@
 /** Holds the results folder, worker threads and open tables of a run, or of the runs of a comparison. */
-import { checksumsIn, variantFoldersAmong, verifiedVariantFolder } from "../storage/folder/checksums.ts";
-import { variantFolder } from "../storage/folder/variant-folder.ts";
+import {
+  readResultChecksums,
+  variantFoldersAmong,
+  verifiedVariantFolder,
+} from "../storage/folder/checksums.ts";
+import { variantFolderName } from "../storage/folder/variant-folder.ts";
 import { ActiveRun, type CompiledScenario, type PlannedRun } from "./active-run.ts";
 import { ResumableJob, type Shard } from "./checkpoints/job.ts";
-import { type PilotWork, pilotChoiceOf } from "./checkpoints/pilot-store.ts";
+import { type PilotRunner, pilotChoiceOf } from "./checkpoints/pilot-store.ts";
 import { leadingRequestFields, type StoredRequest } from "./checkpoints/request.ts";
 import { chooseSampling, type SamplingSetup } from "./method.ts";
 import type { MultiRunOptions, RunnerOptions } from "./options.ts";
-import { withBranches } from "./pool/branches.ts";
+import { withImportanceSampling } from "./pool/branches.ts";
 import { ReplicationPool } from "./pool/replication-pool.ts";
 import { checkpointStoredRun } from "./reuse-result.ts";
-import { designWithResultTables } from "./run-tables.ts";
+import { resultStorageSpecFor } from "./run-tables.ts";
 import { readStoredRun } from "./stored/stored-run.ts";
 
 type SessionOptions = MultiRunOptions & { readonly part?: Shard };
@@ -50,8 +54,8 @@ export class RunSession {
   ): Promise<RunSession> {
     const { folder } = options;
     if (folder === undefined) return new RunSession(undefined, designs, [], options);
-    const variants = command === "run" ? [] : designs.map(({ model }) => variantFolder(model.name));
-    const job = await ResumableJob.open(requestOf(command, designs, options), {
+    const variants = command === "run" ? [] : designs.map(({ model }) => variantFolderName(model.name));
+    const job = await ResumableJob.open(buildStoredRequest(command, designs, options), {
       ...options,
       folder,
       variants,
@@ -92,14 +96,14 @@ export class RunSession {
     const { migrations } = this.#options;
     const models = this.#designs.map(({ model }) => model);
     const runners = models.map((_, i) => pool.runner(i));
-    const work: PilotWork = async () =>
+    const work: PilotRunner = async () =>
       (await chooseSampling(runners, models, this.#options))?.map(pilotChoiceOf);
     const choices = (await (this.job?.pilot([...models.keys()], work) ?? work())) ?? [];
     return choices.map(({ plan, ...findings }, i) => {
-      const runner = plan === undefined ? runners[i] : withBranches(runners[i], plan);
+      const runner = plan === undefined ? runners[i] : withImportanceSampling(runners[i], plan);
       return {
         ...findings,
-        runner: this.job?.withCheckpoints(runner, designWithResultTables(models[i], i, migrations)) ?? runner,
+        runner: this.job?.withCheckpoints(runner, resultStorageSpecFor(models[i], i, migrations)) ?? runner,
       };
     });
   }
@@ -146,14 +150,14 @@ export class RunSession {
  */
 function earlierRuns(folder: string, variants: readonly string[]): [number, string][] {
   if (variants.length === 0) return [[0, folder]];
-  const stored = variantFoldersAmong(checksumsIn(folder).keys());
+  const stored = variantFoldersAmong(readResultChecksums(folder).keys());
   return variants.flatMap((name, i) =>
     stored.includes(name) ? [[i, verifiedVariantFolder(folder, name)]] : [],
   );
 }
 
 /** Returns the contents of request.json for simulating `designs`. */
-export function requestOf(
+export function buildStoredRequest(
   command: StoredRequest["command"],
   designs: readonly CompiledScenario[],
   {

@@ -3,21 +3,29 @@
  * stops.
  */
 
-import { allowedDowntime, negligibleDowntimeForSlo } from "../engine/rare-events/downtime-floor.ts";
-import type { Exceedances } from "../metrics/accumulators/exceedances.ts";
+import { maxMeanDowntimeForSlos, negligibleDowntimeForSlo } from "../engine/rare-events/downtime-floor.ts";
+import type { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
-import { exceedancePseudoValues, pooledChance } from "../metrics/definitions/service/exceedance-chance.ts";
+import {
+  exceedancePseudoValues,
+  pooledExceedanceChance,
+} from "../metrics/definitions/service/exceedance-chance.ts";
 import {
   unavailabilitiesOfRun,
   unavailabilitiesWithSamplingError,
 } from "../metrics/definitions/service/unavailability.ts";
-import { hasObjective, ownLongRunObjective } from "../model/services.ts";
-import { availabilityInterval } from "../statistics/availability.ts";
+import { explicitLongRunTarget, hasObjective } from "../model/services.ts";
+import { unavailabilityInterval } from "../statistics/availability.ts";
 import type { Interval } from "../statistics/interval.ts";
 import { momentsOf } from "../statistics/moments.ts";
-import { DOWNTIME_FLOOR } from "../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../statistics/nines.ts";
 import { YEAR } from "../text/units.ts";
-import { type DecidingEstimate, isDefaultGoal, type PrecisionGoal, precisionOf } from "./precision.ts";
+import {
+  isDefaultPrecisionGoal,
+  type PrecisionGoal,
+  type RunSizingEstimate,
+  relativeHalfWidthOf,
+} from "./precision.ts";
 
 /**
  * If no service has an SLO, a run's size is decided by the entry points and by up to `LEADING.services`
@@ -32,14 +40,17 @@ const LEADING = { services: 4, share: 0.01 };
  * degraded time and the chances of breaching an RTO or RPO are also candidates while their verdicts are
  * undecided.
  */
-function sloIntervals(accumulator: RunAccumulator, confidence: number): DecidingEstimate[] {
+function sloIntervals(accumulator: RunAccumulator, confidence: number): RunSizingEstimate[] {
   const intervalOf = (shares: Float64Array): Interval =>
-    accumulator.uncertainty.samplingError(availabilityInterval(shares, confidence), shares);
-  const chanceOf = (exceedances: Exceedances): Interval => {
+    accumulator.uncertainty.samplingError(unavailabilityInterval(shares, confidence), shares);
+  const chanceOf = (exceedances: ExceedanceAccumulator): Interval => {
     const values = exceedancePseudoValues(exceedances, accumulator.uncertainty);
-    return accumulator.uncertainty.samplingError(pooledChance(exceedances, values, confidence), values);
+    return accumulator.uncertainty.samplingError(
+      pooledExceedanceChance(exceedances, values, confidence),
+      values,
+    );
   };
-  const widthOf = (interval: Interval): number => precisionOf(interval) ?? Infinity;
+  const widthOf = (interval: Interval): number => relativeHalfWidthOf(interval) ?? Infinity;
   const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
   const widened = accumulator.uncertainty.isNone ? totals : unavailabilitiesOfRun(accumulator, confidence);
   const leading = [...totals.keys()]
@@ -50,19 +61,21 @@ function sloIntervals(accumulator: RunAccumulator, confidence: number): Deciding
         totals.length <= LEADING.services ||
         totals[service].estimate >= LEADING.share * totals[most].estimate,
     );
-  return totals.map((total, service): DecidingEstimate => {
+  return totals.map((total, service): RunSizingEstimate => {
     const objectives = accumulator.model.services[service];
     const { counted, degradedShares, recovery, losses } = accumulator.services[service];
     const countsAll =
-      counted.length === 0 || !Number.isNaN(ownLongRunObjective(objectives)) || objectives.yearly?.length;
+      counted.length === 0 || !Number.isNaN(explicitLongRunTarget(objectives)) || objectives.yearly?.length;
     const matters = hasObjective(objectives) || objectives.role === "entry" || leading.includes(service);
     const floor = negligibleDowntimeForSlo(objectives);
-    const isDegraded = YEAR * momentsOf(degradedShares.values()).mean >= Math.max(DOWNTIME_FLOOR, floor);
+    const isDegraded =
+      YEAR * momentsOf(degradedShares.values()).mean >= Math.max(ANNUAL_DOWNTIME_FLOOR, floor);
     const isNegligible =
       YEAR * widened[service].upper < floor ||
-      (YEAR * total.upper < DOWNTIME_FLOOR && allowedDowntime(objectives) >= DOWNTIME_FLOOR);
+      (YEAR * total.upper < ANNUAL_DOWNTIME_FLOOR &&
+        maxMeanDowntimeForSlos(objectives) >= ANNUAL_DOWNTIME_FLOOR);
     const exemption = isDegraded ? undefined : isNegligible ? "negligible" : matters ? undefined : "minor";
-    const intervals: DecidingEstimate[] = exemption
+    const intervals: RunSizingEstimate[] = exemption
       ? []
       : [
           ...(countsAll ? [total] : []),
@@ -91,10 +104,13 @@ function sloIntervals(accumulator: RunAccumulator, confidence: number): Deciding
 }
 
 /** Returns, for each service, the estimate whose precision is tested against `goal`. */
-export function decidingEstimates(
+export function runSizingEstimates(
   accumulator: RunAccumulator,
   goal: PrecisionGoal,
   confidence: number,
-): DecidingEstimate[] {
-  return (isDefaultGoal(goal) ? sloIntervals : unavailabilitiesWithSamplingError)(accumulator, confidence);
+): RunSizingEstimate[] {
+  return (isDefaultPrecisionGoal(goal) ? sloIntervals : unavailabilitiesWithSamplingError)(
+    accumulator,
+    confidence,
+  );
 }

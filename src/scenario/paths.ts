@@ -9,7 +9,7 @@ export type KeyPath = readonly (string | number)[];
  * Formats `path` as dotted text, such as `clusters.prod.hosts`. Keys with a dot, quote or white space are
  * quoted.
  */
-export function pathText(path: KeyPath): string {
+export function formatKeyPath(path: KeyPath): string {
   return path
     .map((key) => (/[.\s"]/.test(String(key)) || key === "" ? JSON.stringify(String(key)) : key))
     .join(".");
@@ -18,10 +18,10 @@ export function pathText(path: KeyPath): string {
 const KEY = /"(?:[^"\\]|\\.)*"|[^."]+/g;
 
 /**
- * Parses dotted text into keys; the inverse of `pathText`. Throws a SyntaxError for an unclosed quote or a
- * missing key.
+ * Parses dotted text into keys; the inverse of `formatKeyPath`. Throws a SyntaxError for an unclosed quote or
+ * a missing key.
  */
-export function parsePath(text: string): string[] {
+export function parseKeyPath(text: string): string[] {
   const keys = text.match(KEY) ?? [];
   if (text === "" || keys.join(".") !== text)
     throw new SyntaxError(`${JSON.stringify(text)} is not a path such as clusters.prod.hosts.esx.count`);

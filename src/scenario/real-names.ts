@@ -13,17 +13,17 @@ import { readInputFile } from "./input-files.ts";
 import { parseYamlMap, type ResolvedScenario } from "./load/load.ts";
 import { ScenarioError } from "./load/problems.ts";
 import { MB } from "./load/read-file.ts";
-import { readStoredInput } from "./load/stored-inputs.ts";
+import { readJsonBesideStoredScenario } from "./load/stored-inputs.ts";
 import type { RawMap } from "./paths.ts";
 
-export const NAMES_FILE = "estate-names.json";
-export const NAMES_MAX_BYTES = 500 * MB;
+export const REAL_NAMES_FILE = "estate-names.json";
+export const REAL_NAMES_FILE_BYTES_MAX = 500 * MB;
 
 /**
  * The line that identifies a file as one that an import may overwrite. Earlier releases wrote the same line,
  * so the text must not change.
  */
-export const ESTATE_MARK = "# Written by quorate import";
+export const IMPORTED_FILE_MARKER = "# Written by quorate import";
 
 const text = z.string().optional();
 
@@ -84,7 +84,7 @@ export type RealVm = z.infer<typeof VM>;
 export type RealWorkload = z.infer<typeof WORKLOAD>;
 export type RealCluster = z.infer<typeof CLUSTER>;
 /** The real objects of each cluster, by its name in the estate. */
-export type RealNames = Readonly<Record<string, RealCluster>>;
+export type RealObjectsByCluster = Readonly<Record<string, RealCluster>>;
 
 /**
  * Returns the SHA-256 hash of an estate's text. CRLF line endings are normalized, because a checkout can
@@ -98,7 +98,7 @@ function hashOf(estate: string): string {
  * Returns the contents of estate-names.json: the real names in `clusters`, and the hash of the estate's text
  * `estate`.
  */
-export function realNamesFileText(clusters: RealNames, estate: string): string {
+export function realNamesFileText(clusters: RealObjectsByCluster, estate: string): string {
   return `${JSON.stringify({ estate_sha256: hashOf(estate), clusters }, undefined, "\t")}\n`;
 }
 
@@ -109,7 +109,7 @@ export function isRealNamesFileText(content: string): boolean {
 /** Returns the file name and text of the estate that a scenario is or includes, or else an empty list. */
 function estateOf({ asWritten, files }: ResolvedScenario): string[] {
   const texts = [...Object.entries(files), ["", asWritten.text]];
-  return texts.find(([, content]) => content.includes(ESTATE_MARK)) ?? [];
+  return texts.find(([, content]) => content.includes(IMPORTED_FILE_MARKER)) ?? [];
 }
 
 /**
@@ -129,17 +129,17 @@ export function importedEstateData(resolved: ResolvedScenario): RawMap {
 export function readRealNames(
   resolved: ResolvedScenario,
   scenarioFile = resolved.asWritten.fileName,
-): RealNames | undefined {
+): RealObjectsByCluster | undefined {
   const [included, estate] = estateOf(resolved);
   if (estate === undefined) return undefined;
-  const file = join(dirname(scenarioFile), dirname(included), NAMES_FILE);
+  const file = join(dirname(scenarioFile), dirname(included), REAL_NAMES_FILE);
   if (!existsSync(file))
     return (
       (scenarioFile === resolved.asWritten.fileName &&
-        readStoredInput(scenarioFile, REQUEST_FILE, STORED_NAMES)?.real_names) ||
+        readJsonBesideStoredScenario(scenarioFile, REQUEST_FILE, STORED_NAMES)?.real_names) ||
       {}
     );
-  const content = readInputFile(file, NAMES_MAX_BYTES).toString();
+  const content = readInputFile(file, REAL_NAMES_FILE_BYTES_MAX).toString();
   try {
     const { estate_sha256: hash, clusters } = NAMES.parse(JSON.parse(content));
     return hash === hashOf(estate) ? clusters : {};

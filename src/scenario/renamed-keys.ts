@@ -11,7 +11,7 @@ export const DEPRECATED_KEY_SPELLINGS = {
  * Returns the deprecated spelling of a renamed `key` in the map at `path`, or the current spelling of a
  * deprecated one, so that setting one can replace the other. Returns undefined for any other key.
  */
-export function otherSpelling(path: KeyPath, key: string): string | undefined {
+export function otherSpellingOfRenamedKey(path: KeyPath, key: string): string | undefined {
   const isService = path.length === 2 && path[0] === "services";
   const isDatastore = path.length >= 4 && path.length % 2 === 0 && path.at(-2) === "storage";
   return Object.entries(DEPRECATED_KEY_SPELLINGS)

@@ -10,10 +10,10 @@ import { momentsOf } from "./moments.ts";
  * Downtime per replication is heavily skewed, so this uses Hall's skewness-adjusted t. When one replication
  * in ten has any downtime, 95 % intervals from 50 to 200 replications cover 94 to 97 %, compared with 82 to
  * 91 % for plain t intervals (measured with exponential repair times). If all fractions are equal, there is
- * no variance and `unvaryingInterval` gives the bounds. Throws a RangeError for an empty array, a negative
+ * no variance and `intervalForIdenticalValues` gives the bounds. Throws a RangeError for an empty array, a negative
  * value or an invalid confidence.
  */
-export function availabilityInterval(downtimeFractions: Float64Array, confidence: number): Interval {
+export function unavailabilityInterval(downtimeFractions: Float64Array, confidence: number): Interval {
   checkConfidence(confidence);
   checkNotEmpty(downtimeFractions, "availability");
   for (const fraction of downtimeFractions) {
@@ -21,7 +21,7 @@ export function availabilityInterval(downtimeFractions: Float64Array, confidence
   }
   const first = downtimeFractions[0] as number;
   if (downtimeFractions.every((fraction) => fraction === first)) {
-    return unvaryingInterval(Math.min(first, 1), downtimeFractions.length, confidence);
+    return intervalForIdenticalValues(Math.min(first, 1), downtimeFractions.length, confidence);
   }
   const interval = clampInterval(hallMeanInterval(momentsOf(downtimeFractions), confidence), 0, 1);
   return { ...interval, estimate: Math.min(interval.estimate, 1) };
@@ -38,7 +38,11 @@ export function availabilityInterval(downtimeFractions: Float64Array, confidence
  * If `value` is 0, then m = n. Otherwise m = n - 1, because the first observation only establishes which
  * value repeats.
  */
-export function unvaryingInterval(value: number, observations: number, confidence: number): Interval {
+export function intervalForIdenticalValues(
+  value: number,
+  observations: number,
+  confidence: number,
+): Interval {
   const trials = value === 0 ? observations : observations - 1;
   const other = trials === 0 ? 1 : -Math.expm1(Math.log1p(-confidence) / trials);
   return {

@@ -7,7 +7,7 @@ import {
   decisionMargin,
   defaultMaxObservationsPerDesign,
   hasEnoughObservationsToJudge,
-  largestOfFirst,
+  largestMagnitudeOfFirst,
   meanOfFirst,
   nextStageSize,
   type ObservationRequest,
@@ -94,7 +94,7 @@ interface Pair {
  * When each design is worse than the one before, early elimination saves work. The procedure then needs an
  * eighth as many observations as it would take to observe all designs equally often.
  */
-export class BestSelection implements SequentialSelection {
+export class BestSelectionProcedure implements SequentialSelection {
   readonly #samples: number[][];
   readonly #status: BestCandidateStatus[];
   readonly #judgedBy: number[];
@@ -201,7 +201,7 @@ export class BestSelection implements SequentialSelection {
 function largestKnown(pairs: readonly Pair[], samples: readonly number[][], count: number): number {
   const largest = pairs.reduce((most, pair) => Math.max(most, pair.largest), 0);
   const any = samples[(pairs[0] as Pair).first] as number[];
-  return largest > 0 ? largest : largestOfFirst(any, count);
+  return largest > 0 ? largest : largestMagnitudeOfFirst(any, count);
 }
 
 function comparePair(first: number, second: number, samples: readonly number[][], count: number): Pair {

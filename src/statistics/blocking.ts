@@ -4,7 +4,7 @@
  * such as years, than independent arrivals. The correction is of first order in the blocked share of the
  * time.
  */
-import type { Episodes } from "./periods.ts";
+import type { ImportanceSampledEpisodes } from "./periods.ts";
 
 /**
  * Blocking is ignored if the mean time blocked per episode and the total time blocked per period are both
@@ -29,12 +29,12 @@ const ERROR_PER_SHARE = 3;
  * unchanged if that time is negligible. Episode i has the dead time `lengths[i]` + `tail`. These times and
  * the total observed time, `periods`, are measured in periods, such as years.
  */
-export function withDeadTime(
-  episodes: Episodes,
+export function withDeadTimeCorrection(
+  episodes: ImportanceSampledEpisodes,
   lengths: Float64Array,
   tail: number,
   periods: number,
-): Episodes {
+): ImportanceSampledEpisodes {
   const { weights } = episodes;
   // Two random times in a period are less than t apart with probability 2 t - t^2. `halfChance` returns half
   // of that probability.
@@ -53,7 +53,10 @@ export function withDeadTime(
  * Returns the share of the observed time in which `episodes` block new episodes. It is 0 if blocking is
  * negligible, and at most `SHARE_MAX`.
  */
-export function blockedShare({ weights, blocking }: Episodes, periods: number): number {
+export function shareOfTimeBlockedByEpisodes(
+  { weights, blocking }: ImportanceSampledEpisodes,
+  periods: number,
+): number {
   return blocking === undefined ? 0 : weightedSum(weights, blocking.lengths) / periods;
 }
 

@@ -8,7 +8,7 @@ import {
   decisionMargin,
   defaultMaxObservationsPerDesign,
   hasEnoughObservationsToJudge,
-  largestOfFirst,
+  largestMagnitudeOfFirst,
   meanOfFirst,
   nextStageSize,
   type ObservationRequest,
@@ -93,7 +93,7 @@ export type CheapestCandidateStatus = "meets" | "misses" | "undecided" | "droppe
  * - Lognormal (sigma 1.5) outages once in 1, 10 or 50 years: 96 %, 85 % and 71 %. The procedure is unreliable
  *   for such heavy tails.
  */
-export class CheapestSelection implements SequentialSelection {
+export class CheapestSelectionProcedure implements SequentialSelection {
   readonly #samples: number[][];
   readonly #status: CheapestCandidateStatus[];
   readonly #judgedBy: number[];
@@ -179,7 +179,7 @@ export class CheapestSelection implements SequentialSelection {
     this.#judgedBy[design] = stage;
     const values = (this.#samples[design] as number[]).slice(0, stage);
     const moments = momentsOf(values);
-    this.#largest = Math.max(this.#largest, largestOfFirst(values, stage));
+    this.#largest = Math.max(this.#largest, largestMagnitudeOfFirst(values, stage));
     const evidence = { observations: stage, variance: variance(moments), largest: this.#largest };
     const margin = decisionMargin(evidence, this.#tolerance, this.#error);
     const { mean } = moments;

@@ -8,7 +8,7 @@
  * The number of cells in the grid on which a compound Poisson distribution is computed. Sums are accurate to
  * about half a cell, and one distribution costs GRID_CELLS^2 / 2 operations.
  */
-export const GRID_CELLS = 500;
+export const COMPOUND_POISSON_GRID_CELLS = 500;
 
 /**
  * The largest Poisson rate that Panjer's recursion handles directly, because exp(-rate) must not underflow.
@@ -51,7 +51,7 @@ export function compoundPoissonMasses(
     // pairs is a product of two power series, and is subtracted from `jumps`.
     const times = counts.map((count, i) => count * blocked[i]);
     const pairs = convolve(logGeneratingFunction(amounts, times, periods, upTo), jumps);
-    for (let cell = 0; cell <= GRID_CELLS; cell++) jumps[cell] -= pairs[cell];
+    for (let cell = 0; cell <= COMPOUND_POISSON_GRID_CELLS; cell++) jumps[cell] -= pairs[cell];
   }
   const rate = -jumps[0];
   let parts = 1;
@@ -85,11 +85,11 @@ function logGeneratingFunction(
  * variance are preserved. Otherwise the sum of many small amounts would have too much variance.
  */
 export function discretize(amounts: Float64Array, counts: Float64Array, upTo: number): Float64Array {
-  const cells = new Float64Array(GRID_CELLS + 1);
+  const cells = new Float64Array(COMPOUND_POISSON_GRID_CELLS + 1);
   for (let i = 0; i < amounts.length; i++) {
     if (amounts[i] > upTo) continue;
-    const place = amounts[i] === 0 ? 0 : (amounts[i] / upTo) * GRID_CELLS;
-    const cell = Math.min(Math.max(Math.round(place), 1), GRID_CELLS - 1);
+    const place = amounts[i] === 0 ? 0 : (amounts[i] / upTo) * COMPOUND_POISSON_GRID_CELLS;
+    const cell = Math.min(Math.max(Math.round(place), 1), COMPOUND_POISSON_GRID_CELLS - 1);
     const over = place - cell;
     cells[cell - 1] += (counts[i] * over * (over - 1)) / 2;
     cells[cell] += counts[i] * (1 - over * over);

@@ -14,7 +14,7 @@ export function kishEffectiveSize(values: Float64Array): number {
  * 0 if the total is 0. It supports warnings such as "half of all downtime comes from 3 of 4,000
  * replications". `values` must not be negative.
  */
-export function replicationCountForShare(values: Float64Array, share: number): number {
+export function fewestReplicationsCoveringShare(values: Float64Array, share: number): number {
   if (!(share > 0 && share <= 1)) throw new RangeError(`share must lie in (0, 1], got ${share}`);
   const sorted = values.slice().sort();
   let total = 0;

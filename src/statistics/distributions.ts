@@ -5,7 +5,7 @@
  * distribution with up to a million trials.
  */
 import { exp, expm1, log } from "./numerics/elementary.ts";
-import { betaLogCdf, type LogTailFunction } from "./numerics/incomplete-beta.ts";
+import { betaLogCdf, type LogCdfAndDensityFunction } from "./numerics/incomplete-beta.ts";
 import { logNormalSurvival, logUpperGamma } from "./numerics/incomplete-gamma.ts";
 import { logGamma, normalQuantile as uncheckedNormalQuantile } from "./numerics/special-functions.ts";
 
@@ -94,7 +94,7 @@ export function betaQuantileLogOdds(probability: number, a: number, b: number): 
 function gammaQuantile(probability: number, shape: number): number {
   const [sign, share] = probability > 0.5 ? [-1, 1 - probability] : [1, probability];
   const whole = logGamma(shape);
-  const tail: LogTailFunction = (u) => {
+  const tail: LogCdfAndDensityFunction = (u) => {
     const upper = logUpperGamma(shape, sign * u, whole);
     return {
       logShare: sign < 0 ? upper : log(-expm1(upper)),
@@ -112,7 +112,7 @@ const STEPS_MAX = 100;
  * Newton's method from `start`. All tail functions used here are log-concave, so the iteration converges from
  * any start.
  */
-function invertTail(tail: LogTailFunction, share: number, start: number): number {
+function invertTail(tail: LogCdfAndDensityFunction, share: number, start: number): number {
   let u = start;
   for (let steps = 0; steps < STEPS_MAX; steps++) {
     const { logShare, logDensity } = tail(u);

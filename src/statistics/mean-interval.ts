@@ -20,7 +20,7 @@ export function hallMeanInterval(moments: Moments, confidence: number): Interval
   if (count < 1) throw new RangeError("a mean needs at least one observation");
   if (count === 1) return unboundedMean(mean, confidence);
   const standardError = Math.sqrt(variance(moments) / count);
-  const limits = hallLimits(count, skewness(moments), confidence);
+  const limits = hallTStatisticBounds(count, skewness(moments), confidence);
   return {
     estimate: mean,
     lower: mean - standardError * limits.above,
@@ -36,7 +36,7 @@ export function hallMeanInterval(moments: Moments, confidence: number): Interval
  * sample of size `count` and skewness `skew` (see `hallMeanInterval`). Without skewness, they are plus and
  * minus Student's quantile.
  */
-export function hallLimits(
+export function hallTStatisticBounds(
   count: number,
   skew: number,
   confidence: number,

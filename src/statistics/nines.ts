@@ -35,15 +35,15 @@ export function complementInterval(interval: Interval): Interval {
  * The smallest downtime that counts as significant, in seconds per year. Less downtime matters only if an
  * SLO's error budget is below this value.
  */
-export const DOWNTIME_FLOOR = 1;
+export const ANNUAL_DOWNTIME_FLOOR = 1;
 
 /** Downtime below this share of an error budget is assumed to be too small to affect a decision. */
 export const NEGLIGIBLE_BUDGET_SHARE = 0.01;
 
 /**
  * Returns the downtime below which a service's downtime is negligible, given its error `budget`. Both are in
- * seconds per year. The result is at least `DOWNTIME_FLOOR`, and equals it if there is no budget.
+ * seconds per year. The result is at least `ANNUAL_DOWNTIME_FLOOR`, and equals it if there is no budget.
  */
-export function negligibleDowntime(budget: number | undefined): number {
-  return Math.max(DOWNTIME_FLOOR, NEGLIGIBLE_BUDGET_SHARE * (budget ?? 0));
+export function negligibleDowntimeThreshold(budget: number | undefined): number {
+  return Math.max(ANNUAL_DOWNTIME_FLOOR, NEGLIGIBLE_BUDGET_SHARE * (budget ?? 0));
 }

@@ -3,7 +3,7 @@
  * as the fraction of downtime that one component caused. It needs only running sums, so it suits cases with
  * too many ratios to store every replication's values.
  */
-import { unvaryingInterval } from "./availability.ts";
+import { intervalForIdenticalValues } from "./availability.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
 
@@ -11,7 +11,7 @@ import { checkConfidence, clampInterval, type Interval } from "./interval.ts";
  * Running sums over replications for estimating the ratio `part` / `whole`: the sums of the parts, the
  * wholes, their squares and their products.
  */
-export interface ShareSums {
+export interface PartAndWholeSums {
   /**
    * The number of replications that contribute to the ratio, that is, those whose denominator is positive.
    */
@@ -31,10 +31,10 @@ const ROUNDING = 1e-9;
 
 /**
  * Returns the confidence interval for the ratio `sums.part` / `sums.whole`, by the delta method for log(part
- * / (whole - part)) with Student's t. It uses the same method as `shareInterval` (see there for the source),
- * but works from running sums.
+ * / (whole - part)) with Student's t. It uses the same method as `shareOfWholeInterval` (see there for the
+ * source), but works from running sums.
  */
-export function shareIntervalFromSums(sums: ShareSums, confidence: number): Interval {
+export function shareIntervalFromSums(sums: PartAndWholeSums, confidence: number): Interval {
   checkConfidence(confidence);
   const { count, part, whole } = sums;
   const rest = whole - part;
@@ -50,7 +50,7 @@ export function shareIntervalFromSums(sums: ShareSums, confidence: number): Inte
   }
   const isAll = rest <= ROUNDING * whole;
   if (part <= 0 || isAll || count < 2) {
-    const bound = unvaryingInterval(isAll ? 1 : part / whole, count, confidence);
+    const bound = intervalForIdenticalValues(isAll ? 1 : part / whole, count, confidence);
     return { ...clampInterval(bound, 0, 1), method: "all alike: bound for a share" };
   }
   const restSquares = sums.wholeSquares - 2 * sums.products + sums.partSquares;

@@ -4,7 +4,7 @@ import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
 import { type Moments, momentsOf, variance } from "./moments.ts";
 import { countNonZero } from "./pilot.ts";
 import { smallestIntegerWhere } from "./replications-needed.ts";
-import { signedMeanInterval, signedMeanMargins, signedMomentsOf } from "./signed-mean-interval.ts";
+import { momentsBySign, signedMeanInterval, signedMeanMargins } from "./signed-mean-interval.ts";
 
 /**
  * Whether the second variant is better or worse than the first, where lower values are better. `alike` means
@@ -187,7 +187,7 @@ function replicationsToSettle(
   differing: number,
   confidence: number,
 ): number | undefined {
-  const moments = signedMomentsOf(differences);
+  const moments = momentsBySign(differences);
   const { count, mean } = moments.all;
   if (count < 2 || mean === 0) return undefined;
   const z = normalQuantile(assurance);

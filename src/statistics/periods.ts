@@ -13,8 +13,13 @@
  * replications.
  */
 
-import { unvaryingInterval } from "./availability.ts";
-import { compoundPoissonMasses, convolve, discretize, GRID_CELLS } from "./compound-poisson.ts";
+import { intervalForIdenticalValues } from "./availability.ts";
+import {
+  COMPOUND_POISSON_GRID_CELLS,
+  compoundPoissonMasses,
+  convolve,
+  discretize,
+} from "./compound-poisson.ts";
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, type Interval } from "./interval.ts";
 import { momentsOf, variance } from "./moments.ts";
@@ -39,7 +44,7 @@ export interface PeriodDowntimeData {
    * The stretches of downtime found by injecting extra failures into copies of the simulation, each with its
    * importance-sampling weight. They add to `seen`, the downtime that occurred without injected failures.
    */
-  readonly episodes: Episodes;
+  readonly episodes: ImportanceSampledEpisodes;
 }
 
 /**
@@ -50,7 +55,7 @@ export interface PeriodDowntimeData {
  *   replication.
  * - `replicationOf`: the index of the replication that found it.
  */
-export interface Episodes {
+export interface ImportanceSampledEpisodes {
   readonly amounts: Float64Array;
   readonly weights: Float64Array;
   readonly replicationOf: Float64Array;
@@ -95,7 +100,7 @@ const STEP_MIN = 1e-6;
  * The relative distance from a step in the cumulative distribution function beyond which the grid is
  * accurate. It corresponds to five grid cells.
  */
-const STEP_REACH = 5 / GRID_CELLS;
+const STEP_REACH = 5 / COMPOUND_POISSON_GRID_CELLS;
 
 const METHOD = "put together from episodes as they come at random, delta method on the logit";
 
@@ -153,8 +158,11 @@ export class PeriodDowntimeEstimator {
   #hasStepAt(level: number): boolean {
     if (level === 0 || this.#data.episodes.amounts.length === 0) return false;
     const { total } = this.#cdfsUpTo(level);
-    const limit = Math.max(STEP_MIN, STEP_SHARE * Math.min(total[GRID_CELLS], 1 - total[GRID_CELLS]));
-    return [GRID_CELLS - 2, GRID_CELLS - 1].some(
+    const limit = Math.max(
+      STEP_MIN,
+      STEP_SHARE * Math.min(total[COMPOUND_POISSON_GRID_CELLS], 1 - total[COMPOUND_POISSON_GRID_CELLS]),
+    );
+    return [COMPOUND_POISSON_GRID_CELLS - 2, COMPOUND_POISSON_GRID_CELLS - 1].some(
       (cell) => Math.abs(total[cell + 1] - 2 * total[cell] + total[cell - 1]) > limit,
     );
   }
@@ -163,7 +171,7 @@ export class PeriodDowntimeEstimator {
     const share = this.shareAt(level);
     // If all periods or none have a downtime of at most `level`, there is no variance to build an interval
     // from. The rule of three (about 3 / replications at 95 % confidence) then gives the interval's width.
-    const unseen = unvaryingInterval(0, this.#data.replications, confidence).upper;
+    const unseen = intervalForIdenticalValues(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) {
       // A period without an outage is within any positive `level`. The share of such periods, which
       // importance sampling estimates, can therefore raise the lower confidence bound.
@@ -206,9 +214,9 @@ export class PeriodDowntimeEstimator {
       const total = cdfs.sorted;
       const cell = total.findIndex((value) => value >= share);
       if (cell < 0) return upTo;
-      if (cell <= GRID_CELLS / REFINEMENT) continue;
+      if (cell <= COMPOUND_POISSON_GRID_CELLS / REFINEMENT) continue;
       const over = (share - total[cell - 1]) / (total[cell] - total[cell - 1]);
-      return ((cell - 1 + over) / GRID_CELLS) * upTo;
+      return ((cell - 1 + over) / COMPOUND_POISSON_GRID_CELLS) * upTo;
     }
   }
 
@@ -232,7 +240,7 @@ export class PeriodDowntimeEstimator {
    * Returns the estimated share of periods (such as years) whose downtime is at most the threshold `level`.
    */
   shareAt(level: number): number {
-    return this.#cdfsUpTo(level).total[GRID_CELLS];
+    return this.#cdfsUpTo(level).total[COMPOUND_POISSON_GRID_CELLS];
   }
 
   #cdfsUpTo(level: number): PeriodCdfs {
@@ -256,7 +264,7 @@ export class PeriodDowntimeEstimator {
   #logitMarginAt(level: number, confidence: number): number {
     const { seen, replications, length, episodes } = this.#data;
     const { total, episodes: episodeCdf } = this.#cdfsUpTo(level);
-    const share = total[GRID_CELLS];
+    const share = total[COMPOUND_POISSON_GRID_CELLS];
     if (replications < 2 || share <= 0 || share >= 1) return Number.POSITIVE_INFINITY;
     const shareUpTo = (shares: Float64Array, rest: number) =>
       rest < 0 ? 0 : interpolate(shares, rest / (level || 1));
@@ -290,7 +298,7 @@ function cumulated(cells: Float64Array): Float64Array {
 
 /** Interpolates linearly between grid values. `position` runs from 0 at the grid's start to 1 at its end. */
 function interpolate(cells: Float64Array, position: number): number {
-  const cell = Math.min(Math.floor(position * GRID_CELLS), GRID_CELLS - 1);
-  const over = position * GRID_CELLS - cell;
+  const cell = Math.min(Math.floor(position * COMPOUND_POISSON_GRID_CELLS), COMPOUND_POISSON_GRID_CELLS - 1);
+  const over = position * COMPOUND_POISSON_GRID_CELLS - cell;
   return cells[cell] + over * (cells[cell + 1] - cells[cell]);
 }

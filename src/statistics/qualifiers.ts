@@ -30,6 +30,6 @@ export function withIntervalQualifier(
  * Returns a copy of `interval` with a new `method` and without its qualifiers, which applied only to the old
  * method.
  */
-export function withMethod({ qualifiers: _, ...interval }: Interval, method: string): Interval {
+export function withIntervalMethod({ qualifiers: _, ...interval }: Interval, method: string): Interval {
   return { ...interval, method };
 }

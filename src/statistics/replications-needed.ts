@@ -4,7 +4,7 @@
  */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence } from "./interval.ts";
-import { hallLimits } from "./mean-interval.ts";
+import { hallTStatisticBounds } from "./mean-interval.ts";
 import { type Moments, momentsOf, skewness, variance } from "./moments.ts";
 import { countNonZero } from "./pilot.ts";
 
@@ -81,7 +81,7 @@ export function replicationsNeeded(
 
   const squaredCvUpper = (n: number) => squaredCv * Math.exp(margin * Math.sqrt(1 / pilot.length + 1 / n));
   const isPrecise = (n: number) => {
-    const limits = hallLimits(n, skew, confidence);
+    const limits = hallTStatisticBounds(n, skew, confidence);
     return Math.sqrt(squaredCvUpper(n) / n) * ((limits.above - limits.below) / 2) <= relativePrecision;
   };
   const replications = smallestIntegerWhere(isPrecise, minimum, maximum);

@@ -4,7 +4,7 @@
  */
 import { normalCdf } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty } from "./interval.ts";
-import { hallLimits } from "./mean-interval.ts";
+import { hallTStatisticBounds } from "./mean-interval.ts";
 import { momentsOf, skewness, variance } from "./moments.ts";
 import { smallestIntegerWhere } from "./replications-needed.ts";
 
@@ -30,7 +30,7 @@ const GROWTH_MAX = 10_000;
  * Special cases:
  * - If `values` has length 1 and its value is not 0, the result is NaN.
  * - Otherwise, if all values are equal, the prediction assumes that they stay equal and uses the bound of
- *   `availabilityInterval`. The result is Infinity if they equal `limit`.
+ *   `unavailabilityInterval`. The result is Infinity if they equal `limit`.
  */
 export function replicationsToDecide(
   values: Float64Array,
@@ -47,7 +47,7 @@ export function replicationsToDecide(
   const spread = Math.sqrt(variance(moments));
   const skew = skewness(moments);
   const isProbable = (n: number) => {
-    const limits = hallLimits(n, skew, confidence);
+    const limits = hallTStatisticBounds(n, skew, confidence);
     const error = spread * Math.sqrt(1 / count - 1 / n);
     const halfWidth = spread / Math.sqrt(n);
     const met = normalCdf((limit + halfWidth * limits.below - mean) / error);
@@ -59,7 +59,7 @@ export function replicationsToDecide(
 
 /**
  * Returns how many observations are needed for the confidence interval to exclude `limit`, if every
- * observation equals `value`. The interval is that of `unvaryingInterval`.
+ * observation equals `value`. The interval is that of `intervalForIdenticalValues`.
  */
 function unvaryingToDecide(value: number, limit: number, confidence: number): number {
   const other = value <= limit ? (limit - value) / (1 - value) : 1 - limit / value;

@@ -64,24 +64,24 @@ const unseenObservations = 3;
 
 /**
  * The number of non-zero observations needed before a candidate configuration can be accepted or ruled out.
- * The requirement is waived once it has `observationsToWaiveNonZeroMin` observations in total.
+ * The requirement is waived once it has `observationsToJudgeMostlyZeros` observations in total.
  */
 const nonZeroMin = 10;
 /**
  * The number of observations after which a design (one candidate configuration) can be accepted or rejected
  * even if few of them are non-zero.
  */
-export const observationsToWaiveNonZeroMin = 1000;
+export const observationsToJudgeMostlyZeros = 1000;
 
 /**
  * Returns whether there is enough data to judge a design (one candidate configuration). This is the case if
  * enough of its first `count` observations are non-zero, or if `count` has reached
- * `observationsToWaiveNonZeroMin`.
+ * `observationsToJudgeMostlyZeros`.
  */
 export function hasEnoughObservationsToJudge(values: readonly number[], count: number): boolean {
   let nonZero = 0;
   for (let i = 0; i < count; i++) if (values[i] !== 0) nonZero++;
-  return nonZero >= nonZeroMin || count >= observationsToWaiveNonZeroMin;
+  return nonZero >= nonZeroMin || count >= observationsToJudgeMostlyZeros;
 }
 
 /** The sample statistics from which `decisionMargin` computes its margin. */
@@ -116,7 +116,7 @@ export interface ComparisonStatistics {
  *   increased to allow for outages not seen yet; see `unseenObservations`.
  * - Half of the error probability is reserved for the effect of skewness.
  *
- * See `BestSelection` and `CheapestSelection` for measured error rates.
+ * See `BestSelectionProcedure` and `CheapestSelectionProcedure` for measured error rates.
  */
 export function decisionMargin(evidence: ComparisonStatistics, indifference: number, error: number): number {
   const { observations, largest } = evidence;
@@ -127,7 +127,7 @@ export function decisionMargin(evidence: ComparisonStatistics, indifference: num
 }
 
 /** Returns the largest absolute value among the first `count` values. */
-export function largestOfFirst(values: readonly number[], count: number): number {
+export function largestMagnitudeOfFirst(values: readonly number[], count: number): number {
   let largest = 0;
   for (let i = 0; i < count; i++) largest = Math.max(largest, Math.abs(values[i] as number));
   return largest;

@@ -1,5 +1,5 @@
 /** The delta-method confidence interval for a share of a total, on the logit scale. */
-import { unvaryingInterval } from "./availability.ts";
+import { intervalForIdenticalValues } from "./availability.ts";
 import { studentQuantile } from "./distributions.ts";
 import { clampInterval, type Interval } from "./interval.ts";
 import { addToMoments, emptyMoments, variance } from "./moments.ts";
@@ -17,10 +17,14 @@ const ROUNDING = 1e-9;
  * It applies the delta method to log(part / rest), which is nearly normal even if a few long outages
  * dominate, and keeps the interval within [0, 1]. With x the part and y the rest, log(X / Y) varies like the
  * mean of x_i / mean(x) - y_i / mean(y). Replications whose whole is 0 carry no information and are omitted.
- * If the part is always 0 or always the whole, `unvaryingInterval` gives the bounds. Source: A. Agresti,
+ * If the part is always 0 or always the whole, `intervalForIdenticalValues` gives the bounds. Source: A. Agresti,
  * "Categorical Data Analysis", 3rd ed., section 16.1.
  */
-export function shareInterval(parts: Float64Array, wholes: Float64Array, confidence: number): Interval {
+export function shareOfWholeInterval(
+  parts: Float64Array,
+  wholes: Float64Array,
+  confidence: number,
+): Interval {
   const used = Array.from(wholes.keys()).filter((i) => (wholes[i] as number) > 0);
   const part = sum(used.map((i) => parts[i] as number));
   const whole = sum(used.map((i) => wholes[i] as number));
@@ -36,7 +40,7 @@ export function shareInterval(parts: Float64Array, wholes: Float64Array, confide
     };
   }
   if (part <= 0 || rest <= ROUNDING * whole || used.length < 2) {
-    const bound = unvaryingInterval(part / whole, used.length, confidence);
+    const bound = intervalForIdenticalValues(part / whole, used.length, confidence);
     return { ...clampInterval(bound, 0, 1), method: "all alike: bound for a share" };
   }
   const moments = emptyMoments();

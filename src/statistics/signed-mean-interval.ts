@@ -4,20 +4,20 @@
  */
 import { studentQuantile } from "./distributions.ts";
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
-import { hallLimits, hallMeanInterval } from "./mean-interval.ts";
+import { hallMeanInterval, hallTStatisticBounds } from "./mean-interval.ts";
 import { type Moments, momentsOf, skewness, variance } from "./moments.ts";
 
 /**
  * The moments of signed values x (`all`), of their positive parts max(0, x) (`above`), and of their negative
  * parts max(0, -x) (`below`).
  */
-export interface SignedMoments {
+export interface MomentsBySign {
   readonly all: Moments;
   readonly above: Moments;
   readonly below: Moments;
 }
 
-export function signedMomentsOf(values: Float64Array): SignedMoments {
+export function momentsBySign(values: Float64Array): MomentsBySign {
   return {
     all: momentsOf(values),
     above: momentsOf(values.map((value) => Math.max(0, value))),
@@ -54,7 +54,7 @@ export function signedMomentsOf(values: Float64Array): SignedMoments {
 export function signedMeanInterval(values: Float64Array, confidence: number): Interval {
   checkConfidence(confidence);
   checkNotEmpty(values, "a mean");
-  const moments = signedMomentsOf(values);
+  const moments = momentsBySign(values);
   if (values.length === 1) return hallMeanInterval(moments.all, confidence);
   const { mean } = moments.all;
   const margins = signedMeanMargins(moments, values.length, confidence);
@@ -73,7 +73,7 @@ export function signedMeanInterval(values: Float64Array, confidence: number): In
  * values with the given `moments`.
  */
 export function signedMeanMargins(
-  moments: SignedMoments,
+  moments: MomentsBySign,
   count: number,
   confidence: number,
 ): { down: number; up: number } {
@@ -94,7 +94,7 @@ export function signedMeanMargins(
 
 function hallMargins(moments: Moments, count: number, confidence: number): { down: number; up: number } {
   const standardError = Math.sqrt(variance(moments) / count);
-  const limits = hallLimits(count, skewness(moments), confidence);
+  const limits = hallTStatisticBounds(count, skewness(moments), confidence);
   return { down: standardError * limits.above, up: -standardError * limits.below };
 }
 

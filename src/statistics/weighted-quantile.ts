@@ -3,7 +3,7 @@
  * replication, with Woodruff's confidence interval.
  */
 import { checkConfidence, checkNotEmpty, type Interval } from "./interval.ts";
-import { shareInterval } from "./share.ts";
+import { shareOfWholeInterval } from "./share.ts";
 
 /**
  * Weighted values from a cluster sample: values within a group may be correlated, but the groups are
@@ -34,7 +34,7 @@ export function weightedQuantileInterval(
   checkConfidence(confidence);
   checkNotEmpty(values, "a quantile");
   const shareUpTo = weightedCdfEstimator({ values, weights, clusters }, confidence);
-  const levels = distinct(values);
+  const levels = sortedDistinctValues(values);
   const firstWith = (isReached: (share: Interval) => boolean) => {
     let first = 0;
     let last = levels.length;
@@ -70,12 +70,12 @@ export function weightedCdfEstimator(
   return (level) => {
     const parts = new Float64Array(wholes.length);
     for (let i = 0; i < values.length; i++) if (values[i] <= level) parts[clusters[i]] += weights[i];
-    return shareInterval(parts, wholes, confidence);
+    return shareOfWholeInterval(parts, wholes, confidence);
   };
 }
 
 /** Returns the distinct values in ascending order. */
-export function distinct(values: Float64Array): Float64Array {
+export function sortedDistinctValues(values: Float64Array): Float64Array {
   const sorted = values.slice().sort();
   return sorted.filter((value, i) => value !== sorted[i - 1]);
 }

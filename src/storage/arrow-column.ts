@@ -1,5 +1,5 @@
 import { Data, type DataType } from "apache-arrow";
-import type { Column, ColumnArray } from "../tables/table.ts";
+import type { ColumnArray, ColumnDefinition } from "../tables/table.ts";
 import type { NameDictionary } from "./table-schema.ts";
 
 /**
@@ -9,7 +9,7 @@ import type { NameDictionary } from "./table-schema.ts";
  * invalid for the column.
  */
 export function arrowColumn(
-  column: Column,
+  column: ColumnDefinition,
   type: DataType,
   source: ColumnArray,
   names: NameDictionary | undefined,

@@ -1,5 +1,5 @@
 import { AsyncByteQueue, Message, type RecordBatch, RecordBatchFileWriter, type Schema } from "apache-arrow";
-import { AtomicFile } from "./atomic-file.ts";
+import { AtomicFileWriter } from "./atomic-file.ts";
 
 /**
  * Writes an Arrow IPC file (Feather v2) atomically, one record batch at a time. Memory use stays constant,
@@ -10,7 +10,7 @@ import { AtomicFile } from "./atomic-file.ts";
 export class ArrowFileWriter {
   readonly path: string;
   readonly #schema: Schema;
-  readonly #file: AtomicFile;
+  readonly #file: AtomicFileWriter;
   readonly #writer: StreamableFileWriter;
   #isOpen = true;
 
@@ -18,7 +18,7 @@ export class ArrowFileWriter {
   constructor(path: string, schema: Schema) {
     this.path = path;
     this.#schema = schema;
-    this.#file = new AtomicFile(path);
+    this.#file = new AtomicFileWriter(path);
     this.#writer = new StreamableFileWriter();
     this.#orAbort(() => this.#writer.reset(new FileSink(this.#file), schema));
   }
@@ -97,9 +97,9 @@ function sameFields(schema: Schema, other: Schema): boolean {
  * backpressure and would fill memory.
  */
 class FileSink extends AsyncByteQueue {
-  readonly #file: AtomicFile;
+  readonly #file: AtomicFileWriter;
 
-  constructor(file: AtomicFile) {
+  constructor(file: AtomicFileWriter) {
     super();
     this.#file = file;
   }

@@ -10,15 +10,15 @@ import {
 import "./arrow-bounds.ts";
 import type { ColumnType } from "../tables/table.ts";
 import { damagedFileError, describeFileError, ResultsError } from "./results-error.ts";
-import type { FileColumn, TableSource } from "./table-source.ts";
+import type { OpenTableReader, StoredColumnDescription } from "./table-source.ts";
 
 const INVALID_ARROW = "it is truncated or contains invalid Arrow data";
 
 /** Reads an Arrow file one record batch at a time, holding only that batch and the dictionaries in memory. */
-export class ArrowTableFile implements TableSource {
+export class ArrowFileReader implements OpenTableReader {
   readonly path: string;
   readonly schema: Schema;
-  readonly columns: readonly FileColumn[];
+  readonly columns: readonly StoredColumnDescription[];
   readonly #handle: FileHandle;
   readonly #reader: RecordBatchReader;
 
@@ -34,12 +34,12 @@ export class ArrowTableFile implements TableSource {
    * Opens a file and reads its schema and footer. Rejects with a ResultsError if the file is missing or
    * damaged, or has an unsupported column type.
    */
-  static async open(path: string): Promise<ArrowTableFile> {
+  static async open(path: string): Promise<ArrowFileReader> {
     const handle = await openFile(path);
     try {
       await checkMagic(path, handle);
       const reader = await orDamaged(path, async () => (await RecordBatchReader.from(handle)).open());
-      return new ArrowTableFile(path, handle, reader);
+      return new ArrowFileReader(path, handle, reader);
     } catch (error) {
       await handle.close();
       throw error;
@@ -97,7 +97,7 @@ async function orDamaged<T>(path: string, step: () => Promise<T>): Promise<T> {
   }
 }
 
-function columnOf({ name, type, nullable, metadata }: Field, path: string): FileColumn {
+function columnOf({ name, type, nullable, metadata }: Field, path: string): StoredColumnDescription {
   const known = columnType(type);
   if (known === undefined) {
     throw new ResultsError(`${path}: column "${name}" has the unsupported type ${type}`);

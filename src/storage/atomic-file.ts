@@ -13,7 +13,7 @@ const TEMPORARY = /\.[0-9a-f]{8}\.tmp$/;
  * is fresh, writes never follow a symbolic link. Every failure throws a ResultsError and leaves an existing
  * file unchanged. Call `abort` to remove the temporary file.
  */
-export class AtomicFile {
+export class AtomicFileWriter {
   readonly path: string;
   readonly #temporary: string;
   readonly #buffer = Buffer.allocUnsafe(BUFFER_SIZE);
@@ -92,7 +92,7 @@ export class AtomicFile {
  * Writes a file atomically and durably, so that it survives a power loss. Throws a ResultsError on failure.
  */
 export function writeAtomically(path: string, contents: Iterable<Uint8Array | string>): void {
-  const file = new AtomicFile(path);
+  const file = new AtomicFileWriter(path);
   try {
     for (const content of contents) file.write(content);
     file.finish();
@@ -122,8 +122,8 @@ export function syncFolder(folder: string): void {
 }
 
 /**
- * Strips the suffix that `AtomicFile` adds to a temporary file's name, which gives the file's final name. Any
- * other file name is returned unchanged.
+ * Strips the suffix that `AtomicFileWriter` adds to a temporary file's name, which gives the file's final
+ * name. Any other file name is returned unchanged.
  */
 export function finalNameOfTemporary(name: string): string {
   return name.replace(TEMPORARY, "");

@@ -42,7 +42,7 @@ export function currentProvenance(quorate: string): Provenance {
  * Returns a complete provenance, inferring the stored format and engine version for releases before 0.3.0,
  * which did not record them.
  */
-export function provenanceOf({ quorate, format, engine }: StoredProvenance): Provenance {
+export function completeProvenance({ quorate, format, engine }: StoredProvenance): Provenance {
   const released = quorate === "0.1.0" ? { format: 1, engine: 0 } : { format: 2, engine: 1 };
   return { quorate, format: format ?? released.format, engine: engine ?? released.engine };
 }
@@ -51,8 +51,8 @@ export function provenanceOf({ quorate, format, engine }: StoredProvenance): Pro
  * Returns the provenance of the file at `path`. Throws a ResultsError if its format is newer than this build
  * can read.
  */
-export function readableProvenance(stored: StoredProvenance, path: string): Provenance {
-  const provenance = provenanceOf(stored);
+export function requireSupportedProvenance(stored: StoredProvenance, path: string): Provenance {
+  const provenance = completeProvenance(stored);
   if (provenance.format <= STORED_FORMAT) return provenance;
   throw new ResultsError(
     `${path} has format ${provenance.format}, and this version of quorate reads formats up to ${STORED_FORMAT}; install a newer version`,
@@ -64,7 +64,7 @@ export function readableProvenance(stored: StoredProvenance, path: string): Prov
  * matches.
  */
 export function engineMismatchNotice(stored: StoredProvenance): string | undefined {
-  const { quorate, engine } = provenanceOf(stored);
+  const { quorate, engine } = completeProvenance(stored);
   if (engine === ENGINE_VERSION) return undefined;
   return `This run was made by a different engine version (quorate ${quorate}, engine ${engine}; the installed engine is ${ENGINE_VERSION}).`;
 }

@@ -1,4 +1,4 @@
-import type { ColumnArray, RowOf, Table } from "../tables/table.ts";
+import type { ColumnArray, RowOf, TableDefinition } from "../tables/table.ts";
 import { readTable } from "./read-table.ts";
 import { damagedFileError } from "./results-error.ts";
 
@@ -6,8 +6,8 @@ import { damagedFileError } from "./results-error.ts";
  * Reads a small table as row objects, the inverse of `writeRows`. Use `readTable` for large tables. Rejects
  * with a ResultsError if the file is missing or damaged, or has an invalid dictionary code.
  */
-export async function readRows<T extends Table>(path: string, table: T): Promise<RowOf<T>[]> {
-  const { rows, columns, names } = await readTable<Table>(path, table);
+export async function readRows<T extends TableDefinition>(path: string, table: T): Promise<RowOf<T>[]> {
+  const { rows, columns, names } = await readTable<TableDefinition>(path, table);
   return Array.from({ length: rows }, (_, row) => {
     const cells = table.columns.map(({ name, type, nullable, missing = Number.NaN }) => {
       const value = (columns[name] as ColumnArray)[row];

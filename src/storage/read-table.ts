@@ -1,12 +1,12 @@
 import type { Data, Vector } from "apache-arrow";
 import {
-  type Column,
   type ColumnArray,
+  type ColumnDefinition,
   type ColumnsOf,
   createColumnArray,
   initialCellValue,
   joinedBatches,
-  type Table,
+  type TableDefinition,
 } from "../tables/table.ts";
 import { damagedFileError } from "./results-error.ts";
 
@@ -14,7 +14,7 @@ import { damagedFileError } from "./results-error.ts";
  * A table or record batch that was read from a file, with one typed array per column. As in writing, null is
  * NaN in `float64` columns and -1 in `int32` and `name` columns.
  */
-export interface LoadedTable<T extends Table> {
+export interface LoadedTable<T extends TableDefinition> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
   /**
@@ -30,7 +30,7 @@ export interface LoadedTable<T extends Table> {
  * columns are ignored. Rejects with a ResultsError if the file is missing, is not Arrow, or lacks a column of
  * `table`.
  */
-export async function* readInBatches<T extends Table>(
+export async function* readInBatches<T extends TableDefinition>(
   path: string,
   table: T,
 ): AsyncGenerator<LoadedTable<T>> {
@@ -44,7 +44,7 @@ export async function* readInBatches<T extends Table>(
     const metadata = Object.fromEntries(file.schema.metadata);
     let names: Record<string, readonly string[]> | undefined;
     for await (const { data, numRows: rows } of file.batches()) {
-      const byName = <Value>(of: (data: Data, column: Column) => Value) =>
+      const byName = <Value>(of: (data: Data, column: ColumnDefinition) => Value) =>
         Object.fromEntries(
           table.columns.map((column, i) => [column.name, of(data.children[positions[i]], column)]),
         );
@@ -58,7 +58,7 @@ export async function* readInBatches<T extends Table>(
 }
 
 /** Reads a whole table into memory. Rejects with the same errors as `readInBatches`. */
-export async function readTable<T extends Table>(path: string, table: T): Promise<LoadedTable<T>> {
+export async function readTable<T extends TableDefinition>(path: string, table: T): Promise<LoadedTable<T>> {
   const batches: LoadedTable<T>[] = [];
   for await (const batch of readInBatches(path, table)) batches.push(batch);
   const { rows, columns } = joinedBatches(
@@ -68,7 +68,7 @@ export async function readTable<T extends Table>(path: string, table: T): Promis
   return { ...batches[0], rows, columns: Object.fromEntries(pairs) };
 }
 
-function plainColumn(data: Data, column: Column): ColumnArray {
+function plainColumn(data: Data, column: ColumnDefinition): ColumnArray {
   const { values, length, nullCount } = data;
   const result = createColumnArray(column.type, length);
   if (column.type === "bool") return unpackBits(values, result as Uint8Array<ArrayBuffer>);

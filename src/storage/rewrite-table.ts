@@ -1,13 +1,16 @@
 import { ArrowFileWriter } from "./arrow-file.ts";
-import { ArrowTableFile } from "./arrow-table-file.ts";
-import type { TableSource } from "./table-source.ts";
+import { ArrowFileReader } from "./arrow-table-file.ts";
+import type { OpenTableReader } from "./table-source.ts";
 
 /**
  * Rewrites the Arrow file at `path` with the table that `change` derives from it, one record batch at a time.
  * Rejects with a ResultsError if the file cannot be read or written, and leaves it unchanged in that case.
  */
-export async function rewriteTable(path: string, change: (table: TableSource) => TableSource): Promise<void> {
-  const original = await ArrowTableFile.open(path);
+export async function rewriteTable(
+  path: string,
+  change: (table: OpenTableReader) => OpenTableReader,
+): Promise<void> {
+  const original = await ArrowFileReader.open(path);
   let writer: ArrowFileWriter | undefined;
   try {
     const changed = change(original);

@@ -1,12 +1,12 @@
 /** Names the files of a results folder, and writes its JSON and scenario files. */
 import { join } from "node:path";
-import { TABLES, VERDICTS } from "../tables/tables.ts";
+import { RESULT_TABLES, VERDICTS } from "../tables/tables.ts";
 import { writeAtomically } from "./atomic-file.ts";
 
 /**
  * The manifest that every results folder contains. A folder with this file may be overwritten by a new run.
  */
-export const RUN_FILE = "run.json";
+export const RUN_MANIFEST_FILE = "run.json";
 /** The file with the checksums of all result files, in the format of `sha256sum`. */
 export const CHECKSUMS_FILE = "SHA256SUMS";
 /** The file that stores what a command was asked to run, so that the command can be resumed. */
@@ -19,12 +19,12 @@ export const SCENARIO_FILE = "scenario.yaml";
  */
 export const REFERENCED_FILES_FILE = "files.json";
 /** The file with the importance sampling plan. Absent for plain Monte Carlo. */
-export const BRANCHES_FILE = "branches.json";
+export const SAMPLING_PLAN_FILE = "branches.json";
 /**
  * The file that lists every input value that the run used and where it came from, such as the scenario file
  * or a default. It also lists the services and placement rules.
  */
-export const RESOLVED_FILE = "resolved.json";
+export const RESOLVED_INPUTS_FILE = "resolved.json";
 /** The file with the timeline of the worst replication, which the report displays. */
 export const WORST_TIMELINE_FILE = "worst.json";
 /**
@@ -33,16 +33,16 @@ export const WORST_TIMELINE_FILE = "worst.json";
  */
 export const SCENARIO_PATHS_FILE = "source.txt";
 /**
- * The file to which `quorate advise` writes the scenario with the advised changes applied. `ADVISED_LOG_FILE`
- * holds a copy of the scenario's outage log, if it has one.
+ * The file to which `quorate advise` writes the scenario with the advised changes applied.
+ * `ADVISED_OUTAGE_LOG_FILE` holds a copy of the scenario's outage log, if it has one.
  */
-export const ADVISED_FILE = "advised.yaml";
-export const ADVISED_LOG_FILE = "advised-outages.csv";
+export const ADVISED_SCENARIO_FILE = "advised.yaml";
+export const ADVISED_OUTAGE_LOG_FILE = "advised-outages.csv";
 /**
  * The files that `quorate size` writes: a scenario with one variant for each design, and a copy of the
  * scenario's outage log.
  */
-export const SIZED_FILES = { scenario: "sized.yaml", log: "sized-outages.csv" };
+export const SIZE_OUTPUT_FILES = { scenario: "sized.yaml", log: "sized-outages.csv" };
 export const REPORT_FILE = "report.html";
 /** The name given to a report from an older release when `quorate report` replaces it with a new one. */
 export const ORIGINAL_REPORT_FILE = "report-original.html";
@@ -58,21 +58,21 @@ export const SWEEP_FILE = "sweep.arrow";
 /** The file that keeps the replications of a finished sweep. Only `quorate resume` reads it. */
 export const KEPT_REPLICATIONS_FILE = "replications.bin";
 
-export const TABLE_FILES = [...TABLES.map((table) => table.file), SWEEP_FILE, VERDICTS.file];
+export const TABLE_FILES = [...RESULT_TABLES.map((table) => table.file), SWEEP_FILE, VERDICTS.file];
 /** The names of all files that a result can consist of. */
-export const RUN_FILES = [
-  RUN_FILE,
+export const RESULT_FILE_NAMES = [
+  RUN_MANIFEST_FILE,
   REPORT_FILE,
   ORIGINAL_REPORT_FILE,
   ...TABLE_FILES,
   REFERENCED_FILES_FILE,
-  BRANCHES_FILE,
-  RESOLVED_FILE,
+  SAMPLING_PLAN_FILE,
+  RESOLVED_INPUTS_FILE,
   WORST_TIMELINE_FILE,
   SCENARIO_FILE,
-  ADVISED_FILE,
-  ADVISED_LOG_FILE,
-  ...Object.values(SIZED_FILES),
+  ADVISED_SCENARIO_FILE,
+  ADVISED_OUTAGE_LOG_FILE,
+  ...Object.values(SIZE_OUTPUT_FILES),
   KEPT_REPLICATIONS_FILE,
   REQUEST_FILE,
   CHECKSUMS_FILE,

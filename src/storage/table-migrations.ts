@@ -1,16 +1,24 @@
 /** Opens a stored table of any format as a table of the current format. The file itself is never changed. */
 
 import { tableFromFormat1 } from "../compat/storage/format-1-tables.ts";
-import { MAINTENANCE_DELAYS, REBALANCING_EVICTIONS, STUN_TIME } from "../tables/schemas/activity.ts";
-import { VARIANT } from "../tables/schemas/columns.ts";
-import { DIFFERENCES, ORDER_CHANCE } from "../tables/schemas/differences.ts";
-import { DISPLACED_BY, PLANNED_TIMES, PREVIOUS_OUTAGE } from "../tables/schemas/outages.ts";
-import { DEGRADED_TIME } from "../tables/schemas/replications.ts";
+import {
+  MAINTENANCE_DELAY_COLUMNS,
+  REBALANCING_EVICTIONS_COLUMN,
+  STUN_TIME_COLUMN,
+} from "../tables/schemas/activity.ts";
+import { VARIANT_COLUMN } from "../tables/schemas/columns.ts";
+import { DIFFERENCES, ORDER_CHANCE_COLUMN } from "../tables/schemas/differences.ts";
+import {
+  DISPLACED_BY_COLUMN,
+  PLANNED_TIME_COLUMNS,
+  PREVIOUS_OUTAGE_COLUMN,
+} from "../tables/schemas/outages.ts";
+import { DEGRADED_TIME_COLUMN } from "../tables/schemas/replications.ts";
 import { ACTIVITY, OUTAGES, REPLICATIONS, VERDICTS } from "../tables/tables.ts";
-import { ArrowTableFile } from "./arrow-table-file.ts";
-import { PROVENANCE_SCHEMA, readableProvenance, STORED_FORMAT } from "./provenance.ts";
+import { ArrowFileReader } from "./arrow-table-file.ts";
+import { PROVENANCE_SCHEMA, requireSupportedProvenance, STORED_FORMAT } from "./provenance.ts";
 import { damagedFileError } from "./results-error.ts";
-import { type TableSource, withConstantColumn, withCopiedColumn, withMetadata } from "./table-source.ts";
+import { type OpenTableReader, withConstantColumn, withCopiedColumn, withMetadata } from "./table-source.ts";
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
 
 /**
@@ -23,7 +31,11 @@ export interface RunObservedTime {
 }
 
 /** Converts a table to the next stored format. `table` is its name, such as "outages". */
-type Migration = (source: TableSource, table: string, run: RunObservedTime | undefined) => TableSource;
+type Migration = (
+  source: OpenTableReader,
+  table: string,
+  run: RunObservedTime | undefined,
+) => OpenTableReader;
 
 /**
  * The functions that upgrade a table by one stored format version, keyed by the version that they read. They
@@ -35,16 +47,16 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
     table === OUTAGES.name && run !== undefined ? withDowntimePerYear(source, run.observed) : source,
   3: (source, table) =>
     table === ACTIVITY.name
-      ? MAINTENANCE_DELAYS.reduce((view, column) => withConstantColumn(view, column), source)
+      ? MAINTENANCE_DELAY_COLUMNS.reduce((view, column) => withConstantColumn(view, column), source)
       : source,
   4: (source, table) => {
-    if (table === ACTIVITY.name) return withConstantColumn(source, STUN_TIME);
+    if (table === ACTIVITY.name) return withConstantColumn(source, STUN_TIME_COLUMN);
     if (table === OUTAGES.name)
-      return [...PLANNED_TIMES, DISPLACED_BY].reduce(
+      return [...PLANNED_TIME_COLUMNS, DISPLACED_BY_COLUMN].reduce(
         (view, column) => withConstantColumn(view, column),
         source,
       );
-    return table === REPLICATIONS.name ? withConstantColumn(source, DEGRADED_TIME) : source;
+    return table === REPLICATIONS.name ? withConstantColumn(source, DEGRADED_TIME_COLUMN) : source;
   },
   5: (source) => source,
   // Format 7 only adds advice.arrow.
@@ -53,16 +65,18 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   7: (source) => source,
   // Format 9 only adds sizes.arrow.
   8: (source) => source,
-  9: (source, table) => (table === DIFFERENCES.name ? withConstantColumn(source, ORDER_CHANCE) : source),
+  9: (source, table) =>
+    table === DIFFERENCES.name ? withConstantColumn(source, ORDER_CHANCE_COLUMN) : source,
   // Format 11 only adds materials.arrow and optional fields.
   10: (source) => source,
   // Format 12 only adds unforced.arrow and optional fields.
   11: (source) => source,
   12: (source, table) => {
-    if (table === VERDICTS.name) return withCopiedColumn(source, VARIANT, "scenario");
-    return table === ACTIVITY.name ? withConstantColumn(source, REBALANCING_EVICTIONS) : source;
+    if (table === VERDICTS.name) return withCopiedColumn(source, VARIANT_COLUMN, "scenario");
+    return table === ACTIVITY.name ? withConstantColumn(source, REBALANCING_EVICTIONS_COLUMN) : source;
   },
-  13: (source, table) => (table === OUTAGES.name ? withConstantColumn(source, PREVIOUS_OUTAGE) : source),
+  13: (source, table) =>
+    table === OUTAGES.name ? withConstantColumn(source, PREVIOUS_OUTAGE_COLUMN) : source,
 };
 
 /**
@@ -70,12 +84,12 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
  * are not added to an older table. Rejects with a ResultsError if the file is missing, damaged or of a newer
  * format.
  */
-export async function openTable(path: string, run?: RunObservedTime): Promise<TableSource> {
-  const file = await ArrowTableFile.open(path);
+export async function openTable(path: string, run?: RunObservedTime): Promise<OpenTableReader> {
+  const file = await ArrowFileReader.open(path);
   try {
     const table = file.schema.metadata.get("table") ?? "";
     const stored = formatOf(file);
-    let source: TableSource = file;
+    let source: OpenTableReader = file;
     for (let format = stored; format < STORED_FORMAT; format++)
       source = MIGRATIONS[format](source, table, run);
     return stored === STORED_FORMAT ? source : withMetadata(source, { migrated_from_format: String(stored) });
@@ -85,9 +99,9 @@ export async function openTable(path: string, run?: RunObservedTime): Promise<Ta
   }
 }
 
-function formatOf({ path, schema: { metadata } }: TableSource): number {
+function formatOf({ path, schema: { metadata } }: OpenTableReader): number {
   const format = metadata.has("format") ? Number(metadata.get("format")) : undefined;
   const stored = PROVENANCE_SCHEMA.safeParse({ quorate: metadata.get("version") ?? "", format });
   if (!stored.success) throw damagedFileError(path, "its metadata has no valid format number");
-  return readableProvenance(stored.data, path).format;
+  return requireSupportedProvenance(stored.data, path).format;
 }

@@ -12,14 +12,14 @@ import {
   Utf8,
   type Vector,
 } from "apache-arrow";
-import type { Column, Table } from "../tables/table.ts";
+import type { ColumnDefinition, TableDefinition } from "../tables/table.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "./provenance.ts";
 
 /**
  * An Arrow schema with the dictionary of each dictionary-encoded string column. All record batches share
  * these dictionaries.
  */
-export interface TableSchema {
+export interface ArrowSchemaWithDictionaries {
   readonly schema: Schema;
   /**
    * The dictionary of each column, indexed by column position. The entry is undefined for a column that is
@@ -48,15 +48,15 @@ const VERSIONS = { format: String(STORED_FORMAT), engine: String(ENGINE_VERSION)
  * `units` (JSON by column), the keys of `metadata`, `format` and `engine`. Each field carries its description
  * and unit. Throws if a dictionary is missing.
  */
-export function tableSchema(
-  table: Table,
+export function buildArrowSchema(
+  table: TableDefinition,
   dictionaries: Readonly<Record<string, readonly string[]>>,
   metadata: Readonly<Record<string, string>>,
-): TableSchema {
+): ArrowSchemaWithDictionaries {
   const names = table.columns.map((column) =>
     column.type === "name" ? deduplicate(namesOf(table, column, dictionaries)) : undefined,
   );
-  const fields = table.columns.map(fieldOf);
+  const fields = table.columns.map(arrowFieldOfColumn);
   const { name, description } = table;
   const pairs = Object.entries({ table: name, description, units: units(table), ...metadata, ...VERSIONS });
   return { schema: new Schema(fields, new Map(pairs)), names };
@@ -66,13 +66,13 @@ export function tableSchema(
  * Returns the Arrow field for a column. `position` serves as its dictionary id, because the library throws if
  * two columns share an id.
  */
-export function fieldOf(column: Column, position: number): Field {
+export function arrowFieldOfColumn(column: ColumnDefinition, position: number): Field {
   return new Field(column.name, arrowType(column, position), column.nullable ?? false, fieldMetadata(column));
 }
 
 function namesOf(
-  table: Table,
-  column: Column,
+  table: TableDefinition,
+  column: ColumnDefinition,
   dictionaries: Readonly<Record<string, readonly string[]>>,
 ): readonly string[] {
   const names = column.dictionary === undefined ? undefined : dictionaries[column.dictionary];
@@ -82,7 +82,7 @@ function namesOf(
   return names;
 }
 
-function arrowType(column: Column, index: number): DataType {
+function arrowType(column: ColumnDefinition, index: number): DataType {
   switch (column.type) {
     case "float64":
       return new Float64();
@@ -98,12 +98,12 @@ function arrowType(column: Column, index: number): DataType {
 }
 
 /** Returns the units of all columns as JSON, for readers that drop field metadata. */
-function units({ columns }: Table): string {
+function units({ columns }: TableDefinition): string {
   const pairs = columns.flatMap(({ name, unit }) => (unit === undefined ? [] : [[name, unit]]));
   return JSON.stringify(Object.fromEntries(pairs));
 }
 
-function fieldMetadata(column: Column): Map<string, string> {
+function fieldMetadata(column: ColumnDefinition): Map<string, string> {
   const metadata = new Map([["description", column.description]]);
   if (column.unit !== undefined) metadata.set("unit", column.unit);
   return metadata;

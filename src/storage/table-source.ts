@@ -3,21 +3,21 @@
  */
 import { type Data, makeData, RecordBatch, Schema, Struct, type Vector } from "apache-arrow";
 import {
-  type Column,
   type ColumnArray,
+  type ColumnDefinition,
   type ColumnType,
   createColumnArray,
   initialCellValue,
 } from "../tables/table.ts";
 import { arrowColumn } from "./arrow-column.ts";
 import { damagedFileError } from "./results-error.ts";
-import { fieldOf } from "./table-schema.ts";
+import { arrowFieldOfColumn } from "./table-schema.ts";
 
 /**
  * The description of a column as read from an Arrow file. It is available even if this version of quorate
  * does not know the table.
  */
-export interface FileColumn {
+export interface StoredColumnDescription {
   readonly name: string;
   readonly type: ColumnType;
   readonly nullable: boolean;
@@ -29,10 +29,10 @@ export interface FileColumn {
  * An open table that is read one record batch at a time. It is either an Arrow file or a view of one or more
  * files.
  */
-export interface TableSource {
+export interface OpenTableReader {
   readonly path: string;
   readonly schema: Schema;
-  readonly columns: readonly FileColumn[];
+  readonly columns: readonly StoredColumnDescription[];
   /** Yields the record batches in order. Rejects with a ResultsError if the file is damaged. */
   batches(): AsyncGenerator<RecordBatch>;
   close(): Promise<void>;
@@ -42,7 +42,11 @@ export interface TableSource {
  * Returns the position of the column `name` in `source`. Throws a ResultsError if the column is missing or
  * its type is not one of `types`.
  */
-export function columnPositionOf(source: TableSource, name: string, ...types: readonly ColumnType[]): number {
+export function columnPositionOf(
+  source: OpenTableReader,
+  name: string,
+  ...types: readonly ColumnType[]
+): number {
   const position = source.columns.findIndex((column) => column.name === name && types.includes(column.type));
   if (position < 0) throw damagedFileError(source.path, `it has no column "${name}" of type ${types[0]}`);
   return position;
@@ -50,22 +54,22 @@ export function columnPositionOf(source: TableSource, name: string, ...types: re
 
 /**
  * Returns a view with an extra numeric column, whose values `compute` derives from each record batch. NaN and
- * -1 represent null, as in `Column`. `compute` must return a new array.
+ * -1 represent null, as in `ColumnDefinition`. `compute` must return a new array.
  */
 export function withComputedColumn(
-  source: TableSource,
-  column: Column,
+  source: OpenTableReader,
+  column: ColumnDefinition,
   compute: (batch: RecordBatch) => ColumnArray,
-): TableSource {
+): OpenTableReader {
   return withColumn(source, column, (batch, type) => arrowColumn(column, type, compute(batch), undefined));
 }
 
 /** Returns a view with an extra numeric column that has `value`, by default null, in every row. */
 export function withConstantColumn(
-  source: TableSource,
-  column: Column,
+  source: OpenTableReader,
+  column: ColumnDefinition,
   value = initialCellValue(column),
-): TableSource {
+): OpenTableReader {
   return withComputedColumn(source, column, ({ numRows }) =>
     createColumnArray(column.type, numRows).fill(value),
   );
@@ -74,7 +78,11 @@ export function withConstantColumn(
 /**
  * Returns a view with an extra column that copies the existing column `from`, which must have the same type.
  */
-export function withCopiedColumn(source: TableSource, column: Column, from: string): TableSource {
+export function withCopiedColumn(
+  source: OpenTableReader,
+  column: ColumnDefinition,
+  from: string,
+): OpenTableReader {
   const position = columnPositionOf(source, from, column.type);
   return withColumn(source, column, ({ data }, type) => {
     const original: Data = data.children[position];
@@ -87,7 +95,10 @@ export function withCopiedColumn(source: TableSource, column: Column, from: stri
 /**
  * Returns a view in which `entries` are added to the table's metadata, replacing those with the same keys.
  */
-export function withMetadata(source: TableSource, entries: Readonly<Record<string, string>>): TableSource {
+export function withMetadata(
+  source: OpenTableReader,
+  entries: Readonly<Record<string, string>>,
+): OpenTableReader {
   const metadata = new Map([...source.schema.metadata, ...Object.entries(entries)]);
   return viewOf(
     source,
@@ -98,12 +109,12 @@ export function withMetadata(source: TableSource, entries: Readonly<Record<strin
 }
 
 function withColumn(
-  source: TableSource,
-  column: Column,
+  source: OpenTableReader,
+  column: ColumnDefinition,
   dataOf: (batch: RecordBatch, type: Data["type"]) => Data,
-): TableSource {
+): OpenTableReader {
   const { fields, metadata } = source.schema;
-  const field = fieldOf(column, fields.length);
+  const field = arrowFieldOfColumn(column, fields.length);
   const { name, type, nullable = false, description, unit } = column;
   const units = [...source.columns, column].flatMap((each) => (each.unit ? [[each.name, each.unit]] : []));
   return viewOf(
@@ -118,11 +129,11 @@ function withColumn(
 }
 
 function viewOf(
-  source: TableSource,
+  source: OpenTableReader,
   schema: Schema,
-  columns: readonly FileColumn[],
+  columns: readonly StoredColumnDescription[],
   childrenOf: (batch: RecordBatch) => Data[],
-): TableSource {
+): OpenTableReader {
   const type = new Struct(schema.fields);
   return {
     path: source.path,

@@ -1,15 +1,15 @@
 import { type Data, makeData, RecordBatch, Struct } from "apache-arrow";
 import { deprecatedColumns } from "../compat/storage/old-columns.ts";
 import {
-  type Column,
   type ColumnArray,
   type ColumnBatch,
+  type ColumnDefinition,
   createColumnArray,
-  type Table,
+  type TableDefinition,
 } from "../tables/table.ts";
 import { arrowColumn } from "./arrow-column.ts";
 import { ArrowFileWriter } from "./arrow-file.ts";
-import { type TableSchema, tableSchema } from "./table-schema.ts";
+import { type ArrowSchemaWithDictionaries, buildArrowSchema } from "./table-schema.ts";
 
 /**
  * The number of rows per record batch. It is fixed, so that a file's bytes do not depend on how its rows
@@ -22,13 +22,13 @@ export const ROWS_PER_RECORD_BATCH = 65_536;
  * appears under its final name when `close` returns. Any error, including an invalid row, discards the file.
  */
 export class TableWriter {
-  readonly #table: Table;
+  readonly #table: TableDefinition;
   /**
    * The columns written to the file. `copyOf` is the position of the input column from which each one takes
    * its values.
    */
-  readonly #stored: readonly { readonly column: Column; readonly copyOf: number }[];
-  readonly #schema: TableSchema;
+  readonly #stored: readonly { readonly column: ColumnDefinition; readonly copyOf: number }[];
+  readonly #schema: ArrowSchemaWithDictionaries;
   readonly #file: ArrowFileWriter;
   /** The next record batch, with one array per stored column. Its first `#pendingRows` rows are filled. */
   readonly #pending: readonly ColumnArray[];
@@ -44,7 +44,7 @@ export class TableWriter {
    */
   constructor(
     path: string,
-    table: Table,
+    table: TableDefinition,
     dictionaries: Readonly<Record<string, readonly string[]>>,
     metadata: Readonly<Record<string, string>>,
     rowsPerRecordBatch = ROWS_PER_RECORD_BATCH,
@@ -60,7 +60,7 @@ export class TableWriter {
       ...deprecatedColumns(table),
     ];
     const columns = this.#stored.map(({ column }) => column);
-    this.#schema = tableSchema({ ...table, columns }, dictionaries, metadata);
+    this.#schema = buildArrowSchema({ ...table, columns }, dictionaries, metadata);
     this.#pending = columns.map(({ type }) => createColumnArray(type, rowsPerRecordBatch));
     this.#file = new ArrowFileWriter(path, this.#schema.schema);
   }
@@ -138,7 +138,7 @@ export class TableWriter {
   }
 }
 
-function checkShape(table: Table, batch: ColumnBatch): void {
+function checkShape(table: TableDefinition, batch: ColumnBatch): void {
   if (batch.table !== table.name)
     throw new Error(`rows of table ${batch.table} given to table ${table.name}`);
   if (batch.columns.length !== table.columns.length) {

@@ -1,5 +1,5 @@
-import { ColumnLog } from "../tables/column-log.ts";
-import type { ColumnArray, Table } from "../tables/table.ts";
+import { TableRowCollector } from "../tables/column-log.ts";
+import type { ColumnArray, TableDefinition } from "../tables/table.ts";
 
 /**
  * A value in a row: text in `name` columns, a boolean in `bool` columns, and otherwise a number. Nullable
@@ -9,16 +9,16 @@ export type CellValue = number | string | boolean | null;
 
 /**
  * Writes a small table, such as metrics, from row objects. Dictionaries are built from the names in order of
- * appearance. For large tables, use `ColumnLog` and `TableWriter`. Throws if a row lacks a column or has a
- * value of the wrong type.
+ * appearance. For large tables, use `TableRowCollector` and `TableWriter`. Throws if a row lacks a column or
+ * has a value of the wrong type.
  */
-export async function writeRows<T extends Table>(
+export async function writeRows<T extends TableDefinition>(
   path: string,
   table: T,
   rows: Iterable<Readonly<Record<T["columns"][number]["name"], CellValue>>>,
   metadata: Readonly<Record<string, string>>,
 ): Promise<{ rows: number }> {
-  const log = new ColumnLog<Table>(table);
+  const log = new TableRowCollector<TableDefinition>(table);
   const codes = new Map<string, Map<string, number>>();
   for (const column of table.columns) {
     if (column.dictionary !== undefined) codes.set(column.dictionary, new Map());
@@ -41,9 +41,9 @@ export async function writeRows<T extends Table>(
 }
 
 function encode(
-  table: Table,
+  table: TableDefinition,
   column: string,
-  type: Table["columns"][number]["type"],
+  type: TableDefinition["columns"][number]["type"],
   value: CellValue | undefined,
   codes: Map<string, number> | undefined,
 ): number {

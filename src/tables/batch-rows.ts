@@ -1,22 +1,31 @@
 /** Reads the rows of one table from the column batches of a simulation. */
-import { type ColumnArray, type ColumnBatch, type ColumnsOf, slicedBatch, type Table } from "./table.ts";
+import {
+  type ColumnArray,
+  type ColumnBatch,
+  type ColumnsOf,
+  slicedBatch,
+  type TableDefinition,
+} from "./table.ts";
 
 /** The rows of a table that a worker task returned, as typed arrays keyed by column name. */
-export interface TableRows<T extends Table> {
+export interface TableRows<T extends TableDefinition> {
   readonly rows: number;
   readonly columns: ColumnsOf<T>;
 }
 
 /** Returns the batch for `table` among the batches of a worker task. Throws if there is none. */
-export function batchOf(batches: readonly ColumnBatch[], table: Table): ColumnBatch {
+export function columnBatchForTable(batches: readonly ColumnBatch[], table: TableDefinition): ColumnBatch {
   const batch = batches.find((candidate) => candidate.table === table.name);
   if (batch === undefined) throw new Error(`the simulation returned no rows for table ${table.name}`);
   return batch;
 }
 
 /** Returns the rows for `table` among the batches of a worker task, with the columns keyed by name. */
-export function rowsOf<T extends Table>(batches: readonly ColumnBatch[], table: T): TableRows<T> {
-  const { rows, columns } = batchOf(batches, table);
+export function taskRowsForTable<T extends TableDefinition>(
+  batches: readonly ColumnBatch[],
+  table: T,
+): TableRows<T> {
+  const { rows, columns } = columnBatchForTable(batches, table);
   const pairs = table.columns.map(({ name }, index) => [name, columns[index]]);
   return { rows, columns: Object.fromEntries(pairs) as ColumnsOf<T> };
 }
@@ -37,14 +46,14 @@ export function* rowRangesByReplication(
   }
 }
 
-export function replicationColumn({ columns }: ColumnBatch, table: Table): Uint32Array {
+export function replicationColumn({ columns }: ColumnBatch, table: TableDefinition): Uint32Array {
   return columns[table.columns.findIndex(({ name }) => name === "replication")] as ColumnArray<"uint32">;
 }
 
 /** Returns a view of the rows that belong to replications `from` to `to` (exclusive). */
 export function rowsOfReplicationRange(
   batch: ColumnBatch,
-  table: Table,
+  table: TableDefinition,
   from: number,
   to: number,
 ): ColumnBatch {

@@ -4,7 +4,7 @@ import {
   type ColumnsOf,
   createColumnArray,
   initialCellValue,
-  type Table,
+  type TableDefinition,
 } from "./table.ts";
 
 /**
@@ -18,7 +18,7 @@ import {
  * `take` is called. It is safe to keep `log.columns`, but not the arrays in it, which `add` replaces when
  * they are full.
  */
-export class ColumnLog<T extends Table> {
+export class TableRowCollector<T extends TableDefinition> {
   readonly table: T;
   /** The column arrays by name, each with at least `length` elements. */
   readonly columns: ColumnsOf<T>;

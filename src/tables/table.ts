@@ -13,7 +13,7 @@
  */
 export type ColumnType = "float64" | "int32" | "uint32" | "bool" | "name";
 
-export interface Column {
+export interface ColumnDefinition {
   /** The column name in snake_case, with the unit as a suffix if there is one. */
   readonly name: string;
   readonly type: ColumnType;
@@ -40,16 +40,16 @@ export interface Column {
   readonly storedAs?: "uint32";
 }
 
-export interface Table {
+export interface TableDefinition {
   readonly name: string;
   readonly file: string;
   /** A description of what one row of the table represents. */
   readonly description: string;
-  readonly columns: readonly Column[];
+  readonly columns: readonly ColumnDefinition[];
 }
 
 /** Returns `table` unchanged but with literal types, so that the compiler knows each column by name. */
-export function defineTable<const T extends Table>(table: T): T {
+export function defineTable<const T extends TableDefinition>(table: T): T {
   return table;
 }
 
@@ -63,11 +63,11 @@ export type ColumnArray<Type extends ColumnType = ColumnType> = Type extends "fl
       : Int32Array<ArrayBuffer>;
 
 /** A table's columns by name, each with the array type of that column. */
-export type ColumnsOf<T extends Table> = {
+export type ColumnsOf<T extends TableDefinition> = {
   [C in T["columns"][number] as C["name"]]: ColumnArray<C["type"]>;
 };
 
-type CellOf<C extends Column> = C extends { readonly type: "name" }
+type CellOf<C extends ColumnDefinition> = C extends { readonly type: "name" }
   ?
       | (C extends { readonly values: readonly (infer Name)[] } ? Name : string)
       | (C extends { readonly nullable: true } ? null : never)
@@ -80,7 +80,7 @@ type CellOf<C extends Column> = C extends { readonly type: "name" }
  * bound is -Infinity or Infinity. Files and JSON store these values as null. Reading converts them back, so a
  * row read from a file equals the computed row.
  */
-export type RowOf<T extends Table> = {
+export type RowOf<T extends TableDefinition> = {
   readonly [C in T["columns"][number] as C["name"]]: CellOf<C>;
 };
 
@@ -113,7 +113,7 @@ export function createColumnArray(type: ColumnType, length: number): ColumnArray
  * Returns the initial value of a cell: -1 in dictionary-encoded (`name`) columns, the null marker in other
  * nullable columns, and otherwise 0.
  */
-export function initialCellValue(column: Column): number {
+export function initialCellValue(column: ColumnDefinition): number {
   if (column.type === "name") return -1;
   if (!column.nullable) return 0;
   return column.type === "float64" ? Number.NaN : -1;

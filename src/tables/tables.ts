@@ -32,7 +32,7 @@ import { TIMELINE } from "./schemas/timeline.ts";
 import { UNFORCED } from "./schemas/unforced.ts";
 import { VIOLATIONS } from "./schemas/violations.ts";
 import { YEARS } from "./schemas/years.ts";
-import type { Table } from "./table.ts";
+import type { TableDefinition } from "./table.ts";
 
 export {
   ACTIVITY,
@@ -69,7 +69,7 @@ export {
  * The tables of a results folder, in documentation order. The list excludes sweep.arrow, the tables of a
  * batch and the timeline of `quorate replay`.
  */
-export const TABLES: readonly Table[] = [
+export const RESULT_TABLES: readonly TableDefinition[] = [
   METRICS,
   RISKS,
   CAUSES,

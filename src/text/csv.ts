@@ -89,7 +89,7 @@ export function walkCsv(
 }
 
 /** Returns the unquoted text of the cell that begins at `offset`. The cell must be syntactically valid. */
-export function cellAt(text: string, offset: number, separator: string): string {
+export function csvCellTextAt(text: string, offset: number, separator: string): string {
   if (text[offset] === '"') return text.slice(offset + 1, closingQuote(text, offset)).replaceAll('""', '"');
   return text.slice(offset, endOfBareCell(text, offset, separator)).trim();
 }

@@ -1,4 +1,4 @@
 /** Quotes `text`, if necessary, so that a POSIX shell reads it as a single word. */
-export function shellWord(text: string): string {
+export function quoteForShell(text: string): string {
   return /^[\w./:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -94,7 +94,7 @@ const DIMENSIONS: Record<Dimension, DimensionInfo> = {
 const NUMBER_AND_UNIT = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)\s*(\S.*)?$/;
 
 /** Returns the regular expression that matches values of `dimension` in the JSON Schema. */
-export function unitPattern(dimension: Dimension): string {
+export function numberWithUnitPattern(dimension: Dimension): string {
   const units = [...DIMENSIONS[dimension].units.keys()].map((unit) => unit.replaceAll("/", "\\/"));
   const number = "\\s*[0-9.]+([eE][+-]?[0-9]+)?\\s*";
   if (dimension === "duration") return `^((${number}(${units.join("|")}|(${WORDS})s?)\\s*)+|${WORDS})$`;
@@ -149,7 +149,7 @@ const TEXT_LENGTH_MAX = 100;
  * Parses `text` as a number with a unit of `dimension`. The value is in seconds, bytes, bytes per second, a
  * fraction, events per second or seconds per byte. `usualUnit` is the unit to suggest if `text` has none.
  */
-export function parseUnit(text: string, dimension: Dimension, usualUnit?: string): ParsedUnitValue {
+export function parseNumberWithUnit(text: string, dimension: Dimension, usualUnit?: string): ParsedUnitValue {
   const { name, example, units } = DIMENSIONS[dimension];
   if (text.length > TEXT_LENGTH_MAX) return { problem: `${quote(text)} is too long for ${name}: ${example}` };
   const [, hours, minutes] = /^\s*(\d+):(\d\d)\s*$/.exec(text) ?? [];
@@ -185,7 +185,10 @@ export function parseUnit(text: string, dimension: Dimension, usualUnit?: string
 function parseCompoundDuration(first: string, rest: string): ParsedUnitValue {
   // For a typo such as `1h30`, suggest the next smaller unit for the last number.
   const smaller = { d: "h", h: "m" }[first.slice(-1)];
-  const [head, tail] = [parseUnit(first, "duration"), parseUnit(rest, "duration", smaller)];
+  const [head, tail] = [
+    parseNumberWithUnit(first, "duration"),
+    parseNumberWithUnit(rest, "duration", smaller),
+  ];
   if ("problem" in head) return head;
   if ("value" in tail) return { value: head.value + tail.value };
   if (tail.instead === undefined) return tail;

@@ -1,5 +1,5 @@
 /** Wraps `text` into lines of at most `width` characters, breaking at spaces where possible. */
-export function wrap(text: string, width: number): string[] {
+export function wrapText(text: string, width: number): string[] {
   const lines: string[] = [];
   let line = "";
   for (const word of text.split(" ")) {

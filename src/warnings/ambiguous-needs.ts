@@ -3,10 +3,10 @@
  * instances or hosts than they do.
  */
 
-import { hostsNamed } from "../scenario/compile/counts.ts";
-import { groupsOf } from "../scenario/compile/groups.ts";
+import { hostsOfGroupOrCluster } from "../scenario/compile/counts.ts";
+import { instanceGroupsOf } from "../scenario/compile/groups.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
-import { pathText } from "../scenario/paths.ts";
+import { formatKeyPath } from "../scenario/paths.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 export function ambiguousNeedWarnings({ scenario, values }: ResolvedScenario): ScenarioFinding[] {
@@ -16,7 +16,7 @@ export function ambiguousNeedWarnings({ scenario, values }: ResolvedScenario): S
   const { services = {} } = scenario;
   return Object.entries(services).flatMap(([service, { needs = [] }]) =>
     needs.flatMap(({ names, amount, path }): ScenarioFinding[] => {
-      const text = written.get(pathText(path));
+      const text = written.get(formatKeyPath(path));
       const isService = names.some((name) => name !== service && Object.hasOwn(services, name));
       const sizes = names.map((name) => sizeOf(scenario, name));
       const memberCount = sizes.reduce((sum, size) => sum + size, 0);
@@ -41,9 +41,9 @@ export function ambiguousNeedWarnings({ scenario, values }: ResolvedScenario): S
  */
 function sizeOf(scenario: Scenario, name: string): number {
   const groups = Object.keys(scenario.clusters).flatMap((cluster) =>
-    groupsOf(scenario, cluster).filter((group) =>
+    instanceGroupsOf(scenario, cluster).filter((group) =>
       [group.key, group.name, `${cluster}/${group.name}`].includes(name),
     ),
   );
-  return groups.length > 0 ? groups[0].spec.count : hostsNamed(scenario, name).length;
+  return groups.length > 0 ? groups[0].spec.count : hostsOfGroupOrCluster(scenario, name).length;
 }

@@ -4,9 +4,9 @@
  */
 import type { Model } from "../model/model.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
-import { pathText } from "../scenario/paths.ts";
+import { formatKeyPath } from "../scenario/paths.ts";
 import { noFailoverDomainWarnings } from "./failover.ts";
-import { pathsOfGroups } from "./placement.ts";
+import { instanceGroupPaths } from "./placement.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -22,10 +22,10 @@ export function restartBlockingRuleWarnings(
     .filter(({ recovery }) => !recovery.respectSeparation)
     .map(({ name }) => name);
   const assuming = ignoring.filter((name) => {
-    const key = pathText(["clusters", name, "recovery", "ha", "keepApart"]);
+    const key = formatKeyPath(["clusters", name, "recovery", "ha", "keepApart"]);
     return values.some(({ path, origin }) => path === key && origin === "assumption");
   });
-  const paths = pathsOfGroups(scenario, model);
+  const paths = instanceGroupPaths(scenario, model);
   // Also check hard spread rules, which can block restarts too. A failed domain always has the fewest
   // instances, so the rule soon rejects every other domain.
   const spreads = model.rules.flatMap(({ kind, must, instances }) => {

@@ -6,9 +6,9 @@
 import { sampledPlacements } from "../engine/failure-tests/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
-import { hostsForInstances } from "../model/structure/host-roles.ts";
+import { hostsAllowedByAffinity } from "../model/structure/host-roles.ts";
 import { sumBy } from "../statistics/sum.ts";
-import { grouped } from "../text/format/grouped.ts";
+import { groupByKey } from "../text/format/grouped.ts";
 
 /**
  * The capacity of a cluster and the demand on it. The capacity excludes what the platform reserves and hosts
@@ -26,15 +26,15 @@ export interface ClusterCapacityAndDemand {
 }
 
 /** The effect of losing one host of a cluster. */
-export interface HostLoss {
+export interface HostLossImpact {
   readonly host: string;
   readonly memory_bytes: number;
   /** The number of instances that cannot be placed without this host. */
   readonly homeless: number;
 }
 
-export function capacityOf(model: Model, cluster: Cluster): ClusterCapacityAndDemand {
-  const hosts = hostsForInstances(model, cluster).map((host) => model.hosts[host]);
+export function clusterCapacityAndDemand(model: Model, cluster: Cluster): ClusterCapacityAndDemand {
+  const hosts = hostsAllowedByAffinity(model, cluster).map((host) => model.hosts[host]);
   const groups = cluster.instances.map((instance) => model.groups[model.instances[instance].group]);
   return {
     name: cluster.name,
@@ -60,7 +60,7 @@ const PLACEMENTS = 4;
  * several hosts tie. Hosts that are VMs count only in Kubernetes clusters. The entry is undefined if the
  * cluster has no instances or fewer than two hosts that count.
  */
-export function largestHostLosses(model: Model): (HostLoss | undefined)[] {
+export function impactsOfLosingLargestHost(model: Model): (HostLossImpact | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));
   // Kubernetes clusters whose nodes are VMs are tested in a separate pass, because removing a physical host
   // in the same pass could remove additional nodes.
@@ -79,8 +79,8 @@ export function largestHostLosses(model: Model): (HostLoss | undefined)[] {
 }
 
 /** Returns, for each cluster, the worst effect of losing one of its hosts in `largest`. */
-function worstLosses(model: Model, largest: readonly (readonly number[])[]): (HostLoss | undefined)[] {
-  const worst: (HostLoss | undefined)[] = largest.map(() => undefined);
+function worstLosses(model: Model, largest: readonly (readonly number[])[]): (HostLossImpact | undefined)[] {
+  const worst: (HostLossImpact | undefined)[] = largest.map(() => undefined);
   // Disable admission control, because the capacity that it reserves is meant for exactly the host failure
   // being tested.
   const clusters = model.clusters.map((cluster, i) => ({
@@ -111,12 +111,12 @@ function worstLosses(model: Model, largest: readonly (readonly number[])[]): (Ho
 
 /**
  * Returns the hosts with the most memory, with one representative of each kind and at most `KINDS_MAX` in
- * all. Two hosts are of the same kind if they have the same CPUs and the same count from `confinedInstanceCounts`.
- * Hosts with the highest count come first.
+ * all. Two hosts are of the same kind if they have the same CPUs and the same count from
+ * `confinedInstanceCounts`. Hosts with the highest count come first.
  */
 function largestOf(model: Model, cluster: Cluster): number[] {
   const { hosts } = model;
-  const candidates = hostsForInstances(model, cluster).filter(
+  const candidates = hostsAllowedByAffinity(model, cluster).filter(
     (host) =>
       (hosts[host].nestedIn === undefined || cluster.kubernetes !== undefined) &&
       hosts[host].joins === undefined,
@@ -132,7 +132,7 @@ function largestOf(model: Model, cluster: Cluster): number[] {
       hosts[b].cpuClass - hosts[a].cpuClass ||
       (hosts[a].name < hosts[b].name ? -1 : 1),
   );
-  return grouped(largest, (host) => `${confined[host]} ${hosts[host].cores} ${hosts[host].cpuClass}`)
+  return groupByKey(largest, (host) => `${confined[host]} ${hosts[host].cores} ${hosts[host].cpuClass}`)
     .slice(0, KINDS_MAX)
     .map(([, [host]]) => host);
 }
@@ -147,12 +147,12 @@ export function confinedInstanceCounts({ hosts, rules }: Model, members: readonl
   const hard = rules.filter(
     ({ must, placeOfHost }) => must && members.some((host) => placeOfHost[host] >= 0),
   );
-  for (const [table, same] of grouped(hard, (rule) =>
+  for (const [table, same] of groupByKey(hard, (rule) =>
     rule.kind === "pin" ? rule.allowed : rule.placeOfHost,
   )) {
     const instances = sumBy(same, (rule) => rule.instances.length);
     const covered = members.filter((host) => table[host] >= (same[0].kind === "pin" ? 1 : 0));
-    const places = grouped(covered, (host) => table[host]);
+    const places = groupByKey(covered, (host) => table[host]);
     for (const [, inPlace] of places)
       for (const host of inPlace) confined[host] += instances / places.length / inPlace.length;
   }

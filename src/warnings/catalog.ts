@@ -1,20 +1,25 @@
 /**
  * Defines the wording of every warning. A check returns a `WarningFinding` (a code, the affected components
- * and the values for the message), and `messageOf` formats it. The table in docs/reference/warnings.md
- * is generated from this file.
+ * and the values for the message), and `formatWarningMessage` formats it. The table in
+ * docs/reference/warnings.md is generated from this file.
  */
 
-import { isShortage, type PlacementRefusal } from "../model/placement-refusals.ts";
-import { formatCount, formatDuration, formatWholePercent, pluralize } from "../text/format/format.ts";
-import { nameList } from "../text/format/name-list.ts";
-import { refusalText } from "../text/format/refusal.ts";
-import { type SuspectSettingEffect, settingEffectText } from "./setting-effects.ts";
-import type { RuleAdvice } from "./single-points/rule-advice.ts";
-import { CAUSE_WARNINGS } from "./wording/cause-catalog.ts";
-import { EFFECT_WARNINGS } from "./wording/effect-catalog.ts";
+import { isCapacityShortage, type PlacementRefusal } from "../model/placement-refusals.ts";
+import {
+  formatCount,
+  formatCountWithNoun,
+  formatDuration,
+  formatWholePercent,
+} from "../text/format/format.ts";
+import { formatAbridgedNameList } from "../text/format/name-list.ts";
+import { placementRefusalPhrase } from "../text/format/refusal.ts";
+import { type SuspectSettingEffect, suspectSettingEffectText } from "./setting-effects.ts";
+import type { PlacementRuleAdvice } from "./single-points/rule-advice.ts";
+import { DOWNTIME_CAUSE_WARNINGS } from "./wording/cause-catalog.ts";
+import { INEFFECTIVE_FAULT_WARNINGS } from "./wording/effect-catalog.ts";
 import { IMPORT_WARNINGS } from "./wording/import-catalog.ts";
 import { CAPACITY_WARNINGS } from "./wording/overload-catalog.ts";
-import { type PlacementShare, placementShareText } from "./wording/placement-share.ts";
+import { type AffectedPlacementShare, placementShareText } from "./wording/placement-share.ts";
 import {
   noFailoverNodeText,
   POD_SINGLE_POINT_WARNINGS,
@@ -52,12 +57,12 @@ const INTERRUPTION = {
 const SCENARIO = {
   "mistyped-variant-path": {
     description: "A path in a variant adds or removes something that seems to be misspelled.",
-    message: (_, figures: SuspectSettingEffect) => `This path ${settingEffectText(figures)}`,
+    message: (_, figures: SuspectSettingEffect) => `This path ${suspectSettingEffectText(figures)}`,
   },
   "mistyped-override": {
     description: "A path in `--set` or `with` adds or removes something that seems to be misspelled.",
     message: (_, figures: SuspectSettingEffect & { path: string }) =>
-      `The override ${figures.path} ${settingEffectText(figures)}`,
+      `The override ${figures.path} ${suspectSettingEffectText(figures)}`,
   },
   "control-plane-hosts": {
     description: "The control plane reserves hosts by default.",
@@ -70,7 +75,7 @@ const SCENARIO = {
     message: (
       groups,
       figures: { unplaced: number; instances: number; refusal?: PlacementRefusal } & PodMarker &
-        Partial<PlacementShare>,
+        Partial<AffectedPlacementShare>,
     ) => {
       const { unplaced, instances, placements, member_kind, refusal } = figures;
       const share = inPlacements(figures);
@@ -83,9 +88,9 @@ const SCENARIO = {
         );
       const count = `${placements === undefined ? "" : "up to "}${unplaced} of ${instances}`;
       const subject = `${count} instances of ${groups[0]}${share}, even before any failure`;
-      if (refusal === undefined || isShortage(refusal))
+      if (refusal === undefined || isCapacityShortage(refusal))
         return `No host has capacity for ${subject}. They stay down until capacity is free.`;
-      return `No host can take ${subject}. They stay down, because hosts ${refusalText(refusal, true)}.`;
+      return `No host can take ${subject}. They stay down, because hosts ${placementRefusalPhrase(refusal, true)}.`;
     },
   },
   "memory-overcommitted": {
@@ -102,7 +107,7 @@ const SCENARIO = {
     description: "One failure leaves too little memory.",
     message: (
       [cluster, lost],
-      { requested_bytes, capacity_bytes, ...share }: MemoryFigures & Partial<PlacementShare>,
+      { requested_bytes, capacity_bytes, ...share }: MemoryFigures & Partial<AffectedPlacementShare>,
     ) =>
       `The instances of ${cluster} request ${gigabytes(requested_bytes)} of memory, ` +
       (share.placements === undefined
@@ -251,7 +256,7 @@ const SCENARIO = {
       `The replicas of ${datastore} are on different hosts, but they can all be in one ${domain_kind}. ` +
       `For a stretched cluster, write apart: ${domain_kind}.`,
   },
-  ...EFFECT_WARNINGS,
+  ...INEFFECTIVE_FAULT_WARNINGS,
   ...SITE_WARNINGS,
   ...POD_WARNINGS,
   "log-with-random-failures": {
@@ -262,7 +267,7 @@ const SCENARIO = {
   "implied-platform-software": {
     description: "One use of software-default also turns on the faults of the platform's software.",
     message: (parts: readonly string[]) =>
-      `This also turns on the software faults of ${nameList(parts, 2, " and ")}. To decide that separately, set platformSoftware to true or false.`,
+      `This also turns on the software faults of ${formatAbridgedNameList(parts, 2, " and ")}. To decide that separately, set platformSoftware to true or false.`,
   },
   note: {
     description: "A log or 0.1.0 setting needs attention.",
@@ -319,7 +324,7 @@ const SINGLE_POINTS = {
       if (figures.extent)
         return `${singlePoints(parts.slice(0, 1))}: it holds all of ${names(parts.slice(1))}.`;
       const { points, relation, bound } = figures;
-      const loss = `${bound === undefined ? "" : "at least "}${lossText(parts.slice(points), figures)}`;
+      const loss = `${bound === undefined ? "" : "at least "}${redundancyLossText(parts.slice(points), figures)}`;
       const [pronoun, object] = points === 1 ? ["it", "it"] : ["each", "each of them"];
       const reason = relation === "holds" ? `${pronoun} holds ${loss}` : `${loss} depend on ${object}`;
       return `${singlePoints(parts.slice(0, points))}: ${reason}${figures.nodes === undefined ? "" : " on different nodes"}${ending(figures)}`;
@@ -383,7 +388,7 @@ export const WARNING_CATALOG = {
   statistics: STATISTICS,
   "single point of failure": SINGLE_POINTS,
   maintenance: MAINTENANCE,
-  "root cause": CAUSE_WARNINGS,
+  "root cause": DOWNTIME_CAUSE_WARNINGS,
   default: DEFAULTS,
   import: IMPORT_WARNINGS,
   study: STUDY_WARNINGS,
@@ -397,7 +402,7 @@ const ENTRIES = {
   ...STATISTICS,
   ...SINGLE_POINTS,
   ...MAINTENANCE,
-  ...CAUSE_WARNINGS,
+  ...DOWNTIME_CAUSE_WARNINGS,
   ...DEFAULTS,
   ...IMPORT_WARNINGS,
   ...STUDY_WARNINGS,
@@ -406,7 +411,7 @@ const ENTRIES = {
 };
 
 export type WarningCode = keyof typeof ENTRIES;
-export type WarningKind = keyof typeof WARNING_CATALOG;
+export type WarningCategory = keyof typeof WARNING_CATALOG;
 
 type FiguresOf<Code extends WarningCode> =
   Parameters<(typeof ENTRIES)[Code]["message"]> extends [WarningParts, infer Figures]
@@ -419,7 +424,7 @@ export type WarningFinding<Code extends WarningCode = WarningCode> = {
 }[Code];
 
 /** Returns the text of a warning, built from its code and the names and numbers that it reports. */
-export function messageOf({ code, parts, figures }: WarningFinding): string {
+export function formatWarningMessage({ code, parts, figures }: WarningFinding): string {
   const { message }: WarningDefinition = ENTRIES[code];
   return message(parts, figures as never);
 }
@@ -438,7 +443,7 @@ export interface RedundancyLoss {
 }
 
 /** Returns a phrase such as `2 of 3 quorum members of etcd`. */
-export function lossText(
+export function redundancyLossText(
   affected: WarningParts,
   { lost, members, member_kind, workload }: RedundancyLoss,
 ): string {
@@ -450,7 +455,10 @@ export function lossText(
  * The details of a single point of failure. `placements` and `domain_kind` are set only if the placement of
  * instances determines whether a single point of failure exists, or which host or domain it is.
  */
-interface SinglePointFigures extends RedundancyLoss, Partial<PlacementShare>, Partial<RuleAdvice> {
+interface SinglePointFigures
+  extends RedundancyLoss,
+    Partial<AffectedPlacementShare>,
+    Partial<PlacementRuleAdvice> {
   readonly points: number;
   readonly needed: number;
   readonly relation: "holds" | "supports";
@@ -476,7 +484,7 @@ function despiteNodes({ nodes }: SinglePointFigures): string {
 function possibleLossText(parts: WarningParts, figures: SinglePointFigures): string {
   const { points, relation, domain_kind } = figures;
   const verb = relation === "holds" ? "share" : "depend on";
-  const loss = lossText(parts.slice(points), figures);
+  const loss = redundancyLossText(parts.slice(points), figures);
   return `At least ${loss} ${verb} one ${domain_kind}${inPlacements(figures)}${despiteNodes(figures)}${ending(figures)}`;
 }
 
@@ -489,7 +497,7 @@ function ending({ member_kind, lost, members, needed, advice }: SinglePointFigur
   return `${isObvious ? "" : `, and ${needed} must be up`}.${advice === undefined ? "" : ` ${advice}`}`;
 }
 
-function inPlacements({ probability = 1, placements }: Partial<PlacementShare>): string {
+function inPlacements({ probability = 1, placements }: Partial<AffectedPlacementShare>): string {
   return placements === undefined ? "" : ` in ${placementShareText({ probability, placements })}`;
 }
 
@@ -511,7 +519,7 @@ interface SampleFigures {
 const NAMES_MAX = 3;
 
 function names(parts: WarningParts): string {
-  return nameList(parts, NAMES_MAX, " and ");
+  return formatAbridgedNameList(parts, NAMES_MAX, " and ");
 }
 
 function singlePoints(points: WarningParts): string {
@@ -531,7 +539,7 @@ function outOf(count: number | undefined, sample: SampleFigures): string {
 }
 
 function replications(count: number): string {
-  return pluralize(count, "replication");
+  return formatCountWithNoun(count, "replication");
 }
 
 function gigabytes(bytes: number): string {

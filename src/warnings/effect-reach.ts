@@ -6,9 +6,13 @@
 import { type FailureProcess, isDefragmentation } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
 import { hasSiteLinksOrVoters } from "../model/sites.ts";
-import { type Dependent, dependentsOf, passesEffect } from "../model/structure/dependents.ts";
+import {
+  dependentRequirementsByDomain,
+  propagatesFailureEffect,
+  type RequirementWithDependent,
+} from "../model/structure/dependents.ts";
 import { reachableFrom } from "../scenario/compile/reach.ts";
-import type { EffectSpec } from "../scenario/schema/effects.ts";
+import type { FailureEffectSpec } from "../scenario/schema/effects.ts";
 import type { NoEffectReason } from "./wording/effect-catalog.ts";
 
 export type FaultTarget = Pick<FailureProcess, "owner" | "subject">;
@@ -16,9 +20,9 @@ export type FaultTarget = Pick<FailureProcess, "owner" | "subject">;
 /**
  * Determines which components the effect of a failure can reach, in order to detect effects that do nothing.
  */
-export class EffectReach {
+export class FailureEffectReachFinder {
   readonly #model: Model;
-  #dependents: Dependent[][] | undefined;
+  #dependents: RequirementWithDependent[][] | undefined;
   #voters: Readonly<Record<"host" | "instance", Set<number>>> | undefined;
 
   constructor(model: Model) {
@@ -29,7 +33,10 @@ export class EffectReach {
    * Returns the reason why a slowdown or a disk loss at the given target would have no effect, or undefined
    * if it can have one.
    */
-  obstacle({ owner, subject }: FaultTarget, { slow, diskLoss }: EffectSpec): NoEffectReason | undefined {
+  obstacle(
+    { owner, subject }: FaultTarget,
+    { slow, diskLoss }: FailureEffectSpec,
+  ): NoEffectReason | undefined {
     const model = this.#model;
     if (owner === "domain" && diskLoss > 0) {
       const { isPlace } = model.domains[subject];
@@ -55,7 +62,7 @@ export class EffectReach {
    * Returns whether a scripted effect on `domain` has any consequence: it propagates to a host, slows a link,
    * or reaches one of the failed domains in `lost`.
    */
-  passesOn(domain: number, { slow }: EffectSpec, lost: ReadonlySet<number>): boolean {
+  passesOn(domain: number, { slow }: FailureEffectSpec, lost: ReadonlySet<number>): boolean {
     const { domains, hosts } = this.#below(domain);
     const isSlowed = (each: number): boolean =>
       slow !== undefined && slow.network < 1 && this.#model.domains[each].between !== undefined;
@@ -68,16 +75,18 @@ export class EffectReach {
    */
   #below(
     origin: number,
-    passes: (path: Dependent) => boolean = () => true,
+    passes: (path: RequirementWithDependent) => boolean = () => true,
   ): { domains: number[]; hosts: number[] } {
     const all = this.#model.domains;
-    this.#dependents ??= dependentsOf(all, this.#model.hosts);
+    this.#dependents ??= dependentRequirementsByDomain(all, this.#model.hosts);
     const dependents = this.#dependents;
-    const next = (domain: number, owner: Dependent["owner"]): number[] =>
+    const next = (domain: number, owner: RequirementWithDependent["owner"]): number[] =>
       dependents[domain]
         .filter(
           (path) =>
-            path.owner === owner && passes(path) && passesEffect(all[origin], all[domain], path.requirement),
+            path.owner === owner &&
+            passes(path) &&
+            propagatesFailureEffect(all[origin], all[domain], path.requirement),
         )
         .map(({ subject }) => subject);
     const domains = [...reachableFrom([origin], (domain) => next(domain, "domain"))];

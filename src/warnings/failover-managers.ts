@@ -13,7 +13,7 @@ import type { ScenarioFinding } from "./warning.ts";
  * Warns about automatic failover managers for which the scenario does not specify a dependency: the lock
  * store, the Kubernetes API or the operator.
  */
-export function unknownManagerNeedWarnings({ data = [], services }: Model): ScenarioFinding[] {
+export function unstatedFailoverNeedWarnings({ data = [], services }: Model): ScenarioFinding[] {
   return data.flatMap(({ service, members, failover }): ScenarioFinding[] => {
     const { needsStore, isOperator, isAutomatic, needs, locks = needs } = failover;
     if (!needsStore || !isAutomatic || (isOperator && members.length === 1)) return [];
@@ -36,7 +36,7 @@ export function unknownManagerNeedWarnings({ data = [], services }: Model): Scen
  * Warns about failure modes whose scope (the database process or the whole machine) is guessed from their
  * name, where that scope determines how long a failover takes.
  */
-export function guessedScopeWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
+export function guessedFailureScopeWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
   const members = (model.data ?? []).flatMap(({ members, failover }) =>
     failover.databaseTakes && members.length > 1
       ? members.flatMap((member) => transitiveDependencies(model, member))

@@ -4,16 +4,16 @@
  */
 
 import { sampledPlacements } from "../engine/failure-tests/sampled-placements.ts";
-import { neededByClusterManagement } from "../engine/mechanisms/recovery/management-needs.ts";
+import { managementDependencyFlags } from "../engine/mechanisms/recovery/management-needs.ts";
 import type { Cluster } from "../model/clusters.ts";
-import { type InstanceGroup, restartedElsewhereBy } from "../model/instances.ts";
+import { type InstanceGroup, restarterAfterHostFailure } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
-import { hostsForInstances } from "../model/structure/host-roles.ts";
-import { ruleName } from "../scenario/compile/rules.ts";
+import { hostsAllowedByAffinity } from "../model/structure/host-roles.ts";
+import { placementRuleName } from "../scenario/compile/rules.ts";
 import type { Scenario } from "../scenario/index.ts";
-import { capacityOf } from "./capacity.ts";
-import { pathsOfGroups } from "./placement.ts";
-import { type FailurePoint, SinglePointFinder } from "./single-points/single-points.ts";
+import { clusterCapacityAndDemand } from "./capacity.ts";
+import { instanceGroupPaths } from "./placement.ts";
+import { type HostOrDomainId, SinglePointFinder } from "./single-points/single-points.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -29,23 +29,26 @@ const NESTED_SAMPLE = 400;
 export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): ScenarioFinding[] {
   const points = new SinglePointFinder(model);
   // Losses of equal memory are ordered innermost first, so that a host precedes its rack, and then by name.
-  const depthOf = (point: FailurePoint) => {
+  const depthOf = (point: HostOrDomainId) => {
     const host = model.hosts[point - model.domains.length];
     return host === undefined
       ? points.ofDomain(point).length
       : model.domains.length + (host.nestedIn === undefined ? 1 : 2);
   };
-  const smallestFirst = ([a, x]: [FailurePoint, number], [b, y]: [FailurePoint, number]) =>
+  const smallestFirst = ([a, x]: [HostOrDomainId, number], [b, y]: [HostOrDomainId, number]) =>
     x - y || depthOf(b) - depthOf(a) || (points.nameOf(a) < points.nameOf(b) ? -1 : 1);
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
-    const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
+    const { memory_bytes: capacity, asked_memory_bytes: requested } = clusterCapacityAndDemand(
+      model,
+      cluster,
+    );
     const { memory: allowed } = clusters[cluster.name].overcommit;
     const needed = allowed < Infinity ? requested / Math.max(1, allowed) : requested;
     const moves = cluster.instances.some((instance) =>
       restartsOnAnotherHost(model.groups[model.instances[instance].group], cluster),
     );
     if (needed > capacity || !moves) return [];
-    const hosts = hostsForInstances(model, cluster);
+    const hosts = hostsAllowedByAffinity(model, cluster);
     const isNested = hosts.some((host) => model.hosts[host].nestedIn !== undefined);
     const placements = isNested ? sampledPlacements(model, NESTED_SAMPLE) : [new Int32Array(0)];
     const shortages = placements.flatMap((placement) => {
@@ -85,7 +88,7 @@ export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): 
  * other domain to restart in.
  */
 export function noFailoverDomainWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
-  const paths = pathsOfGroups(scenario, model);
+  const paths = instanceGroupPaths(scenario, model);
   const pins = new Map(
     model.rules.filter(({ kind }) => kind === "pin").map(({ instances, allowed }) => [instances[0], allowed]),
   );
@@ -100,7 +103,10 @@ export function noFailoverDomainWarnings(scenario: Scenario, model: Model): Scen
       !restartsOnAnotherHost(instanceGroup, model.clusters[instanceGroup.cluster])
     )
       return [];
-    const path = [...paths[group], name === ruleName(instanceGroup.name, "apart") ? "apart" : "spread"];
+    const path = [
+      ...paths[group],
+      name === placementRuleName(instanceGroup.name, "apart") ? "apart" : "spread",
+    ];
     return [
       {
         code: "no-failover-domain",
@@ -117,7 +123,7 @@ export function noFailoverDomainWarnings(scenario: Scenario, model: Model): Scen
  * restart.
  */
 export function selfHostedManagementWarnings(model: Model): ScenarioFinding[] {
-  const isNeeded = neededByClusterManagement(model);
+  const isNeeded = managementDependencyFlags(model);
   return model.clusters.flatMap(
     ({ name, instances, management, recovery, kubernetes }): ScenarioFinding[] => {
       if (!recovery.needsManagement && recovery.detection !== "management") return [];
@@ -132,5 +138,5 @@ export function selfHostedManagementWarnings(model: Model): ScenarioFinding[] {
 
 /** Returns whether an instance of a group is started on another host when its own host fails. */
 export function restartsOnAnotherHost(group: InstanceGroup, cluster: Cluster): boolean {
-  return restartedElsewhereBy(group, cluster.recovery) !== "nobody";
+  return restarterAfterHostFailure(group, cluster.recovery) !== "nobody";
 }

@@ -2,8 +2,8 @@
 import { anyProductPattern } from "../catalog/products.ts";
 import type { Model } from "../model/model.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
-import { pathText } from "../scenario/paths.ts";
-import { KRAFT_NAME } from "../scenario/schema/quorums.ts";
+import { formatKeyPath } from "../scenario/paths.ts";
+import { KRAFT_QUORUM_NAME_PATTERN } from "../scenario/schema/quorums.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 const ETCD_NAME = /etcd|(^|-)(rke2|k3s)(-|$)/i;
@@ -31,10 +31,18 @@ export function guessedQuorumKindWarnings(
       const names = [name, service, ...memberNames];
       // Skip a quorum without `hangsWithHost`, because its timings are not guessed. The flag is set only if
       // the quorum is of no known kind and is not declared by a platform.
-      if (!hangsWithHost || isStacked || written.has(pathText(["services", service, "election-timeout"])))
+      if (
+        !hangsWithHost ||
+        isStacked ||
+        written.has(formatKeyPath(["services", service, "election-timeout"]))
+      )
         return [];
       const suggestsEtcd = apiServers.includes(service) || names.some((each) => ETCD_NAME.test(each));
-      if (ETCD_NAME.test(name) || KRAFT_NAME.test(name) || (suggestsEtcd && !DATABASE_NAME.test(name)))
+      if (
+        ETCD_NAME.test(name) ||
+        KRAFT_QUORUM_NAME_PATTERN.test(name) ||
+        (suggestsEtcd && !DATABASE_NAME.test(name))
+      )
         return [];
       return [
         {

@@ -1,16 +1,16 @@
 /** Warns about scenarios that are unlikely to describe a real site. */
 
 import { mean } from "../kernel/distributions.ts";
-import { DATASTORE_SOFTWARE } from "../model/domains.ts";
+import { STORAGE_SOFTWARE_DOMAIN_KIND } from "../model/domains.ts";
 import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
 import type { Model } from "../model/model.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
-import type { FailureSpec } from "../scenario/schema/failures.ts";
+import type { FailureModeSpec } from "../scenario/schema/failures.ts";
 import { HOUR } from "../text/units.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-type Failing = Readonly<Record<string, { readonly failures?: Readonly<Record<string, FailureSpec>> }>>;
+type Failing = Readonly<Record<string, { readonly failures?: Readonly<Record<string, FailureModeSpec>> }>>;
 
 /**
  * Finds failure modes whose mean repair time exceeds their mean lifetime. Usually a unit is wrong, such as
@@ -45,7 +45,7 @@ export function longRepairWarnings({ domains, clusters, services }: Scenario): S
 }
 
 /** Finds changes that are rolled out more often than hourly. Usually `1m` was meant as a month. */
-export function frequentChangeWarnings({ changes = {} }: Scenario): ScenarioFinding[] {
+export function frequentRolloutWarnings({ changes = {} }: Scenario): ScenarioFinding[] {
   return Object.entries(changes)
     .filter(([, { every }]) => every < HOUR)
     .map(([name, { every }]) => ({
@@ -71,7 +71,7 @@ export function noServiceWarnings({ written: { services } }: ResolvedScenario): 
  */
 export function noFailureDomainWarnings(model: Model): ScenarioFinding[] {
   const { commonCauses, clusters, hosts, traces } = model;
-  const domains = model.domains.filter(({ level }) => level !== DATASTORE_SOFTWARE);
+  const domains = model.domains.filter(({ level }) => level !== STORAGE_SOFTWARE_DOMAIN_KIND);
   const real = hosts.filter(
     ({ cluster, nestedIn }) => nestedIn === undefined && clusters[cluster].platform !== "plain",
   );

@@ -5,14 +5,18 @@
 
 import { dependenciesOf } from "../model/causes/software.ts";
 import type { Model } from "../model/model.ts";
-import { Parts } from "../model/parts.ts";
-import type { Part } from "../model/services.ts";
+import { ComponentNumbering } from "../model/parts.ts";
+import type { ComponentRef } from "../model/services.ts";
 import { reachableFrom } from "../scenario/compile/reach.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
-import { type ImportedValues, importedValues } from "../scenario/load/imported-values.ts";
+import { type EstateValueLookup, estateValueLookup } from "../scenario/load/imported-values.ts";
 import { asMap, isMap, type KeyPath, type RawMap, valueAt } from "../scenario/paths.ts";
-import { ASSUMED_CALLS_GAP_KEY, GAP_NAMES_PLACEHOLDER, type ImportGap } from "../scenario/schema/gaps.ts";
-import { nameList } from "../text/format/name-list.ts";
+import {
+  ASSUMED_CALLS_IMPORT_GAP_KEY,
+  IMPORT_GAP_NAMES_PLACEHOLDER,
+  type ImportGap,
+} from "../scenario/schema/gaps.ts";
+import { formatAbridgedNameList } from "../text/format/name-list.ts";
 import { unusedDomainWarnings } from "./unused-domains.ts";
 import { type ScenarioFinding, toWarning, type Warning } from "./warning.ts";
 
@@ -20,7 +24,7 @@ import { type ScenarioFinding, toWarning, type Warning } from "./warning.ts";
 interface GapTarget {
   readonly name: string;
   readonly path: KeyPath;
-  readonly parts: readonly Part[];
+  readonly parts: readonly ComponentRef[];
 }
 
 const NAMES_MAX = 8;
@@ -30,10 +34,10 @@ const NAMES_MAX = 8;
  * the gap affects all services.
  */
 export function importGapWarnings(resolved: ResolvedScenario, model: Model): Warning[] {
-  const imported = importedValues(resolved);
+  const imported = estateValueLookup(resolved);
   if (imported === undefined) return [];
   const { written, scenario } = resolved;
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   const known = targetsIn(model);
   const called = new Set(
     pathsOf(written, "services.*.calls.*")
@@ -72,7 +76,9 @@ export function importGapWarnings(resolved: ResolvedScenario, model: Model): War
     .map(({ name, gap, subjects, touched }) => {
       const text = gap.objects
         ? gap.text
-        : gap.text.replace(GAP_NAMES_PLACEHOLDER, () => nameList(subjects, NAMES_MAX, " and "));
+        : gap.text.replace(IMPORT_GAP_NAMES_PLACEHOLDER, () =>
+            formatAbridgedNameList(subjects, NAMES_MAX, " and "),
+          );
       const figures = { gap: name, text, remedy: gap.remedy, objects: (gap.objects ?? subjects).join(", ") };
       return toWarning({ code: "import-gap", parts: touched, figures });
     });
@@ -83,7 +89,7 @@ const SCOPES = ["services", "groups", "clusters"] as const satisfies readonly (k
 function targetsIn(model: Model): Record<(typeof SCOPES)[number], ReadonlyMap<string, GapTarget>> {
   const byName = (targets: readonly GapTarget[]): Map<string, GapTarget> =>
     new Map(targets.map((target) => [target.name, target]));
-  const members = model.groups.map((): Part[] => []);
+  const members = model.groups.map((): ComponentRef[] => []);
   for (const [index, { group }] of model.instances.entries())
     members[group].push({ kind: "instance", index });
   return {
@@ -114,15 +120,15 @@ function targetsIn(model: Model): Record<(typeof SCOPES)[number], ReadonlyMap<st
  * Returns whether the user has supplied a setting that matches the dotted path `pattern`, or has removed the
  * imported entry that would contain it.
  */
-function isSettled(pattern: string, written: RawMap, imported: ImportedValues): boolean {
+function isSettled(pattern: string, written: RawMap, imported: EstateValueLookup): boolean {
   const owner = pattern.split(".").slice(0, -1);
   const isRemoved = isMap(imported.at(owner)) && (valueAt(written, owner) ?? "none") === "none";
   return isRemoved || pathsOf(written, pattern).some(imported.isSupplied);
 }
 
-function isClosed(owner: KeyPath, key: string, written: RawMap, imported: ImportedValues): boolean {
+function isClosed(owner: KeyPath, key: string, written: RawMap, imported: EstateValueLookup): boolean {
   const path = [...owner, key];
-  if (key === ASSUMED_CALLS_GAP_KEY) {
+  if (key === ASSUMED_CALLS_IMPORT_GAP_KEY) {
     const calleesOf = (caller: string, wanted: string): string[] =>
       Object.entries(asMap(valueAt(written, ["services", caller, "calls"]))).flatMap(([callee, need]) =>
         need === wanted ? callee : [],
@@ -144,7 +150,7 @@ function isSuppliedAnywhere(
   pattern: string,
   resolved: ResolvedScenario,
   model: Model,
-  imported: ImportedValues,
+  imported: EstateValueLookup,
 ): boolean {
   if (!/^domains\.[^.]+$/.test(pattern)) return pathsOf(resolved.written, pattern).some(imported.isSupplied);
   // A gap about domains is closed by a user-added domain of the missing kind, whatever its name. The domain
@@ -164,7 +170,7 @@ function isSuppliedAnywhere(
  * name.
  */
 export function unknownGapWarnings(resolved: ResolvedScenario): ScenarioFinding[] {
-  const known = asMap(importedValues(resolved)?.at(["gaps"]));
+  const known = asMap(estateValueLookup(resolved)?.at(["gaps"]));
   return Object.entries(resolved.scenario.gaps ?? {}).flatMap(([name, gap]): ScenarioFinding[] => {
     const text = `The estate has no gap named ${name}. Take the name from quorate explain, or remove this entry.`;
     return gap !== "accepted" || Object.hasOwn(known, name)

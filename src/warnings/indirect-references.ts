@@ -8,7 +8,7 @@ import type { Scenario } from "../scenario/index.ts";
 import { DOMAIN_KINDS } from "../scenario/schema/kinds.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-export function indirectReferenceWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
+export function misleadingReferenceWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   return [...placesWithNeeds(scenario), ...undrained(model)];
 }
 

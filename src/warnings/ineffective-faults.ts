@@ -1,7 +1,7 @@
 /** Warns about effects, failure modes and scripted actions that cannot affect their targets. */
 
 import { mean } from "../kernel/distributions.ts";
-import { coldStartMachines } from "../model/cold-starts.ts";
+import { machinesOffBeforeColdStart } from "../model/cold-starts.ts";
 import { isDefragmentation } from "../model/failures.ts";
 import type { Model } from "../model/model.ts";
 import type { ScriptedEvent } from "../model/script.ts";
@@ -9,14 +9,14 @@ import { failureModesOf } from "../scenario/compile/compile.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
 import { type KeyPath, valueAt } from "../scenario/paths.ts";
 import type { ScriptEvent } from "../scenario/schema/script.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { EffectReach, type FaultTarget } from "./effect-reach.ts";
+import { groupByKey } from "../text/format/grouped.ts";
+import { FailureEffectReachFinder, type FaultTarget } from "./effect-reach.ts";
 import type { ScenarioFinding } from "./warning.ts";
 import type { NoEffectReason } from "./wording/effect-catalog.ts";
 
 export function ineffectiveFaultWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
   const lines = resolved.scenario.script?.lines ?? [];
-  const effects = new EffectReach(model);
+  const effects = new FailureEffectReachFinder(model);
   return [
     ...lines.flatMap((line, i) => scriptFindings(model, effects, line, i)),
     ...modeFindings(resolved, model, effects),
@@ -27,7 +27,11 @@ export function ineffectiveFaultWarnings(resolved: ResolvedScenario, model: Mode
  * Finds failure modes whose `effect` or `chance` cannot affect their targets. Only values that the scenario
  * sets explicitly are checked, because defaults apply only where they have an effect.
  */
-function modeFindings(resolved: ResolvedScenario, model: Model, effects: EffectReach): ScenarioFinding[] {
+function modeFindings(
+  resolved: ResolvedScenario,
+  model: Model,
+  effects: FailureEffectReachFinder,
+): ScenarioFinding[] {
   return failureModesOf(resolved).flatMap(({ path, spec, processes }) => {
     const isWritten = (key: string): boolean => valueAt(resolved.written, [...path, key]) !== undefined;
     const targets = processes.map((process) => model.processes[process]);
@@ -35,12 +39,19 @@ function modeFindings(resolved: ResolvedScenario, model: Model, effects: EffectR
       return unaffected(model, targets, [...path, "effect"], (target) => effects.obstacle(target, spec));
     if (spec.atStart === undefined || !isWritten("chance")) return [];
     return unaffected(model, targets, path, ({ owner, subject }) =>
-      owner === "service" && coldStartMachines(model, subject).length === 0 ? "one-machine" : undefined,
+      owner === "service" && machinesOffBeforeColdStart(model, subject).length === 0
+        ? "one-machine"
+        : undefined,
     );
   });
 }
 
-function scriptFindings(model: Model, effects: EffectReach, line: ScriptEvent, i: number): ScenarioFinding[] {
+function scriptFindings(
+  model: Model,
+  effects: FailureEffectReachFinder,
+  line: ScriptEvent,
+  i: number,
+): ScenarioFinding[] {
   const event = model.script[i];
   const { action, impairment, maintenance, at } = event;
   const isEarlier = (other: ScriptedEvent, j: number): boolean => other.at < at || (other.at === at && j < i);
@@ -125,7 +136,7 @@ function unaffected(
   path: KeyPath,
   obstacle: (target: FaultTarget) => NoEffectReason | undefined,
 ): ScenarioFinding[] {
-  const groups = grouped(targets, ({ owner, subject }) => {
+  const groups = groupByKey(targets, ({ owner, subject }) => {
     if (owner === "domain") return model.domains[subject].level;
     if (owner === "host") return `cluster ${model.hosts[subject].cluster}`;
     return owner === "instance" ? `group ${model.instances[subject].group}` : owner;

@@ -5,14 +5,14 @@
 import { isDeepStrictEqual } from "node:util";
 import { StateArrays } from "../kernel/arrays.ts";
 import { type Distribution, fixed, isExponential, isNever, mean, sample } from "../kernel/distributions.ts";
-import { Streams } from "../kernel/streams.ts";
+import { RandomStreams } from "../kernel/streams.ts";
 import type { Model } from "../model/model.ts";
 import type { Scenario } from "../scenario/index.ts";
 import type { KeyPath } from "../scenario/paths.ts";
-import type { FailureSpec } from "../scenario/schema/failures.ts";
+import type { FailureModeSpec } from "../scenario/schema/failures.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-export function lateFailureWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
+export function hardlyOccurringFailureWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   return failuresIn(scenario).flatMap(([path, failure]) => [
     ...triggerEndsFirst(failure, model),
     ...(maintenanceResetsWear(path, failure, model) ?? wearBeyondHorizon(path, failure, scenario)),
@@ -20,9 +20,9 @@ export function lateFailureWarnings(scenario: Scenario, model: Model): ScenarioF
   ]);
 }
 
-type WithFailureModes = { readonly failures?: Readonly<Record<string, FailureSpec>> };
+type WithFailureModes = { readonly failures?: Readonly<Record<string, FailureModeSpec>> };
 
-function failuresIn({ domains, clusters, services }: Scenario): [KeyPath, FailureSpec][] {
+function failuresIn({ domains, clusters, services }: Scenario): [KeyPath, FailureModeSpec][] {
   const below = (path: KeyPath, owners: Readonly<Record<string, WithFailureModes>> = {}) =>
     Object.entries(owners).map(([name, owner]): [KeyPath, WithFailureModes] => [[...path, name], owner]);
   const owners = [
@@ -34,7 +34,7 @@ function failuresIn({ domains, clusters, services }: Scenario): [KeyPath, Failur
     ...below(["services"], services),
   ];
   return owners.flatMap(([path, { failures = {} }]) =>
-    Object.entries(failures).map(([name, failure]): [KeyPath, FailureSpec] => [
+    Object.entries(failures).map(([name, failure]): [KeyPath, FailureModeSpec] => [
       [...path, "failures", name],
       failure,
     ]),
@@ -44,7 +44,7 @@ function failuresIn({ domains, clusters, services }: Scenario): [KeyPath, Failur
 /**
  * Warns if a delayed failure is almost always canceled because the domain that triggers it recovers first.
  */
-function triggerEndsFirst({ trigger }: FailureSpec, model: Model): ScenarioFinding[] {
+function triggerEndsFirst({ trigger }: FailureModeSpec, model: Model): ScenarioFinding[] {
   if (trigger?.after === undefined) return [];
   const { when, after } = trigger;
   const causes = model.commonCauses
@@ -61,7 +61,7 @@ function triggerEndsFirst({ trigger }: FailureSpec, model: Model): ScenarioFindi
  */
 function wearBeyondHorizon(
   path: KeyPath,
-  { lifetime, isAgeing }: FailureSpec,
+  { lifetime, isAgeing }: FailureModeSpec,
   { horizon, warmUp }: Scenario,
 ): ScenarioFinding[] {
   if (lifetime === undefined || isAgeing || warmUp > 0 || isExponential(lifetime)) return [];
@@ -84,7 +84,7 @@ function wearBeyondHorizon(
  */
 function maintenanceResetsWear(
   path: KeyPath,
-  { lifetime, isAgeing, renewed }: FailureSpec,
+  { lifetime, isAgeing, renewed }: FailureModeSpec,
   { changes, hosts, clusters }: Model,
 ): ScenarioFinding[] | undefined {
   if (path[2] !== "hosts" || lifetime === undefined || isAgeing || renewed !== undefined) return undefined;
@@ -108,7 +108,7 @@ function maintenanceResetsWear(
  */
 function testBeyondHorizon(
   path: KeyPath,
-  { tested = 0 }: FailureSpec,
+  { tested = 0 }: FailureModeSpec,
   { horizon }: Scenario,
 ): ScenarioFinding[] {
   if (tested <= horizon) return [];
@@ -119,7 +119,7 @@ function testBeyondHorizon(
 
 /**
  * Returns the component name (`part`) and the failure mode name from a scenario key path that ends in
- * `DEPRECATED_COMPONENT_COLUMN.failures.MODE`.
+ * `COMPONENT.failures.MODE`.
  */
 function namesIn(path: KeyPath): { part: string; failure: string } {
   return { part: String(path.at(-3)), failure: String(path.at(-1)) };
@@ -143,7 +143,7 @@ function canOutlast({ domains, processes, traces }: Model, domain: number, delay
 
 /** Estimates by sampling the probability that a draw from `a` exceeds a draw from `b`. */
 function chanceOfExceeding(a: Distribution, b: Distribution): number {
-  const streams = new Streams(new StateArrays(), ["one", "other"]);
+  const streams = new RandomStreams(new StateArrays(), ["one", "other"]);
   streams.reseed("", 0);
   let above = 0;
   for (let i = 0; i < DRAWS; i++) if (sample(a, streams, 0) > sample(b, streams, 1)) above++;

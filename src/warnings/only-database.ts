@@ -1,24 +1,24 @@
 /**
  * Identifies an application's only database, so that quorate does not suggest making the call to it optional.
  */
-import { isAuxiliaryStore, softwareKindByName } from "../catalog/stateful-software.ts";
+import { isNonDatabaseStore, softwareKindByName } from "../catalog/stateful-software.ts";
 import type { Model } from "../model/model.ts";
-import { partsOfTerms } from "../model/structure/terms.ts";
-import type { ImportedValues } from "../scenario/load/imported-values.ts";
+import { directlyNeededComponents } from "../model/structure/terms.ts";
+import type { EstateValueLookup } from "../scenario/load/imported-values.ts";
 
 /**
  * Returns the services in `reached` that represent the application's only database, such as a database
  * cluster and one of its pods. A cache or broker takes the role of the database if there is none. The result
  * is empty if there are several databases.
  */
-export function onlyDatabaseAmong(
+export function servicesOfSoleDatabase(
   model: Model,
   reached: readonly number[],
-  imported: ImportedValues | undefined,
+  imported: EstateValueLookup | undefined,
 ): number[] {
   const stores = reached.flatMap((index) => {
     const { name } = model.services[index];
-    const parts = partsOfTerms(model, { kind: "service", index });
+    const parts = directlyNeededComponents(model, { kind: "service", index });
     const member = parts.find(({ kind }) => kind === "instance");
     const group = member && model.groups[model.instances[member.index].group].name;
     const [cluster, key] = group?.split("/") ?? [];
@@ -30,7 +30,7 @@ export function onlyDatabaseAmong(
         : runs === "store" || runs === "ephemeral-store";
     return isStore || hasPrimary ? { index, name, group: group ?? name } : [];
   });
-  const databases = stores.filter(({ name }) => !isAuxiliaryStore(name));
+  const databases = stores.filter(({ name }) => !isNonDatabaseStore(name));
   const candidates = databases.length > 0 ? databases : stores;
   return new Set(candidates.map(({ group }) => group)).size === 1 ? candidates.map(({ index }) => index) : [];
 }

@@ -46,6 +46,6 @@ export function suspectOverrides(
   });
 }
 
-export function overrideWarning(figures: SuspectOverride): Warning {
+export function suspectOverrideWarning(figures: SuspectOverride): Warning {
   return toWarning({ code: "mistyped-override", parts: [], figures });
 }

@@ -7,20 +7,20 @@
  */
 
 import {
-  createUnplacedExplainer,
+  createPlacementFailureExplainer,
   type SampledPlacement,
   SMALL_PLACEMENT_SAMPLE_SIZE,
   sampledPlacements,
 } from "../engine/failure-tests/sampled-placements.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
-import { hostsForInstances } from "../model/structure/host-roles.ts";
+import { hostsAllowedByAffinity } from "../model/structure/host-roles.ts";
 import { controllerGroupNames } from "../scenario/compile/controllers.ts";
-import { groupsOf } from "../scenario/compile/groups.ts";
+import { instanceGroupsOf } from "../scenario/compile/groups.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
-import { type KeyPath, parsePath, pathText } from "../scenario/paths.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { capacityOf } from "./capacity.ts";
+import { formatKeyPath, type KeyPath, parseKeyPath } from "../scenario/paths.ts";
+import { groupByKey } from "../text/format/grouped.ts";
+import { clusterCapacityAndDemand } from "./capacity.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -32,7 +32,7 @@ export function controlPlaneHostWarnings({ clusters }: Scenario, model: Model): 
     if (!spec.isSelfManaged || controllerGroupNames(spec).length > 0) return [];
     // Witness hosts are not reported. They run no instances because the scenario says so, not because the
     // control plane reserves them.
-    const open = new Set([...hostsForInstances(model, cluster), ...(cluster.witnesses ?? [])]);
+    const open = new Set([...hostsAllowedByAffinity(model, cluster), ...(cluster.witnesses ?? [])]);
     const quorumHosts = new Set(managementQuorumHosts(model, cluster));
     const taken = cluster.hosts.filter((host) => !open.has(host) && quorumHosts.has(host));
     if (taken.length === 0) return [];
@@ -57,9 +57,9 @@ function managementQuorumHosts({ services, quorums }: Model, { management }: Clu
 }
 
 /** Returns the scenario path of each instance group, indexed like the model's groups. */
-export function pathsOfGroups(scenario: Scenario, { clusters }: Model): KeyPath[] {
+export function instanceGroupPaths(scenario: Scenario, { clusters }: Model): KeyPath[] {
   return clusters.flatMap(({ name }) =>
-    groupsOf(scenario, name).map(({ key }) => ["clusters", name, "instances", key]),
+    instanceGroupsOf(scenario, name).map(({ key }) => ["clusters", name, "instances", key]),
   );
 }
 
@@ -71,9 +71,9 @@ export function pathsOfGroups(scenario: Scenario, { clusters }: Model): KeyPath[
 export function unplacedGroupWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   if (!sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE).some((placement) => placement.includes(-1)))
     return [];
-  const keys = pathsOfGroups(scenario, model).map(pathText);
+  const keys = instanceGroupPaths(scenario, model).map(formatKeyPath);
   const placements = sampledPlacements(model);
-  const affected = grouped(
+  const affected = groupByKey(
     [...model.instances.keys()],
     (instance) => keys[model.instances[instance].group],
   ).filter(([, instances]) =>
@@ -81,10 +81,10 @@ export function unplacedGroupWarnings(scenario: Scenario, model: Model): Scenari
   );
   const groupOf = ([instance]: readonly number[]) => model.groups[model.instances[instance].group];
   // The workloads of a Kubernetes cluster share one warning, because there can be hundreds of them.
-  const merged = grouped(affected, ([key, instances]) =>
+  const merged = groupByKey(affected, ([key, instances]) =>
     groupOf(instances).workload === undefined ? key : groupOf(instances).cluster,
   );
-  const reasonOf = createUnplacedExplainer(model, placements);
+  const reasonOf = createPlacementFailureExplainer(model, placements);
   return merged.map(([, groups]): ScenarioFinding => {
     const instances = groups.flatMap(([, members]) => members);
     const unplacedIn = (hostOf: SampledPlacement) =>
@@ -95,7 +95,7 @@ export function unplacedGroupWarnings(scenario: Scenario, model: Model): Scenari
       probability: counts.filter((count) => count > 0).length / counts.length,
       placements: counts.length,
     };
-    const paths = groups.map(([key]) => parsePath(key));
+    const paths = groups.map(([key]) => parseKeyPath(key));
     const pods = groupOf(instances).workload && { member_kind: "pod" as const };
     const first = instances.find((instance) => placements.some((hostOf) => hostOf[instance] < 0)) as number;
     const refusal = pods ? undefined : reasonOf(first);
@@ -110,7 +110,10 @@ export function unplacedGroupWarnings(scenario: Scenario, model: Model): Scenari
  */
 export function overcommittedMemoryWarnings({ clusters }: Scenario, model: Model): ScenarioFinding[] {
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
-    const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
+    const { memory_bytes: capacity, asked_memory_bytes: requested } = clusterCapacityAndDemand(
+      model,
+      cluster,
+    );
     if (requested <= capacity || clusters[cluster.name].overcommit.memory < Number.POSITIVE_INFINITY)
       return [];
     // Suggest the lowest valid memory overcommit factor. With a lower one, the instances would reserve more
@@ -142,14 +145,17 @@ export function unreservedSpareWarnings({ values }: ResolvedScenario, model: Mod
     const { name, admission, instances } = cluster;
     const path = ["clusters", name, "spare"];
     const isSetByUser = values.some(
-      (value) => value.path === pathText(path) && value.origin === "set by you",
+      (value) => value.path === formatKeyPath(path) && value.origin === "set by you",
     );
     const groups = new Set(instances.map((instance) => model.groups[model.instances[instance].group]));
     const isReserved = [...groups].some(
       ({ reservedCpu, reservedMemory }) => reservedCpu + reservedMemory > 0,
     );
     if (!isSetByUser || isReserved || admission.policy !== "percentage") return [];
-    const { memory_bytes: capacity, asked_memory_bytes: requested } = capacityOf(model, cluster);
+    const { memory_bytes: capacity, asked_memory_bytes: requested } = clusterCapacityAndDemand(
+      model,
+      cluster,
+    );
     const figures = { requested_bytes: requested, capacity_bytes: capacity };
     return [{ code: "spare-without-reservations", parts: [name], figures, path }];
   });

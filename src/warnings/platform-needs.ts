@@ -1,15 +1,15 @@
 /** Checks the disk space of distributed datastores, and the memory that a platform needs for itself. */
 
-import { DEFAULT_MAX_FILL, PRODUCTION_SETUPS, platformOverhead } from "../catalog/production.ts";
+import { DEFAULT_DATASTORE_MAX_FILL, PRODUCTION_SETUPS, platformOverhead } from "../catalog/production.ts";
 import type { Cluster } from "../model/clusters.ts";
 import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
-import { hostsForInstances } from "../model/structure/host-roles.ts";
+import { hostsAllowedByAffinity } from "../model/structure/host-roles.ts";
 import type { ResolvedScenario } from "../scenario/load/load.ts";
 import { asMap, valueAt } from "../scenario/paths.ts";
 import type { Scenario } from "../scenario/schema/scenario.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { capacityOf } from "./capacity.ts";
+import { groupByKey } from "../text/format/grouped.ts";
+import { clusterCapacityAndDemand } from "./capacity.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
@@ -18,7 +18,7 @@ import type { ScenarioFinding } from "./warning.ts";
  */
 const DISK_MAX = 100e12;
 
-export interface DiskNeed {
+export interface RebuildDiskRequirement {
   /** The hosts that hold data. */
   readonly holders: readonly number[];
   /** The raw space that the data occupies, including all its copies, in bytes. */
@@ -44,13 +44,13 @@ export interface DiskNeed {
  * `failures` hosts are lost. If `plan` is given, `plan.data` sets the total amount of data and `plan.fillMax`
  * caps the fill level.
  */
-export function diskNeedOf(
+export function rebuildDiskRequirement(
   { scenario }: ResolvedScenario,
   model: Model,
   cluster: Cluster,
   failures: number,
   plan?: { readonly data: number; readonly fillMax: number },
-): DiskNeed {
+): RebuildDiskRequirement {
   const volumes = cluster.instances.flatMap((instance) => {
     const { store: index, disk } = model.groups[model.instances[instance].group];
     const store = model.stores[index];
@@ -65,7 +65,8 @@ export function diskNeedOf(
   const fillOf = (store: Datastore): number =>
     Math.min(
       plan?.fillMax ?? 1,
-      PRODUCTION_SETUPS[cluster.platform]?.datastores[productOf(store)]?.fill ?? DEFAULT_MAX_FILL,
+      PRODUCTION_SETUPS[cluster.platform]?.datastores[datastoreProductName(store)]?.fill ??
+        DEFAULT_DATASTORE_MAX_FILL,
     );
   const rawOf = ({ store, disk }: (typeof volumes)[number]): number =>
     disk * (measuredRawSpaceFactor(scenario, cluster, store) ?? store.replicas);
@@ -76,7 +77,7 @@ export function diskNeedOf(
   // If every place, such as a site, holds a full copy, each place must rebuild on its own hosts. The place
   // with the least capacity then sets the limit.
   const isEverywhere = places * copiesPerPlace <= replicas;
-  const pools = grouped(holders, (host) => isEverywhere && placeOfHost[host]).map(([, hosts]) => {
+  const pools = groupByKey(holders, (host) => isEverywhere && placeOfHost[host]).map(([, hosts]) => {
     const spare = hosts.length - (isEverywhere ? copiesPerPlace : replicas);
     const disks = hosts.map((host) => model.hosts[host].disk ?? Infinity).sort((a, b) => b - a);
     return disks.slice(Math.max(0, Math.min(failures, spare)));
@@ -98,13 +99,13 @@ export function measuredRawSpaceFactor(
   store: ReplicatedDatastore,
 ): number | undefined {
   const factor = exported?.[name]?.copies?.factor;
-  if (factor === undefined || productOf(store) !== "vsan") return undefined;
+  if (factor === undefined || datastoreProductName(store) !== "vsan") return undefined;
   if (store.witnessAt !== undefined) return Math.max(factor, store.replicas);
   return clusters[name].storage.store?.hasExplicitCopies ? undefined : factor;
 }
 
 /** Returns the product name of a datastore, such as `vsan`, which is its name without the cluster prefix. */
-export function productOf({ name }: Datastore): string {
+export function datastoreProductName({ name }: Datastore): string {
   return name.slice(name.indexOf("/") + 1);
 }
 
@@ -120,7 +121,7 @@ export function platformShortfallWarnings(resolved: ResolvedScenario, model: Mod
 }
 
 function diskShortfall(resolved: ResolvedScenario, model: Model, cluster: Cluster): ScenarioFinding[] {
-  const { holders, needed, left } = diskNeedOf(resolved, model, cluster, 1);
+  const { holders, needed, left } = rebuildDiskRequirement(resolved, model, cluster, 1);
   if (needed <= (left ?? DISK_MAX * holders.length)) return [];
   const figures = { needed_bytes: needed, capacity_bytes: left };
   return [
@@ -142,10 +143,12 @@ function memoryShortfall(
 ): ScenarioFinding[] {
   const path = ["clusters", cluster.name, "hosts"];
   const setup = PRODUCTION_SETUPS[cluster.platform];
-  const hosts = hostsForInstances(model, cluster).map((host) => model.hosts[host]);
+  const hosts = hostsAllowedByAffinity(model, cluster).map((host) => model.hosts[host]);
   const isStated = Object.values(asMap(valueAt(written, path))).some((group) => asMap(group).reserved);
   if (setup === undefined || isStated || hosts.some(({ nestedIn }) => nestedIn !== undefined)) return [];
-  const stores = model.stores.filter((store) => model.clusters[store.cluster] === cluster).map(productOf);
+  const stores = model.stores
+    .filter((store) => model.clusters[store.cluster] === cluster)
+    .map(datastoreProductName);
   const counted = Object.values(scenario.clusters[cluster.name].hosts)[0].reserved?.memory ?? 0;
   const left = hosts.sort((a, b) => b.memory - a.memory).slice(1);
   const used = left.map(({ cores, memory }) =>
@@ -154,7 +157,10 @@ function memoryShortfall(
       platformOverhead(setup, stores, { cpu: cores, memory: memory + counted }).memory,
     ),
   );
-  const free = left.reduce((sum, { memory }) => sum + memory, -capacityOf(model, cluster).asked_memory_bytes);
+  const free = left.reduce(
+    (sum, { memory }) => sum + memory,
+    -clusterCapacityAndDemand(model, cluster).asked_memory_bytes,
+  );
   if (free < 0 || free >= used.reduce((sum, bytes) => sum + bytes - counted, 0)) return [];
   return [
     {

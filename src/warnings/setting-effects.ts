@@ -1,8 +1,8 @@
 /** Finds the key paths in `--set` options and in variants that are valid, but probably misspelled. */
 import type { ResolvedScenario } from "../scenario/load/load.ts";
-import { asMap, parsePath, pathText, valueAt } from "../scenario/paths.ts";
-import { otherSpelling } from "../scenario/renamed-keys.ts";
-import { nameList } from "../text/format/name-list.ts";
+import { asMap, formatKeyPath, parseKeyPath, valueAt } from "../scenario/paths.ts";
+import { otherSpellingOfRenamedKey } from "../scenario/renamed-keys.ts";
+import { formatAbridgedNameList } from "../text/format/name-list.ts";
 import { mostSimilarName } from "../text/nearest.ts";
 
 /**
@@ -44,8 +44,11 @@ export function suspectSettingEffect(
 ): SuspectSettingEffect | undefined {
   const variants = Object.fromEntries(base.variants.map((name) => [name, {}]));
   const trees = [base.written, base.raw, { variants }];
-  const path = parsePath(text);
-  const spellings = [path, path.with(-1, otherSpelling(path.slice(0, -1), path[path.length - 1]) ?? "")];
+  const path = parseKeyPath(text);
+  const spellings = [
+    path,
+    path.with(-1, otherSpellingOfRenamedKey(path.slice(0, -1), path[path.length - 1]) ?? ""),
+  ];
   if (spellings.some((each) => valueAt(base.written, each) !== undefined)) return undefined;
   const depth = path.findIndex((_, i) =>
     trees.every((tree) => valueAt(tree, path.slice(0, i + 1)) === undefined),
@@ -57,11 +60,15 @@ export function suspectSettingEffect(
     ...new Set(trees.flatMap((tree) => Object.keys(asMap(valueAt(tree, path.slice(0, depth)))))),
   ];
   const near = mostSimilarName(path[depth], names);
-  const hint = near ? { near } : names.length > 0 ? { existing: nameList(names, 5, " and ") } : {};
+  const hint = near
+    ? { near }
+    : names.length > 0
+      ? { existing: formatAbridgedNameList(names, 5, " and ") }
+      : {};
   if (value === null) return { effect: "removes nothing", scenario, ...hint };
   const entry = path.findIndex((key, i) => i >= depth && NAMED.has(path[i - 1]) && key !== "from");
   if (entry < 0) return undefined;
-  const parent = pathText(path.slice(0, entry));
+  const parent = formatKeyPath(path.slice(0, entry));
   return { effect: "adds", scenario, entry: path[entry], parent, ...(entry === depth && hint) };
 }
 
@@ -69,7 +76,7 @@ export function suspectSettingEffect(
  * Formats an effect as the rest of a sentence that starts with the setting, such as `removes nothing from
  * shop.`
  */
-export function settingEffectText({
+export function suspectSettingEffectText({
   effect,
   scenario,
   entry,

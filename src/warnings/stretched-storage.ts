@@ -5,9 +5,9 @@
 
 import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
-import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
+import { ancestorDomainsOf } from "../scenario/compile/domains/domain-graph.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
-import { pathText } from "../scenario/paths.ts";
+import { formatKeyPath } from "../scenario/paths.ts";
 import { DOMAIN_KINDS } from "../scenario/schema/kinds.ts";
 import type { StorageSpec } from "../scenario/schema/storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -20,10 +20,10 @@ export function unstretchedReplicaWarnings(
   model: Model,
 ): ScenarioFinding[] {
   const userPaths = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
-  return declaredStores(scenario, model).flatMap(({ spec: { name, path }, store }): ScenarioFinding[] => {
+  return declaredDatastores(scenario, model).flatMap(({ spec: { name, path }, store }): ScenarioFinding[] => {
     if (store.kind !== "replicated" || store.witnessAt === undefined) return [];
     const place = PLACES.find((kind) => isStretched(model, store, kind));
-    if (place === undefined || userPaths.has(pathText([...path, name, "apart"]))) return [];
+    if (place === undefined || userPaths.has(formatKeyPath([...path, name, "apart"]))) return [];
     return [{ code: "replicas-not-stretched", parts: [store.name], figures: { domain_kind: place }, path }];
   });
 }
@@ -32,7 +32,7 @@ export function unstretchedReplicaWarnings(
  * Returns the `storage` settings of clusters and instance groups that define a datastore, each paired with
  * the compiled datastore.
  */
-export function declaredStores(
+export function declaredDatastores(
   { clusters }: Scenario,
   model: Model,
 ): { spec: StorageSpec; store: Datastore }[] {
@@ -57,7 +57,7 @@ function isStretched(
   const places = holders.map(({ requirements }) =>
     requirements
       .flatMap((requirement) => requirement.domains)
-      .flatMap((domain) => [domain, ...ancestorsOf(domains, domain)])
+      .flatMap((domain) => [domain, ...ancestorDomainsOf(domains, domain)])
       .find((domain) => domains[domain].level === kind),
   );
   const count = new Set(places).size;

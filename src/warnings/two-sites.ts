@@ -3,16 +3,19 @@
  * mirroring, the link between the sites, Ceph monitors or fencing.
  */
 import type { Datastore } from "../model/datastores.ts";
-import type { Requirement } from "../model/domains.ts";
+import type { DomainRequirement } from "../model/domains.ts";
 import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
 import type { InstanceGroup } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
 import { enclosingSite, siteOfDomain } from "../model/sites.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
-import { declaredStores } from "./stretched-storage.ts";
+import { declaredDatastores } from "./stretched-storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-export function twoSiteWarnings({ scenario, legacy }: ResolvedScenario, model: Model): ScenarioFinding[] {
+export function twoSiteOmissionWarnings(
+  { scenario, legacy }: ResolvedScenario,
+  model: Model,
+): ScenarioFinding[] {
   // Skip scenarios in the format of release 0.1.0, which has none of the keys that these warnings suggest.
   if (legacy !== undefined) return [];
   return [
@@ -30,7 +33,7 @@ export function twoSiteWarnings({ scenario, legacy }: ResolvedScenario, model: M
  */
 function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
   const { domains, hosts, stores, groups } = model;
-  const isOfArrays = ({ domains: needed }: Requirement): boolean =>
+  const isOfArrays = ({ domains: needed }: DomainRequirement): boolean =>
     needed.length > 0 && needed.every((domain) => domains[domain].level === "array");
   return model.clusters.flatMap(({ name, hosts: members, recovery }, cluster): ScenarioFinding[] => {
     const needs = members.map((host) => hosts[host].requirements.filter(isOfArrays));
@@ -61,7 +64,7 @@ function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
 function missingLinks(scenario: Scenario, model: Model): ScenarioFinding[] {
   const { domains } = model;
   const known = new Set<string>();
-  return declaredStores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
+  return declaredDatastores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
     const sites = placesOf(model, holdersOf(model, store), "site");
     if (sites.length !== 2 || known.has(sites.join()) || !hasRandomFaults(model)) return [];
     known.add(sites.join());
@@ -78,7 +81,7 @@ function missingLinks(scenario: Scenario, model: Model): ScenarioFinding[] {
  * then assumes that the monitors always have a majority.
  */
 function unstatedMonitors(scenario: Scenario, model: Model): ScenarioFinding[] {
-  return declaredStores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
+  return declaredDatastores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
     if (!spec.store?.voting.hasMonitors || store.kind !== "replicated" || store.arbitration) return [];
     const holders = holdersOf(model, store);
     const countOf = (level: string): number => placesOf(model, holders, level).length;
@@ -98,7 +101,7 @@ function unfencedFailovers({ services = {} }: Scenario): ScenarioFinding[] {
   );
 }
 
-type Located = readonly { readonly requirements: readonly Requirement[] }[];
+type Located = readonly { readonly requirements: readonly DomainRequirement[] }[];
 
 /** Returns the hosts or mirrored arrays that hold the data of `store`. */
 function holdersOf({ domains, hosts }: Model, store: Datastore): Located {

@@ -3,12 +3,12 @@
 import type { Model } from "../model/model.ts";
 import { hasObjective, type Service } from "../model/services.ts";
 import { reachableFrom } from "../scenario/compile/reach.ts";
-import { isAllOfServicesTerm } from "../scenario/compile/services/calls.ts";
+import { needsAllListedServices } from "../scenario/compile/services/calls.ts";
 import { isPodServiceName } from "../scenario/load/imported-names.ts";
-import type { ImportedValues } from "../scenario/load/imported-values.ts";
+import type { EstateValueLookup } from "../scenario/load/imported-values.ts";
 import { sum } from "../statistics/sum.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { onlyDatabaseAmong } from "./only-database.ts";
+import { groupByKey } from "../text/format/grouped.ts";
+import { servicesOfSoleDatabase } from "./only-database.ts";
 import { toWarning, type Warning } from "./warning.ts";
 
 /** The lower and upper bounds of a service's downtime per year, in seconds. */
@@ -22,10 +22,10 @@ const DOWNTIME_MIN = 1;
  * services, it checks the service with the most downtime. `downtimes` holds each service's mean downtime in
  * seconds per year.
  */
-export function keyServiceCallWarnings(
+export function entryOrSloServiceCallWarnings(
   model: Model,
   downtimes: readonly number[],
-  imported?: () => ImportedValues | undefined,
+  imported?: () => EstateValueLookup | undefined,
 ): Warning[] {
   if (downtimes.length === 0 || !model.services.some(({ calls }) => calls)) return [];
   const leading = model.services.flatMap((service, i) =>
@@ -40,7 +40,7 @@ export function uncertainCallWarnings(
   model: Model,
   downtimes: readonly number[],
   reported: readonly number[],
-  imported: ImportedValues | undefined,
+  imported: EstateValueLookup | undefined,
 ): Warning[] {
   const { services } = model;
   const boundsOf = downtimeWithoutAssumed(services, downtimes);
@@ -68,13 +68,13 @@ export function uncertainCallWarnings(
     .flatMap((root) => {
       const reached = [...reachableFrom([root], (each) => requiredBy(services[each]))];
       const calls = reached.flatMap((each) => uncertain[each]);
-      const database = onlyDatabaseAmong(model, reached, imported);
+      const database = servicesOfSoleDatabase(model, reached, imported);
       // `certain` holds the services that the root requires without relying on any inferred or assumed call.
       // Making a call to one of them optional saves no downtime.
       const certain = reachableFrom([root], (each) =>
         requiredBy(services[each]).filter((other) => !uncertain[each].some(({ callee }) => callee === other)),
       );
-      const [[callee, same] = []] = grouped(calls, (call) => call.callee)
+      const [[callee, same] = []] = groupByKey(calls, (call) => call.callee)
         .filter(([each]) => !certain.has(each) && !database.includes(each) && downtimes[each] >= DOWNTIME_MIN)
         .sort(([a], [b]) => added[b] - added[a]);
       const { name } = services[root];
@@ -125,7 +125,7 @@ function downtimeWithoutAssumed(
     const needed = neededBy(service);
     const kept = needed.map((other): DowntimeBounds => (assumed.includes(other) ? [0, 0] : boundsOf(other)));
     const saved = sum(needed.map((other, i) => downtimes[other] - kept[i][0]));
-    const isSeries = terms.every(isAllOfServicesTerm) && !failsItself && cycleLead === undefined;
+    const isSeries = terms.every(needsAllListedServices) && !failsItself && cycleLead === undefined;
     const most = isSeries && saved > 0 ? Math.min(total, sum(kept.map(([, each]) => each))) : total;
     const least = Math.max(0, total - saved, ...(isSeries ? kept.map(([each]) => each) : []));
     const bounds = [

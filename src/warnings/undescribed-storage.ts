@@ -3,7 +3,7 @@ import type { Cluster } from "../model/clusters.ts";
 import type { Model } from "../model/model.ts";
 import { transitiveDependencies } from "../model/structure/terms.ts";
 import { hostsOnUndescribedStorage } from "../model/structure/undescribed-storage.ts";
-import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
+import { ancestorDomainsOf } from "../scenario/compile/domains/domain-graph.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
 import { isManagementPlaneName } from "../scenario/schema/management.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -29,7 +29,7 @@ export function undescribedStorageWarnings({ legacy }: ResolvedScenario, model: 
       ),
     );
     const enclosing = [
-      ...new Set([...direct].flatMap((domain) => [domain, ...ancestorsOf(domains, domain)])),
+      ...new Set([...direct].flatMap((domain) => [domain, ...ancestorDomainsOf(domains, domain)])),
     ];
     const ofKind = (kind: string): number[] => enclosing.filter((domain) => domains[domain].level === kind);
     const kind = LOCATIONS.find((each) => ofKind(each).length > 1);

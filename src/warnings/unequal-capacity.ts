@@ -3,7 +3,7 @@
  * another.
  */
 import type { Model } from "../model/model.ts";
-import { workersOf } from "../model/structure/host-roles.ts";
+import { workerHostsOf } from "../model/structure/host-roles.ts";
 import { toWarning, type Warning } from "./warning.ts";
 
 interface Hardware {
@@ -38,7 +38,7 @@ export function siteCapacity(model: Model): SiteCapacity {
   const installed = { hosts: 0, cores: 0, memory_bytes: 0 };
   const usable = { ...installed };
   for (const cluster of model.clusters.filter(({ instances }) => instances.length > 0)) {
-    const workers = new Set(workersOf(model, cluster));
+    const workers = new Set(workerHostsOf(model, cluster));
     for (const host of cluster.hosts) {
       const { cores, memory, reserved, nestedIn } = model.hosts[host];
       if (nestedIn !== undefined || (!workers.has(host) && cluster.witnesses?.includes(host))) continue;

@@ -3,11 +3,11 @@
  * far less often than real ones, so they stay apart and their service's availability is overestimated.
  */
 import type { Model } from "../model/model.ts";
-import type { Part } from "../model/services.ts";
+import type { ComponentRef } from "../model/services.ts";
 import type { Scenario } from "../scenario/index.ts";
-import { grouped } from "../text/format/grouped.ts";
-import { VmMoves } from "./kubernetes/vm-moves.ts";
-import { pathsOfGroups } from "./placement.ts";
+import { groupByKey } from "../text/format/grouped.ts";
+import { NodeVmMoveAnalyzer } from "./kubernetes/vm-moves.ts";
+import { instanceGroupPaths } from "./placement.ts";
 import {
   minMembersLostToFail,
   type RedundantGroup,
@@ -23,7 +23,7 @@ const MEETING_MAX = 3;
 
 export function missingAntiAffinityWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   if (scenario.only === "script") return [];
-  const moves = new VmMoves(model);
+  const moves = new NodeVmMoveAnalyzer(model);
   const groupOf = (vm: number): number => model.instances[vm].group;
   const ruled = new Set(model.rules.flatMap(({ kind, instances }) => (kind === "pin" ? [] : instances)));
 
@@ -40,8 +40,8 @@ export function missingAntiAffinityWarnings(scenario: Scenario, model: Model): S
     const movers = vms.filter((vm) => vms.some((other) => canJoin(vm, other)));
     return movers.length === 0 ? [] : [{ name: redundant.name, group: groupOf(movers[0]) }];
   });
-  const paths = pathsOfGroups(scenario, model);
-  return grouped(exposed, ({ group }) => model.groups[group].cluster).map(([, same]) => ({
+  const paths = instanceGroupPaths(scenario, model);
+  return groupByKey(exposed, ({ group }) => model.groups[group].cluster).map(([, same]) => ({
     code: "apart-without-rule",
     parts: [...new Set(same.map(({ name }) => name))],
     path: paths[same[0].group],
@@ -63,7 +63,7 @@ function vmsThatStartApart(model: Model, redundant: RedundantGroup): number[] {
 }
 
 /** Returns the VM that `part` is or runs in. Pods are left out, because another warning covers them. */
-function vmOf({ hosts, instances, groups }: Model, { kind, index }: Part): number | undefined {
+function vmOf({ hosts, instances, groups }: Model, { kind, index }: ComponentRef): number | undefined {
   if (kind === "host") return hosts[index].nestedIn;
   return kind === "instance" && groups[instances[index].group].workload === undefined ? index : undefined;
 }

@@ -1,7 +1,7 @@
 /** Warns about failure domains that have no effect on the results. */
 import type { Model } from "../model/model.ts";
 import { linkAndVoterDomains } from "../model/sites.ts";
-import { ancestorsOf } from "../scenario/compile/domains/domain-graph.ts";
+import { ancestorDomainsOf } from "../scenario/compile/domains/domain-graph.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
 import { isMap } from "../scenario/paths.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -37,7 +37,10 @@ function neededDomains({ domains, hosts, stores, services, commonCauses }: Model
     ...commonCauses.flatMap(({ trigger }) => (trigger?.owner === "domain" ? trigger.subjects : [])),
   ];
   const distinct = new Set(direct);
-  return new Set([...distinct, ...[...distinct].flatMap((domain) => [...ancestorsOf(domains, domain)])]);
+  return new Set([
+    ...distinct,
+    ...[...distinct].flatMap((domain) => [...ancestorDomainsOf(domains, domain)]),
+  ]);
 }
 
 /** Returns all words in the string values of a scenario, except those under the keys `kind` and `between`. */

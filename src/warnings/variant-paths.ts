@@ -1,7 +1,7 @@
 /** Warns about the paths of a variant that are valid, but probably misspelled. */
 import { compile, ScenarioError } from "../scenario/index.ts";
 import { type ResolvedScenario, readWithOverrides } from "../scenario/load/load.ts";
-import { type KeyPath, parsePath, pathText, valueAt } from "../scenario/paths.ts";
+import { formatKeyPath, type KeyPath, parseKeyPath, valueAt } from "../scenario/paths.ts";
 import { type SuspectSettingEffect, suspectSettingEffect } from "./setting-effects.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
@@ -16,12 +16,12 @@ export function mistypedVariantPathWarnings(resolved: ResolvedScenario): Scenari
   if (variant === undefined || variantChanges === undefined || legacy !== undefined) return [];
   const { changes, base } = variantChanges;
   return Object.entries(changes).flatMap(([text, value]): ScenarioFinding[] => {
-    const path = parsePath(text);
+    const path = parseKeyPath(text);
     // Most changes set a key that the baseline already has. Skipping them avoids parsing the scenario a
     // second time.
     if (valueAt(base, path) !== undefined) return [];
     const related = Object.keys(changes).filter(
-      (other) => other === text || sharesNewEntry(base, path, parsePath(other)),
+      (other) => other === text || sharesNewEntry(base, path, parseKeyPath(other)),
     );
     const without = withoutChanges(resolved, related);
     const effect = without && suspectSettingEffect(without, text, value);
@@ -52,7 +52,7 @@ function isSuspect(
   changes: number,
 ): boolean {
   if (effect !== "adds") return true;
-  const isPartial = changes === 1 && path.length > parsePath(parent).length + 1;
+  const isPartial = changes === 1 && path.length > parseKeyPath(parent).length + 1;
   const stem = (name: string): string => name.replace(/[-_]?\d+$/, "");
   return isPartial || (near !== undefined && stem(near) !== stem(entry));
 }
@@ -62,7 +62,7 @@ function withoutChanges(
   { asWritten, variant = "" }: ResolvedScenario,
   paths: readonly string[],
 ): ResolvedScenario | undefined {
-  const removals = paths.map((path) => [pathText(["variants", variant, path]), null]);
+  const removals = paths.map((path) => [formatKeyPath(["variants", variant, path]), null]);
   try {
     return readWithOverrides(asWritten, { ...asWritten.overrides, ...Object.fromEntries(removals) });
   } catch (error) {

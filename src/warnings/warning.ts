@@ -4,11 +4,11 @@
  */
 import type { KeyPath } from "../scenario/paths.ts";
 import {
-  messageOf,
+  formatWarningMessage,
   WARNING_CATALOG,
+  type WarningCategory,
   type WarningCode,
   type WarningFinding,
-  type WarningKind,
 } from "./catalog.ts";
 
 export interface Warning {
@@ -46,15 +46,15 @@ export function toWarning(finding: WarningFinding): Warning {
   const stored = Object.entries(figures ?? {}).flatMap(([key, value]) =>
     value === undefined ? [] : [[key, Number.isFinite(value) ? value : String(value)]],
   );
-  return { code, parts, figures: Object.fromEntries(stored), message: messageOf(finding) };
+  return { code, parts, figures: Object.fromEntries(stored), message: formatWarningMessage(finding) };
 }
 
 /**
  * Returns the category of a warning, or undefined if its code is unknown because a later release of quorate
  * wrote it.
  */
-export function kindOf({ code }: Warning): WarningKind | undefined {
-  return (Object.keys(WARNING_CATALOG) as WarningKind[]).find((kind) =>
+export function warningCategoryOf({ code }: Warning): WarningCategory | undefined {
+  return (Object.keys(WARNING_CATALOG) as WarningCategory[]).find((kind) =>
     Object.hasOwn(WARNING_CATALOG[kind], code),
   );
 }
@@ -69,7 +69,7 @@ export function withVariantLabel(warning: Warning, variant: string): Warning {
 }
 
 /** Returns `file:line:column path: message`, or the message alone if the warning has no location. */
-export function warningLine({ location, message }: Warning): string {
+export function formatWarningLine({ location, message }: Warning): string {
   if (location === undefined) return message;
   const { file, line, column, path } = location;
   return `${file}:${line}:${column} ${path}: ${message}`;

@@ -6,36 +6,39 @@
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
-import { outageRecordNotes } from "../scenario/load/outage-record.ts";
+import { scenarioOutageLogNotes } from "../scenario/load/outage-record.ts";
 import { locateDiagnostic, type Problem } from "../scenario/load/problems.ts";
 import { valueAt } from "../scenario/paths.ts";
-import { managementDefaults } from "../scenario/schema/management.ts";
-import { firstSoftwareDefaultPath, withPlatformSoftware } from "../scenario/schema/platform-software.ts";
+import { managementPlaneDefaults } from "../scenario/schema/management.ts";
+import {
+  firstPathUsingSoftwareDataSet,
+  withSoftwareFailureModes,
+} from "../scenario/schema/platform-software.ts";
 import { ambiguousNeedWarnings } from "./ambiguous-needs.ts";
 import { restartBlockingRuleWarnings } from "./assumed-keep-apart.ts";
 import { noFailoverMemoryWarnings, selfHostedManagementWarnings } from "./failover.ts";
-import { guessedScopeWarnings, unknownManagerNeedWarnings } from "./failover-managers.ts";
+import { guessedFailureScopeWarnings, unstatedFailoverNeedWarnings } from "./failover-managers.ts";
 import { guessedQuorumKindWarnings } from "./guessed-quorums.ts";
 import {
-  frequentChangeWarnings,
+  frequentRolloutWarnings,
   longRepairWarnings,
   noFailureDomainWarnings,
   noServiceWarnings,
 } from "./implausible.ts";
 import { unknownGapWarnings } from "./import-gaps.ts";
-import { indirectReferenceWarnings } from "./indirect-references.ts";
+import { misleadingReferenceWarnings } from "./indirect-references.ts";
 import { ineffectiveFaultWarnings } from "./ineffective-faults.ts";
-import { convergingReplicaWarnings } from "./kubernetes/converging-replicas.ts";
-import { podClustersOf } from "./kubernetes/pod-clusters.ts";
+import { replicaColocationRiskWarnings } from "./kubernetes/converging-replicas.ts";
+import { clustersWithWorkloads } from "./kubernetes/pod-clusters.ts";
 import { staleLabelWarnings } from "./kubernetes/stale-labels.ts";
 import { daemonSetViaServiceWarnings, startCycleWarnings } from "./kubernetes/start-cycles.ts";
 import {
-  blockingBudgetWarnings,
-  fullTopologyWarnings,
-  rescheduledVolumeWarnings,
-  unreleasedPodWarnings,
+  blockingDisruptionBudgetWarnings,
+  noFreeTopologyDomainWarnings,
+  podStuckOnFailedNodeWarnings,
+  volumeIgnoredByRecoveryWarnings,
 } from "./kubernetes/stuck-pods.ts";
-import { lateFailureWarnings } from "./late-failures.ts";
+import { hardlyOccurringFailureWarnings } from "./late-failures.ts";
 import { failoverOverloadWarnings } from "./overload/overload.ts";
 import {
   controlPlaneHostWarnings,
@@ -46,18 +49,18 @@ import {
 import { platformShortfallWarnings } from "./platform-needs.ts";
 import { unstretchedReplicaWarnings } from "./stretched-storage.ts";
 import { twoMemberQuorumWarnings } from "./two-member-quorums.ts";
-import { twoSiteWarnings } from "./two-sites.ts";
+import { twoSiteOmissionWarnings } from "./two-sites.ts";
 import { undescribedStorageWarnings } from "./undescribed-storage.ts";
 import { unpairedDependencyWarnings } from "./unpaired.ts";
 import { missingAntiAffinityWarnings } from "./unruled-vms.ts";
 import { unusedDomainWarnings } from "./unused-domains.ts";
 import { mistypedVariantPathWarnings } from "./variant-paths.ts";
 import {
+  formatWarningLine,
   type ScenarioFinding,
   toWarning,
   type Warning,
   type WarningLocation,
-  warningLine,
 } from "./warning.ts";
 
 /**
@@ -70,7 +73,7 @@ export interface ScenarioWarning extends Warning, Problem {
 /**
  * Returns the warnings about a scenario in file order, with those from an included file last. `model` is the
  * compiled scenario. To skip the slow checks, pass the `structural` findings of another model with the same
- * `structureKey`.
+ * `modelStructureKey`.
  */
 export function scenarioWarnings(
   resolved: ResolvedScenario,
@@ -89,7 +92,7 @@ export function scenarioWarnings(
       (a, b) =>
         Number(a.included ?? false) - Number(b.included ?? false) || a.line - b.line || a.column - b.column,
     );
-  return [...new Map(warnings.map((warning) => [warningLine(warning), warning])).values()];
+  return [...new Map(warnings.map((warning) => [formatWarningLine(warning), warning])).values()];
 }
 
 /**
@@ -123,14 +126,14 @@ export function structuralFindings(scenario: Scenario, model: Model): Structural
       ...shortages,
       ...failoverOverloadWarnings(model, shortages),
     ],
-    pods: podClustersOf(scenario, model).flatMap((pods) => [
-      ...convergingReplicaWarnings(model, pods),
+    pods: clustersWithWorkloads(scenario, model).flatMap((pods) => [
+      ...replicaColocationRiskWarnings(model, pods),
       ...staleLabelWarnings(scenario, model, pods),
-      ...blockingBudgetWarnings(model, pods),
-      ...fullTopologyWarnings(model, pods),
+      ...blockingDisruptionBudgetWarnings(model, pods),
+      ...noFreeTopologyDomainWarnings(model, pods),
       ...daemonSetViaServiceWarnings(model, pods),
       ...startCycleWarnings(model, pods),
-      ...unreleasedPodWarnings(model, pods),
+      ...podStuckOnFailedNodeWarnings(model, pods),
     ]),
   };
 }
@@ -148,30 +151,30 @@ function findingsIn(
     ...missingAntiAffinityWarnings(resolved.scenario, model),
     ...selfHostedManagementWarnings(model),
     ...longRepairWarnings(resolved.scenario),
-    ...frequentChangeWarnings(resolved.scenario),
+    ...frequentRolloutWarnings(resolved.scenario),
     ...noServiceWarnings(resolved),
     ...noFailureDomainWarnings(model),
     ...unreservedSpareWarnings(resolved, model),
     ...twoMemberQuorumWarnings(resolved.scenario, model),
     ...guessedQuorumKindWarnings(resolved, model),
-    ...unknownManagerNeedWarnings(model),
-    ...guessedScopeWarnings(resolved, model),
+    ...unstatedFailoverNeedWarnings(model),
+    ...guessedFailureScopeWarnings(resolved, model),
     ...unusedDomainWarnings(resolved, model),
     ...ineffectiveFaultWarnings(resolved, model),
-    ...lateFailureWarnings(resolved.scenario, model),
-    ...indirectReferenceWarnings(resolved.scenario, model),
+    ...hardlyOccurringFailureWarnings(resolved.scenario, model),
+    ...misleadingReferenceWarnings(resolved.scenario, model),
     ...unpairedDependencyWarnings(resolved.scenario),
     ...unknownGapWarnings(resolved),
     ...ambiguousNeedWarnings(resolved),
     ...unstretchedReplicaWarnings(resolved, model),
-    ...twoSiteWarnings(resolved, model),
+    ...twoSiteOmissionWarnings(resolved, model),
     ...undescribedStorageWarnings(resolved, model),
     ...structural.pods,
-    ...rescheduledVolumeWarnings(resolved, model),
+    ...volumeIgnoredByRecoveryWarnings(resolved, model),
     ...logWithRandomFailures(resolved, model),
     ...impliedPlatformSoftware(resolved),
     ...(resolved.legacy?.warnings ?? []).map(({ message, path, atKey }) => note(message, path, atKey)),
-    ...(resolved.record ? outageRecordNotes(resolved.record) : []).map((text) => note(text, ["script"])),
+    ...(resolved.record ? scenarioOutageLogNotes(resolved.record) : []).map((text) => note(text, ["script"])),
   ];
 }
 
@@ -186,9 +189,9 @@ function logWithRandomFailures({ record }: ResolvedScenario, { processes }: Mode
 }
 
 function impliedPlatformSoftware({ written, legacy }: ResolvedScenario): ScenarioFinding[] {
-  const path = firstSoftwareDefaultPath(written);
+  const path = firstPathUsingSoftwareDataSet(written);
   if (path === undefined || legacy !== undefined || written.platformSoftware !== undefined) return [];
-  const { services, domains } = withPlatformSoftware(managementDefaults(written), written);
+  const { services, domains } = withSoftwareFailureModes(managementPlaneDefaults(written), written);
   const planes = Object.keys(services ?? {}).filter((name) => valueAt(services, [name, "failures"]));
   const parts = [...planes, ...Object.keys(domains ?? {})];
   return parts.length === 0 ? [] : [{ code: "implied-platform-software", parts, path }];

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { examples } from "../../src/cli/starters/examples.ts";
+import { bundledExamples } from "../../src/cli/starters/examples.ts";
 import { loadScenario } from "../../src/index.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -26,7 +26,7 @@ test("--example without a name lists every bundled scenario in the current forma
 });
 
 test("a scenario that reads other files loads from its copy", async () => {
-  const readingFiles = examples().filter(({ text }) => /^[^#\n]*\b(include|file):/m.test(text));
+  const readingFiles = bundledExamples().filter(({ text }) => /^[^#\n]*\b(include|file):/m.test(text));
   expect(readingFiles.map(({ name }) => name)).toContain("trace-bootstrap");
   for (const { name } of readingFiles) {
     mkdirSync(inFolder(name));

@@ -4,7 +4,7 @@ import { parseHTML } from "linkedom";
 import { beforeEach, expect, test, vi } from "vitest";
 import type { PlaygroundPageData } from "../../src/playground/contents.ts";
 import { PlaygroundSimulator } from "../../src/playground/simulator.ts";
-import { IncidentNarrative } from "../../src/report/narrative/incident-narrative.ts";
+import { IncidentNarrator } from "../../src/report/narrative/incident-narrative.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
@@ -53,7 +53,7 @@ ciTest(
     expect(history.branch).toBeDefined();
     const simulator = new PlaygroundSimulator(written);
     simulator.begin(history);
-    const outage = new IncidentNarrative(simulator.record(0, Infinity).events).outages.find(
+    const outage = new IncidentNarrator(simulator.record(0, Infinity).events).outages.find(
       ({ from }) => from > at,
     )!;
     const { stdout } = await quorate(["replay", "run", "--worst", "most", "--json"], inFolder());

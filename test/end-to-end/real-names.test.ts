@@ -2,9 +2,9 @@
 
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
-import { CATALOG } from "../../src/analysis/advise/catalog/index.ts";
-import { siteViewOf } from "../../src/analysis/advise/catalog/site.ts";
-import { SiteDesign } from "../../src/analysis/advise/design.ts";
+import { CHANGE_CATALOG } from "../../src/analysis/advise/catalog/index.ts";
+import { catalogViewOf } from "../../src/analysis/advise/catalog/site.ts";
+import { PatchedDesign } from "../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../src/scenario/index.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -18,8 +18,8 @@ const importAll = (...flags: string[]) =>
   quorate(["import", ".", "-q", "-n", "2", "--method", "plain", ...flags], inFolder());
 
 function commands(): string {
-  const site = siteViewOf(SiteDesign.baseline(loadScenario(inFolder("scenario.yaml"))));
-  return CATALOG.flatMap((entry) => entry.propose(site).map(({ setting }) => setting.text)).join("\n");
+  const site = catalogViewOf(PatchedDesign.baseline(loadScenario(inFolder("scenario.yaml"))));
+  return CHANGE_CATALOG.flatMap((entry) => entry.propose(site).map(({ setting }) => setting.text)).join("\n");
 }
 
 beforeEach(async () => {

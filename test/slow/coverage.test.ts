@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { availabilityInterval } from "../../src/statistics/availability.ts";
+import { unavailabilityInterval } from "../../src/statistics/availability.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { simulate, unavailability } from "../support/simulate.ts";
 import { binomial, tailUnavailability } from "../validation/oracles/k-of-n.ts";
@@ -43,7 +43,7 @@ services:
   let covered = 0;
   for (let run = 0; run < RUNS; run++) {
     const sample = Float64Array.from(observations.slice(run * REPLICATIONS, (run + 1) * REPLICATIONS));
-    const { lower, upper } = availabilityInterval(sample, CONFIDENCE);
+    const { lower, upper } = unavailabilityInterval(sample, CONFIDENCE);
     if (lower <= exact && exact <= upper) covered++;
   }
   reportMeasurement(

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Simulation } from "../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
-import { importanceFor } from "../../src/metrics/estimates/importance.ts";
+import { componentImportanceRows } from "../../src/metrics/estimates/importance.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 
 const FILE = "scenarios/opencenter-vsphere.yaml";
@@ -54,7 +54,7 @@ test("the downtime saved by a perfect storage array equals, to a second a year, 
   const baseline = simulated();
   const without = simulated({ "domains.array.failures": "none" });
   for (const service of baseline.services.keys()) {
-    const array = importanceFor(service, baseline, 0.95).find(({ part }) => part === "array");
+    const array = componentImportanceRows(service, baseline, 0.95).find(({ part }) => part === "array");
     const saved = array?.saved_s_per_year ?? 0;
     const difference = downtimePerYear(baseline, service) - downtimePerYear(without, service);
     expect(saved).toBeGreaterThan(60);

@@ -5,10 +5,10 @@
  */
 import { expect, test } from "vitest";
 import { compareVariants } from "../../src/analysis/compare/comparison.ts";
-import { scalePlan } from "../../src/engine/rare-events/branch-plan.ts";
+import { scaleBranchPlan } from "../../src/engine/rare-events/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../src/metrics/estimates/estimate.ts";
-import { downtimeSavedBy } from "../../src/metrics/estimates/importance.ts";
+import { downtimeSavedIfNeverFailing } from "../../src/metrics/estimates/importance.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
 import type { Estimate } from "../../src/text/format/format.ts";
@@ -38,7 +38,7 @@ function intervalsOf(records: readonly RunAccumulator[]): Named[] {
       [`${i} ${name} outages`, metrics.outages_per_year],
       ...importance
         .slice(0, PARTS)
-        .map((row): Named => [`${i} ${name} without ${row.part}`, downtimeSavedBy(row)]),
+        .map((row): Named => [`${i} ${name} without ${row.part}`, downtimeSavedIfNeverFailing(row)]),
     ]),
   );
   const differences = compareVariants(records, 0.95).map(
@@ -54,7 +54,7 @@ function intervalsOf(records: readonly RunAccumulator[]): Named[] {
 function coverage(models: readonly Model[], runs: number, branchFraction: number): Map<string, number> {
   const variants = models.map((model) => {
     const { simulation, plan } = runPilotInProcess(model, "intervals");
-    return { model, simulation, plan: scalePlan(plan, branchFraction) };
+    return { model, simulation, plan: scaleBranchPlan(plan, branchFraction) };
   });
   const byName = new Map<string, Estimate[]>();
   for (let run = 0; run < runs; run++) {

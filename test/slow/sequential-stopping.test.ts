@@ -4,12 +4,12 @@
  * scenario, whose mean is their true value. Each run starts with the minimum number of replications.
  */
 import { expect, test } from "vitest";
-import { scalePlan } from "../../src/engine/rare-events/branch-plan.ts";
+import { scaleBranchPlan } from "../../src/engine/rare-events/branch-plan.ts";
 import { REPLICATIONS_MIN } from "../../src/engine/rare-events/tuning.ts";
 import { extendForPrecision } from "../../src/runner/pilot.ts";
 import { DEFAULT_PRECISION_GOAL, type RunSizePlan } from "../../src/runner/precision.ts";
 import { compile, loadScenario, parseScenario } from "../../src/scenario/index.ts";
-import { availabilityInterval } from "../../src/statistics/availability.ts";
+import { unavailabilityInterval } from "../../src/statistics/availability.ts";
 import { reportMeasurement } from "../support/measurements.ts";
 import { runPilotInProcess } from "../support/pilot.ts";
 import { mean } from "../support/simulate.ts";
@@ -27,7 +27,7 @@ const RUNS = 10_000;
 function sharesOf(variant: string): number[][] {
   const model = compile(parseScenario(loadScenario(FILE).source.text, FILE, {}, {}, variant));
   const { simulation, plan: full, scale } = runPilotInProcess(model, "going on");
-  const plan = scalePlan(full, scale);
+  const plan = scaleBranchPlan(full, scale);
   const replications: Float64Array[] = [];
   for (let events = 0; events < EVENTS; simulation.take()) {
     events += simulation.run("going on", replications.length, plan);
@@ -51,7 +51,7 @@ function runOf(pool: readonly number[][], uniform: () => number): Float64Array[]
     );
     plan = extendForPrecision(
       plan,
-      shares.map((serviceShares) => availabilityInterval(serviceShares, 0.95)),
+      shares.map((serviceShares) => unavailabilityInterval(serviceShares, 0.95)),
     );
     if (plan.replications === drawn.length) return shares;
   }
@@ -61,7 +61,7 @@ function expectCoverage(variant: string): void {
   const pool = sharesOf(variant);
   const uniform = uniforms(variant);
   const runs = Array.from({ length: RUNS }, () =>
-    runOf(pool, uniform).map((serviceShares) => availabilityInterval(serviceShares, 0.95)),
+    runOf(pool, uniform).map((serviceShares) => unavailabilityInterval(serviceShares, 0.95)),
   );
   const truths = pool.map(mean);
   const coverage = truths.map(

@@ -1,10 +1,10 @@
 /** The harness for scripted tests. A drill is a scenario with a script, and reports its outcome by name. */
-import { PHASES } from "../../src/engine/attribution/phases.ts";
+import { RECOVERY_PHASES } from "../../src/engine/attribution/phases.ts";
 import { FaultInjector } from "../../src/engine/fault-injector.ts";
 import { Simulation } from "../../src/engine/simulation.ts";
-import { withInjectionPoints } from "../../src/model/injection/injection-points.ts";
+import { withInjectableFailures } from "../../src/model/injection/injection-points.ts";
 import type { Model } from "../../src/model/model.ts";
-import { partNames } from "../../src/model/parts.ts";
+import { allComponentNames } from "../../src/model/parts.ts";
 import { LOSSY_RECOVERIES } from "../../src/model/service-data.ts";
 import { modelFor, rowsOf } from "./simulate.ts";
 
@@ -41,9 +41,9 @@ export class Drill {
   /** Starts `scenario`, which is YAML text, with the entries of `script` as its only faults. */
   constructor(scenario: string, script: readonly string[]) {
     this.model = modelFor(`${scenario}\nonly: script\nscript: [${script.join(", ")}]`, {
-      change: withInjectionPoints,
+      change: withInjectableFailures,
     });
-    this.names = partNames(this.model).map((name) => name.slice(name.indexOf("/") + 1));
+    this.names = allComponentNames(this.model).map((name) => name.slice(name.indexOf("/") + 1));
     this.simulation = new Simulation(this.model, {
       checked: true,
       conditions: true,
@@ -97,7 +97,7 @@ export class Drill {
     return this.rowsFor(outages.service, service).map((row) => {
       const steps = [...chains.outage.keys()].filter((at) => chains.outage[at] === outages.outage[row]);
       const incidents = new Set(steps.map((at) => chains.incident[at]));
-      const phases = PHASES.map((phase) => [phase, rounded(outages[`${phase}_s`][row])] as const);
+      const phases = RECOVERY_PHASES.map((phase) => [phase, rounded(outages[`${phase}_s`][row])] as const);
       return {
         start: rounded(outages.start_s[row]),
         duration: rounded(outages.duration_s[row]),

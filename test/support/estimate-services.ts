@@ -5,10 +5,10 @@ import { RunAccumulator, summarizeModel } from "../../src/metrics/accumulators/r
 import { estimateRun } from "../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../src/metrics/estimates/result.ts";
 import type { Model } from "../../src/model/model.ts";
-import { uncertaintyOf } from "../../src/model/uncertainty/uncertain-parameters.ts";
+import { parameterUncertaintyOf } from "../../src/model/uncertainty/uncertain-parameters.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { sampledModel } from "../../src/scenario/uncertainty/sampled-model.ts";
-import { parameterSampleOf } from "../../src/statistics/uncertainty/parameter-samples.ts";
+import { parameterSampleIndexOf } from "../../src/statistics/uncertainty/parameter-samples.ts";
 
 export type SamplingMethod = "plain" | "forced";
 
@@ -28,10 +28,10 @@ export function estimateServices(
   seed = "test",
 ): EstimatedServices {
   const model = compile(parseScenario(scenario, "test.yaml"));
-  const accumulator = new RunAccumulator(summarizeModel(model), uncertaintyOf(seed, model));
+  const accumulator = new RunAccumulator(summarizeModel(model), parameterUncertaintyOf(seed, model));
   const simulations: (Simulation | BranchingSimulation)[] = [];
   for (let replication = 0; replication < replications; replication++) {
-    const sample = model.unknowns === undefined ? 0 : parameterSampleOf(replication);
+    const sample = model.unknowns === undefined ? 0 : parameterSampleIndexOf(replication);
     const Kind = method === "plain" ? Simulation : BranchingSimulation;
     simulations[sample] ??= new Kind(sampledModel(model, seed, replication));
     simulations[sample].run(seed, replication);

@@ -3,7 +3,10 @@
 import type { BranchPlan } from "../../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../src/engine/rare-events/branching-simulation.ts";
 import { PilotPlanner } from "../../src/engine/rare-events/pilot-planner.ts";
-import { SCREENING_SEED, unluckyPlacements } from "../../src/engine/rare-events/unlucky-placements.ts";
+import {
+  PLACEMENT_SCREENING_SEED,
+  unluckyPlacements,
+} from "../../src/engine/rare-events/unlucky-placements.ts";
 import type { SimulationOptions } from "../../src/engine/simulation.ts";
 import type { Model } from "../../src/model/model.ts";
 
@@ -27,7 +30,7 @@ export function runPilotInProcess(model: Model, seed: string, options: Simulatio
   const pilot = new PilotPlanner(model);
   for (const placements of options.hostOrder === "random" ? unluckyPlacements(model) : []) {
     const statistics = placements.replications.map((replication) => {
-      simulation.run(SCREENING_SEED, replication, pilot.plan);
+      simulation.run(PLACEMENT_SCREENING_SEED, replication, pilot.plan);
       return simulation.takePilotStatistics();
     });
     pilot.addUnlucky(placements, statistics);

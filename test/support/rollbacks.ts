@@ -1,10 +1,10 @@
 import { vi } from "vitest";
 import { StateArrays } from "../../src/kernel/arrays.ts";
-import { Journal } from "../../src/kernel/journal.ts";
+import { UndoJournal } from "../../src/kernel/journal.ts";
 
 /**
  * Makes every rollback throw unless it has restored all journaled arrays, which reveals a write that was not
- * announced with `Journal.changing`. It checks the simulation that is created next. The caller must restore
+ * announced with `UndoJournal.changing`. It checks the simulation that is created next. The caller must restore
  * the mocks. Returns a function that reports the number of rollbacks so far.
  */
 export function checkRollbacks(): () => number {
@@ -12,8 +12,8 @@ export function checkRollbacks(): () => number {
   const marks: Buffer[][] = [];
   let rollbacks = 0;
   for (const type of ["float64", "int32", "uint8"] as const) {
-    const allocate = Journal.prototype[type];
-    vi.spyOn(Journal.prototype, type).mockImplementation(function (this: Journal) {
+    const allocate = UndoJournal.prototype[type];
+    vi.spyOn(UndoJournal.prototype, type).mockImplementation(function (this: UndoJournal) {
       const array = allocate.call(this);
       const bytes = Buffer.from(array.buffer, array.byteOffset, array.byteLength);
       arrays.push({

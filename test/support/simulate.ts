@@ -6,8 +6,8 @@
 import { Simulation, type SimulationOptions } from "../../src/engine/simulation.ts";
 import type { Model } from "../../src/model/model.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
-import { ColumnLog } from "../../src/tables/column-log.ts";
-import type { ColumnsOf, Table } from "../../src/tables/table.ts";
+import { TableRowCollector } from "../../src/tables/column-log.ts";
+import type { ColumnsOf, TableDefinition } from "../../src/tables/table.ts";
 import {
   ACTIVITY,
   CHAINS,
@@ -88,8 +88,8 @@ export function modelFor(
 export function rowsOf(
   simulation: Pick<Simulation, "take">,
 ): Omit<Simulated, "count" | "warmUp" | "horizon" | "events"> {
-  const batches = [...simulation.take(), new ColumnLog(LOSSES).take()];
-  const columns = <T extends Table>(table: T): ColumnsOf<T> => {
+  const batches = [...simulation.take(), new TableRowCollector(LOSSES).take()];
+  const columns = <T extends TableDefinition>(table: T): ColumnsOf<T> => {
     const batch = batches.find((candidate) => candidate.table === table.name);
     if (batch === undefined) throw new Error(`no rows of ${table.name}`);
     return Object.fromEntries(table.columns.map(({ name }, i) => [name, batch.columns[i]])) as ColumnsOf<T>;

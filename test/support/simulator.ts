@@ -1,4 +1,4 @@
-import { ColumnLog } from "../../src/tables/column-log.ts";
+import { TableRowCollector } from "../../src/tables/column-log.ts";
 import type { ColumnBatch } from "../../src/tables/table.ts";
 import {
   ACTIVITY,
@@ -15,7 +15,7 @@ import {
   ReplicationError,
   type ReplicationRunner,
   type ReplicationTask,
-  runTask,
+  runReplicationTask,
   type Simulator,
 } from "../../workers/task.ts";
 
@@ -42,13 +42,13 @@ export const STUB_MODEL = { name: "v", parts: [], levels: { names: [], of: new I
 
 /** A stub of the simulation that reports the outages that a test specifies. */
 export class StubSimulator implements Simulator {
-  readonly #totals = new ColumnLog(REPLICATIONS);
-  readonly #activity = new ColumnLog(ACTIVITY);
-  readonly #outages = new ColumnLog(OUTAGES);
-  readonly #chains = new ColumnLog(CHAINS);
-  readonly #parts = new ColumnLog(PARTS);
-  readonly #incidents = new ColumnLog(INCIDENTS);
-  readonly #degraded = new ColumnLog(DEGRADED);
+  readonly #totals = new TableRowCollector(REPLICATIONS);
+  readonly #activity = new TableRowCollector(ACTIVITY);
+  readonly #outages = new TableRowCollector(OUTAGES);
+  readonly #chains = new TableRowCollector(CHAINS);
+  readonly #parts = new TableRowCollector(PARTS);
+  readonly #incidents = new TableRowCollector(INCIDENTS);
+  readonly #degraded = new TableRowCollector(DEGRADED);
   readonly #outagesOf: (replication: number) => readonly StubOutage[];
   readonly #services: number;
   readonly #horizon: number;
@@ -101,7 +101,7 @@ export class StubSimulator implements Simulator {
       this.#parts.take(),
       this.#incidents.take(),
       this.#degraded.take(),
-      new ColumnLog(UNFORCED).take(),
+      new TableRowCollector(UNFORCED).take(),
     ];
   }
 
@@ -136,7 +136,7 @@ export class LocalRunner implements ReplicationRunner {
   async run(task: ReplicationTask): Promise<ReplicationBatch> {
     this.tasks.push(task);
     await this.#delay(task);
-    const result = runTask(this.#simulator, task);
+    const result = runReplicationTask(this.#simulator, task);
     if (!result.ok) throw new ReplicationError(result.message);
     return result.value;
   }

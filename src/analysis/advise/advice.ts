@@ -1,7 +1,7 @@
 /** The result of `quorate advise`. It is the same in run.json, in `--json` output and in the library. */
 import { z } from "zod";
-import { CHANGE_KINDS, CHANGE_STATUSES } from "../../tables/schemas/advice.ts";
-import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_FIELDS } from "../designs/figures.ts";
+import { DESIGN_CHANGE_KINDS, DESIGN_CHANGE_STATUSES } from "../../tables/schemas/advice.ts";
+import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_MANIFEST_FIELDS } from "../designs/figures.ts";
 
 const PATCH = z.record(z.string(), z.unknown());
 
@@ -54,8 +54,8 @@ const CHANGE = SAVING.extend({
   /** The `id` of the catalog entry that proposed the change. */
   entry: z.string(),
   title: z.string(),
-  kind: z.enum(CHANGE_KINDS),
-  status: z.enum(CHANGE_STATUSES),
+  kind: z.enum(DESIGN_CHANGE_KINDS),
+  status: z.enum(DESIGN_CHANGE_STATUSES),
   /** The number of recommended changes that were already applied when this saving was measured. */
   after_steps: z.int().nonnegative(),
   /** The root causes whose downtime falls most. */
@@ -140,7 +140,7 @@ const SLO_SET = SAVING.extend({
 });
 
 export const ADVICE_MANIFEST = z.object({
-  ...SEARCH_FIELDS,
+  ...SEARCH_MANIFEST_FIELDS,
   command: z.literal("advise"),
   /** Whether the scenario has uncertain parameters, which the confirmed intervals then include. */
   has_unknowns: z.boolean(),

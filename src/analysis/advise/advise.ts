@@ -2,14 +2,14 @@
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
-import { scenarioError } from "../../scenario/load/problems.ts";
-import type { RealNames } from "../../scenario/real-names.ts";
+import { errorFromDiagnostics } from "../../scenario/load/problems.ts";
+import type { RealObjectsByCluster } from "../../scenario/real-names.ts";
 import { ADVICE } from "../../tables/tables.ts";
-import { runSearch, type SearchRequest } from "../designs/store.ts";
+import { runAndStoreSearch, type SearchRequest } from "../designs/store.ts";
 import type { Advice } from "./advice.ts";
-import { advisedFiles } from "./advised-scenario.ts";
-import { SiteDesign } from "./design.ts";
-import { type SearchOptions, searchForAdvice } from "./search.ts";
+import { advisedScenarioFileTexts } from "./advised-scenario.ts";
+import { PatchedDesign } from "./design.ts";
+import { type AdviceSearchOptions, searchForAdvice } from "./search.ts";
 import { type AdviceBody, summarizeAdvice } from "./summary.ts";
 import { adviceRows } from "./table.ts";
 
@@ -17,15 +17,18 @@ import { adviceRows } from "./table.ts";
  * Returns the baseline design for the search. Throws a ScenarioError if `advise` does not support the
  * scenario.
  */
-export function baselineDesignForAdvice(resolved: ResolvedScenario, realNames?: RealNames): SiteDesign {
+export function baselineDesignForAdvice(
+  resolved: ResolvedScenario,
+  realNames?: RealObjectsByCluster,
+): PatchedDesign {
   const refusal = (key: string | undefined, message: string): Error =>
-    scenarioError(resolved.source, [{ path: key ? [key] : [], message, atKey: true }]);
+    errorFromDiagnostics(resolved.source, [{ path: key ? [key] : [], message, atKey: true }]);
   if (resolved.legacy !== undefined)
     throw refusal(
       "name",
       `advice needs the current scenario format; upgrade the file with "quorate convert"`,
     );
-  const design = SiteDesign.baseline(resolved, realNames);
+  const design = PatchedDesign.baseline(resolved, realNames);
   if (resolved.scenario.services === undefined || design.model.services.length === 0)
     throw refusal(undefined, 'the scenario has no services to advise on; add one under "services"');
   if (isScriptOnly(design.model))
@@ -40,12 +43,12 @@ export function baselineDesignForAdvice(resolved: ResolvedScenario, realNames?: 
  * Searches for advice on `baseline`. An interrupted search returns its findings so far. If it has none, any
  * earlier result in the results folder is kept.
  */
-export async function adviseOn(
-  baseline: SiteDesign,
-  request: SearchRequest & SearchOptions,
+export async function runAndStoreAdviceSearch(
+  baseline: PatchedDesign,
+  request: SearchRequest & AdviceSearchOptions,
 ): Promise<Advice> {
   const scenario = describeScenarioForRun(baseline.resolved, baseline.model);
-  return runSearch(
+  return runAndStoreSearch(
     { command: "advise", table: ADVICE, scenario, real_names: baseline.realNames },
     request,
     async (pool) => {
@@ -54,7 +57,10 @@ export async function adviseOn(
       if (!hasFindings({ ...body, interrupted: request.signal?.aborted ?? false })) return { body };
       return {
         body,
-        stored: { rows: adviceRows(body, scenario.name), files: advisedFiles(findings, baseline) },
+        stored: {
+          rows: adviceRows(body, scenario.name),
+          files: advisedScenarioFileTexts(findings, baseline),
+        },
       };
     },
   );

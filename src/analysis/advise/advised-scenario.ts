@@ -1,17 +1,17 @@
 /** Writes advised.yaml, which is the user's scenario with the recommended changes applied. */
-import { ADVISED_FILE, ADVISED_LOG_FILE } from "../../storage/run-folder.ts";
-import { scenarioFiles } from "../designs/scenario-files.ts";
-import type { SiteDesign } from "./design.ts";
-import type { SearchFindings } from "./findings.ts";
+import { ADVISED_OUTAGE_LOG_FILE, ADVISED_SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { scenarioAndOutageLogTexts } from "../designs/scenario-files.ts";
+import type { PatchedDesign } from "./design.ts";
+import type { AdviceSearchState } from "./findings.ts";
 import { patchBetween } from "./patch.ts";
 
 /** Returns the contents of advised.yaml and of any outage log that it refers to, keyed by file name. */
-export function advisedFiles(
-  { plan, sloSets, fewerHosts }: SearchFindings,
-  baseline: SiteDesign,
+export function advisedScenarioFileTexts(
+  { plan, sloSets, fewerHosts }: AdviceSearchState,
+  baseline: PatchedDesign,
 ): Map<string, string> {
   const advised = plan.at(-1)?.after ?? baseline;
-  const named: [string, SiteDesign | undefined][] = [
+  const named: [string, PatchedDesign | undefined][] = [
     ["current", baseline],
     ["cheapest-for-slos", sloSets?.cheapest?.after],
     ["fewest-for-slos", sloSets?.fewest?.after],
@@ -32,9 +32,9 @@ export function advisedFiles(
   ]);
   const header = [
     `This is ${baseline.model.name} with ${plan.length === 0 ? "no changes, because none is recommended" : "the changes below"}.`,
-    `The variant "current" is the scenario as it was. To check the advice, run: quorate compare ${ADVISED_FILE}`,
+    `The variant "current" is the scenario as it was. To check the advice, run: quorate compare ${ADVISED_SCENARIO_FILE}`,
     ...steps,
   ];
-  const names = { scenario: ADVISED_FILE, log: ADVISED_LOG_FILE };
-  return scenarioFiles(advised.resolved, Object.fromEntries(variants), header, names);
+  const names = { scenario: ADVISED_SCENARIO_FILE, log: ADVISED_OUTAGE_LOG_FILE };
+  return scenarioAndOutageLogTexts(advised.resolved, Object.fromEntries(variants), header, names);
 }

@@ -1,13 +1,13 @@
 /**
  * Turns the catalog's proposals into candidate changes, which the search can apply to any later design too.
  */
-import { CHANGE_KINDS } from "../../tables/schemas/advice.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { DESIGN_CHANGE_KINDS } from "../../tables/schemas/advice.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import type { ChangeKind } from "./advice.ts";
-import type { CatalogEntry, Proposal } from "./catalog/entry.ts";
-import { siteViewOf } from "./catalog/site.ts";
-import type { SiteDesign } from "./design.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "./catalog/entry.ts";
+import { catalogViewOf } from "./catalog/site.ts";
+import type { PatchedDesign } from "./design.ts";
 import { findBlockedOperations } from "./stopped-work.ts";
 
 /**
@@ -25,9 +25,9 @@ const CONFIRMED_NAMES_MAX = 12;
 const STATE_NOTE = "# First confirm that this workload keeps no local state.\n";
 
 /** A proposed change that is not tied to one design, so that it can be tried on top of others. */
-export interface ChangeCandidate extends Omit<Proposal, "subject" | "assumesNoState"> {
+export interface ChangeCandidate extends Omit<ChangeProposal, "subject" | "assumesNoState"> {
   readonly id: string;
-  readonly entry: CatalogEntry;
+  readonly entry: ChangeCatalogEntry;
   readonly kind: ChangeKind;
   readonly subjects: readonly string[];
 }
@@ -35,22 +35,22 @@ export interface ChangeCandidate extends Omit<Proposal, "subject" | "assumesNoSt
 /** A candidate, with the designs before and after it. */
 export interface AppliedChange {
   readonly candidate: ChangeCandidate;
-  readonly before: SiteDesign;
-  readonly after: SiteDesign;
+  readonly before: PatchedDesign;
+  readonly after: PatchedDesign;
 }
 
 /** Returns the valid changes that `catalog` proposes for `design`, except those that are already `known`. */
 export function candidateChangesTo(
-  design: SiteDesign,
-  catalog: readonly CatalogEntry[],
+  design: PatchedDesign,
+  catalog: readonly ChangeCatalogEntry[],
   known: readonly ChangeCandidate[] = [],
 ): AppliedChange[] {
   return catalog.flatMap((entry) => {
     const proposals = entry
-      .propose(siteViewOf(design))
+      .propose(catalogViewOf(design))
       .filter((proposal) => !known.some((each) => covers(each, entry, proposal)));
-    return grouped(proposals, ({ option }) => option).flatMap(([, alike]) => {
-      const bySubject = grouped(alike, ({ subject }) => subject).map(([, ofSubject]) => ofSubject);
+    return groupByKey(proposals, ({ option }) => option).flatMap(([, alike]) => {
+      const bySubject = groupByKey(alike, ({ subject }) => subject).map(([, ofSubject]) => ofSubject);
       const sets = entry.isJoint || bySubject.length > SEPARATE_MAX ? [alike] : bySubject;
       return sets.flatMap((set) => applied(design, entry, set) ?? []);
     });
@@ -58,7 +58,10 @@ export function candidateChangesTo(
 }
 
 /** Proposes `candidate` again for `design`. Returns undefined if it no longer applies. */
-export function reapplyCandidate(candidate: ChangeCandidate, design: SiteDesign): AppliedChange | undefined {
+export function reapplyCandidate(
+  candidate: ChangeCandidate,
+  design: PatchedDesign,
+): AppliedChange | undefined {
   const { id } = candidate;
   const change = changeWithoutSubjects({ candidate, before: design }, []);
   return change && { ...change, candidate: { ...change.candidate, id } };
@@ -71,13 +74,16 @@ export function changeWithoutSubjects(
 ): AppliedChange | undefined {
   const { entry } = candidate;
   const proposals = entry
-    .propose(siteViewOf(before))
+    .propose(catalogViewOf(before))
     .filter((proposal) => covers(candidate, entry, proposal) && !omitted.includes(proposal.subject));
   return proposals.length === 0 ? undefined : applied(before, entry, proposals);
 }
 
 /** Applies `candidates` to `design` in order, and skips those that no longer apply. */
-export function applyInOrder(candidates: readonly ChangeCandidate[], design: SiteDesign): AppliedChange[] {
+export function applyCandidatesInOrder(
+  candidates: readonly ChangeCandidate[],
+  design: PatchedDesign,
+): AppliedChange[] {
   const chain: AppliedChange[] = [];
   for (const candidate of candidates) {
     const change = reapplyCandidate(candidate, chain.at(-1)?.after ?? design);
@@ -87,21 +93,25 @@ export function applyInOrder(candidates: readonly ChangeCandidate[], design: Sit
 }
 
 /**
- * Returns how much effort a candidate takes, as the position of its kind in `CHANGE_KINDS`. A configuration
- * setting has the lowest rank, 0.
+ * Returns how much effort a candidate takes, as the position of its kind in `DESIGN_CHANGE_KINDS`. A
+ * configuration setting has the lowest rank, 0.
  */
 export function effortRankOf({ kind }: Pick<ChangeCandidate, "kind">): number {
-  return CHANGE_KINDS.indexOf(kind);
+  return DESIGN_CHANGE_KINDS.indexOf(kind);
 }
 
-function covers(candidate: ChangeCandidate, entry: CatalogEntry, { option, subject }: Proposal): boolean {
+function covers(
+  candidate: ChangeCandidate,
+  entry: ChangeCatalogEntry,
+  { option, subject }: ChangeProposal,
+): boolean {
   return candidate.entry === entry && candidate.option === option && candidate.subjects.includes(subject);
 }
 
 function applied(
-  before: SiteDesign,
-  entry: CatalogEntry,
-  proposals: readonly Proposal[],
+  before: PatchedDesign,
+  entry: ChangeCatalogEntry,
+  proposals: readonly ChangeProposal[],
 ): AppliedChange | undefined {
   const candidate = merged(entry, proposals);
   const after = before.with(candidate.patch);
@@ -119,7 +129,7 @@ function applied(
   return valid.length === 0 || valid.length === proposals.length ? undefined : applied(before, entry, valid);
 }
 
-function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCandidate {
+function merged(entry: ChangeCatalogEntry, proposals: readonly ChangeProposal[]): ChangeCandidate {
   const [{ option, title, setting }] = proposals;
   const subjects = [...new Set(proposals.map(({ subject }) => subject))];
   const hazards = proposals.flatMap(({ hazard }) => hazard ?? []);
@@ -141,9 +151,11 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
     option,
     subjects,
     precondition: [...conditions].filter(Boolean).join(" ") || undefined,
-    kind: CHANGE_KINDS[Math.max(...kinds)],
+    kind: DESIGN_CHANGE_KINDS[Math.max(...kinds)],
     title:
-      subjects.length > 1 ? `${entry.title}${option ? ` (${option})` : ""}: ${nameList(subjects, 2)}` : title,
+      subjects.length > 1
+        ? `${entry.title}${option ? ` (${option})` : ""}: ${formatAbridgedNameList(subjects, 2)}`
+        : title,
     patch: Object.assign({}, ...proposals.map(({ patch }) => patch)),
     setting: {
       ...setting,
@@ -154,10 +166,10 @@ function merged(entry: CatalogEntry, proposals: readonly Proposal[]): ChangeCand
   };
 }
 
-function statelessnessCheck(proposals: readonly Proposal[]): string | undefined {
+function statelessnessCheck(proposals: readonly ChangeProposal[]): string | undefined {
   const names = [
     ...new Set(proposals.flatMap(({ subject, assumesNoState }) => (assumesNoState ? subject : []))),
   ];
   if (names.length === 0) return undefined;
-  return `First confirm that ${nameList(names, CONFIRMED_NAMES_MAX, " and ")} ${names.length > 1 ? "keep" : "keeps"} no local state, such as sessions or files.`;
+  return `First confirm that ${formatAbridgedNameList(names, CONFIRMED_NAMES_MAX, " and ")} ${names.length > 1 ? "keep" : "keeps"} no local state, such as sessions or files.`;
 }

@@ -23,8 +23,8 @@ const BY_KIND: readonly (readonly [kinds: string, consideration: string])[] = [
 ];
 
 /**
- * Returns a sentence that suggests how to mitigate a root cause. `kind` is a result of `kindOfCause`, such as
- * a kind of domain.
+ * Returns a sentence that suggests how to mitigate a root cause. `kind` is a result of `rootCauseCategoryOf`,
+ * such as a kind of domain.
  */
 export function mitigationHintFor(kind: string): string {
   const [, consideration = "redundancy that does not share this cause, and a faster repair"] =
@@ -36,7 +36,7 @@ export function mitigationHintFor(kind: string): string {
  * Returns the kind of component that fails in the root cause `name`, or "release" for a bad change and
  * "error" for an operator error. For any other cause, returns the last word of its name.
  */
-export function kindOfCause(
+export function rootCauseCategoryOf(
   { causes, processes, badChanges, operatorErrors, domains }: Model,
   name: string,
 ): string {

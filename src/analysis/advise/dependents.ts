@@ -1,14 +1,14 @@
 /** Finds the instance groups whose downtime can matter to a service. */
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import {
-  partsOfTerms,
-  singlePointsOfTerms,
-  termsOf,
+  directlyNeededComponents,
+  serviceOrQuorumRequirements,
+  singlePointsOfFailureOf,
   transitiveDependencies,
 } from "../../model/structure/terms.ts";
 
-function groupsIn({ instances }: Model, parts: Iterable<Part>): Set<number> {
+function groupsIn({ instances }: Model, parts: Iterable<ComponentRef>): Set<number> {
   return new Set(
     [...parts].flatMap(({ kind, index }) => (kind === "instance" ? instances[index].group : [])),
   );
@@ -24,10 +24,11 @@ export function groupsServing(model: Model, service: number): Set<number> {
  */
 export function groupsVitalTo(model: Model, service: number): Set<number> {
   const known = new Map<string, number[]>();
-  const vitalTo = (part: Part): number[] => {
+  const vitalTo = (part: ComponentRef): number[] => {
     if (part.kind === "instance") return [model.instances[part.index].group];
     const key = `${part.kind} ${part.index}`;
-    const groups = known.get(key) ?? singlePointsOfTerms(termsOf(model, part), vitalTo);
+    const groups =
+      known.get(key) ?? singlePointsOfFailureOf(serviceOrQuorumRequirements(model, part), vitalTo);
     known.set(key, groups);
     return groups;
   };
@@ -44,13 +45,13 @@ export function groupsAffecting(model: Model, services: readonly number[]): Set<
     ...crews.flatMap(({ alarms }) => alarms?.service ?? []),
   ];
   const locks = new Map(data.map(({ service, failover }) => [service, failover.needs]));
-  const found = new Map<string, Part>();
-  const add = (parts: readonly Part[] = []): void => {
+  const found = new Map<string, ComponentRef>();
+  const add = (parts: readonly ComponentRef[] = []): void => {
     for (const part of parts) found.set(`${part.kind} ${part.index}`, part);
   };
   add([...services, ...shared].filter((index) => index >= 0).map((index) => ({ kind: "service", index })));
   for (const part of found.values()) {
-    add(partsOfTerms(model, part));
+    add(directlyNeededComponents(model, part));
     if (part.kind === "service") add(locks.get(part.index));
     if (part.kind === "instance") add(groups[instances[part.index].group].workload?.startNeeds);
   }

@@ -4,27 +4,31 @@ import { compile, type ResolvedScenario, ScenarioError } from "../../scenario/in
 import { readScenario } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import type { RawMap } from "../../scenario/paths.ts";
-import { importedEstateData, type RealNames, readRealNames } from "../../scenario/real-names.ts";
+import { importedEstateData, type RealObjectsByCluster, readRealNames } from "../../scenario/real-names.ts";
 import { type Patch, patchBetween } from "./patch.ts";
 
-export class SiteDesign {
+export class PatchedDesign {
   readonly resolved: ResolvedScenario;
   readonly model: Model;
   /** The patch that turns the baseline into this design. */
   readonly patch: Patch;
   /** An ID that is unique among the designs derived from the same baseline. */
   readonly id: number;
-  readonly baseline: SiteDesign;
+  readonly baseline: PatchedDesign;
   /** The real objects of the scenario's imported estate, or undefined if it has none. */
-  readonly realNames: RealNames | undefined;
+  readonly realNames: RealObjectsByCluster | undefined;
   /** The scenario keys that come from the imported estate, without those that the user's scenario adds. */
   readonly estate: RawMap;
   /**
    * A cache of the designs derived from the baseline, keyed by patch, so that equal designs share one object.
    */
-  readonly #known: Map<string, SiteDesign | undefined>;
+  readonly #known: Map<string, PatchedDesign | undefined>;
 
-  private constructor(resolved: ResolvedScenario, realNames: RealNames | undefined, baseline?: SiteDesign) {
+  private constructor(
+    resolved: ResolvedScenario,
+    realNames: RealObjectsByCluster | undefined,
+    baseline?: PatchedDesign,
+  ) {
     this.baseline = baseline ?? this;
     this.#known = baseline ? baseline.#known : new Map();
     this.realNames = realNames;
@@ -36,12 +40,12 @@ export class SiteDesign {
     this.#known.set(keyOf(this.patch), this);
   }
 
-  static baseline(resolved: ResolvedScenario, realNames = readRealNames(resolved)): SiteDesign {
-    return new SiteDesign(resolved, realNames);
+  static baseline(resolved: ResolvedScenario, realNames = readRealNames(resolved)): PatchedDesign {
+    return new PatchedDesign(resolved, realNames);
   }
 
   /** Returns this design with `patch` applied, or undefined if that is not a valid scenario. */
-  with(patch: Patch): SiteDesign | undefined {
+  with(patch: Patch): PatchedDesign | undefined {
     const { written, asWritten } = this.baseline.resolved;
     const patched = applied(this.resolved.written, patch);
     if (patched === undefined) return undefined;
@@ -51,7 +55,7 @@ export class SiteDesign {
     const kept = Object.entries(asWritten.overrides).filter(([path]) => !Object.hasOwn(whole, path));
     try {
       const resolved = readScenario({ ...asWritten, overrides: { ...Object.fromEntries(kept), ...whole } });
-      const design = new SiteDesign(resolved, this.realNames, this.baseline);
+      const design = new PatchedDesign(resolved, this.realNames, this.baseline);
       this.#known.set(key, design);
       return design;
     } catch (error) {
@@ -62,7 +66,7 @@ export class SiteDesign {
   }
 
   /** Returns whether each service requires the same number of components in this design as in `other`. */
-  needsAsMuchAs(other: SiteDesign): boolean {
+  needsAsMuchAs(other: PatchedDesign): boolean {
     const needs = ({ services }: Model): string =>
       JSON.stringify(services.map(({ terms }) => terms.map(({ need }) => need)));
     return needs(this.model) === needs(other.model);

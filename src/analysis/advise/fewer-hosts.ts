@@ -2,15 +2,15 @@
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { overloadOf } from "../../warnings/overload/overload.ts";
-import type { Evaluation } from "../designs/evaluation.ts";
-import { isOverBudget, worstVerdict } from "../designs/slo-status.ts";
-import { largestHostGroup, type ResizableHosts } from "./catalog/patches/resizing.ts";
-import { type SiteCluster, siteViewOf } from "./catalog/site.ts";
-import type { SiteDesign } from "./design.ts";
+import { findFirstOverload } from "../../warnings/overload/overload.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
+import { isOverErrorBudget, worstVerdict } from "../designs/slo-status.ts";
+import { largestHostGroup, type ResizableHostGroup } from "./catalog/patches/resizing.ts";
+import { catalogViewOf, type SiteCluster } from "./catalog/site.ts";
+import type { PatchedDesign } from "./design.ts";
 import type { HostReduction } from "./findings.ts";
 import { yearlyCostOf } from "./savings.ts";
-import type { Screening } from "./screening.ts";
+import type { ChangeScreener } from "./screening.ts";
 import { findBlockedOperations } from "./stopped-work.ts";
 
 /**
@@ -33,11 +33,11 @@ const GROWTH_MAX = 0.05;
  * meets every SLO and passes `isHostReductionHarmless`. Returns undefined if no host can be removed.
  */
 export async function searchFewerHosts(
-  screening: Screening,
-  before: SiteDesign,
+  screening: ChangeScreener,
+  before: PatchedDesign,
 ): Promise<HostReduction | undefined> {
   screening.begin("Removing hosts", 0.65);
-  const site = siteViewOf(before);
+  const site = catalogViewOf(before);
   const removable = site.vmClusters.flatMap((cluster) => {
     const group = largestHostGroup(site, cluster);
     const isEnlarged =
@@ -49,8 +49,9 @@ export async function searchFewerHosts(
     const steps = !isSized || isEnlarged ? 0 : removableSteps(before.model, cluster, group);
     return group && steps > 0 ? { cluster, group, steps } : [];
   });
-  if (removable.length === 0 || (await screening.sloStatusesOf(before)).some(isOverBudget)) return undefined;
-  const tried = new Set<SiteDesign>();
+  if (removable.length === 0 || (await screening.sloStatusesOf(before)).some(isOverErrorBudget))
+    return undefined;
+  const tried = new Set<PatchedDesign>();
   for (const share of SHARES) {
     const cuts = removable.map(({ cluster, group, steps }) => ({
       cluster,
@@ -62,7 +63,7 @@ export async function searchFewerHosts(
     );
     if (after === undefined || tried.has(after) || !after.needsAsMuchAs(before)) continue;
     tried.add(after);
-    if (overloadOf(after.model, [...after.model.services.keys()]) !== undefined) continue;
+    if (findFirstOverload(after.model, [...after.model.services.keys()]) !== undefined) continue;
     if (findBlockedOperations(after).length > 0) continue;
     const sloStatuses = await screening.sloStatusesOf(after, true);
     if (worstVerdict(sloStatuses) !== "met") continue;
@@ -87,10 +88,10 @@ export async function searchFewerHosts(
  * are the evaluations before and after the reduction.
  */
 export function isHostReductionHarmless(
-  { targets, threshold }: Screening,
+  { targets, threshold }: ChangeScreener,
   { before, after, saving }: HostReduction,
-  from: Evaluation,
-  to: Evaluation,
+  from: DesignEvaluation,
+  to: DesignEvaluation,
 ): boolean {
   const { services } = before.model;
   const freed = yearlyCostOf(before) - yearlyCostOf(after);
@@ -122,7 +123,7 @@ export function isHostReductionHarmless(
 function removableSteps(
   { hosts, instances, groups }: Model,
   cluster: SiteCluster,
-  { hosts: size, step }: ResizableHosts,
+  { hosts: size, step }: ResizableHostGroup,
 ): number {
   const vms = cluster.instances.map((instance) => groups[instances[instance].group]);
   const memory = vms.reduce((sum, vm) => sum + vm.memory, 0);

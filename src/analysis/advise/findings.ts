@@ -3,12 +3,12 @@
  * search can report them.
  */
 
-import type { Evaluation } from "../designs/evaluation.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import type { SloStatuses } from "../designs/slo-status.ts";
 import type { ChangeStatus, UnreplicatedWorkload } from "./advice.ts";
 import type { AppliedChange, ChangeCandidate } from "./candidates.ts";
-import type { SiteDesign } from "./design.ts";
-import { isInconclusive, isWorthwhile, type Saving } from "./savings.ts";
+import type { PatchedDesign } from "./design.ts";
+import { type DowntimeSaving, isPromisingButUncertain, isSignificantSaving } from "./savings.ts";
 import type { MeasuredChange } from "./screening.ts";
 import { findBlockedOperations } from "./stopped-work.ts";
 
@@ -23,9 +23,9 @@ export interface ChangeOutsidePlan extends MeasuredChange {
 
 /** A design with its saving and its SLO verdicts. */
 export interface DesignAssessment {
-  readonly before: SiteDesign;
-  readonly after: SiteDesign;
-  readonly saving: Saving;
+  readonly before: PatchedDesign;
+  readonly after: PatchedDesign;
+  readonly saving: DowntimeSaving;
   readonly sloStatuses: SloStatuses;
 }
 
@@ -38,36 +38,36 @@ export interface ChangeSetsMeetingSlos {
   readonly cheapest?: ChangeSet;
   readonly fewest?: ChangeSet;
   /** If no set suffices, the evaluation of the design that comes closest. */
-  readonly closest?: Evaluation;
+  readonly closest?: DesignEvaluation;
 }
 
 export interface HostReduction extends DesignAssessment {
   readonly clusters: readonly { readonly cluster: string; readonly hosts: number; readonly needed: number }[];
 }
 
-export class SearchFindings {
+export class AdviceSearchState {
   /** Every candidate that has been proposed, in order. */
   readonly candidates: ChangeCandidate[] = [];
   plan: MeasuredChange[] = [];
   /** The measured changes that are not in the plan, by the id of their candidate. */
   readonly others = new Map<string, ChangeOutsidePlan>();
-  total: Saving | undefined;
+  total: DowntimeSaving | undefined;
   /**
    * The evaluations of the baseline (`now`) and of the recommended design (`advised`), with no faults left
    * out.
    */
-  now: Evaluation | undefined;
-  advised: Evaluation | undefined;
+  now: DesignEvaluation | undefined;
+  advised: DesignEvaluation | undefined;
   /**
    * The SLO statuses from a regular run with default settings, keyed by design. They override the statuses
    * from the search's own evaluations.
    */
-  readonly verdicts = new Map<SiteDesign, SloStatuses>();
+  readonly verdicts = new Map<PatchedDesign, SloStatuses>();
   sloSets: ChangeSetsMeetingSlos | undefined;
   unreplicated: UnreplicatedWorkload[] | undefined;
   fewerHosts: HostReduction | undefined;
   /** The downtime that each event of a candidate's hazard adds, by the candidate's id. */
-  readonly hazards = new Map<string, Pick<Saving, "seconds" | "weighted">>();
+  readonly hazards = new Map<string, Pick<DowntimeSaving, "seconds" | "weighted">>();
 
   /**
    * Records a change that is not in the plan. A change that blocks a rollout, drain or placement is recorded
@@ -116,11 +116,11 @@ const DATA_SHARE = 0.05;
  * Classifies a change by its own saving. `dataLoss` is the baseline's data loss, in seconds of writes per
  * year.
  */
-export function changeStatusOf(saving: Saving, threshold: number, dataLoss: number): ChangeStatus {
+export function changeStatusOf(saving: DowntimeSaving, threshold: number, dataLoss: number): ChangeStatus {
   const { weighted, data } = saving;
-  if (isWorthwhile(saving, threshold)) return "unplanned";
+  if (isSignificantSaving(saving, threshold)) return "unplanned";
   if (data !== undefined && data.lower > 0 && data.estimate >= DATA_SHARE * dataLoss) return "protects-data";
-  if (isInconclusive(saving, threshold)) return "inconclusive";
+  if (isPromisingButUncertain(saving, threshold)) return "inconclusive";
   if (weighted.lower > 0 || saving.isBound) return "too-small";
   return weighted.upper < 0 && -weighted.estimate >= threshold ? "harmful" : "no-gain";
 }

@@ -6,12 +6,12 @@ import { withoutFailuresOrChanges } from "../../model/injection/contingency.ts";
 import type { Model } from "../../model/model.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { DAY, HOUR, YEAR } from "../../text/units.ts";
-import { Evaluation } from "../designs/evaluation.ts";
+import { DesignEvaluation } from "../designs/evaluation.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import type { AppliedChange } from "./candidates.ts";
-import { evenlySpaced } from "./catalog/hazards.ts";
-import type { SiteDesign } from "./design.ts";
-import { type Saving, type SavingOptions, savingBetween } from "./savings.ts";
+import { pickEvenlySpaced } from "./catalog/hazards.ts";
+import type { PatchedDesign } from "./design.ts";
+import { type DowntimeSaving, type SavingOptions, savingBetween } from "./savings.ts";
 
 /**
  * The number of hazard events in a replication, and the time between them. The gap makes them fall on
@@ -29,19 +29,19 @@ export async function measureHazardDowntime(
   { candidate: { hazard }, before, after }: AppliedChange,
   seed: string,
   options: SavingOptions,
-): Promise<Pick<Saving, "seconds" | "weighted"> | undefined> {
+): Promise<Pick<DowntimeSaving, "seconds" | "weighted"> | undefined> {
   if (hazard === undefined || hazard.lines.length === 0) return undefined;
-  const lines = evenlySpaced(hazard.lines, EVENTS.count);
+  const lines = pickEvenlySpaced(hazard.lines, EVENTS.count);
   const horizon = (EVENTS.count + 1) * EVENTS.gap;
   const script = Array.from({ length: EVENTS.count }, (_, i) => ({
     at: `${(i + 1) * EVENTS.gap}s`,
     ...lines[i % lines.length],
   }));
-  const scripted = (design: SiteDesign): Model | undefined =>
+  const scripted = (design: PatchedDesign): Model | undefined =>
     design.with({ script, ...(design.model.horizon < horizon && { horizon: `${horizon}s` }) })?.model;
   const [without, withChange] = [scripted(before), scripted(after)];
   if (without === undefined || withChange === undefined) return undefined;
-  const evaluationOf = (model: Model, hasEvents: boolean): Evaluation => {
+  const evaluationOf = (model: Model, hasEvents: boolean): DesignEvaluation => {
     const services = model.services.map(({ yearly: _y, budgets: _b, recovery: _r, ...service }) => service);
     const quiet = {
       ...withoutFailuresOrChanges(model),
@@ -51,7 +51,7 @@ export async function measureHazardDowntime(
       horizon,
       unknowns: undefined,
     };
-    return new Evaluation(quiet, runner.pool.runner(quiet), `${seed}/hazard`);
+    return new DesignEvaluation(quiet, runner.pool.runner(quiet), `${seed}/hazard`);
   };
   const evaluations = [evaluationOf(withChange, true), evaluationOf(without, !hazard.isFalseAlarm)];
   await runner.extend(evaluations, REPLICATIONS);

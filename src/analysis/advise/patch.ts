@@ -1,6 +1,6 @@
 /** Builds patches, which are changes to a scenario written in the same syntax as a variant. */
 import { isDeepStrictEqual } from "node:util";
-import { isMap, type KeyPath, pathText, type RawMap } from "../../scenario/paths.ts";
+import { formatKeyPath, isMap, type KeyPath, type RawMap } from "../../scenario/paths.ts";
 
 /** The new values of a scenario, keyed by dotted path. A null value removes the key. */
 export type Patch = Readonly<Record<string, unknown>>;
@@ -8,7 +8,7 @@ export type Patch = Readonly<Record<string, unknown>>;
 /** Returns the patch that sets `values` below `path`. The keys of `values` are dotted paths. */
 export function patchAt(path: KeyPath, values: RawMap): Patch {
   return Object.fromEntries(
-    Object.entries(values).map(([key, value]) => [`${pathText(path)}.${key}`, value]),
+    Object.entries(values).map(([key, value]) => [`${formatKeyPath(path)}.${key}`, value]),
   );
 }
 
@@ -18,7 +18,7 @@ export function patchBetween(from: RawMap, to: RawMap, path: KeyPath = []): Patc
   const entries = keys.flatMap((key): [string, unknown][] => {
     const [before, after] = [from, to].map((map) => (Object.hasOwn(map, key) ? map[key] : null));
     if (isMap(before) && isMap(after)) return Object.entries(patchBetween(before, after, [...path, key]));
-    return isDeepStrictEqual(before, after) ? [] : [[pathText([...path, key]), after]];
+    return isDeepStrictEqual(before, after) ? [] : [[formatKeyPath([...path, key]), after]];
   });
   return Object.fromEntries(entries);
 }

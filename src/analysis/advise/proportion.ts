@@ -4,9 +4,9 @@
  */
 
 import { hasObjective } from "../../model/services.ts";
-import { isOverBudget } from "../designs/slo-status.ts";
-import { type MeasuredChange, SAVING_MIN, type Screening } from "./screening.ts";
-import { singlePointsRemovedBy } from "./single-points.ts";
+import { isOverErrorBudget } from "../designs/slo-status.ts";
+import { type ChangeScreener, type MeasuredChange, RECOMMENDED_SAVING_MIN } from "./screening.ts";
+import { singlePointsOfFailureRemovedBy } from "./single-points.ts";
 
 /** A costly change is justified if it saves at least this share of some service's downtime. */
 const SAVED_SHARE = 0.05;
@@ -21,7 +21,7 @@ const EXCESS_SHARE = 1 / 3;
  * Returns whether a change saves enough to justify its effort. This is always true for a setting, for a
  * change that reduces data loss, and when downtime has a price.
  */
-export async function isWorthItsEffort(screening: Screening, change: MeasuredChange): Promise<boolean> {
+export async function isWorthItsEffort(screening: ChangeScreener, change: MeasuredChange): Promise<boolean> {
   const { targets, whole, baseline } = screening;
   const { candidate, saving, before } = change;
   if (candidate.kind === "setting" || targets.price !== undefined || Number(saving.data?.lower) > 0)
@@ -31,13 +31,13 @@ export async function isWorthItsEffort(screening: Screening, change: MeasuredCha
     saving.byService[targets.services.indexOf(service)] / today.downtimeOf(service);
   // The saving must also reach an absolute minimum, because a large share of a service's negligible downtime
   // justifies no cost.
-  const least = SAVING_MIN.seconds / targets.services.length;
+  const least = RECOMMENDED_SAVING_MIN.seconds / targets.services.length;
   if (targets.services.some((service, i) => shareOf(service) >= SAVED_SHARE && saving.byService[i] >= least))
     return true;
-  if (singlePointsRemovedBy(change).length > 0) return true;
+  if (singlePointsOfFailureRemovedBy(change).length > 0) return true;
   if (!baseline.model.services.some(hasObjective)) return false;
   const now = await screening.sloStatusesOf(baseline);
   return (await screening.sloStatusesOf(before)).some(
-    (slo, i) => isOverBudget(slo) && now[i].use * shareOf(slo.service) >= EXCESS_SHARE * (slo.use - 1),
+    (slo, i) => isOverErrorBudget(slo) && now[i].use * shareOf(slo.service) >= EXCESS_SHARE * (slo.use - 1),
   );
 }

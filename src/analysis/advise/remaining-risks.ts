@@ -1,18 +1,18 @@
 /** Finds the large root causes and the single points of failure that remain after the recommended changes. */
 
 import { momentsOf } from "../../statistics/moments.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { TargetServices } from "../designs/targets.ts";
 import type { RemainingRisk } from "./advice.ts";
 import type { AppliedChange } from "./candidates.ts";
-import { kindOfCause, mitigationHintFor } from "./considerations.ts";
-import type { SiteDesign } from "./design.ts";
-import { blocksRolloutOrPlacement, type SearchFindings } from "./findings.ts";
+import { mitigationHintFor, rootCauseCategoryOf } from "./considerations.ts";
+import type { PatchedDesign } from "./design.ts";
+import { type AdviceSearchState, blocksRolloutOrPlacement } from "./findings.ts";
 import {
+  groupSinglePointsOfFailure,
   isSameSinglePointGroup,
-  type SinglePointGroup,
-  singlePointGroupsOf,
-  singlePointsRemovedBy,
+  type SinglePointOfFailureGroup,
+  singlePointsOfFailureRemovedBy,
 } from "./single-points.ts";
 
 /**
@@ -25,13 +25,13 @@ const SHARE = { large: 0.1, fixed: 0.5 };
  * Returns whether a change is of a kind that can remove a single point of failure: a placement change or a
  * purchase.
  */
-export function canRemoveSinglePoint({ candidate }: AppliedChange): boolean {
+export function canFixSinglePointOfFailure({ candidate }: AppliedChange): boolean {
   return candidate.entry.dependsOnPlacement || candidate.kind === "purchase";
 }
 
 export function remainingRisksOf(
-  findings: SearchFindings,
-  baseline: SiteDesign,
+  findings: AdviceSearchState,
+  baseline: PatchedDesign,
   targets: TargetServices,
 ): RemainingRisk[] {
   const { now, advised, plan } = findings;
@@ -57,7 +57,7 @@ export function remainingRisksOf(
           saving.weighted.lower > 0 &&
           saving.weighted.estimate >= SHARE.fixed * share * downtime,
       );
-      const consider = mitigationHintFor(kindOfCause(baseline.model, cause));
+      const consider = mitigationHintFor(rootCauseCategoryOf(baseline.model, cause));
       return {
         subjects: [cause],
         share,
@@ -69,13 +69,13 @@ export function remainingRisksOf(
     });
   // An interrupted search skips the single points of failure, because sampling the placements would delay its
   // exit.
-  const weak = advised === undefined ? [] : singlePointGroupsOf(plan.at(-1)?.after ?? baseline);
+  const weak = advised === undefined ? [] : groupSinglePointsOfFailure(plan.at(-1)?.after ?? baseline);
   const fixes = (weak.length === 0 ? [] : others)
-    .filter(canRemoveSinglePoint)
-    .map((change) => ({ id: change.candidate.id, removed: singlePointsRemovedBy(change) }));
-  const fixOf = (point: SinglePointGroup): string | null =>
+    .filter(canFixSinglePointOfFailure)
+    .map((change) => ({ id: change.candidate.id, removed: singlePointsOfFailureRemovedBy(change) }));
+  const fixOf = (point: SinglePointOfFailureGroup): string | null =>
     fixes.find(({ removed }) => removed.some((each) => isSameSinglePointGroup(each, point)))?.id ?? null;
-  const ofPoints = grouped(weak, (point) => `${point.kind} ${fixOf(point)}`).map(
+  const ofPoints = groupByKey(weak, (point) => `${point.kind} ${fixOf(point)}`).map(
     ([, alike]): RemainingRisk => ({
       subjects: [...new Set(alike.flatMap(({ points }) => points))],
       share: null,

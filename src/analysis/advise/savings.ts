@@ -5,22 +5,22 @@ import type { Interval } from "../../statistics/interval.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
 import type { DowntimeFormula } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Evaluation } from "../designs/evaluation.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import { isRobustlyBetter, meanDifference } from "../designs/figures.ts";
 import type { TargetServices } from "../designs/targets.ts";
 import type { AppliedChange } from "./candidates.ts";
-import type { SiteDesign } from "./design.ts";
+import type { PatchedDesign } from "./design.ts";
 
 /**
- * A second root cause is listed in `Saving.risks` if the change saves at least this share as much on it as on
- * the first cause.
+ * A second root cause is listed in `DowntimeSaving.risks` if the change saves at least this share as much on
+ * it as on the first cause.
  */
 const SECOND_RISK_SHARE = 0.3;
 
 /** A saving is large if it is at least this many times the smallest recommended saving. */
 const LARGE_THRESHOLDS = 5;
 
-export interface Saving {
+export interface DowntimeSaving {
   /** The downtime saved per year, summed over the targets, in seconds. */
   readonly seconds: Interval;
   /** The estimated downtime saved for each target service, in seconds per year. */
@@ -70,14 +70,14 @@ export interface SavingOptions {
  * belong to the same experiment.
  */
 export function savingBetween(
-  before: Evaluation,
-  after: Evaluation,
+  before: DesignEvaluation,
+  after: DesignEvaluation,
   replications: number,
   { targets, confidence, isConfirmed, hiddenShare }: SavingOptions,
-): Saving {
+): DowntimeSaving {
   const { uncertainty } = after.accumulator;
   const saved = (
-    values: (evaluation: Evaluation) => Float64Array,
+    values: (evaluation: DesignEvaluation) => Float64Array,
   ): { sampling: Interval; whole: Interval } => {
     const [from, to] = [values(before), values(after)];
     const differences = from.map((value, i) => value - to[i]);
@@ -87,7 +87,7 @@ export function savingBetween(
   };
   const weighted = saved((evaluation) => evaluation.downtimes(targets, replications));
   const unweighted = { ...targets, weights: targets.weights.map(() => 1) };
-  const responseOf = ({ accumulator }: Evaluation): DowntimeFormula =>
+  const responseOf = ({ accumulator }: DesignEvaluation): DowntimeFormula =>
     accumulator.responseOf(targets.services, targets.weights);
   const remaining = after.causes(targets, replications);
   const falls = [...before.causes(targets, replications)]
@@ -121,7 +121,10 @@ export function savingBetween(
  * Returns whether `saving` is positive with statistical significance, and its estimate is at least
  * `threshold`.
  */
-export function isWorthwhile({ weighted, weightedAtLeast }: Saving, threshold: number): boolean {
+export function isSignificantSaving(
+  { weighted, weightedAtLeast }: DowntimeSaving,
+  threshold: number,
+): boolean {
   return weightedAtLeast > 0 && weighted.estimate >= threshold;
 }
 
@@ -129,12 +132,15 @@ export function isWorthwhile({ weighted, weightedAtLeast }: Saving, threshold: n
  * Returns whether `saving` is uncertain but promising: its interval includes 0, its estimate reaches
  * `threshold`, and its upper bound is large.
  */
-export function isInconclusive({ weighted: { estimate, lower, upper } }: Saving, threshold: number): boolean {
+export function isPromisingButUncertain(
+  { weighted: { estimate, lower, upper } }: DowntimeSaving,
+  threshold: number,
+): boolean {
   return lower <= 0 && estimate >= threshold && upper >= LARGE_THRESHOLDS * threshold;
 }
 
 /** Returns the cost of the priced items of `design` per year. */
-export function yearlyCostOf({ model: { cost } }: SiteDesign): number {
+export function yearlyCostOf({ model: { cost } }: PatchedDesign): number {
   return cost === undefined ? 0 : (costTotals(cost).least * YEAR) / cost.period;
 }
 

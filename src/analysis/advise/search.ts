@@ -1,53 +1,56 @@
 /** Runs the stages of the search for advice. See docs/methods/advice.md. */
 
 import { formatWholePercent } from "../../text/format/format.ts";
-import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.ts";
 import { EvaluationRunner, type SearchControls, SearchInterrupted } from "../designs/evaluation-runner.ts";
 import { largestCauses } from "../designs/figures.ts";
-import type { DesignPool } from "../designs/pool.ts";
-import { targetsOf } from "../designs/targets.ts";
-import type { CatalogEntry } from "./catalog/entry.ts";
-import { CATALOG } from "./catalog/index.ts";
-import { confirmFindings, leadingAlternatives } from "./confirmation.ts";
-import type { SiteDesign } from "./design.ts";
+import type { DesignWorkerPool } from "../designs/pool.ts";
+import { targetServicesOf } from "../designs/targets.ts";
+import type { ChangeCatalogEntry } from "./catalog/entry.ts";
+import { CHANGE_CATALOG } from "./catalog/index.ts";
+import { leadingAlternatives, reestimateWithFreshSeeds } from "./confirmation.ts";
+import type { PatchedDesign } from "./design.ts";
 import { searchFewerHosts } from "./fewer-hosts.ts";
-import { SearchFindings } from "./findings.ts";
+import { AdviceSearchState } from "./findings.ts";
 import { measureHazardDowntime } from "./hazards.ts";
-import { buildPlan } from "./planning.ts";
-import { canRemoveSinglePoint } from "./remaining-risks.ts";
-import { SAVING_MIN, Screening } from "./screening.ts";
-import { singlePointsRemovedBy } from "./single-points.ts";
-import { searchSloSets } from "./slo-sets.ts";
-import { recordFinalVerdicts } from "./verdicts.ts";
+import { buildAdvicePlan } from "./planning.ts";
+import { canFixSinglePointOfFailure } from "./remaining-risks.ts";
+import { ChangeScreener, RECOMMENDED_SAVING_MIN } from "./screening.ts";
+import { singlePointsOfFailureRemovedBy } from "./single-points.ts";
+import { searchChangeSetsMeetingSlos } from "./slo-sets.ts";
+import { recordFinalSloVerdicts } from "./verdicts.ts";
 
-export interface SearchOptions extends SearchControls {
+export interface AdviceSearchOptions extends SearchControls {
   readonly seed: string;
   readonly confidence: number;
   /** The catalog entries to try. Tests pass a subset of the full catalog. */
-  readonly catalog?: readonly CatalogEntry[];
+  readonly catalog?: readonly ChangeCatalogEntry[];
 }
 
 /** Searches for changes to `baseline`. If the signal aborts, it resolves to what has been found so far. */
 export async function searchForAdvice(
-  pool: DesignPool,
-  baseline: SiteDesign,
-  options: SearchOptions,
-): Promise<SearchFindings> {
-  const { seed, confidence, catalog = CATALOG } = options;
+  pool: DesignWorkerPool,
+  baseline: PatchedDesign,
+  options: AdviceSearchOptions,
+): Promise<AdviceSearchState> {
+  const { seed, confidence, catalog = CHANGE_CATALOG } = options;
   const runner = new EvaluationRunner(pool, options);
-  const findings = new SearchFindings();
+  const findings = new AdviceSearchState();
   try {
     runner.provisional = () => provisionalAdvice(findings, baseline);
     runner.expect(0.15);
     runner.begin("Baseline");
-    const screening = await Screening.open(runner, baseline, seed, confidence);
+    const screening = await ChangeScreener.open(runner, baseline, seed, confidence);
     findings.now = screening.whole.experiment.evaluationOf(baseline);
-    await buildPlan(screening, catalog, findings);
-    findings.sloSets = await searchSloSets(screening, findings);
+    await buildAdvicePlan(screening, catalog, findings);
+    findings.sloSets = await searchChangeSetsMeetingSlos(screening, findings);
     findings.fewerHosts = await searchFewerHosts(screening, findings.plan.at(-1)?.after ?? baseline);
-    screening.meanwhile([...findings.others.values()].filter(canRemoveSinglePoint), singlePointsRemovedBy);
-    await confirmFindings(screening, findings, seed);
-    await recordFinalVerdicts(runner, screening, findings, seed);
+    screening.meanwhile(
+      [...findings.others.values()].filter(canFixSinglePointOfFailure),
+      singlePointsOfFailureRemovedBy,
+    );
+    await reestimateWithFreshSeeds(screening, findings, seed);
+    await recordFinalSloVerdicts(runner, screening, findings, seed);
     runner.begin("Hazards");
     const { cheapest, fewest } = findings.sloSets ?? {};
     const shown = [
@@ -69,10 +72,10 @@ export async function searchForAdvice(
 }
 
 /** Returns the largest cause of downtime, and the changes that seem to save most. */
-function provisionalAdvice({ now, plan, others }: SearchFindings, { model }: SiteDesign): string[] {
-  const causes = now ? largestCauses(now, targetsOf(model).services).slice(0, 1) : [];
+function provisionalAdvice({ now, plan, others }: AdviceSearchState, { model }: PatchedDesign): string[] {
+  const causes = now ? largestCauses(now, targetServicesOf(model).services).slice(0, 1) : [];
   const best = [...plan, ...[...others.values()].filter(({ status }) => status !== "harmful")]
-    .filter(({ saving }) => saving.seconds.estimate >= SAVING_MIN.seconds)
+    .filter(({ saving }) => saving.seconds.estimate >= RECOMMENDED_SAVING_MIN.seconds)
     .sort((a, b) => b.saving.weighted.estimate - a.saving.weighted.estimate);
   return [
     ...causes.map(
@@ -83,7 +86,7 @@ function provisionalAdvice({ now, plan, others }: SearchFindings, { model }: Sit
       .slice(0, 3)
       .map(
         ({ candidate, saving }) =>
-          `  about ${formatRoughValue(saving.seconds.estimate, TIME_SCALE)} a year less: ${candidate.title}`,
+          `  about ${formatRoughValue(saving.seconds.estimate, DURATION_UNIT_SCALE)} a year less: ${candidate.title}`,
       ),
   ];
 }

@@ -1,16 +1,16 @@
 /** Lists the single points of failure of a design, grouped so that they can be compared between designs. */
 
-import { fatalLossesIn } from "../../warnings/single-points/fatal-losses.ts";
+import { findSinglePoints } from "../../warnings/single-points/fatal-losses.ts";
 import { SinglePointFinder } from "../../warnings/single-points/single-points.ts";
-import { storageSinglePoints } from "../../warnings/single-points/storage-single-points.ts";
+import { storageSinglePointWarnings } from "../../warnings/single-points/storage-single-points.ts";
 import type { AppliedChange } from "./candidates.ts";
-import type { SiteDesign } from "./design.ts";
+import type { PatchedDesign } from "./design.ts";
 
 /**
  * The single points of failure of one quorum, service or datastore that are of the same kind, such as all
  * hosts or all racks.
  */
-export interface SinglePointGroup {
+export interface SinglePointOfFailureGroup {
   /** The kind of domain, or "host". */
   readonly kind: string;
   readonly points: readonly string[];
@@ -19,9 +19,9 @@ export interface SinglePointGroup {
   readonly isCertain: boolean;
 }
 
-export function singlePointGroupsOf({ model }: SiteDesign): SinglePointGroup[] {
+export function groupSinglePointsOfFailure({ model }: PatchedDesign): SinglePointOfFailureGroup[] {
   const points = new SinglePointFinder(model);
-  const { certain, possible } = fatalLossesIn(model, points);
+  const { certain, possible } = findSinglePoints(model, points);
   const kindOf = (name: string): string =>
     model.domains.find((domain) => domain.name === name)?.level ?? "host";
   return [
@@ -31,7 +31,7 @@ export function singlePointGroupsOf({ model }: SiteDesign): SinglePointGroup[] {
       of: loss.of.name,
       isCertain: loss.probability === 1,
     })),
-    ...storageSinglePoints(model, points).map(({ parts: [point, of] }) => ({
+    ...storageSinglePointWarnings(model, points).map(({ parts: [point, of] }) => ({
       points: [point],
       of,
       isCertain: true,
@@ -43,12 +43,15 @@ export function singlePointGroupsOf({ model }: SiteDesign): SinglePointGroup[] {
  * Returns the groups of single points of failure that a change eliminates. A group counts only if its quorum,
  * service or datastore has no single point of that kind left.
  */
-export function singlePointsRemovedBy({ before, after }: AppliedChange): SinglePointGroup[] {
-  const earlier = singlePointGroupsOf(before);
-  const left = earlier.length === 0 ? [] : singlePointGroupsOf(after);
+export function singlePointsOfFailureRemovedBy({
+  before,
+  after,
+}: AppliedChange): SinglePointOfFailureGroup[] {
+  const earlier = groupSinglePointsOfFailure(before);
+  const left = earlier.length === 0 ? [] : groupSinglePointsOfFailure(after);
   return earlier.filter((weak) => !left.some((other) => isSameSinglePointGroup(weak, other)));
 }
 
-export function isSameSinglePointGroup(a: SinglePointGroup, b: SinglePointGroup): boolean {
+export function isSameSinglePointGroup(a: SinglePointOfFailureGroup, b: SinglePointOfFailureGroup): boolean {
   return a.kind === b.kind && a.of === b.of;
 }

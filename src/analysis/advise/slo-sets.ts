@@ -1,17 +1,22 @@
 /** Searches for the cheapest set of changes that meets every SLO, and for the set with the fewest changes. */
 
-import { isOverBudget, type SloStatus, type SloStatuses, worstVerdict } from "../designs/slo-status.ts";
-import { type AppliedChange, applyInOrder, type ChangeCandidate, effortRankOf } from "./candidates.ts";
-import type { SiteDesign } from "./design.ts";
+import { isOverErrorBudget, type SloStatus, type SloStatuses, worstVerdict } from "../designs/slo-status.ts";
 import {
+  type AppliedChange,
+  applyCandidatesInOrder,
+  type ChangeCandidate,
+  effortRankOf,
+} from "./candidates.ts";
+import type { PatchedDesign } from "./design.ts";
+import {
+  type AdviceSearchState,
   blocksRolloutOrPlacement,
   type ChangeSet,
   type ChangeSetsMeetingSlos,
   HELPFUL_STATUSES,
-  type SearchFindings,
 } from "./findings.ts";
 import { addedCostOf } from "./savings.ts";
-import { RISKY_BUDGET_SHARE, type Screening } from "./screening.ts";
+import { AT_RISK_ERROR_BUDGET_SHARE, type ChangeScreener } from "./screening.ts";
 
 /**
  * The limits of the search: `changes` is the most changes from which subsets are formed, and `subsets` is the
@@ -46,16 +51,16 @@ type Chain = readonly AppliedChange[];
 const EXCESS_MIN = 0.02;
 
 function isAtRisk(slo: SloStatus): boolean {
-  return isOverBudget(slo) || (slo.verdict === "undecided" && slo.use > RISKY_BUDGET_SHARE);
+  return isOverErrorBudget(slo) || (slo.verdict === "undecided" && slo.use > AT_RISK_ERROR_BUDGET_SHARE);
 }
 
 /**
  * Returns the cheapest and the smallest set of changes that meet every SLO, or the closest design if no set
  * does. Returns undefined if no SLO of the baseline is at risk.
  */
-export async function searchSloSets(
-  screening: Screening,
-  findings: SearchFindings,
+export async function searchChangeSetsMeetingSlos(
+  screening: ChangeScreener,
+  findings: AdviceSearchState,
 ): Promise<ChangeSetsMeetingSlos | undefined> {
   screening.begin("Meeting the SLOs", 0.63);
   const rough = await screening.sloStatusesOf(screening.baseline);
@@ -74,7 +79,7 @@ export async function searchSloSets(
   // Some changes help only in combination, which their separate effects do not reveal, so larger sets are
   // tried too, up to the set of all changes.
   const wholes = [planned, useful, [...new Set([...helpful, ...useful])], everything].map((set) =>
-    applyInOrder(set, screening.baseline),
+    applyCandidatesInOrder(set, screening.baseline),
   );
   const subsets = search.plausibleSubsets(useful);
   const sufficient = await search.firstMeeting(wholes);
@@ -86,7 +91,7 @@ export async function searchSloSets(
   const meeting = await search.bestJudged(found.flatMap((chain) => (chain ? [chain] : [])));
   // If no SLO of the baseline is over budget and some are merely undecided, a set is reported only if its
   // verdict is "met".
-  if (!now.some(isOverBudget) && (meeting.length === 0 || !(await search.isMet(meeting[0]))))
+  if (!now.some(isOverErrorBudget) && (meeting.length === 0 || !(await search.isMet(meeting[0]))))
     return undefined;
   if (meeting.length === 0)
     return { closest: screening.whole.experiment.evaluationOf(await search.closestOf(wholes)) };
@@ -116,7 +121,7 @@ function bySize(a: Chain, b: Chain): number {
 }
 
 class SetSearch {
-  readonly #screening: Screening;
+  readonly #screening: ChangeScreener;
   readonly #now: SloStatuses;
   /**
    * For each candidate applied alone, the share of each SLO's budget overrun that it removes. The share is 1
@@ -124,7 +129,7 @@ class SetSearch {
    */
   readonly #effects = new Map<ChangeCandidate, readonly number[]>();
 
-  constructor(screening: Screening, now: SloStatuses) {
+  constructor(screening: ChangeScreener, now: SloStatuses) {
     this.#screening = screening;
     this.#now = now;
   }
@@ -136,7 +141,7 @@ class SetSearch {
   ): Promise<ChangeCandidate[]> {
     const scores = new Map<ChangeCandidate, number>();
     for (const candidate of candidates) {
-      const chain = applyInOrder([candidate], this.#screening.baseline);
+      const chain = applyCandidatesInOrder([candidate], this.#screening.baseline);
       // A change that applies only after another cannot be measured alone, so it is assumed to remove the
       // whole excess.
       const sloStatuses =
@@ -166,7 +171,7 @@ class SetSearch {
     // The subsets are sorted by cost, which requires the design before and after each change. As an
     // approximation, each change is applied to the baseline alone.
     const singles = new Map(
-      candidates.map((each) => [each, applyInOrder([each], this.#screening.baseline)[0]]),
+      candidates.map((each) => [each, applyCandidatesInOrder([each], this.#screening.baseline)[0]]),
     );
     const { baseline } = this.#screening;
     return plausible.map((set) =>
@@ -181,7 +186,7 @@ class SetSearch {
   async firstMeeting(sets: readonly Chain[]): Promise<Chain | undefined> {
     let probable: Chain | undefined;
     for (const set of sets.slice(0, LIMITS.subsets)) {
-      const chain = applyInOrder(
+      const chain = applyCandidatesInOrder(
         set.map(({ candidate }) => candidate),
         this.#screening.baseline,
       );
@@ -205,7 +210,7 @@ class SetSearch {
       const without = kept.flatMap((change) =>
         change.candidate.id === candidate.id ? [] : change.candidate,
       );
-      const shorter = applyInOrder(without, this.#screening.baseline);
+      const shorter = applyCandidatesInOrder(without, this.#screening.baseline);
       if ([wanted, "met"].includes(await this.#judge(shorter))) kept = shorter;
     }
     return kept;
@@ -222,7 +227,7 @@ class SetSearch {
     return (await this.#judge(chain)) === "met";
   }
 
-  async closestOf(chains: readonly Chain[]): Promise<SiteDesign> {
+  async closestOf(chains: readonly Chain[]): Promise<PatchedDesign> {
     let closest = { design: this.#screening.baseline, use: Infinity };
     for (const design of chains.map((chain) => this.#designOf(chain))) {
       const use = Math.max(...(await this.#screening.sloStatusesOf(design)).map((slo) => slo.use));
@@ -249,12 +254,12 @@ class SetSearch {
     const sloStatuses = await this.#screening.sloStatusesOf(this.#designOf(chain), true);
     return worstVerdict(sloStatuses) === "met"
       ? "met"
-      : sloStatuses.some(isOverBudget)
+      : sloStatuses.some(isOverErrorBudget)
         ? "missed"
         : "probable";
   }
 
-  #designOf(chain: Chain): SiteDesign {
+  #designOf(chain: Chain): PatchedDesign {
     return chain.at(-1)?.after ?? this.#screening.baseline;
   }
 }

@@ -8,10 +8,10 @@ import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
 import { Simulation } from "../../engine/simulation.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import { pathText } from "../../scenario/paths.ts";
+import { formatKeyPath } from "../../scenario/paths.ts";
 import { DAY } from "../../text/units.ts";
-import { type SiteGroup, siteViewOf } from "./catalog/site.ts";
-import type { SiteDesign } from "./design.ts";
+import { catalogViewOf, type SiteGroup } from "./catalog/site.ts";
+import type { PatchedDesign } from "./design.ts";
 
 /** A rollout, drain or placement that succeeds in the baseline, but not after a change. */
 export interface BlockedOperation {
@@ -31,13 +31,13 @@ const PLACEMENTS = 8;
 /** The time allowed for a workload's test rollout, and for the test drain of each node. */
 const ALLOWED_SECONDS = { rollout: 2 * DAY, drain: DAY };
 
-const known = new WeakMap<SiteDesign, readonly BlockedOperation[]>();
+const known = new WeakMap<PatchedDesign, readonly BlockedOperation[]>();
 
 /**
  * Returns the rollouts, drains and placements that succeed in the baseline but not in `design`. The result is
  * cached.
  */
-export function findBlockedOperations(design: SiteDesign): readonly BlockedOperation[] {
+export function findBlockedOperations(design: PatchedDesign): readonly BlockedOperation[] {
   const { baseline, model } = design;
   const stopped = known.get(design) ?? [
     ...unplacedReplicas(design),
@@ -50,16 +50,16 @@ export function findBlockedOperations(design: SiteDesign): readonly BlockedOpera
   return stopped;
 }
 
-function unplacedReplicas(design: SiteDesign): BlockedOperation[] {
+function unplacedReplicas(design: PatchedDesign): BlockedOperation[] {
   const [before, after] = [design.baseline, design].map((each) => {
     const placements = sampledPlacements(each.model, PLACEMENTS);
     const meanOf = (instances: readonly number[]): number =>
       placements.flatMap((hostOf) => instances.filter((instance) => hostOf[instance] < 0)).length /
       placements.length;
-    return new Map(siteViewOf(each).groups.map(({ name, instances }) => [name, meanOf(instances)]));
+    return new Map(catalogViewOf(each).groups.map(({ name, instances }) => [name, meanOf(instances)]));
   });
   const added = ({ name }: SiteGroup): number => (after.get(name) ?? 0) - (before.get(name) ?? 0);
-  const { groups } = siteViewOf(design);
+  const { groups } = catalogViewOf(design);
   // Only a rise in the total counts, because in a cluster that is already too full, the placement decides
   // which group has unplaced instances.
   if (groups.reduce((sum, group) => sum + added(group), 0) < 0.5) return [];
@@ -75,10 +75,10 @@ function unplacedReplicas(design: SiteDesign): BlockedOperation[] {
  * Simulates a rolling update of each changed workload and a drain of its cluster's nodes, and returns the
  * updates and drains that no longer complete. Both happen in real clusters, even if the scenario has neither.
  */
-function stoppedTestChanges(design: SiteDesign): BlockedOperation[] {
+function stoppedTestChanges(design: PatchedDesign): BlockedOperation[] {
   const paths = Object.keys(design.patch);
-  const changed = siteViewOf(design).workloads.filter(({ path }) => {
-    const prefix = pathText(path);
+  const changed = catalogViewOf(design).workloads.filter(({ path }) => {
+    const prefix = formatKeyPath(path);
     return paths.some((each) => each === prefix || each.startsWith(`${prefix}.`));
   });
   if (changed.length === 0) return [];

@@ -1,17 +1,22 @@
 /** Converts what the search for advice has found to the JSON of run.json. */
-import { ownLongRunObjective } from "../../model/services.ts";
+import { explicitLongRunTarget } from "../../model/services.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { YEAR } from "../../text/units.ts";
-import { dominantCauses, downtimeOf, toStoredEstimate } from "../designs/figures.ts";
+import { largestCausesOfSloOverruns, summedDowntimeEstimate, toStoredEstimate } from "../designs/figures.ts";
 import { sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
 import type { SearchMetadata } from "../designs/store.ts";
-import { type TargetServices, targetsOf } from "../designs/targets.ts";
+import { type TargetServices, targetServicesOf } from "../designs/targets.ts";
 import type { Advice, AdvisedChange, AdvisedSaving, SloMeetingChangeSet } from "./advice.ts";
-import type { SiteDesign } from "./design.ts";
-import { type ChangeOutsidePlan, type ChangeSet, HELPFUL_STATUSES, type SearchFindings } from "./findings.ts";
+import type { PatchedDesign } from "./design.ts";
+import {
+  type AdviceSearchState,
+  type ChangeOutsidePlan,
+  type ChangeSet,
+  HELPFUL_STATUSES,
+} from "./findings.ts";
 import { patchBetween } from "./patch.ts";
 import { remainingRisksOf } from "./remaining-risks.ts";
-import { addedCostOf, type Saving, yearlyCostOf } from "./savings.ts";
+import { addedCostOf, type DowntimeSaving, yearlyCostOf } from "./savings.ts";
 import { findBlockedOperations } from "./stopped-work.ts";
 import { unreplicatedWorkloadsIn } from "./unreplicated.ts";
 
@@ -19,13 +24,13 @@ import { unreplicatedWorkloadsIn } from "./unreplicated.ts";
 export type AdviceBody = Omit<Advice, keyof SearchMetadata | "command">;
 
 export function summarizeAdvice(
-  findings: SearchFindings,
-  baseline: SiteDesign,
+  findings: AdviceSearchState,
+  baseline: PatchedDesign,
   confidence: number,
 ): AdviceBody {
   const { model } = baseline;
   const { plan, total, now, advised, sloSets, fewerHosts, verdicts } = findings;
-  const targets = targetsOf(model);
+  const targets = targetServicesOf(model);
   const changeOf = (change: ChangeOutsidePlan): AdvisedChange => describeChange(change, findings, targets);
   const others = [...findings.others.values()].sort(
     (a, b) => b.saving.weighted.estimate - a.saving.weighted.estimate,
@@ -46,7 +51,7 @@ export function summarizeAdvice(
     const { objective, yearly = [], budgets = [] } = model.services[service];
     const whole = [...yearly, ...budgets.filter((slo) => !slo.excludesMaintenance && !slo.hours)];
     const target =
-      ownLongRunObjective({ objective, budgets }) || whole.find((slo) => slo.availability)?.availability;
+      explicitLongRunTarget({ objective, budgets }) || whole.find((slo) => slo.availability)?.availability;
     return sum + (1 - (target ?? Number.NaN)) * YEAR;
   }, 0);
   const hasCosts = (model.cost?.items.length ?? 0) > 0;
@@ -54,8 +59,8 @@ export function summarizeAdvice(
     has_unknowns: model.unknowns !== undefined,
     currency: model.cost?.currency ?? null,
     services: targets.services.map((service) => model.services[service].name),
-    downtime_s_per_year: downtimeOf(now, targets, confidence),
-    advised_downtime_s_per_year: downtimeOf(advised, targets, confidence),
+    downtime_s_per_year: summedDowntimeEstimate(now, targets, confidence),
+    advised_downtime_s_per_year: summedDowntimeEstimate(advised, targets, confidence),
     ...(budget > 0 && { error_budget_s_per_year: budget }),
     cost_per_year: hasCosts ? yearlyCostOf(baseline) : null,
     plan: plan.map((change, afterSteps) => changeOf({ ...change, status: "planned", afterSteps })),
@@ -82,7 +87,7 @@ export function summarizeAdvice(
       ? {
           cheapest: setOf(sloSets.cheapest),
           fewest: setOf(sloSets.fewest),
-          dominant: sloSets.closest ? dominantCauses(sloSets.closest, confidence) : [],
+          dominant: sloSets.closest ? largestCausesOfSloOverruns(sloSets.closest, confidence) : [],
         }
       : null,
     fewer_hosts: fewerHosts
@@ -101,7 +106,7 @@ export function summarizeAdvice(
 
 function describeChange(
   change: ChangeOutsidePlan,
-  { plan, hazards }: SearchFindings,
+  { plan, hazards }: AdviceSearchState,
   targets: TargetServices,
 ): AdvisedChange {
   const { candidate, saving, status, afterSteps, overlaps = [] } = change;
@@ -139,7 +144,11 @@ function describeChange(
   };
 }
 
-function savingFields(saving: Saving, cost: number | undefined, { price }: TargetServices): AdvisedSaving {
+function savingFields(
+  saving: DowntimeSaving,
+  cost: number | undefined,
+  { price }: TargetServices,
+): AdvisedSaving {
   return {
     saving_s_per_year: toStoredEstimate(saving.seconds),
     value_per_year: price === undefined ? null : toStoredEstimate(scaleInterval(saving.weighted, price)),

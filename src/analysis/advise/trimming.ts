@@ -1,14 +1,14 @@
 /** Narrows a change that applies to many workloads down to those that produce its saving. */
 
-import type { Evaluation } from "../designs/evaluation.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import { targetAndSloServices } from "../designs/targets.ts";
 import { changeWithoutSubjects } from "./candidates.ts";
-import { type SiteGroup, siteViewOf } from "./catalog/site.ts";
+import { catalogViewOf, type SiteGroup } from "./catalog/site.ts";
 import { groupsServing } from "./dependents.ts";
 import { blocksRolloutOrPlacement } from "./findings.ts";
 import { withDowntimeMonitors } from "./monitors.ts";
-import { isWorthwhile } from "./savings.ts";
-import type { MeasuredChange, Screening } from "./screening.ts";
+import { isSignificantSaving } from "./savings.ts";
+import type { ChangeScreener, MeasuredChange } from "./screening.ts";
 
 /**
  * The workloads dropped from a change may together account for at most the fraction `share` of a service's
@@ -20,13 +20,13 @@ const NEGLIGIBLE = { share: 0.05, seconds: 1 };
  * Returns `change` with only the workloads that produce its saving. If all workloads together gain too
  * little, the measured saving is noise from pod placement, and the result has only an upper bound.
  */
-export async function withNeededWorkloadsOnly(
-  screening: Screening,
+export async function trimToContributingWorkloads(
+  screening: ChangeScreener,
   change: MeasuredChange,
 ): Promise<MeasuredChange> {
   const { candidate, before, saving } = change;
   if (!candidate.entry.isPerWorkload) return change;
-  const groups = siteViewOf(before).workloads.filter(({ label }) => candidate.subjects.includes(label));
+  const groups = catalogViewOf(before).workloads.filter(({ label }) => candidate.subjects.includes(label));
   const serving = new Map(
     targetAndSloServices(before.model).map((service) => [service, groupsServing(before.model, service)]),
   );
@@ -70,7 +70,7 @@ interface OwnGain {
  * before and one after the change cover all groups.
  */
 async function ownGains(
-  screening: Screening,
+  screening: ChangeScreener,
   { candidate, before, after, saving: { replications } }: MeasuredChange,
   groups: readonly SiteGroup[],
 ): Promise<OwnGain[] | undefined> {
@@ -84,7 +84,7 @@ async function ownGains(
     .sort((a, b) => a.gain - b.gain);
 }
 
-function fallIn([old, now]: readonly Evaluation[], service: number, replications: number): number {
+function fallIn([old, now]: readonly DesignEvaluation[], service: number, replications: number): number {
   return Math.max(0, old.downtimeOf(service, replications) - now.downtimeOf(service, replications));
 }
 
@@ -93,7 +93,7 @@ function fallIn([old, now]: readonly Evaluation[], service: number, replications
  * that it needs.
  */
 function negligibleSubjects(
-  screening: Screening,
+  screening: ChangeScreener,
   { candidate, before, after, saving }: MeasuredChange,
   gains: readonly OwnGain[],
   serving: ReadonlyMap<number, ReadonlySet<number>>,
@@ -122,21 +122,24 @@ function negligibleSubjects(
  * not worthwhile, or if the omitted subjects add a worthwhile saving.
  */
 async function equivalentWithout(
-  screening: Screening,
+  screening: ChangeScreener,
   whole: MeasuredChange,
   omitted: readonly string[],
 ): Promise<MeasuredChange | undefined> {
   const smaller = omitted.length > 0 && changeWithoutSubjects(whole, omitted);
   if (!smaller || blocksRolloutOrPlacement(smaller)) return undefined;
   const [part] = await screening.race([smaller]);
-  if (!isWorthwhile(part.saving, screening.threshold)) return undefined;
+  if (!isSignificantSaving(part.saving, screening.threshold)) return undefined;
   const replications = Math.min(part.saving.replications, whole.saving.replications);
   const rest = screening.savingOf(
     screening.layerFor(whole.candidate),
     { before: part.after, after: whole.after },
     replications,
   );
-  return isWorthwhile(rest, Math.max(screening.threshold, NEGLIGIBLE.share * whole.saving.weighted.estimate))
+  return isSignificantSaving(
+    rest,
+    Math.max(screening.threshold, NEGLIGIBLE.share * whole.saving.weighted.estimate),
+  )
     ? undefined
     : part;
 }

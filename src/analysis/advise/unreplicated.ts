@@ -2,16 +2,16 @@
  * Lists the workloads for which advice cannot safely propose another replica, and measures their downtime.
  */
 
-import type { Evaluation } from "../designs/evaluation.ts";
-import { downtimeOf } from "../designs/figures.ts";
-import { targetsOf } from "../designs/targets.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
+import { summedDowntimeEstimate } from "../designs/figures.ts";
+import { targetServicesOf } from "../designs/targets.ts";
 import type { UnreplicatedWorkload } from "./advice.ts";
 import { replicaObstacle } from "./catalog/kubernetes/workload-safety.ts";
-import { isRedundant, type SiteGroup, siteViewOf } from "./catalog/site.ts";
+import { catalogViewOf, isRedundant, type SiteGroup } from "./catalog/site.ts";
 import { groupsVitalTo } from "./dependents.ts";
-import type { SiteDesign } from "./design.ts";
+import type { PatchedDesign } from "./design.ts";
 import { withDowntimeMonitors } from "./monitors.ts";
-import type { Screening } from "./screening.ts";
+import type { ChangeScreener } from "./screening.ts";
 
 /** The maximum number of workloads whose downtime is measured. */
 const MEASURED_MAX = 200;
@@ -20,13 +20,13 @@ const MEASURED_MAX = 200;
  * Returns the workloads that cannot safely get another replica, without measuring their downtime. The
  * workloads that the most services need come first.
  */
-function withheldIn(design: SiteDesign): { group: SiteGroup; entry: UnreplicatedWorkload }[] {
+function withheldIn(design: PatchedDesign): { group: SiteGroup; entry: UnreplicatedWorkload }[] {
   const { model } = design;
-  const served = targetsOf(model).services.map((service) => ({
+  const served = targetServicesOf(model).services.map((service) => ({
     name: model.services[service].name,
     groups: groupsVitalTo(model, service),
   }));
-  return siteViewOf(design)
+  return catalogViewOf(design)
     .allWorkloads.flatMap((group) => {
       const [reason, redundant] = [replicaObstacle(group), isRedundant(group)];
       const isReplicated = redundant && (group.areMembers || group.workload?.kind !== "Deployment");
@@ -43,7 +43,7 @@ function withheldIn(design: SiteDesign): { group: SiteGroup; entry: Unreplicated
  * Returns the workloads that cannot safely get another replica, without their downtime. It runs no
  * simulation, so an interrupted search can use it.
  */
-export function unreplicatedWorkloadsIn(design: SiteDesign): UnreplicatedWorkload[] {
+export function unreplicatedWorkloadsIn(design: PatchedDesign): UnreplicatedWorkload[] {
   return withheldIn(design).map(({ entry }) => entry);
 }
 
@@ -51,9 +51,9 @@ export function unreplicatedWorkloadsIn(design: SiteDesign): UnreplicatedWorkloa
  * Returns the workloads that cannot safely get another replica, with their measured downtime. They are sorted
  * by downtime times the number of affected services, largest first.
  */
-export async function measureUnreplicated(
-  { baseline, confidence }: Screening,
-  simulate: (design: SiteDesign) => Promise<Evaluation[]>,
+export async function measureUnreplicatedWorkloads(
+  { baseline, confidence }: ChangeScreener,
+  simulate: (design: PatchedDesign) => Promise<DesignEvaluation[]>,
 ): Promise<UnreplicatedWorkload[]> {
   const withheld = withheldIn(baseline);
   const groups = withheld.slice(0, MEASURED_MAX).map(({ group }) => group);
@@ -61,7 +61,7 @@ export async function measureUnreplicated(
   if (!monitored) return withheld.map(({ entry }) => entry);
   const [evaluation] = await simulate(monitored.design);
   const downtimes = monitored.monitors.map((monitor) =>
-    downtimeOf(evaluation, { services: [monitor] }, confidence),
+    summedDowntimeEstimate(evaluation, { services: [monitor] }, confidence),
   );
   const secondsOf = ({ downtime_s_per_year: downtime }: UnreplicatedWorkload): number =>
     downtime?.estimate ?? 0;

@@ -6,8 +6,8 @@ import { executeRun } from "../../runner/run.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import { type SloStatus, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
-import type { SearchFindings } from "./findings.ts";
-import type { Screening } from "./screening.ts";
+import type { AdviceSearchState } from "./findings.ts";
+import type { ChangeScreener } from "./screening.ts";
 
 /**
  * An SLO verdict counts as clear if the share of the error budget used is outside this range. Any sample of
@@ -19,10 +19,10 @@ const CLEAR_USE = { below: 0.7, above: 1.5 };
  * Records the SLO verdicts of the baseline and of the plan. Close cases are decided by a regular run with
  * default settings.
  */
-export async function recordFinalVerdicts(
+export async function recordFinalSloVerdicts(
   runner: EvaluationRunner,
-  { baseline, confidence }: Screening,
-  findings: SearchFindings,
+  { baseline, confidence }: ChangeScreener,
+  findings: AdviceSearchState,
   seed: string,
 ): Promise<void> {
   const { now, advised, plan, verdicts } = findings;

@@ -2,26 +2,26 @@
  * Backtests a model against an outage log with Monte Carlo tests: each statistic of the log is ranked among
  * those of simulated replications, and the p-values are adjusted by the min-p procedure.
  */
-import type { SimulatedLog } from "../../../workers/backtest-task.ts";
+import type { SimulatedOutageLogStatistics } from "../../../workers/backtest-task.ts";
 import type { Model } from "../../model/model.ts";
-import type { Log, Period } from "../../scenario/logs/log.ts";
-import { totalLength } from "../../scenario/logs/periods.ts";
+import type { ParsedOutageLog, Period } from "../../scenario/logs/log.ts";
+import { totalPeriodDuration } from "../../scenario/logs/periods.ts";
 import {
   BACKTEST_STATISTICS,
   type BacktestStatistic,
   groupOutagesIntoFailures,
   outageStatistics,
 } from "../../scenario/logs/statistics.ts";
-import { RANGE_PROBABILITY } from "../../scenario/uncertainty/range.ts";
+import { UNCERTAIN_RANGE_COVERAGE } from "../../scenario/uncertainty/range.ts";
 import { monteCarloPValues, type PValues } from "../../statistics/monte-carlo-test.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
-import { type CauseCount, causesInLog, tallyCauses } from "./causes.ts";
-import { type LogCoverageOptions, type MappedOutageLog, mapLogToModel } from "./observation.ts";
+import { type CauseCount, countLoggedFailuresByCause, tallyCauses } from "./causes.ts";
+import { type MappedOutageLog, mapOutageLogToModel, type OutageLogCoverageOptions } from "./observation.ts";
 import { type BacktestRunOptions, backtestSetupOf, simulateBacktest } from "./replications.ts";
 import type { BacktestSubject } from "./subjects.ts";
 
-export type BacktestOptions = LogCoverageOptions & BacktestRunOptions;
+export type BacktestOptions = OutageLogCoverageOptions & BacktestRunOptions;
 
 export interface BacktestResult {
   readonly period: Period;
@@ -62,8 +62,8 @@ export interface TestedStatistic extends PValues {
   /** The value observed in the log. */
   readonly had: number;
   /**
-   * The central range that contains the fraction `EXPECTED_COVERAGE` of the simulated values, and their mean.
-   * The bounds and the mean are NaN if the statistic is undefined in every replication.
+   * The central range that contains the fraction `EXPECTED_RANGE_COVERAGE` of the simulated values, and their
+   * mean. The bounds and the mean are NaN if the statistic is undefined in every replication.
    */
   readonly expected: ValueBounds & { readonly mean: number };
   readonly isAlarm: boolean;
@@ -89,14 +89,18 @@ export const FALSE_ALARM_RATE = 0.05;
  * The coverage of the range that a backtest reports as expected for a statistic: this fraction of the
  * simulated values falls within it.
  */
-export const EXPECTED_COVERAGE = 0.95;
+export const EXPECTED_RANGE_COVERAGE = 0.95;
 
 /**
  * Simulates the period of `log` and compares the results with the log. Rejects with a UsageError if the log
  * has no data about the model's components.
  */
-export async function backtest(model: Model, log: Log, options: BacktestOptions): Promise<BacktestResult> {
-  const observation = mapLogToModel(model, log, options);
+export async function backtest(
+  model: Model,
+  log: ParsedOutageLog,
+  options: BacktestOptions,
+): Promise<BacktestResult> {
+  const observation = mapOutageLogToModel(model, log, options);
   const setup = backtestSetupOf(model, observation, options);
   const replications = await simulateBacktest(setup, options);
   const { period, notes, withPlanned } = observation;
@@ -104,7 +108,7 @@ export async function backtest(model: Model, log: Log, options: BacktestOptions)
   return {
     period,
     histories: replications.length,
-    ...testLogAgainstSimulation(observation, replications),
+    ...testOutageLogAgainstSimulation(observation, replications),
     shortest,
     withPlanned,
     notes,
@@ -112,9 +116,9 @@ export async function backtest(model: Model, log: Log, options: BacktestOptions)
 }
 
 /** Tests each statistic of the observed log against its distribution over the simulated `replications`. */
-export function testLogAgainstSimulation(
+export function testOutageLogAgainstSimulation(
   observation: MappedOutageLog,
-  replications: readonly SimulatedLog[],
+  replications: readonly SimulatedOutageLogStatistics[],
 ) {
   const { subjects, outages, coversAll } = observation;
   const rows = [outages.flatMap(outageStatistics), ...replications.map(({ figures }) => figures)];
@@ -145,7 +149,7 @@ export function testLogAgainstSimulation(
     const { lower, upper } = poissonRateInterval(
       groupOutagesIntoFailures(outages[subject]).length - given,
       1,
-      RANGE_PROBABILITY,
+      UNCERTAIN_RANGE_COVERAGE,
     );
     const exposure = observedUptimeOf(observation, subject);
     const ongoing = outages[subject].find(
@@ -161,7 +165,7 @@ export function testLogAgainstSimulation(
         .map((column) => testedStatistic(column, given, { lower, upper })),
       mtbf: { lower: exposure / upper, upper: exposure / lower },
       began: {
-        inLog: causesInLog(observation, subject),
+        inLog: countLoggedFailuresByCause(observation, subject),
         inModel: tallyCauses(replications.flatMap(({ causes }) => causes[subject])),
       },
     };
@@ -195,7 +199,7 @@ function testedStatistic(
   const had = values[0];
   const sorted = values.subarray(1).filter(Number.isFinite).sort();
   const mean = sorted.reduce((sum, value) => sum + value, 0) / sorted.length;
-  const typical = centralRange(sorted, RANGE_PROBABILITY);
+  const typical = centralRange(sorted, UNCERTAIN_RANGE_COVERAGE);
   const factors: Partial<Record<BacktestStatistic, ValueBounds>> = {
     count: { lower: failures.lower / (mean - given), upper: failures.upper / (mean - given) },
     median: { lower: had / typical.upper, upper: had / typical.lower },
@@ -204,7 +208,7 @@ function testedStatistic(
   return {
     measure,
     had,
-    expected: { ...centralRange(sorted, EXPECTED_COVERAGE), mean },
+    expected: { ...centralRange(sorted, EXPECTED_RANGE_COVERAGE), mean },
     chance,
     chanceOfAny,
     isAlarm: chanceOfAny <= FALSE_ALARM_RATE,
@@ -224,6 +228,6 @@ function centralRange(sorted: Float64Array, share: number): ValueBounds {
  */
 export function observedUptimeOf({ subjects, view, outages }: MappedOutageLog, subject: number): number {
   const periods = subjects[subject].parts.flatMap((part) => view.parts.get(part)?.periods ?? []);
-  const watched = totalLength(periods);
+  const watched = totalPeriodDuration(periods);
   return Math.max(0, watched - outages[subject].reduce((sum, { start, end }) => sum + end - start, 0));
 }

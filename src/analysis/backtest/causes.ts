@@ -4,7 +4,7 @@
  */
 
 import { groupOutagesIntoFailures, SAME_FAILURE_WINDOW } from "../../scenario/logs/statistics.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
 import type { MappedOutageLog } from "./observation.ts";
 
@@ -15,7 +15,7 @@ export interface CauseCount {
 
 /** Counts the occurrences of each cause, ignoring case. The most frequent cause comes first. */
 export function tallyCauses(causes: readonly string[]): CauseCount[] {
-  const counts = grouped(causes, (cause) => cause.toLowerCase());
+  const counts = groupByKey(causes, (cause) => cause.toLowerCase());
   return counts
     .map(([, occurrences]) => ({ cause: occurrences[0], count: occurrences.length }))
     .sort((a, b) => b.count - a.count);
@@ -32,7 +32,10 @@ const LEVELS = ["domain", "host", "instance", "service"];
  * attributed to a change (such as a deployment) at that time, or to a simultaneous failure of a dependency,
  * such as a host's failure domain.
  */
-export function causesInLog({ subjects, outages, changes }: MappedOutageLog, subject: number): CauseCount[] {
+export function countLoggedFailuresByCause(
+  { subjects, outages, changes }: MappedOutageLog,
+  subject: number,
+): CauseCount[] {
   const level = (i: number) => LEVELS.indexOf(subjects[i].kind);
   const below = subjects.flatMap(({ name }, i) =>
     (level(i) < level(subject) ? outages[i] : []).map(({ start }) => ({

@@ -3,31 +3,36 @@
  */
 
 import type { Model } from "../../model/model.ts";
-import type { Log, LogOptions, Period } from "../../scenario/logs/log.ts";
+import type { OutageLogOptions, ParsedOutageLog, Period } from "../../scenario/logs/log.ts";
 import {
-  componentNamesInLog,
+  componentNamesInOutageLog,
   futurePeriodNotes,
-  type Outages,
-  outagesByPart,
-  unobservedNotes,
+  type GroupedComponentOutages,
+  outagesByComponent,
+  unobservedTimeNotes,
 } from "../../scenario/logs/outages.ts";
-import { logNameTranslator, partFinder } from "../../scenario/logs/part-names.ts";
-import { clippedTo } from "../../scenario/logs/periods.ts";
+import { componentIndexFinder, outageLogNameTranslator } from "../../scenario/logs/part-names.ts";
+import { clipPeriods } from "../../scenario/logs/periods.ts";
 import { quoteFirstNames } from "../../scenario/logs/problems.ts";
 import {
-  type LogCoverage,
+  type OutageLogCoverage,
   type OutageSpan,
-  recordedOutages,
+  outagesAsLogged,
   SAME_FAILURE_WINDOW,
 } from "../../scenario/logs/statistics.ts";
 import { formatUtcTime } from "../../text/format/moment.ts";
 import { canonicalHostNames } from "../../text/host-names.ts";
 import { DAY, YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type BacktestSubject, componentLookupFor, subjectsNamed, subjectsOf } from "./subjects.ts";
+import {
+  type BacktestSubject,
+  backtestSubjectsNamed,
+  backtestSubjectsOf,
+  componentLookupFor,
+} from "./subjects.ts";
 
 /** The user's description of what an outage log covers. */
-export interface LogCoverageOptions extends Partial<Period>, Pick<LogOptions, "missingEnd"> {
+export interface OutageLogCoverageOptions extends Partial<Period>, Pick<OutageLogOptions, "missingEnd"> {
   /**
    * The names of the subjects (groups of components) that the log covers. The default is every subject that
    * the log mentions.
@@ -53,7 +58,7 @@ export interface MappedOutageLog {
    * entries had no outages.
    */
   readonly coversAll: boolean;
-  readonly view: LogCoverage;
+  readonly view: OutageLogCoverage;
   readonly withPlanned: boolean;
   /** Whether any outage has no end, and so counts as ongoing. */
   readonly hasOpenEnds?: boolean;
@@ -80,17 +85,21 @@ export interface MappedOutageLog {
 const PERIOD_MAX = 100 * YEAR;
 
 /** Maps `log` onto the components of `model`. Throws a UsageError if the log has no data about them. */
-export function mapLogToModel(model: Model, log: Log, coverage: LogCoverageOptions): MappedOutageLog {
-  const allSubjects = subjectsOf(model);
-  const specified = coverage.of && subjectsNamed(allSubjects, coverage.of);
-  const isEmpty = componentNamesInLog(log).length === 0;
+export function mapOutageLogToModel(
+  model: Model,
+  log: ParsedOutageLog,
+  coverage: OutageLogCoverageOptions,
+): MappedOutageLog {
+  const allSubjects = backtestSubjectsOf(model);
+  const specified = coverage.of && backtestSubjectsNamed(allSubjects, coverage.of);
+  const isEmpty = componentNamesInOutageLog(log).length === 0;
   if (isEmpty && specified === undefined)
     throw new UsageError(
       "the log has no outages, so it does not show what it covers; specify that with --of",
     );
-  const renamed = logNameTranslator(coverage.names);
-  const outages = outagesByPart(log, isEmpty ? () => undefined : partOf(model, log, specified, renamed));
-  const findChange = partFinder(model.changes.map(({ name }) => name));
+  const renamed = outageLogNameTranslator(coverage.names);
+  const outages = outagesByComponent(log, isEmpty ? () => undefined : partOf(model, log, specified, renamed));
+  const findChange = componentIndexFinder(model.changes.map(({ name }) => name));
   const changeOf = new Map(
     outages.unknown.map((name) => [name, model.changes[findChange(renamed(name)) ?? -1]]),
   );
@@ -120,7 +129,7 @@ export function mapLogToModel(model: Model, log: Log, coverage: LogCoverageOptio
     })),
   );
   const everything = { from: period.from, until: period.until + (coverage.until === undefined ? 1 : 0) };
-  const observed = recordedOutages(
+  const observed = outagesAsLogged(
     spans,
     viewOf(log, coverage, subjects, outages.watched, period, everything),
   );
@@ -149,7 +158,7 @@ export function mapLogToModel(model: Model, log: Log, coverage: LogCoverageOptio
       ...futurePeriodNotes(period.until),
       ...log.notes,
       ...outages.notes,
-      ...unobservedNotes(log, outages, period),
+      ...unobservedTimeNotes(log, outages, period),
       ...(log.isSampled ? log.assumed : []),
       ...(unknown.length > 0
         ? [`Ignored names that are not in the scenario (map them with --name): ${quoteFirstNames(unknown)}.`]
@@ -170,13 +179,13 @@ const INFERRED_PERIOD_NOTE =
  */
 function partOf(
   model: Model,
-  log: Log,
+  log: ParsedOutageLog,
   specified: readonly BacktestSubject[] | undefined,
   renamed: (name: string) => string,
 ) {
   const byName = componentLookupFor(model);
   const find = (name: string) => byName(renamed(name));
-  const names = componentNamesInLog(log);
+  const names = componentNamesInOutageLog(log);
   const { name: subject = "", parts = [] } = specified?.length === 1 ? specified[0] : {};
   if (!log.columns.some(({ role }) => role === "part") && parts.length !== 1)
     throw new UsageError(
@@ -200,7 +209,7 @@ function partOf(
  */
 function subjectsIn(
   subjects: readonly BacktestSubject[],
-  { byPart, watched }: Outages<number>,
+  { byPart, watched }: GroupedComponentOutages<number>,
   areSpecified: boolean,
 ): BacktestSubject[] {
   const hasInstances = subjects.some(
@@ -220,9 +229,9 @@ function subjectsIn(
  * so only the time between them is counted.
  */
 function periodOf(
-  log: Log,
+  log: ParsedOutageLog,
   specified: Partial<Period>,
-  { byPart, watched }: Outages<number>,
+  { byPart, watched }: GroupedComponentOutages<number>,
   subjects: readonly BacktestSubject[],
 ) {
   const starts = subjects
@@ -256,18 +265,18 @@ function periodOf(
  * resolution (such as whole days). Rounding is needed because daylight saving time makes some days longer or
  * shorter, and because raw samples of different series are taken at different moments.
  */
-function clockOf({ first, resolution }: Log, period: Period): (time: number) => number {
+function clockOf({ first, resolution }: ParsedOutageLog, period: Period): (time: number) => number {
   return (time) => first - period.from + resolution * Math.round((time - first) / resolution);
 }
 
 function viewOf(
-  log: Log,
-  { shortest }: LogCoverageOptions,
+  log: ParsedOutageLog,
+  { shortest }: OutageLogCoverageOptions,
   subjects: readonly BacktestSubject[],
-  watched: Outages<number>["watched"],
+  watched: GroupedComponentOutages<number>["watched"],
   period: Period,
   counted: Period,
-): LogCoverage {
+): OutageLogCoverage {
   const { first, resolution, isSampled } = log;
   const { from, until } = period;
   const onClock = clockOf(log, period);
@@ -278,7 +287,7 @@ function viewOf(
   const parts = subjects.flatMap((group, subject) =>
     group.parts.map((part) => {
       const monitored = watched?.get(part)?.map((p) => ({ from: onClock(p.from), until: onClock(p.until) }));
-      return [part, { subject, periods: clippedTo(monitored ?? [bounds], bounds) }] as const;
+      return [part, { subject, periods: clipPeriods(monitored ?? [bounds], bounds) }] as const;
     }),
   );
   return {

@@ -1,20 +1,23 @@
 /** Simulates the period of an outage log by plain Monte Carlo, on a pool of worker threads. */
-import type { BacktestSetup, SimulatedLog } from "../../../workers/backtest-task.ts";
+import type { BacktestSetup, SimulatedOutageLogStatistics } from "../../../workers/backtest-task.ts";
 import type { TaskFailure } from "../../../workers/task.ts";
 import { WEEK } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import { WorkerPool } from "../../runner/pool/worker-pool.ts";
-import type { Zone } from "../../scenario/logs/zones.ts";
-import { parameterSampleOf, SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import type { TimeZone } from "../../scenario/logs/zones.ts";
+import {
+  PARAMETER_SAMPLE_HALF_COUNT,
+  parameterSampleIndexOf,
+} from "../../statistics/uncertainty/parameter-samples.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { DAY } from "../../text/units.ts";
 import type { MappedOutageLog } from "./observation.ts";
 
 export interface BacktestRunOptions {
   readonly seed: string;
   /** The time zone of the site. */
-  readonly zone: Zone;
+  readonly zone: TimeZone;
   /** The number of replications. The default depends on how many events the model generates. */
   readonly histories?: number;
   readonly workers: number;
@@ -27,7 +30,7 @@ export interface BacktestRunOptions {
  * batches run.
  */
 const EVENT_BUDGET = 1e7;
-const REPLICATIONS_MAX = 20 * SAMPLE_HALF_COUNT;
+const REPLICATIONS_MAX = 20 * PARAMETER_SAMPLE_HALF_COUNT;
 
 /**
  * Returns the setup for worker threads, which makes them observe each replication with the same period,
@@ -53,7 +56,7 @@ export function backtestSetupOf(
   };
 }
 
-class BacktestPool extends WorkerPool<readonly number[], SimulatedLog[]> {
+class BacktestPool extends WorkerPool<readonly number[], SimulatedOutageLogStatistics[]> {
   protected errorOf({ message }: TaskFailure): Error {
     return new Error(message);
   }
@@ -63,14 +66,14 @@ class BacktestPool extends WorkerPool<readonly number[], SimulatedLog[]> {
 export async function simulateBacktest(
   setup: BacktestSetup,
   options: BacktestRunOptions,
-): Promise<SimulatedLog[]> {
+): Promise<SimulatedOutageLogStatistics[]> {
   const pool = new BacktestPool("backtests", setup, { workers: options.workers });
-  const results: SimulatedLog[] = [];
+  const results: SimulatedOutageLogStatistics[] = [];
   const begin = performance.now();
   let done = 0;
   const addUpTo = async (count: number) => {
     const replications = Array.from({ length: count - done }, (_, i) => done + i);
-    const tasks = grouped(replications, parameterSampleOf).map(async ([, ofSample]) => {
+    const tasks = groupByKey(replications, parameterSampleIndexOf).map(async ([, ofSample]) => {
       for (const [i, result] of (await pool.run(ofSample)).entries()) results[ofSample[i]] = result;
       done += ofSample.length;
       options.onProgress?.({ phase: "run", done, of: count, elapsed: secondsSince(begin) });
@@ -78,9 +81,12 @@ export async function simulateBacktest(
     await Promise.all(tasks);
   };
   try {
-    await addUpTo(options.histories ?? SAMPLE_HALF_COUNT);
+    await addUpTo(options.histories ?? PARAMETER_SAMPLE_HALF_COUNT);
     const events = results.reduce((sum, result) => sum + result.events, 1);
-    const affordable = Math.min(REPLICATIONS_MAX, SAMPLE_HALF_COUNT * Math.ceil(EVENT_BUDGET / events));
+    const affordable = Math.min(
+      REPLICATIONS_MAX,
+      PARAMETER_SAMPLE_HALF_COUNT * Math.ceil(EVENT_BUDGET / events),
+    );
     await addUpTo(options.histories ?? affordable);
     return results;
   } finally {

@@ -4,10 +4,10 @@
  */
 
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
-import { partFinder } from "../../scenario/logs/part-names.ts";
-import { quoted } from "../../scenario/logs/problems.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
+import { componentIndexFinder } from "../../scenario/logs/part-names.ts";
+import { quoteForTerminal } from "../../scenario/logs/problems.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
@@ -22,11 +22,11 @@ export interface BacktestSubject {
  * Returns all subjects of the model, which are the groups of components whose outages a backtest counts
  * together.
  */
-export function subjectsOf(model: Model): BacktestSubject[] {
+export function backtestSubjectsOf(model: Model): BacktestSubject[] {
   const { hosts, domains, services, instances, clusters, groups } = model;
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   const of = (kind: BacktestSubject["kind"], names: readonly string[]): BacktestSubject[] =>
-    grouped([...names.keys()], (index) => names[index]).map(([name, indices]) => ({
+    groupByKey([...names.keys()], (index) => names[index]).map(([name, indices]) => ({
       name,
       kind,
       parts: indices.map((index) => parts.of({ kind, index })),
@@ -57,9 +57,9 @@ export function subjectsOf(model: Model): BacktestSubject[] {
  * domains, services and instances.
  */
 export function componentLookupFor(model: Model): (name: string) => number | undefined {
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   const finders = (["host", "domain", "service", "instance"] as const).map((kind) => {
-    const find = partFinder(model[`${kind}s`].map(({ name }) => name));
+    const find = componentIndexFinder(model[`${kind}s`].map(({ name }) => name));
     return (name: string) => {
       const index = find(name);
       return index === undefined ? undefined : parts.of({ kind, index });
@@ -72,7 +72,7 @@ export function componentLookupFor(model: Model): (name: string) => number | und
  * Returns the subjects (groups of components) that match `names`. The name `hosts` matches all hosts, and a
  * cluster's name matches its hosts. Throws a UsageError for a name that matches nothing.
  */
-export function subjectsNamed(
+export function backtestSubjectsNamed(
   subjects: readonly BacktestSubject[],
   names: readonly string[],
 ): BacktestSubject[] {
@@ -83,7 +83,7 @@ export function subjectsNamed(
   if (unmatched !== undefined) {
     const known = subjects.map(({ name }) => name);
     throw new UsageError(
-      `--of: the scenario has nothing named ${quoted(unmatched)}; ${spellingSuggestionText(unmatched, known)}`,
+      `--of: the scenario has nothing named ${quoteForTerminal(unmatched)}; ${spellingSuggestionText(unmatched, known)}`,
     );
   }
   return subjects.filter((subject) => names.some((name) => isCalled(subject, name)));

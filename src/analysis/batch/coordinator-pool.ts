@@ -1,6 +1,6 @@
 /** Starts the coordinators of a batch, and connects them to the shared workers. */
 import { MessageChannel, type MessagePort } from "node:worker_threads";
-import type { PathRequest } from "../../../workers/sample-paths.ts";
+import type { SamplePathRequest } from "../../../workers/sample-paths.ts";
 import { type ReplicationTask, toTaskFailure } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
@@ -16,7 +16,7 @@ import type {
   MainThreadMessage,
   ProgressValues,
 } from "./coordinator-messages.ts";
-import { type BatchMember, requestFor } from "./members.ts";
+import { type BatchMember, storedRequestForBatchMember } from "./members.ts";
 
 /**
  * The maximum number of coordinator threads. Each holds the accumulators of one scenario, so this limits the
@@ -82,7 +82,7 @@ export class CoordinatorPool extends WorkerPool<CoordinatorTask, RunOutcome, Coo
       }
     });
     const task = {
-      request: requestFor(member),
+      request: storedRequestForBatchMember(member),
       options: { ...member.options, folder },
       writesReport,
       reportsProgress: onProgress !== undefined,
@@ -123,7 +123,7 @@ function answerTo(
     case "searchUnlucky":
       return runner[method]();
     case "record": {
-      const request = argument as PathRequest;
+      const request = argument as SamplePathRequest;
       return runner.record({ ...request, model: request.model ?? model });
     }
   }

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { MessagePort } from "node:worker_threads";
 import { toTaskFailure } from "../../../workers/task.ts";
-import { Runaway } from "../../kernel/runaway.ts";
+import { RunawaySimulationError } from "../../kernel/runaway.ts";
 import type { Model } from "../../model/model.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import type { PooledRunner } from "../../runner/pool/replication-pool.ts";
@@ -93,7 +93,7 @@ function connect(
     port.postMessage({ kind: "call", id, method, argument } satisfies CoordinatorMessage);
     const answer = await new Promise<Answer>((resolve) => pending.set(id, resolve));
     if (answer.ok) return answer.value as T;
-    throw answer.isRunaway ? new Runaway(answer.message) : new Error(answer.message);
+    throw answer.isRunaway ? new RunawaySimulationError(answer.message) : new Error(answer.message);
   };
   const runner: PooledRunner = {
     workers,

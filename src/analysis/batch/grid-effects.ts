@@ -4,23 +4,23 @@
  */
 import { hasObjective } from "../../model/services.ts";
 import type { StoredResult } from "../../runner/stored/read-result.ts";
-import { mainEffects } from "../../statistics/sensitivity/main-effects.ts";
-import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
-import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { mainEffectVarianceShares } from "../../statistics/sensitivity/main-effects.ts";
+import type { ReplicationGroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
+import { parameterSampleIndexOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { readInBatches } from "../../storage/read-table.ts";
 import { REPLICATIONS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import { InputDifferences } from "../study/design-inputs.ts";
-import { type GridParameter, gridOf } from "../study/grid.ts";
-import { REPLICATION_GROUPS } from "../sweep/point-record.ts";
+import { VaryingInputCollector } from "../study/design-inputs.ts";
+import { fullGridParametersOf, type GridParameter } from "../study/grid.ts";
+import { REPLICATION_GROUP_COUNT } from "../sweep/point-record.ts";
 import { sweepRandom } from "../sweep/random.ts";
 import { SENSITIVITY_REPLICATIONS_MIN, type Sensitivity, sensitivityRow } from "../sweep/sensitivity.ts";
 
 /** The maximum number of services whose sensitivity is measured. */
 const SERVICES_MAX = 4;
 
-export interface GridEffects {
+export interface GridParameterEffects {
   readonly parameters: readonly GridParameter[];
   /**
    * The services that are analyzed. Only services that exist in all designs qualify, and if any of them has
@@ -41,12 +41,14 @@ export interface GridRun extends Pick<StoredResult, "folder" | "inputs"> {
  * Returns the main effect of each parameter on downtime. Returns undefined unless the `runs` form a grid,
  * have a service in common and estimate yearly rates.
  */
-export async function gridEffects(runs: readonly GridRun[]): Promise<GridEffects | undefined> {
+export async function mainEffectsOfGridParameters(
+  runs: readonly GridRun[],
+): Promise<GridParameterEffects | undefined> {
   if (runs.some(({ result, inputs }) => result.run.happened !== undefined || inputs.values === undefined))
     return undefined;
-  const varied = new InputDifferences();
+  const varied = new VaryingInputCollector();
   for (const { inputs } of runs) varied.add(inputs.values ?? []);
-  const parameters = gridOf(varied.varying());
+  const parameters = fullGridParametersOf(varied.varying());
   const services = parameters === undefined ? [] : commonServices(runs).slice(0, SERVICES_MAX);
   if (parameters === undefined || services.length === 0) return undefined;
   const manifests = runs.map(({ result }) => result.run);
@@ -55,13 +57,13 @@ export async function gridEffects(runs: readonly GridRun[]): Promise<GridEffects
   // Replications are divided into groups to estimate the sampling error. Those that share a sample of the
   // uncertain parameters are correlated, so they must go into the same group.
   const unitOf = manifests.some(({ unknowns }) => unknowns)
-    ? parameterSampleOf
+    ? parameterSampleIndexOf
     : (replication: number) => replication;
   const groups = Math.min(
-    REPLICATION_GROUPS,
+    REPLICATION_GROUP_COUNT,
     new Set(Array.from({ length: fewest }, (_, i) => unitOf(i))).size,
   );
-  const outputs: GroupMeans[][] = [];
+  const outputs: ReplicationGroupMeans[][] = [];
   for (const { folder } of runs)
     outputs.push(await groupMeans(folder, services, groups, (replication) => unitOf(replication) % groups));
   const levels = runs.map((_, design) => parameters.map((parameter) => parameter.levels[design]));
@@ -69,7 +71,7 @@ export async function gridEffects(runs: readonly GridRun[]): Promise<GridEffects
   const sensitivities = services.flatMap((service, i) => {
     const means = outputs.map((ofRun) => ofRun[i]);
     const weights = new Float64Array(groups).fill(1);
-    return mainEffects(levels, means, weights, confidence, sweepRandom(seed, "bootstrap")).map(
+    return mainEffectVarianceShares(levels, means, weights, confidence, sweepRandom(seed, "bootstrap")).map(
       (interval, p) => sensitivityRow(service, parameters[p].paths[0], "main_effect", interval),
     );
   });
@@ -92,9 +94,9 @@ async function groupMeans(
   services: readonly string[],
   groups: number,
   groupOf: (replication: number) => number,
-): Promise<GroupMeans[]> {
+): Promise<ReplicationGroupMeans[]> {
   const [downtimes, observed] = [0, 1].map(() => services.map(() => new Float64Array(groups)));
-  const path = verifiedPath(folder, REPLICATIONS.file);
+  const path = verifiedResultFilePath(folder, REPLICATIONS.file);
   for await (const { rows, columns, names } of readInBatches(path, REPLICATIONS)) {
     for (let row = 0; row < rows; row++) {
       const service = services.indexOf(names.service[columns.service[row]]);

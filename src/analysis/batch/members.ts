@@ -4,15 +4,15 @@ import type { CompiledScenario } from "../../runner/active-run.ts";
 import { staleCheckpointKeys } from "../../runner/checkpoints/job.ts";
 import {
   checkpointKeyOf,
-  earlierResultIn,
-  isSameWork,
+  readEarlierResult,
+  requestsDescribeSameWork,
   type StoredRequest,
 } from "../../runner/checkpoints/request.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
-import { requestOf } from "../../runner/session.ts";
+import { buildStoredRequest } from "../../runner/session.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { prepareRunFolder } from "../../storage/folder/output.ts";
-import { folderOccupiedMessage, storedCommand } from "../../storage/folder/stored-command.ts";
+import { commandOfStoredResult, folderOccupiedMessage } from "../../storage/folder/stored-command.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
@@ -24,27 +24,31 @@ export interface BatchMember extends CompiledScenario {
   readonly options: Omit<RunnerOptions, "folder" | "signal" | "onProgress">;
 }
 
-export function requestFor(member: BatchMember): StoredRequest {
-  return requestOf("run", [member], member.options);
+export function storedRequestForBatchMember(member: BatchMember): StoredRequest {
+  return buildStoredRequest("run", [member], member.options);
 }
 
 /**
  * Creates the scenarios' folders in the batch folder `batch`. Throws a ResultsError if any folder holds
  * results that its scenario cannot use, so that the error appears before the first scenario runs.
  */
-export function prepareFolders(batch: string, members: readonly BatchMember[], isShard: boolean): void {
+export function prepareBatchMemberFolders(
+  batch: string,
+  members: readonly BatchMember[],
+  isShard: boolean,
+): void {
   let largest: { readonly folder: string; readonly replications: number } | undefined;
   for (const member of members) {
     const folder = join(batch, member.folder);
-    const command = storedCommand(folder);
+    const command = commandOfStoredResult(folder);
     if (command === undefined) continue;
     if (command !== "run") throw new ResultsError(folderOccupiedMessage(folder, command));
-    const request = requestFor(member);
+    const request = storedRequestForBatchMember(member);
     if (entryExists(join(folder, UNFINISHED_FOLDER))) staleCheckpointKeys(folder, request, isShard);
-    const earlier = member.options.resumes ? earlierResultIn(folder) : undefined;
+    const earlier = member.options.resumes ? readEarlierResult(folder) : undefined;
     if (earlier === undefined || typeof request.replications !== "number") continue;
     const limit = Math.max(request.replications, largest?.replications ?? 0);
-    if (isSameWork(earlier.request, request) && earlier.replications > limit)
+    if (requestsDescribeSameWork(earlier.request, request) && earlier.replications > limit)
       largest = { folder, ...earlier };
   }
   if (largest !== undefined)
@@ -55,15 +59,15 @@ export function prepareFolders(batch: string, members: readonly BatchMember[], i
 }
 
 /** Returns whether the folder of `member` already holds the complete result that the batch requests. */
-export function isFinished(batch: string, member: BatchMember): boolean {
+export function isBatchMemberFinished(batch: string, member: BatchMember): boolean {
   const folder = join(batch, member.folder);
   if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE))) return false;
-  const earlier = earlierResultIn(folder);
+  const earlier = readEarlierResult(folder);
   const identity = (request: StoredRequest): string =>
     JSON.stringify([checkpointKeyOf(request), request.confidence, request.replications]);
   return (
     earlier !== undefined &&
     !earlier.interrupted &&
-    identity(earlier.request) === identity(requestFor(member))
+    identity(earlier.request) === identity(storedRequestForBatchMember(member))
   );
 }

@@ -49,7 +49,7 @@ function delay(ms: number, signal: AbortSignal): Promise<void> {
  * Merges the progress of concurrent scenarios. It reports the first unfinished scenario, together with the
  * completed share of the whole batch.
  */
-export class BatchProgress {
+export class BatchProgressMerger {
   readonly #report: MultiRunOptions["onProgress"];
   readonly #shares: (() => number)[];
   readonly #isFinished: boolean[];

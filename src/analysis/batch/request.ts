@@ -3,16 +3,16 @@ import { join } from "node:path";
 import { z } from "zod";
 import {
   REQUEST_SCHEMA,
+  readChecksummedRequest,
   readRequestInFolder,
-  readWithChecksum,
   type StoredRequest,
 } from "../../runner/checkpoints/request.ts";
 import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
-import { storedCommand } from "../../storage/folder/stored-command.ts";
-import { BATCH_MEMBER_FOLDER_PATTERN, variantFolder } from "../../storage/folder/variant-folder.ts";
-import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
+import { commandOfStoredResult } from "../../storage/folder/stored-command.ts";
+import { BATCH_MEMBER_FOLDER_PATTERN, variantFolderName } from "../../storage/folder/variant-folder.ts";
+import { PROVENANCE_SCHEMA, requireSupportedProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { damagedFileError, ResultsError } from "../../storage/results-error.ts";
 import { REQUEST_FILE, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
@@ -43,19 +43,19 @@ export type ResumableBatch = Pick<BatchRequest, "runs" | "extends">;
  * runs written by version 0.2.0 counts as a batch. Throws a ResultsError if the batch is damaged.
  */
 export function resumableBatchIn(folder: string): ResumableBatch | undefined {
-  const command = storedCommand(folder);
+  const command = commandOfStoredResult(folder);
   if (command === undefined) return separateRunsIn(folder);
   if (command !== "batch") return undefined;
   const unfinished = join(folder, UNFINISHED_FOLDER, REQUEST_FILE);
   const isUnfinished = entryExists(unfinished);
-  const path = isUnfinished ? unfinished : verifiedPath(folder, REQUEST_FILE);
-  const stored = isUnfinished ? readWithChecksum(path, BATCH_REQUEST) : readJson(path, BATCH_REQUEST);
-  readableProvenance(stored, path);
+  const path = isUnfinished ? unfinished : verifiedResultFilePath(folder, REQUEST_FILE);
+  const stored = isUnfinished ? readChecksummedRequest(path, BATCH_REQUEST) : readJson(path, BATCH_REQUEST);
+  requireSupportedProvenance(stored, path);
   const runs = stored.runs.map(({ folder: storedFolder, request }) => {
     const member = currentFolder(folder, storedFolder, request);
     // After the batch finished, a scenario may have been extended or rerun separately, so the request in its
     // own folder takes precedence.
-    const hasOwn = !isUnfinished && storedCommand(join(folder, member)) === "run";
+    const hasOwn = !isUnfinished && commandOfStoredResult(join(folder, member)) === "run";
     return { folder: member, request: hasOwn ? ownRequest(folder, member) : request };
   });
   return { runs, extends: !isUnfinished || stored.extends };
@@ -84,7 +84,7 @@ function ownRequest(batch: string, member: string): StoredRequest {
  */
 function currentFolder(batch: string, member: string, { scenarios }: StoredRequest): string {
   const isLost = member.startsWith("../") && !entryExists(join(batch, member, SCENARIO_PATHS_FILE));
-  const current = isLost ? variantFolder(scenarios[0].name) : member;
+  const current = isLost ? variantFolderName(scenarios[0].name) : member;
   const path = join(batch, current);
   if (entryExists(path) && !isFolder(path)) throw damagedFileError(path, "it is not a folder");
   return current;

@@ -4,9 +4,9 @@
  */
 
 import { join } from "node:path";
-import { Runaway } from "../../kernel/runaway.ts";
+import { RunawaySimulationError } from "../../kernel/runaway.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
-import { checkpointKeyOf, withChecksum } from "../../runner/checkpoints/request.ts";
+import { checkpointKeyOf, wrapRequestWithChecksum } from "../../runner/checkpoints/request.ts";
 import type { MultiRunOptions } from "../../runner/options.ts";
 import type { RunOutcome } from "../../runner/run.ts";
 import { runShard } from "../../runner/run-shard.ts";
@@ -16,8 +16,13 @@ import { currentProvenance } from "../../storage/provenance.ts";
 import { REQUEST_FILE, writeJson } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
 import { CoordinatorPool, coordinatorCountFor } from "./coordinator-pool.ts";
-import { type BatchMember, isFinished, prepareFolders, requestFor } from "./members.ts";
-import { BatchProgress, runInConcurrentSlots } from "./overlap.ts";
+import {
+  type BatchMember,
+  isBatchMemberFinished,
+  prepareBatchMemberFolders,
+  storedRequestForBatchMember,
+} from "./members.ts";
+import { BatchProgressMerger, runInConcurrentSlots } from "./overlap.ts";
 import type { BatchRequest } from "./request.ts";
 import { SharedWorkers } from "./shared-workers.ts";
 import { type BatchFindings, readScenarioResult, writeBatchTables } from "./tables.ts";
@@ -69,10 +74,10 @@ async function runMembers(
   const { signal, resumes, writesReports: writesReport = false } = options;
   const count = Math.min(members.length, coordinatorCountFor(members[0].options.workers));
   const workers = new SharedWorkers(members, signal, count);
-  const progress = new BatchProgress(members.length, options.onProgress);
+  const progress = new BatchProgressMerger(members.length, options.onProgress);
   let coordinators: CoordinatorPool | undefined;
   const outcomeOf = async (member: BatchMember, i: number, folder: string): Promise<RunOutcome> => {
-    if (resumes && isFinished(options.folder, member))
+    if (resumes && isBatchMemberFinished(options.folder, member))
       return { result: (await readScenarioResult(folder)).result, replaced: false };
     coordinators ??= new CoordinatorPool(count);
     const pool = coordinators;
@@ -105,7 +110,7 @@ export function executeBatchShard(
   const { signal } = options;
   return withBatchFolder(members, options, "part", async () => {
     const workers = new SharedWorkers(members, signal);
-    const progress = new BatchProgress(members.length, options.onProgress);
+    const progress = new BatchProgressMerger(members.length, options.onProgress);
     try {
       for (const [i, member] of members.entries()) {
         if (signal?.aborted) break;
@@ -134,15 +139,15 @@ async function withBatchFolder<T>(
   const request: BatchRequest = {
     ...currentProvenance(members[0].options.version),
     command: "batch",
-    runs: members.map((member) => ({ folder: member.folder, request: requestFor(member) })),
+    runs: members.map((member) => ({ folder: member.folder, request: storedRequestForBatchMember(member) })),
   };
   const key = sha256(request.runs.map((run) => checkpointKeyOf(run.request))).slice(0, 16);
   const output = await LockedResultsFolder.openBatch(folder, { makes, key });
   let value: T;
   try {
-    prepareFolders(folder, members, makes === "part");
+    prepareBatchMemberFolders(folder, members, makes === "part");
     const extending = members.some(({ options }) => options.resumes);
-    writeJson(output.unfinished, REQUEST_FILE, withChecksum({ ...request, extends: extending }));
+    writeJson(output.unfinished, REQUEST_FILE, wrapRequestWithChecksum({ ...request, extends: extending }));
     value = await work(output, request);
   } catch (error) {
     return closeAndThrow(output, error);
@@ -152,11 +157,13 @@ async function withBatchFolder<T>(
 }
 
 /**
- * Returns a rejection handler that prefixes the message of a `Runaway` error with the scenario's name. Other
- * errors are rethrown unchanged.
+ * Returns a rejection handler that prefixes the message of a `RunawaySimulationError` error with the
+ * scenario's name. Other errors are rethrown unchanged.
  */
 function naming({ model }: BatchMember): (error: unknown) => never {
   return (error) => {
-    throw error instanceof Runaway ? new Runaway(`${model.name}: ${error.message}`) : error;
+    throw error instanceof RunawaySimulationError
+      ? new RunawaySimulationError(`${model.name}: ${error.message}`)
+      : error;
   };
 }

@@ -4,22 +4,26 @@
  */
 
 import { join } from "node:path";
-import type { ServiceCause } from "../../metrics/estimates/causes.ts";
-import { type BatchManifest, manifestHead } from "../../metrics/estimates/manifest.ts";
+import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
+import { type BatchManifest, leadingManifestFields } from "../../metrics/estimates/manifest.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
-import { roundShare, verdictReasonSentence } from "../../runner/manifest.ts";
+import { roundOffFloatNoise, verdictReasonSentence } from "../../runner/manifest.ts";
 import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
-import { checksumsIn, verifiedPath, writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
+import {
+  readResultChecksums,
+  verifiedResultFilePath,
+  writeManifestAndChecksums,
+} from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { BATCH_METRICS, METRICS, VERDICTS } from "../../tables/tables.ts";
-import { InputDifferences } from "../study/design-inputs.ts";
+import { VaryingInputCollector } from "../study/design-inputs.ts";
 import { type DesignsTable, designsTable } from "../study/designs-table.ts";
 import { writeStudyTables } from "../study/tables.ts";
-import { type GridEffects, type GridRun, gridEffects } from "./grid-effects.ts";
+import { type GridParameterEffects, type GridRun, mainEffectsOfGridParameters } from "./grid-effects.ts";
 
 /** The scenarios whose results are combined. */
 export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrupted"> {
@@ -37,7 +41,7 @@ export interface BatchFindings {
    * The effect of each parameter on downtime. Present only if all scenarios have run and they form a grid of
    * parameter values.
    */
-  readonly grid?: GridEffects;
+  readonly grid?: GridParameterEffects;
 }
 
 /** Writes the combined tables, run.json and the checksums to the folder `staged`. */
@@ -46,9 +50,9 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
   const scenarios: BatchManifest["scenarios"] = [];
   const metrics: RowOf<typeof BATCH_METRICS>[] = [];
   const verdicts: RowOf<typeof VERDICTS>[] = [];
-  const causes: ServiceCause[] = [];
+  const causes: ServiceRootCauseRow[] = [];
   const runs: GridRun[] = [];
-  const varied = new InputDifferences();
+  const varied = new VaryingInputCollector();
   for (const member of members) {
     const path = join(folder, member);
     const { result, inputs } = await readScenarioResult(path);
@@ -56,7 +60,7 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
     varied.add(inputs.values ?? []);
     for (const row of result.causes) causes.push(row);
     const { scenario, seed, horizon_s, warm_up_s, replications } = result.run;
-    for (const row of await readRows(verifiedPath(path, METRICS.file), METRICS))
+    for (const row of await readRows(verifiedResultFilePath(path, METRICS.file), METRICS))
       metrics.push({ scenario: scenario.name, ...row });
     for (const row of verdictRows(result)) verdicts.push(row);
     scenarios.push({
@@ -79,14 +83,14 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
   );
   const counts = await writeStudyTables(staged, { designs, causes }, metadata);
   writeManifestAndChecksums(staged, {
-    ...manifestHead(version),
+    ...leadingManifestFields(version),
     command: "batch",
     scenarios,
     not_run,
     interrupted,
     tables: { [BATCH_METRICS.file]: metrics.length, [VERDICTS.file]: verdicts.length, ...counts },
   } satisfies BatchManifest);
-  return { designs, grid: not_run.length === 0 ? await gridEffects(runs) : undefined };
+  return { designs, grid: not_run.length === 0 ? await mainEffectsOfGridParameters(runs) : undefined };
 }
 
 /** Reads the result of one scenario. Rejects with a ResultsError if `folder` holds no intact run. */
@@ -97,7 +101,7 @@ export async function readScenarioResult(folder: string): Promise<StoredResult> 
 }
 
 /** Returns the scenarios of a batch whose results were changed or removed after its tables were written. */
-export function changedScenarios(folder: string, { scenarios }: BatchManifest): string[] {
+export function scenariosWithAlteredResults(folder: string, { scenarios }: BatchManifest): string[] {
   return scenarios
     .filter(({ folder: member, metrics_sha256 }) => metricsChecksum(join(folder, member)) !== metrics_sha256)
     .map(({ name }) => name);
@@ -105,7 +109,7 @@ export function changedScenarios(folder: string, { scenarios }: BatchManifest): 
 
 function metricsChecksum(folder: string): string | undefined {
   try {
-    return checksumsIn(folder).get(METRICS.file) ?? undefined;
+    return readResultChecksums(folder).get(METRICS.file) ?? undefined;
   } catch (error) {
     if (error instanceof ResultsError) return undefined;
     throw error;
@@ -128,7 +132,7 @@ function verdictRows({ run, services }: Result): RowOf<typeof VERDICTS>[] {
         service: service.name,
         objective: words,
         measure: MEASURES[measure],
-        target: roundShare(1 - limit),
+        target: roundOffFloatNoise(1 - limit),
         estimate: reached?.estimate ?? Number.NaN,
         lower: reached?.lower ?? Number.NaN,
         upper: reached?.upper ?? Number.NaN,

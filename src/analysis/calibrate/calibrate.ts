@@ -5,31 +5,40 @@
 
 import { SITE_WIDE_ERROR_FACTORS } from "../../catalog/plausible-ranges.ts";
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
 import { hasObjective } from "../../model/services.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { type ResolvedScenario, readScenario, readWithOverrides } from "../../scenario/load/load.ts";
-import type { Log, Period } from "../../scenario/logs/log.ts";
-import { componentNamesInLog } from "../../scenario/logs/outages.ts";
+import type { ParsedOutageLog, Period } from "../../scenario/logs/log.ts";
+import { componentNamesInOutageLog } from "../../scenario/logs/outages.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
 import { normalQuantile } from "../../statistics/distributions.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { YEAR } from "../../text/units.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type LogCoverageOptions, mapLogToModel } from "../backtest/observation.ts";
+import { mapOutageLogToModel, type OutageLogCoverageOptions } from "../backtest/observation.ts";
 import { EvaluationRunner, type SearchControls } from "../designs/evaluation-runner.ts";
-import { DesignPool } from "../designs/pool.ts";
+import { DesignWorkerPool } from "../designs/pool.ts";
 import { scalingCorrectionFrom } from "./correction.ts";
-import { type LogEvidence, logContradictsExpectation, logStatisticsPredictor } from "./expectation.ts";
-import { FACTOR_MAX, fitFactors } from "./fitting.ts";
-import { type LoggedYear, logEvidenceOf, loggedYear, plannedWorkIn } from "./logged-outages.ts";
+import {
+  type OutageLogEvidence,
+  outageLogContradictsExpectation,
+  outageLogStatisticsPredictor,
+} from "./expectation.ts";
+import { fitSiteFactors, SITE_FACTOR_MAX } from "./fitting.ts";
+import {
+  findPlannedWorkInOutageLog,
+  type LoggedYearlyOutageFigures,
+  loggedYearlyOutageFigures,
+  outageLogEvidenceOf,
+} from "./logged-outages.ts";
 import { longestOfSimultaneousOutages, type ScalableOutage, sampleOutages } from "./outage-sample.ts";
-import { PlainMonteCarloRunner, type PlainRun } from "./plain-runs.ts";
+import { type PlainMonteCarloRun, PlainMonteCarloRunner } from "./plain-runs.ts";
 import { type FactorRange, siteFactorQuantiles } from "./posterior.ts";
-import { predictYear, type YearPrediction } from "./prediction.ts";
+import { predictYearlyDowntime, type YearlyDowntimePrediction } from "./prediction.ts";
 
-export interface CalibrationOptions extends LogCoverageOptions, SearchControls {
+export interface CalibrationOptions extends OutageLogCoverageOptions, SearchControls {
   readonly seed: string;
   readonly workers: number;
 }
@@ -58,9 +67,9 @@ export interface Calibration {
 
 interface CalibratedService {
   readonly name: string;
-  readonly log: LoggedYear;
-  readonly before: YearPrediction;
-  readonly after: YearPrediction;
+  readonly log: LoggedYearlyOutageFigures;
+  readonly before: YearlyDowntimePrediction;
+  readonly after: YearlyDowntimePrediction;
   /** False if the simulation of the calibrated scenario contradicts the log. */
   readonly reproduces_log: boolean;
 }
@@ -80,10 +89,10 @@ const ADD_CAUSES = 'add the missing causes, such as "failures: software-default"
  */
 export async function calibrate(
   resolved: ResolvedScenario,
-  outageLog: Log,
+  outageLog: ParsedOutageLog,
   options: CalibrationOptions,
 ): Promise<Calibration> {
-  const pool = new DesignPool(options);
+  const pool = new DesignWorkerPool(options);
   return calibrateOn(new EvaluationRunner(pool, options), resolved, outageLog, options).finally(() =>
     pool.close(),
   );
@@ -92,16 +101,16 @@ export async function calibrate(
 async function calibrateOn(
   runner: EvaluationRunner,
   resolved: ResolvedScenario,
-  outageLog: Log,
+  outageLog: ParsedOutageLog,
   options: CalibrationOptions,
 ): Promise<Calibration> {
   const model = unscaledModel(resolved);
-  const observation = mapLogToModel(model, outageLog, {
+  const observation = mapOutageLogToModel(model, outageLog, {
     ...options,
     of: options.of ?? impliedServices(model, outageLog),
   });
   const { subjects, outages, coversAll, period } = observation;
-  const { firstService } = new Parts(model);
+  const { firstService } = new ComponentNumbering(model);
   const logged = [...subjects.keys()].filter((i) => coversAll || outages[i].length > 0);
   const ignored = logged.flatMap((i) => (subjects[i].kind === "service" ? [] : subjects[i].name));
   const covered = logged
@@ -116,7 +125,7 @@ async function calibrateOn(
   const sample = await sampleOutages(runner, model, all, options.seed);
   const runs = new PlainMonteCarloRunner(runner, model, all, options.seed);
   const before = await runs.run(statedFactors(resolved));
-  const work = plannedWorkIn(
+  const work = findPlannedWorkInOutageLog(
     observation,
     covered,
     before,
@@ -125,28 +134,28 @@ async function calibrateOn(
   );
   const hasWork = options.planned ?? (outageLog.isSampled || work.isEvident);
   const planned = new Set(hasWork ? work.incidents.flat() : []);
-  const evidence = logEvidenceOf(observation, covered, resolution, planned);
+  const evidence = outageLogEvidenceOf(observation, covered, resolution, planned);
   const incidents = longestOfSimultaneousOutages(sample);
-  const fit = sample.some(({ order }) => order > 0) && (await fitFactors(runs, all, incidents, evidence));
+  const fit = sample.some(({ order }) => order > 0) && (await fitSiteFactors(runs, all, incidents, evidence));
   if (!fit)
     throw new UsageError(
-      `${resolved.source.fileName} cannot explain the log with failures up to ${FACTOR_MAX} times as frequent or as long; ${ADD_CAUSES}, or filter the log with --where`,
+      `${resolved.source.fileName} cannot explain the log with failures up to ${SITE_FACTOR_MAX} times as frequent or as long; ${ADD_CAUSES}, or filter the log with --where`,
     );
   // The false-alarm probability is divided among two-sided tests of two statistics for each service.
   const errors = -normalQuantile(FALSE_CONTRADICTION / 4 / covered.length);
   const services = covered.map((each) => ({
     name: model.services[each.services[0]].name,
-    log: loggedYear(observation, each),
+    log: loggedYearlyOutageFigures(observation, each),
     ...assess(
       each.services,
       sample,
       [before, fit.run],
-      logEvidenceOf(observation, [each], resolution, planned),
+      outageLogEvidenceOf(observation, [each], resolution, planned),
       errors,
     ),
   }));
   const unexplained = services.flatMap(({ name, reproduces_log }) => (reproduces_log ? [] : name));
-  const expected = logStatisticsPredictor(incidents, resolution, 1)(1).frequency * evidence.exposure;
+  const expected = outageLogStatisticsPredictor(incidents, resolution, 1)(1).frequency * evidence.exposure;
   return {
     period,
     outages: { observed: evidence.outages, timed: evidence.timed, expected },
@@ -156,13 +165,13 @@ async function calibrateOn(
     services,
     notes: [
       unexplained.length > 0 &&
-        `Scaling cannot explain this log: a simulation with these factors still contradicts the outages of ${nameList(unexplained, 3, " and ")}. Do not rely on "after"; correct the scenario's causes first.`,
+        `Scaling cannot explain this log: a simulation with these factors still contradicts the outages of ${formatAbridgedNameList(unexplained, 3, " and ")}. Do not rely on "after"; correct the scenario's causes first.`,
       siteFactorQuantiles(fit.run.ranges, 0.5).rates > SITE_WIDE_ERROR_FACTORS.rates &&
         `Few sites fail so much more often than their scenario; ${ADD_CAUSES}, if it lacks any.`,
       resolved.scenario.siteFactors &&
         "These factors replace those of the scenario, so the log should cover the earlier period too.",
       ignored.length > 0 &&
-        `Only outages of services count. Use quorate fit for ${nameList(ignored, 3, " and ")}.`,
+        `Only outages of services count. Use quorate fit for ${formatAbridgedNameList(ignored, 3, " and ")}.`,
       ...observation.notes,
     ].flatMap((note) => note || []),
   };
@@ -175,25 +184,27 @@ async function calibrateOn(
 function assess(
   services: readonly number[],
   sample: readonly ScalableOutage[],
-  runs: readonly [before: PlainRun, after: PlainRun],
-  evidence: LogEvidence,
+  runs: readonly [before: PlainMonteCarloRun, after: PlainMonteCarloRun],
+  evidence: OutageLogEvidence,
   errors: number,
 ): Omit<CalibratedService, "name" | "log"> {
   const incidents = longestOfSimultaneousOutages(sample.filter(({ service }) => services.includes(service)));
   const own = sample.filter(({ service }) => service === services[0]);
   const corrections = runs.map((run) => scalingCorrectionFrom(run, services, incidents, evidence));
-  const [before, after] = runs.map((run, i) => predictYear(run, services[0], own, evidence, corrections[i]));
+  const [before, after] = runs.map((run, i) =>
+    predictYearlyDowntime(run, services[0], own, evidence, corrections[i]),
+  );
   const { rates, times } = siteFactorQuantiles(runs[1].ranges, 0.5);
-  const simulated = logStatisticsPredictor(incidents, evidence, times, corrections[1])(rates);
-  return { before, after, reproduces_log: !logContradictsExpectation(evidence, simulated, errors) };
+  const simulated = outageLogStatisticsPredictor(incidents, evidence, times, corrections[1])(rates);
+  return { before, after, reproduces_log: !outageLogContradictsExpectation(evidence, simulated, errors) };
 }
 
 /**
  * Returns the service that a log without component names is assumed to describe: the only service with an
  * SLO, or else the only service besides management planes. Otherwise returns undefined.
  */
-function impliedServices({ services }: Model, outageLog: Log): string[] | undefined {
-  if (componentNamesInLog(outageLog).some((name) => name !== "")) return undefined;
+function impliedServices({ services }: Model, outageLog: ParsedOutageLog): string[] | undefined {
+  if (componentNamesInOutageLog(outageLog).some((name) => name !== "")) return undefined;
   const choices = [
     services.filter(hasObjective),
     services.filter(({ name }) => !isManagementPlaneName(name)),

@@ -6,14 +6,14 @@
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import {
-  LOG_VARIANCE_MIN,
-  type LogResolution,
-  logStatisticsPredictor,
+  LOG_DURATION_VARIANCE_MIN,
+  type OutageLogResolution,
   outageAsLogged,
+  outageLogStatisticsPredictor,
   type ScalingCorrection,
 } from "./expectation.ts";
 import { longestOfSimultaneousOutages, type ScalableOutage, scaledOutageDuration } from "./outage-sample.ts";
-import type { PlainRun } from "./plain-runs.ts";
+import type { PlainMonteCarloRun } from "./plain-runs.ts";
 import { siteFactorQuantiles } from "./posterior.ts";
 
 /**
@@ -45,10 +45,10 @@ const REACH = 3;
  * already agree. `incidents` is the sample of outages of the same `services`.
  */
 export function scalingCorrectionFrom(
-  run: PlainRun,
+  run: PlainMonteCarloRun,
   services: readonly number[],
   incidents: readonly ScalableOutage[],
-  resolution: LogResolution,
+  resolution: OutageLogResolution,
 ): ScalingCorrection | undefined {
   const medians = siteFactorQuantiles(run.ranges, 0.5);
   const termsOf = (factors: SiteFactors): number[] => [
@@ -61,7 +61,11 @@ export function scalingCorrectionFrom(
   const [counts, durations]: RegressionPoint[][] = [[], []];
   for (const [i, outages] of run.samples.entries()) {
     const factors = run.factors[i];
-    const { frequency, mean } = logStatisticsPredictor(incidents, resolution, factors.times)(factors.rates);
+    const { frequency, mean } = outageLogStatisticsPredictor(
+      incidents,
+      resolution,
+      factors.times,
+    )(factors.rates);
     if (frequency === 0) continue;
     let [count, total] = [0, 0];
     for (const outage of longestOfSimultaneousOutages(
@@ -75,10 +79,14 @@ export function scalingCorrectionFrom(
     counts.push({ terms, simulated: count, scaled: frequency * run.seconds });
     if (count > 0) durations.push({ terms, simulated: total / mean, scaled: count });
   }
-  const { relativeVariance } = logStatisticsPredictor(incidents, resolution, medians.times)(medians.rates);
+  const { relativeVariance } = outageLogStatisticsPredictor(
+    incidents,
+    resolution,
+    medians.times,
+  )(medians.rates);
   const [ofCount, ofDuration] = [
     regression(counts, 1),
-    regression(durations, Math.max(LOG_VARIANCE_MIN, relativeVariance)),
+    regression(durations, Math.max(LOG_DURATION_VARIANCE_MIN, relativeVariance)),
   ];
   if (ofCount.length + ofDuration.length === 0) return undefined;
   return (factors) => ({

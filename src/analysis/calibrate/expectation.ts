@@ -4,10 +4,10 @@
  */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log, log1p } from "../../statistics/numerics/elementary.ts";
-import { frequencyFactor, type ScalableOutage, scaledOutageDuration } from "./outage-sample.ts";
+import { outageFrequencyMultiplier, type ScalableOutage, scaledOutageDuration } from "./outage-sample.ts";
 
 /** Describes which outages a log records. */
-export interface LogResolution {
+export interface OutageLogResolution {
   /** The shortest outage that counts, in seconds. */
   readonly shortest: number;
   /**
@@ -27,7 +27,7 @@ export interface DurationMoments {
 }
 
 /** The statistics of an outage log that a calibration needs. */
-export interface LogEvidence extends LogResolution, DurationMoments {
+export interface OutageLogEvidence extends OutageLogResolution, DurationMoments {
   /** The observed uptime, in seconds. */
   readonly exposure: number;
   readonly outages: number;
@@ -35,7 +35,7 @@ export interface LogEvidence extends LogResolution, DurationMoments {
   readonly timed: number;
 }
 
-export interface ExpectedLogStatistics extends DurationMoments {
+export interface ExpectedOutageLogStatistics extends DurationMoments {
   /** The expected number of logged outages per second. */
   readonly frequency: number;
 }
@@ -50,7 +50,7 @@ export type ScalingCorrection = (factors: SiteFactors) => {
 };
 
 /** The minimum variance of the logarithm of a duration. It matters for scenarios with fixed repair times. */
-export const LOG_VARIANCE_MIN = 0.05;
+export const LOG_DURATION_VARIANCE_MIN = 0.05;
 
 /**
  * Returns the probability that an outage lasting `seconds` appears in the log, and the duration that the log
@@ -58,7 +58,7 @@ export const LOG_VARIANCE_MIN = 0.05;
  */
 export function outageAsLogged(
   seconds: number,
-  { shortest, step = 0 }: LogResolution,
+  { shortest, step = 0 }: OutageLogResolution,
 ): { chance: number; duration: number } {
   const duration = Math.max(seconds, step, Number.EPSILON);
   return { chance: duration < shortest ? 0 : seconds / duration, duration };
@@ -68,12 +68,12 @@ export function outageAsLogged(
  * Returns a function that gives the expected statistics of a log for a failure-rate factor, with the
  * repair-time factor fixed at `times`. A grid of both factors therefore reads `sample` only once per row.
  */
-export function logStatisticsPredictor(
+export function outageLogStatisticsPredictor(
   sample: readonly ScalableOutage[],
-  resolution: LogResolution,
+  resolution: OutageLogResolution,
   times: number,
   correction?: ScalingCorrection,
-): (rates: number) => ExpectedLogStatistics {
+): (rates: number) => ExpectedOutageLogStatistics {
   const byOrder: number[][] = [];
   for (const outage of sample) {
     const { chance, duration } = outageAsLogged(scaledOutageDuration(outage, times), resolution);
@@ -82,7 +82,7 @@ export function logStatisticsPredictor(
     addDuration(byOrder[outage.order], duration, chance * outage.frequency);
   }
   return (rates) => {
-    const scales = byOrder.map((_, order) => frequencyFactor(order, { rates, times }));
+    const scales = byOrder.map((_, order) => outageFrequencyMultiplier(order, { rates, times }));
     const sums = noSums().map((_, i) => byOrder.reduce((sum, own, order) => sum + own[i] * scales[order], 0));
     const { frequency = 1, duration = 1 } = correction?.({ rates, times }) ?? {};
     const shape = shapeOfSums(sums);
@@ -125,15 +125,15 @@ function shapeOfSums([weight, ...sums]: readonly number[]): DurationMoments {
  * scenario or of the outage log, whichever is wider.
  */
 export function meanDurationDeviation(
-  evidence: LogEvidence,
-  expected: ExpectedLogStatistics,
+  evidence: OutageLogEvidence,
+  expected: ExpectedOutageLogStatistics,
 ): { error: number; variance: number } {
   const ofSum = log1p(Math.max(expected.relativeVariance, evidence.relativeVariance) / evidence.timed);
   return {
     error: log(evidence.mean / expected.mean) + ofSum / 2,
     variance: Math.max(
       ofSum,
-      Math.max(expected.logVariance, evidence.logVariance, LOG_VARIANCE_MIN) / evidence.timed,
+      Math.max(expected.logVariance, evidence.logVariance, LOG_DURATION_VARIANCE_MIN) / evidence.timed,
     ),
   };
 }
@@ -148,9 +148,9 @@ const AGREEMENT = 1.25;
  * Returns whether the logged outage count or mean duration differs from its expected value by more than
  * `errors` standard errors, and by more than the factor `AGREEMENT`.
  */
-export function logContradictsExpectation(
-  evidence: LogEvidence,
-  expected: ExpectedLogStatistics,
+export function outageLogContradictsExpectation(
+  evidence: OutageLogEvidence,
+  expected: ExpectedOutageLogStatistics,
   errors: number,
 ): boolean {
   const [observed, count] = [evidence.outages, expected.frequency * evidence.exposure];

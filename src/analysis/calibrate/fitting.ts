@@ -5,15 +5,15 @@
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
 import { scalingCorrectionFrom } from "./correction.ts";
-import type { LogEvidence } from "./expectation.ts";
+import type { OutageLogEvidence } from "./expectation.ts";
 import type { ScalableOutage } from "./outage-sample.ts";
-import type { PlainMonteCarloRunner, PlainRun } from "./plain-runs.ts";
-import { type FactorRange, factorQuantile, posteriorFactors } from "./posterior.ts";
+import type { PlainMonteCarloRun, PlainMonteCarloRunner } from "./plain-runs.ts";
+import { type FactorRange, factorQuantile, posteriorSiteFactorRanges } from "./posterior.ts";
 
 /**
  * The largest site factor that is accepted. A log that needs a larger one has causes that the scenario lacks.
  */
-export const FACTOR_MAX = 100;
+export const SITE_FACTOR_MAX = 100;
 
 const CORRECTIONS_MAX = 2;
 
@@ -25,22 +25,22 @@ const SHIFT = { least: 0.05, share: 0.1 };
 
 /**
  * Fits the site factors to `evidence`. Returns the simulation of the final factors and the number of
- * corrections, or undefined if a factor would exceed `FACTOR_MAX`.
+ * corrections, or undefined if a factor would exceed `SITE_FACTOR_MAX`.
  */
-export async function fitFactors(
+export async function fitSiteFactors(
   runs: PlainMonteCarloRunner,
   services: readonly number[],
   incidents: readonly ScalableOutage[],
-  evidence: LogEvidence,
-): Promise<{ readonly run: PlainRun; readonly corrections: number } | undefined> {
-  let ranges = posteriorFactors(incidents, evidence);
+  evidence: OutageLogEvidence,
+): Promise<{ readonly run: PlainMonteCarloRun; readonly corrections: number } | undefined> {
+  let ranges = posteriorSiteFactorRanges(incidents, evidence);
   for (let corrections = 0; [...ranges.rates, ...ranges.times].every(Number.isFinite); corrections++) {
     // Scaling overestimates the factor if components wear out, so even a factor above the limit is capped and
     // simulated before it is rejected.
     const run = await runs.run({ rates: writable(ranges.rates), times: writable(ranges.times) });
     const correction =
       corrections < CORRECTIONS_MAX && scalingCorrectionFrom(run, services, incidents, evidence);
-    const next = correction ? posteriorFactors(incidents, evidence, correction) : ranges;
+    const next = correction ? posteriorSiteFactorRanges(incidents, evidence, correction) : ranges;
     if (!hasMoved(ranges, next))
       return Math.max(excessOf(ranges.rates), excessOf(ranges.times)) > 1 ? undefined : { run, corrections };
     ranges = next;
@@ -49,11 +49,11 @@ export async function fitFactors(
 }
 
 function excessOf(range: FactorRange): number {
-  return Math.max(1, factorQuantile(range, 0.5) / FACTOR_MAX);
+  return Math.max(1, factorQuantile(range, 0.5) / SITE_FACTOR_MAX);
 }
 
 /**
- * Scales `range` down so that its median is at most `FACTOR_MAX`, and rounds its bounds to the four
+ * Scales `range` down so that its median is at most `SITE_FACTOR_MAX`, and rounds its bounds to the four
  * significant digits that are written to the scenario.
  */
 function writable(range: FactorRange): FactorRange {

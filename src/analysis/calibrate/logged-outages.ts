@@ -3,12 +3,17 @@ import { groupOutagesIntoFailures, type OutageSpan } from "../../scenario/logs/s
 import { DAY, YEAR } from "../../text/units.ts";
 import { observedUptimeOf } from "../backtest/backtest.ts";
 import type { MappedOutageLog } from "../backtest/observation.ts";
-import { durationMomentsOf, type LogEvidence, type LogResolution, outageAsLogged } from "./expectation.ts";
+import {
+  durationMomentsOf,
+  type OutageLogEvidence,
+  type OutageLogResolution,
+  outageAsLogged,
+} from "./expectation.ts";
 import { firstIndexAbove, longestOfSimultaneousOutages, scaledOutageDuration } from "./outage-sample.ts";
-import type { PlainRun } from "./plain-runs.ts";
+import type { PlainMonteCarloRun } from "./plain-runs.ts";
 
 /** A service that the log covers, or a set of identical ones. `subject` is its index in the observation. */
-export interface CoveredService {
+export interface ServiceCoveredByOutageLog {
   readonly subject: number;
   readonly services: readonly number[];
 }
@@ -42,7 +47,7 @@ function watchedSeconds(observation: MappedOutageLog, subject: number): number {
   return (observedUptimeOf(observation, subject) + down) / observation.subjects[subject].parts.length;
 }
 
-export interface PlannedWorkInLog {
+export interface PlannedWorkInOutageLog {
   /**
    * The number of planned outages that the scenario predicts for the period, counting only those that the log
    * could record.
@@ -60,13 +65,13 @@ export interface PlannedWorkInLog {
  * Finds the logged incidents that are probably planned work, by pairing each planned outage expected from
  * `run` with the logged one of the nearest duration.
  */
-export function plannedWorkIn(
+export function findPlannedWorkInOutageLog(
   observation: MappedOutageLog,
-  covered: readonly CoveredService[],
-  run: PlainRun,
-  resolution: LogResolution,
+  covered: readonly ServiceCoveredByOutageLog[],
+  run: PlainMonteCarloRun,
+  resolution: OutageLogResolution,
   isKnown: boolean,
-): PlannedWorkInLog {
+): PlannedWorkInOutageLog {
   const factor = isKnown ? RESEMBLANCE.known : RESEMBLANCE.inferred;
   const planned = run.samples.flat().filter(({ isPlanned }) => isPlanned);
   const incidents: LoggedIncident[] = [];
@@ -129,12 +134,12 @@ function takeNearest<T extends { readonly seconds: number }>(
 }
 
 /** Summarizes the incidents of the `covered` services, except for the outages that are `planned`. */
-export function logEvidenceOf(
+export function outageLogEvidenceOf(
   observation: MappedOutageLog,
-  covered: readonly CoveredService[],
-  resolution: LogResolution,
+  covered: readonly ServiceCoveredByOutageLog[],
+  resolution: OutageLogResolution,
   planned: ReadonlySet<OutageSpan<string>>,
-): LogEvidence {
+): OutageLogEvidence {
   const { outages, given, subjects } = observation;
   const [incidents, fixed] = [outages, given].map((spans) =>
     groupOutagesIntoFailures(
@@ -162,7 +167,7 @@ export function logEvidenceOf(
  * The yearly outage count and downtime of one service, as observed in the log. The downtime, `mean_s`, is
  * null if no outage has a known duration.
  */
-export interface LoggedYear {
+export interface LoggedYearlyOutageFigures {
   readonly outages_per_year: number;
   readonly mean_s: number | null;
 }
@@ -171,7 +176,10 @@ export interface LoggedYear {
  * Returns the outages and downtime per year that the log shows for a service. An outage of unknown duration
  * counts with the mean duration of the others.
  */
-export function loggedYear(observation: MappedOutageLog, { subject, services }: CoveredService): LoggedYear {
+export function loggedYearlyOutageFigures(
+  observation: MappedOutageLog,
+  { subject, services }: ServiceCoveredByOutageLog,
+): LoggedYearlyOutageFigures {
   const spans = observation.outages[subject];
   const durations = spans.flatMap((span) => secondsOf([span], observation) || []);
   const perYear =

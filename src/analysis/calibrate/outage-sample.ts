@@ -1,18 +1,18 @@
 import { repairWaitSeconds } from "../../metrics/accumulators/assumed-downtime.ts";
 import { isChainRowOfOutage } from "../../metrics/accumulators/run-accumulator.ts";
-import { softwareCauses } from "../../model/causes/infrastructure.ts";
+import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
 import type { Model } from "../../model/model.ts";
 import { builtInCauseIndex } from "../../model/parts.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { groupOutagesIntoFailures } from "../../scenario/logs/statistics.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import { CHAINS } from "../../tables/schemas/chains.ts";
 import { OUTAGES } from "../../tables/schemas/outages.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
-import { Experiment } from "../designs/experiment.ts";
+import { PairedDesignExperiment } from "../designs/experiment.ts";
 
 /** One simulated outage. Times are in seconds. */
 export interface ScalableOutage {
@@ -38,7 +38,7 @@ export interface ScalableOutage {
  * Returns how much the site factors multiply the frequency of outages that need `order` coinciding failures.
  * Each failure after the first must occur during a repair, so repair times count too.
  */
-export function frequencyFactor(order: number, { rates, times }: SiteFactors): number {
+export function outageFrequencyMultiplier(order: number, { rates, times }: SiteFactors): number {
   return order === 0 ? 1 : exp(order * log(rates) + (order - 1) * log(times));
 }
 
@@ -64,13 +64,15 @@ export async function sampleOutages(
   seed: string,
 ): Promise<ScalableOutage[]> {
   const design = { model };
-  const experiment = await Experiment.open(runner, { seed, faultless: [], samplesParameters: false }, [
-    design,
-  ]);
+  const experiment = await PairedDesignExperiment.open(
+    runner,
+    { seed, faultless: [], samplesParameters: false },
+    [design],
+  );
   const evaluation = experiment.evaluationOf(design);
   const outages: ScalableOutage[] = [];
   evaluation.onBatch = (batches) => {
-    for (const outage of outagesOf(batches, model))
+    for (const outage of scalableOutagesOf(batches, model))
       if (services.includes(outage.service) && !outage.isPlanned) outages.push(outage);
   };
   await runner.extend([evaluation], SIZE.first);
@@ -86,10 +88,10 @@ export async function sampleOutages(
   return outages.map((outage) => ({ ...outage, frequency: outage.frequency / observed }));
 }
 
-export function outagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutage[] {
-  const { rows, columns } = rowsOf(batches, OUTAGES);
-  const chains = rowsOf(batches, CHAINS);
-  const software = softwareCauses(model);
+export function scalableOutagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutage[] {
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+  const chains = taskRowsForTable(batches, CHAINS);
+  const software = nonInfrastructureCauses(model);
   const planned = [builtInCauseIndex(model, "maintenance"), builtInCauseIndex(model, "rollout")];
   let chain = 0;
   return Array.from({ length: rows }, (_, row) => {
@@ -120,7 +122,7 @@ export function outagesOf(batches: readonly ColumnBatch[], model: Model): Scalab
  * log are counted in the same way.
  */
 export function longestOfSimultaneousOutages(sample: readonly ScalableOutage[]): ScalableOutage[] {
-  return grouped(sample, ({ incident }) => incident).flatMap(([, outages]) => {
+  return groupByKey(sample, ({ incident }) => incident).flatMap(([, outages]) => {
     const spans = outages.map((cause) => ({
       part: 0,
       start: cause.start,

@@ -10,14 +10,14 @@ import { type SiteFactors, withSiteFactors } from "../../model/uncertainty/site-
 import { quantileLevelsOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
-import { PARAMETER_SAMPLES } from "../../statistics/uncertainty/parameter-samples.ts";
+import { PARAMETER_SAMPLE_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { YEAR } from "../../text/units.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
-import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
-import { outagesOf, type ScalableOutage } from "./outage-sample.ts";
+import { type DesignSimulationJob, simulateDesigns } from "../designs/simulate.ts";
+import { type ScalableOutage, scalableOutagesOf } from "./outage-sample.ts";
 import { type FactorRange, factorQuantile, siteFactorQuantiles } from "./posterior.ts";
 
-export interface PlainRun {
+export interface PlainMonteCarloRun {
   readonly model: Model;
   readonly ranges: SiteFactors<FactorRange>;
   /**
@@ -70,7 +70,7 @@ export class PlainMonteCarloRunner {
     this.#work = Math.max(SIZE.least, SIZE.share * runner.pool.events);
   }
 
-  async run(ranges: SiteFactors<FactorRange>): Promise<PlainRun> {
+  async run(ranges: SiteFactors<FactorRange>): Promise<PlainMonteCarloRun> {
     const model = this.#model;
     const observed = model.horizon - model.warmUp;
     const [rates, times] = (["rates", "times"] as const).map((key) =>
@@ -85,15 +85,15 @@ export class PlainMonteCarloRunner {
     const cost =
       OVERHEAD.replication +
       evaluation.events +
-      OVERHEAD.outage * outagesOf(evaluation.batches, model).length;
+      OVERHEAD.outage * scalableOutagesOf(evaluation.batches, model).length;
     const affordable = Math.floor(Math.min(this.#work / cost, (SIZE.years * YEAR) / observed));
-    const each = Math.max(1, Math.floor(affordable / PARAMETER_SAMPLES));
+    const each = Math.max(1, Math.floor(affordable / PARAMETER_SAMPLE_COUNT));
     const results = await this.#simulate(factors.slice(0, Math.max(SIZE.samples, affordable)), each);
     const accumulators = new ServiceAccumulators(summarizeModel(model));
     for (const { batches } of results.flat()) accumulators.add(batches);
     const samples = results.map((ofSample) =>
       ofSample
-        .flatMap(({ batches }) => outagesOf(batches, model))
+        .flatMap(({ batches }) => scalableOutagesOf(batches, model))
         .filter(({ service }) => this.#services.has(service)),
     );
     return {
@@ -113,7 +113,7 @@ export class PlainMonteCarloRunner {
   async #simulate(factors: readonly SiteFactors[], count: number): Promise<ReplicationBatch[][]> {
     const [runner, seed, start] = [this.#runner, this.#seed, performance.now()];
     const results = factors.map((): ReplicationBatch[] => []);
-    const workOf = (i: number): DesignWork => {
+    const workOf = (i: number): DesignSimulationJob => {
       // In a regular run, two replications share each parameter sample, so replication 2i identifies sample
       // i.
       this.#sampled[i] ??= sampledModel(this.#model, seed, 2 * i);

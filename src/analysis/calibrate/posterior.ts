@@ -8,10 +8,10 @@ import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { normalQuantile } from "../../statistics/distributions.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import {
-  type ExpectedLogStatistics,
-  type LogEvidence,
-  logStatisticsPredictor,
+  type ExpectedOutageLogStatistics,
   meanDurationDeviation,
+  type OutageLogEvidence,
+  outageLogStatisticsPredictor,
   type ScalingCorrection,
 } from "./expectation.ts";
 import type { ScalableOutage } from "./outage-sample.ts";
@@ -41,9 +41,9 @@ export function siteFactorQuantiles({ rates, times }: SiteFactors<FactorRange>, 
  * Returns the 90 % ranges of both site factors, given the log's `evidence` and a `sample` of simulated
  * outages.
  */
-export function posteriorFactors(
+export function posteriorSiteFactorRanges(
   sample: readonly ScalableOutage[],
-  evidence: LogEvidence,
+  evidence: OutageLogEvidence,
   correction?: ScalingCorrection,
 ): SiteFactors<FactorRange> {
   const sigmas = [SITE_WIDE_ERROR_FACTORS.rates, SITE_WIDE_ERROR_FACTORS.times].map(
@@ -57,7 +57,7 @@ export function posteriorFactors(
       Array.from({ length: GRID.cells }, (_, cell) => edge(axis, cell + 0.5)),
     );
     const densities = ys.map((y) => {
-      const expected = logStatisticsPredictor(sample, evidence, exp(y), correction);
+      const expected = outageLogStatisticsPredictor(sample, evidence, exp(y), correction);
       return xs.map(
         (x) =>
           logLikelihood(evidence, expected(exp(x))) - (square(x / sigmas[0]) + square(y / sigmas[1])) / 2,
@@ -87,7 +87,7 @@ export function posteriorFactors(
  * Returns the log likelihood of the observed outage count and mean duration, which together determine the
  * total downtime.
  */
-function logLikelihood(evidence: LogEvidence, expected: ExpectedLogStatistics): number {
+function logLikelihood(evidence: OutageLogEvidence, expected: ExpectedOutageLogStatistics): number {
   const [{ exposure, outages, timed }, { frequency }] = [evidence, expected];
   if (frequency === 0) return outages === 0 ? 0 : -Infinity;
   const ofCount = outages * log(frequency) - frequency * exposure;

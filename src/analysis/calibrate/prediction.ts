@@ -5,12 +5,12 @@
 
 import { StateArrays } from "../../kernel/arrays.ts";
 import { NONE } from "../../kernel/none.ts";
-import { Streams } from "../../kernel/streams.ts";
+import { RandomStreams } from "../../kernel/streams.ts";
 import {
-  type AccumulatedService,
+  type ServiceAccumulationSettings,
   ServiceAccumulator,
 } from "../../metrics/accumulators/service-accumulator.ts";
-import { shareOfTime } from "../../metrics/definitions/estimators.ts";
+import { estimateShareOfTime } from "../../metrics/definitions/estimators.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import { WEEK } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
@@ -18,22 +18,22 @@ import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
 import { shuffledIndexes } from "../../statistics/sensitivity/latin-hypercube.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import {
   durationMomentsOf,
-  type LogResolution,
-  logStatisticsPredictor,
+  type OutageLogResolution,
   outageAsLogged,
+  outageLogStatisticsPredictor,
   type ScalingCorrection,
 } from "./expectation.ts";
 import {
   firstIndexAbove,
-  frequencyFactor,
+  outageFrequencyMultiplier,
   type ScalableOutage,
   scaledOutageDuration,
 } from "./outage-sample.ts";
-import type { PlainRun } from "./plain-runs.ts";
+import type { PlainMonteCarloRun } from "./plain-runs.ts";
 import { type FactorRange, factorQuantile } from "./posterior.ts";
 
 /**
@@ -62,21 +62,21 @@ export function resampledPeriods(
   sample: readonly ScalableOutage[],
   ranges: SiteFactors<FactorRange>,
   seconds: number,
-  service: AccumulatedService = {},
+  service: ServiceAccumulationSettings = {},
   { factors: samples = [], calendars = [[]], correction }: ResamplingBasis = {},
 ): ServiceAccumulator {
-  const streams = new Streams(new StateArrays(), ["prediction"]);
+  const streams = new RandomStreams(new StateArrays(), ["prediction"]);
   streams.reseed("", 0);
   const uniform = (): number => streams.uniform(0);
   const gap = (): number => -log(1 - uniform());
-  const classes = grouped(sample, ({ order }) => order).map(([order, outages]) => {
+  const classes = groupByKey(sample, ({ order }) => order).map(([order, outages]) => {
     let total = 0;
     const cumulative = outages.map(({ frequency }) => (total += frequency));
     return { order, outages, cumulative, total };
   });
   const high = { rates: ranges.rates[1], times: ranges.times[1] };
   const most = classes.reduce(
-    (sum, { order, total }) => sum + total * seconds * frequencyFactor(order, high),
+    (sum, { order, total }) => sum + total * seconds * outageFrequencyMultiplier(order, high),
     calendars[0].length,
   );
   const count = Math.max(PERIODS.least, Math.min(PERIODS.most, Math.floor(PERIODS.outages / most)));
@@ -93,7 +93,10 @@ export function resampledPeriods(
     const { frequency = 1, duration = 1 } = correction?.(factors) ?? {};
     const drawn = [...calendars[i % calendars.length]];
     for (const [k, { order, outages, cumulative, total }] of classes.entries()) {
-      const expected = Math.min(seconds / 60, frequency * total * seconds * frequencyFactor(order, factors));
+      const expected = Math.min(
+        seconds / 60,
+        frequency * total * seconds * outageFrequencyMultiplier(order, factors),
+      );
       for (
         let arrival = -log(1 - (firstLevels[k][i] + uniform()) / count);
         arrival < expected;
@@ -142,7 +145,7 @@ function addPeriod(periods: ServiceAccumulator, drawn: DrawnOutage[]): void {
 }
 
 /** The predicted downtime for the next year in seconds, with its 90 % prediction interval. */
-export interface YearPrediction {
+export interface YearlyDowntimePrediction {
   /** The mean number of outages per year that last long enough to appear in the log. */
   readonly outages_per_year: number;
   readonly mean_s: number;
@@ -166,13 +169,13 @@ const SUFFICIENT = { years: 1000, error: 0.03 };
  * Predicts a year of the service `index`. `sample` holds its unplanned outages, and `correction` adjusts them
  * to the simulation `run`.
  */
-export function predictYear(
-  run: PlainRun,
+export function predictYearlyDowntime(
+  run: PlainMonteCarloRun,
   index: number,
   sample: readonly ScalableOutage[],
-  resolution: LogResolution,
+  resolution: OutageLogResolution,
   correction: ScalingCorrection | undefined,
-): YearPrediction {
+): YearlyDowntimePrediction {
   const definition = run.model.services[index];
   const service = {
     ...definition,
@@ -196,14 +199,14 @@ export function predictYear(
   const [lower_s, median_s, upper_s] = [0.05, 0.5, 0.95].map(
     (level) => downtimes[Math.floor(level * downtimes.length)],
   );
-  const mean = shareOfTime(shares, { confidence: 0.95, uncertainty: NO_UNCERTAINTY });
+  const mean = estimateShareOfTime(shares, { confidence: 0.95, uncertainty: NO_UNCERTAINTY });
   const met = estimateService(service, periods, mean, 0.95).metrics.chance_of_meeting_objective;
   const counted = own
     .filter(({ isPlanned }) => isSufficient || isPlanned)
     .reduce((sum, outage) => sum + outageAsLogged(scaledOutageDuration(outage, 1), resolution).chance, 0);
   const scaled = (isSufficient ? [] : run.factors).reduce(
     (sum, { rates, times }) =>
-      sum + logStatisticsPredictor(sample, resolution, times, correction)(rates).frequency,
+      sum + outageLogStatisticsPredictor(sample, resolution, times, correction)(rates).frequency,
     0,
   );
   return {
@@ -217,7 +220,10 @@ export function predictYear(
 }
 
 /** Returns the outages of each whole year of `run`, with times from the start of that year. */
-function byYear(outages: readonly ScalableOutage[], { model, replications }: PlainRun): DrawnOutage[][] {
+function byYear(
+  outages: readonly ScalableOutage[],
+  { model, replications }: PlainMonteCarloRun,
+): DrawnOutage[][] {
   const each = Math.floor((model.horizon - model.warmUp) / YEAR);
   const years = Array.from({ length: each * replications }, (): DrawnOutage[] => []);
   for (const outage of outages) {

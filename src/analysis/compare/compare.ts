@@ -4,11 +4,11 @@
  */
 
 import { join } from "node:path";
-import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import { uncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
+import { parameterUncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import {
   type ActiveRun,
   type CompiledScenario,
@@ -18,17 +18,17 @@ import {
 } from "../../runner/active-run.ts";
 import type { SamplingSetup } from "../../runner/method.ts";
 import type { MultiRunOptions, RunnerOptions } from "../../runner/options.ts";
-import { initialPlan } from "../../runner/plan.ts";
+import { initialRunSizePlan } from "../../runner/plan.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
-import { prescanIfPlain } from "../../runner/pool/replication-pool.ts";
+import { prescanIfPlainMonteCarlo } from "../../runner/pool/replication-pool.ts";
 import { DEFAULT_PRECISION_GOAL, type RunSizePlan } from "../../runner/precision.ts";
 import { RunSession } from "../../runner/session.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
-import { removeIfEmpty } from "../../storage/folder/entries.ts";
-import { variantFolder } from "../../storage/folder/variant-folder.ts";
+import { removeEmptyFolders } from "../../storage/folder/entries.ts";
+import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
-import { InputDifferences } from "../study/design-inputs.ts";
+import { VaryingInputCollector } from "../study/design-inputs.ts";
 import { designsTable } from "../study/designs-table.ts";
 import { writeStudyTables } from "../study/tables.ts";
 import { compareVariants, type Difference, servicesWithUnseenFailures } from "./comparison.ts";
@@ -70,7 +70,9 @@ export async function runVariantComparison(
     const folder = job?.stage();
     const planned = await planForAll(samplings, variants, start, { ...options, folder });
     const prescans = await Promise.all(
-      planned.map(({ sampling }, i) => prescanIfPlain(pool.runner(i), sampling.runner.plan, options.signal)),
+      planned.map(({ sampling }, i) =>
+        prescanIfPlainMonteCarlo(pool.runner(i), sampling.runner.plan, options.signal),
+      ),
     );
     const runs = planned.map((plannedRun, i) =>
       session.addRun({ ...plannedRun, prescanned: prescans[i], threads: pool.runner(i) }),
@@ -88,8 +90,8 @@ export async function runVariantComparison(
       interrupted: options.signal?.aborted ?? false,
       replaced: job?.replaces ?? false,
     };
-    if (folder !== undefined && hasResults(outcome)) {
-      removeIfEmpty(...variants.map(({ model }) => join(folder, variantFolder(model.name))));
+    if (folder !== undefined && hasAnyVariantResult(outcome)) {
+      removeEmptyFolders(...variants.map(({ model }) => join(folder, variantFolderName(model.name))));
       const omittedInputs = await writeComparison(outcome, variants, folder, options);
       job?.publish();
       return { ...outcome, omittedInputs };
@@ -104,7 +106,7 @@ export async function runVariantComparison(
 }
 
 /** Returns whether any variant finished a replication. If none did, nothing is written. */
-export function hasResults({ runs }: Pick<CompareOutcome, "runs">): boolean {
+export function hasAnyVariantResult({ runs }: Pick<CompareOutcome, "runs">): boolean {
   return runs.some(({ run }) => run.replications.finished > 0);
 }
 
@@ -124,7 +126,7 @@ async function planForAll(
     replications = { ...DEFAULT_PRECISION_GOAL, events: DEFAULT_PRECISION_GOAL.events / variants.length },
   } = options;
   for (const [i, sampling] of simulations.entries()) {
-    const plan = await initialPlan(sampling, variants[i].model, {
+    const plan = await initialRunSizePlan(sampling, variants[i].model, {
       ...variantOptions(variants[i], i, options),
       replications,
     });
@@ -145,7 +147,7 @@ function variantOptions({ model }: CompiledScenario, index: number, options: Mul
   const { folder, onProgress } = options;
   return {
     ...options,
-    folder: folder && join(folder, variantFolder(model.name)),
+    folder: folder && join(folder, variantFolderName(model.name)),
     onProgress: (progress) => onProgress?.(progress, index),
   };
 }
@@ -156,7 +158,7 @@ function differencesOf(
   { seed, confidence, formerNames }: ComparisonSetup,
 ): Difference[] {
   const records = runs.map(({ accumulator }) => accumulator).filter(({ replications }) => replications > 0);
-  return compareVariants(records, confidence, uncertaintyOf(seed, ...models), models, formerNames);
+  return compareVariants(records, confidence, parameterUncertaintyOf(seed, ...models), models, formerNames);
 }
 
 /** Returns the number of replications that every variant finished. */
@@ -179,7 +181,7 @@ async function writeComparison(
   const [first] = runs;
   const written = runs.filter(({ run }) => run.replications.finished > 0);
   await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, differences, { seed, version });
-  const varied = new InputDifferences();
+  const varied = new VaryingInputCollector();
   for (const { scenario } of variants.slice(0, written.length)) varied.add(scenario.values);
   const designs = designsTable(
     written.map(({ run }) => ({ variant: run.scenario.name })),
@@ -189,11 +191,11 @@ async function writeComparison(
   const causes = written.flatMap((result) => result.causes);
   const counts = await writeStudyTables(folder, { designs, metrics, causes }, { seed, version });
   writeManifestAndChecksums(folder, {
-    ...manifestHead(version),
+    ...leadingManifestFields(version),
     command: "compare",
     variants: written.map(({ run: { scenario, horizon_s, warm_up_s, replications } }) => ({
       ...scenario,
-      folder: variantFolder(scenario.name),
+      folder: variantFolderName(scenario.name),
       horizon_s,
       warm_up_s,
       replications: replications.finished,

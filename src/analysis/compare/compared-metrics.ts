@@ -1,13 +1,16 @@
 /** The metrics on which variants are compared. Each yields one value per replication. */
 
-import type { LossAccumulator } from "../../metrics/accumulators/loss-accumulator.ts";
+import type { DataLossAccumulator } from "../../metrics/accumulators/loss-accumulator.ts";
 import type { ActivityColumn, RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
-import { breachSharesOf, windowsOf } from "../../metrics/definitions/service/breach-chances.ts";
+import {
+  breachSharesByReplication,
+  sloWindowsInReplication,
+} from "../../metrics/definitions/service/breach-chances.ts";
 import { exceedancePseudoValues } from "../../metrics/definitions/service/exceedance-chance.ts";
 import type { WidenedQuantity } from "../../metrics/definitions/service/lasting-margins.ts";
 import type { UnseenFailure } from "../../metrics/definitions/service/unseen-failures.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { formatBudgetSlo } from "../../text/format/objective.ts";
+import { formatSloWithOwnBudget } from "../../text/format/objective.ts";
 import { YEAR } from "../../text/units.ts";
 
 interface ServiceComparand {
@@ -80,7 +83,7 @@ function infrastructureShares(
 const SOFTWARE_SHARE_MIN = 0.1;
 
 /** Returns whether software caused a material share of the downtime of the service with index `service`. */
-export function hasSoftwareDowntime(run: RunAccumulator, service: number): boolean {
+export function hasMaterialSoftwareDowntime(run: RunAccumulator, service: number): boolean {
   const total = momentsOf(run.services[service].downtimeShares.values()).mean;
   return total - momentsOf(infrastructureShares(run, service)).mean > SOFTWARE_SHARE_MIN * total;
 }
@@ -88,35 +91,40 @@ export function hasSoftwareDowntime(run: RunAccumulator, service: number): boole
 /**
  * The metric that compares the chance of a breach per window. It applies to a service's first windowed SLO.
  */
-export const COMPARED_WINDOW_METRICS = { window_breach_chance: { label: "chance of a breach per window" } };
+export const COMPARED_SLO_WINDOW_METRICS = {
+  window_breach_chance: { label: "chance of a breach per window" },
+};
 
 /**
  * Returns the text of the first windowed SLO of a service, and the share of breached windows in each
  * replication. Returns undefined if the service has no such SLO, or if no window was observed.
  */
-export function windowBreaches(
+export function sloWindowBreachShares(
   { model, services, uncertainty }: RunAccumulator,
   service: number,
 ): { readonly words: string; readonly values: Float64Array } | undefined {
   const slo = model.services[service].budgets?.find(({ window }) => window !== undefined);
   const accumulator = services[service];
   if (slo === undefined || accumulator.outages.replications === 0) return undefined;
-  if (windowsOf(slo, accumulator.observed).count === 0) return undefined;
-  return { words: formatBudgetSlo(slo), values: breachSharesOf(accumulator, slo, uncertainty).windows };
+  if (sloWindowsInReplication(slo, accumulator.observed).count === 0) return undefined;
+  return {
+    words: formatSloWithOwnBudget(slo),
+    values: breachSharesByReplication(accumulator, slo, uncertainty).windows,
+  };
 }
 
 interface LossComparand {
   readonly label: string;
   readonly unit: string;
   /** Returns one value per replication whose mean estimates the metric. */
-  readonly values: (losses: LossAccumulator, run: RunAccumulator) => Float64Array;
+  readonly values: (losses: DataLossAccumulator, run: RunAccumulator) => Float64Array;
 }
 
 /**
  * The data-loss metrics on which variants are compared, keyed by the name of the corresponding service
  * metric.
  */
-export const COMPARED_LOSS_METRICS = {
+export const COMPARED_DATA_LOSS_METRICS = {
   chance_of_data_loss: {
     label: "chance of losing data in a year",
     unit: "1",

@@ -4,13 +4,13 @@
  */
 
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
-import { costsPerSecond, costTotals } from "../../metrics/definitions/cost.ts";
-import type { IntervalOptions } from "../../metrics/definitions/estimators.ts";
+import { costTotals, downtimeCostsPerSecond } from "../../metrics/definitions/cost.ts";
+import type { ConfidenceIntervalOptions } from "../../metrics/definitions/estimators.ts";
 import {
   isWidenedForLastingEffects,
-  type LastingMargins,
-  lastingMargins,
-  NO_MARGINS,
+  type LastingEffectMargins,
+  lastingEffectMargins,
+  NO_LASTING_EFFECT_MARGINS,
   widenedByMargins,
 } from "../../metrics/definitions/service/lasting-margins.ts";
 import { markWidenedForUnseenFailures } from "../../metrics/definitions/service/unseen-failures.ts";
@@ -19,7 +19,7 @@ import { identicalServiceSets } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
 import { sampleErrorsWithSiteFactor } from "../../scenario/uncertainty/assumed-errors.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
@@ -28,12 +28,12 @@ import type { RowOf } from "../../tables/table.ts";
 import { DIFFERENCES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import {
-  COMPARED_LOSS_METRICS,
+  COMPARED_DATA_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
   type ComparedMetric,
-  hasSoftwareDowntime,
-  windowBreaches,
+  hasMaterialSoftwareDowntime,
+  sloWindowBreachShares,
 } from "./compared-metrics.ts";
 import {
   type UnseenFailureBounds,
@@ -41,7 +41,7 @@ import {
   unseenFailureCostBounds,
   unseenFailureMargins,
 } from "./unseen-differences.ts";
-import { type VariantChanges, variantChanges } from "./variant-changes.ts";
+import { type VariantModelDifferences, variantModelDifferences } from "./variant-changes.ts";
 
 /** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
 export type Difference = RowOf<typeof DIFFERENCES>;
@@ -57,7 +57,7 @@ interface VariantSample {
   readonly variant: string;
   readonly values: Float64Array;
   readonly fixed?: number;
-  readonly margins?: LastingMargins;
+  readonly margins?: LastingEffectMargins;
   readonly unseen?: UnseenFailureBounds;
 }
 
@@ -85,7 +85,7 @@ export function compareVariants(
 ): Difference[] {
   const namesOf = (service: string): ServiceNames => [service, formerNames?.get(service) ?? service];
   const intervalOptions = { confidence, uncertainty };
-  const changes = variantChanges(models);
+  const changes = variantModelDifferences(models);
   const compared = formerNames
     ? (variants.at(-1)?.model.services ?? []).map(({ name }) => name)
     : comparedServices(variants);
@@ -121,7 +121,7 @@ function orderChance(
   variants: readonly RunAccumulator[],
   order: DesignRankingTest,
 ): number {
-  if (verdict === "undecided" || Math.abs(estimate) < DOWNTIME_FLOOR) return Number.NaN;
+  if (verdict === "undecided" || Math.abs(estimate) < ANNUAL_DOWNTIME_FLOOR) return Number.NaN;
   const [better, worse] = (verdict === "better" ? [variant, than] : [than, variant]).map((name) => {
     const run = variants.find(({ model }) => model.name === name)!;
     return run.responseOf([indexIn(run, names)]);
@@ -133,7 +133,7 @@ function orderChance(
 function lossDifferences(
   variants: readonly RunAccumulator[],
   names: ServiceNames,
-  intervalOptions: IntervalOptions,
+  intervalOptions: ConfidenceIntervalOptions,
 ): Difference[] {
   const [service] = names;
   const found = variants.flatMap((run) => {
@@ -141,9 +141,9 @@ function lossDifferences(
     return losses === undefined ? [] : { run, losses };
   });
   if (!found.some(({ losses }) => losses.largest > 0)) return [];
-  return Object.entries(COMPARED_LOSS_METRICS).flatMap(([metric, { unit, values }]) =>
+  return Object.entries(COMPARED_DATA_LOSS_METRICS).flatMap(([metric, { unit, values }]) =>
     pairsOf(
-      { service, metric: metric as keyof typeof COMPARED_LOSS_METRICS, unit, over: 1 },
+      { service, metric: metric as keyof typeof COMPARED_DATA_LOSS_METRICS, unit, over: 1 },
       found.map(({ run, losses }) => ({ variant: run.model.name, values: values(losses, run) })),
       intervalOptions,
     ),
@@ -158,8 +158,8 @@ function lossDifferences(
 function serviceDifferences(
   variants: readonly RunAccumulator[],
   names: ServiceNames,
-  changes: VariantChanges,
-  intervalOptions: IntervalOptions,
+  changes: VariantModelDifferences,
+  intervalOptions: ConfidenceIntervalOptions,
 ): Record<"downtime" | "outages" | "infrastructure" | "degraded" | "breaches", Difference[]> {
   const [service] = names;
   const found = variants
@@ -169,7 +169,7 @@ function serviceDifferences(
     found.map(({ run, index }) => ({
       variant: run.model.name,
       values: COMPARED_SERVICE_METRICS[metric].rates(run, index),
-      margins: lastingMargins(run.services[index], COMPARED_SERVICE_METRICS[metric].quantity),
+      margins: lastingEffectMargins(run.services[index], COMPARED_SERVICE_METRICS[metric].quantity),
       unseen: unseenFailureBounds(run, index, (failure) =>
         COMPARED_SERVICE_METRICS[metric].unseen(failure, run),
       ),
@@ -187,12 +187,13 @@ function serviceDifferences(
   const totals = samplesOf("downtime_per_year");
   const downtime = pairs("downtime_per_year", totals);
   const isDiluted =
-    found.some(({ run, index }) => hasSoftwareDowntime(run, index)) && changes.hasSameSoftware(...names);
+    found.some(({ run, index }) => hasMaterialSoftwareDowntime(run, index)) &&
+    changes.hasSameSoftware(...names);
   const infrastructure = isDiluted ? pairsIfSeen("infrastructure_downtime_per_year") : [];
   const least = YEAR * Math.min(...totals.map(({ values }) => momentsOf(values).mean));
   const breaches = found.flatMap(({ run, index }) => {
-    const windows = windowBreaches(run, index);
-    const margins = lastingMargins(run.services[index], "breaches");
+    const windows = sloWindowBreachShares(run, index);
+    const margins = lastingEffectMargins(run.services[index], "breaches");
     const unseen = unseenFailureBounds(run, index, ({ outages }) => outages);
     return windows === undefined ? [] : { variant: run.model.name, ...windows, margins, unseen };
   });
@@ -235,8 +236,8 @@ function explains(infrastructure: Difference, total: Difference, downtime: numbe
  */
 function rebalancingDifferences(
   variants: readonly RunAccumulator[],
-  changes: VariantChanges,
-  intervalOptions: IntervalOptions,
+  changes: VariantModelDifferences,
+  intervalOptions: ConfidenceIntervalOptions,
 ): Difference[] {
   if (!changes.changesRebalancing) return [];
   return Object.entries(COMPARED_PLATFORM_METRICS).flatMap(([metric, { unit, values }]) =>
@@ -251,12 +252,12 @@ function rebalancingDifferences(
 /** Compares the total cost, including downtime, of the variants that put a price on downtime. */
 function totalCostDifferences(
   variants: readonly RunAccumulator[],
-  intervalOptions: IntervalOptions,
+  intervalOptions: ConfidenceIntervalOptions,
 ): Difference[] {
   const priced = variants.flatMap((run) => {
     const { name: variant, cost } = run.model;
     if (cost === undefined || cost.downtime.length === 0) return [];
-    const values = costsPerSecond(run.services, cost.downtime);
+    const values = downtimeCostsPerSecond(run.services, cost.downtime);
     return { variant, cost, values, fixed: costTotals(cost).least, unseen: unseenFailureCostBounds(run) };
   });
   if (priced.length === 0) return [];
@@ -279,7 +280,7 @@ function comparedServices(variants: readonly RunAccumulator[]): string[] {
 function pairsOf(
   { over, ...compared }: ComparedQuantity,
   samples: readonly VariantSample[],
-  { confidence, uncertainty }: IntervalOptions,
+  { confidence, uncertainty }: ConfidenceIntervalOptions,
 ): Difference[] {
   const comparisons = (samples.length * (samples.length - 1)) / 2;
   return samples.flatMap((later, i) =>
@@ -288,7 +289,7 @@ function pairsOf(
       const [first, second] = [earlier, later].map(({ values }) => values.subarray(0, replications));
       const paired = pairedDifference(first, second, confidence, comparisons);
       const differences = second.map((value, replication) => value - first[replication]);
-      const [subtracted, added] = [earlier, later].map(({ margins = NO_MARGINS }) => margins);
+      const [subtracted, added] = [earlier, later].map(({ margins = NO_LASTING_EFFECT_MARGINS }) => margins);
       const lasting = { below: added.below + subtracted.above, above: added.above + subtracted.below };
       const sampled = uncertainty.fromHalves(paired.difference, meansByParameterSampleHalf(differences));
       const unseen = unseenFailureMargins(sampled, earlier.unseen, later.unseen);
@@ -317,8 +318,8 @@ function pairsOf(
         comparisons,
         verdict:
           paired.verdict === "alike" && !isWidenedForLastingEffects(difference)
-            ? verdictOf(fixedDifference, fixedDifference, "alike")
-            : verdictOf(lower, upper, "undecided"),
+            ? verdictOfDifference(fixedDifference, fixedDifference, "alike")
+            : verdictOfDifference(lower, upper, "undecided"),
         chance_better: uncertainty.chanceBelow(-fixedDifference / over, differences),
         correlation: paired.correlation,
         variance_saved: paired.varianceSaved,
@@ -344,7 +345,7 @@ function pairsOf(
  * Returns "better" if the interval of a difference is entirely below 0, and "worse" if it is entirely above
  * 0. If it includes 0, returns the argument `otherwise`.
  */
-export function verdictOf(
+export function verdictOfDifference(
   lower: number,
   upper: number,
   otherwise: Difference["verdict"],
@@ -357,24 +358,24 @@ export function verdictOf(
  * The paired samples from which a difference was computed. Multiplying their values by `over` converts them
  * to the unit of the difference.
  */
-interface Pairing extends Pick<IntervalOptions, "uncertainty"> {
+interface Pairing extends Pick<ConfidenceIntervalOptions, "uncertainty"> {
   readonly differing: number;
   readonly samples: readonly [Float64Array, Float64Array];
   readonly over: number;
-  readonly margins: LastingMargins;
+  readonly margins: LastingEffectMargins;
   /** The part of `margins` that allows for possible failures that never occurred in the run. */
-  readonly unseen: LastingMargins;
+  readonly unseen: LastingEffectMargins;
 }
 
 const PAIRINGS = new WeakMap<Difference, Pairing>();
 
 /** Returns how the replications of a difference were paired. `row` must come from `compareVariants`. */
-export function pairingOf(row: Difference): Pairing {
+export function replicationPairingOf(row: Difference): Pairing {
   return PAIRINGS.get(row) as Pairing;
 }
 
 /** Returns the number of replications in which the variants differ, for a row from `compareVariants`. */
-export function differingReplications(row: Difference): number {
+export function differingReplicationCount(row: Difference): number {
   return PAIRINGS.get(row)?.differing ?? Number.NaN;
 }
 
@@ -385,7 +386,7 @@ export function differingReplications(row: Difference): number {
 export function servicesWithUnseenFailures(differences: readonly Difference[], variant: string): string[] {
   return differences.flatMap((row) => {
     if (row.metric !== "downtime_per_year") return [];
-    const { below, above } = pairingOf(row).unseen;
+    const { below, above } = replicationPairingOf(row).unseen;
     return (row.variant === variant && above > 0) || (row.than === variant && below > 0) ? row.service : [];
   });
 }

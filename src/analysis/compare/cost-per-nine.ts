@@ -33,7 +33,9 @@ export interface ServiceCostsPerNine {
  * scenario. It covers every service that occurs in at least two scenarios with costs. Scenarios are compared
  * only with those that use the same currency and cost period.
  */
-export function costsPerNine(scenarios: readonly Pick<Result, "run" | "services">[]): ServiceCostsPerNine[] {
+export function costsPerNineOverCheapest(
+  scenarios: readonly Pick<Result, "run" | "services">[],
+): ServiceCostsPerNine[] {
   const names = new Set(scenarios.flatMap(({ services }) => services.map(({ name }) => name)));
   return [...names].flatMap((service) => {
     const priced = scenarios.map((scenario) => pricedService(scenario, service));

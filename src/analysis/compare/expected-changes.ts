@@ -8,17 +8,20 @@ import type { Interval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
 import {
   meansByParameterSampleHalf,
-  SAMPLE_HALF_COUNT,
+  PARAMETER_SAMPLE_HALF_COUNT,
 } from "../../statistics/uncertainty/parameter-samples.ts";
 import { meansAndNoiseBySample } from "../../statistics/uncertainty/shrunken-means.ts";
-import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
-import { ALL_SERVICES, type Difference, pairingOf, verdictOf } from "./comparison.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.ts";
+import { ALL_SERVICES, type Difference, replicationPairingOf, verdictOfDifference } from "./comparison.ts";
 
 /**
  * Returns the per-service rows of `differences`, with intervals for the expected change that hold
  * simultaneously (Bonferroni correction).
  */
-export function expectedChanges(differences: readonly Difference[], models: readonly Model[]): Difference[] {
+export function withSimultaneousIntervals(
+  differences: readonly Difference[],
+  models: readonly Model[],
+): Difference[] {
   const rows = differences.filter(({ service }) => service !== ALL_SERVICES);
   const comparisons = rows.filter(({ verdict }) => verdict !== "alike").length;
   const [fewer, more = []] = models
@@ -27,14 +30,16 @@ export function expectedChanges(differences: readonly Difference[], models: read
   const hasSameSamples = fewer.every((name) => more.includes(name));
   return rows.map((row) => {
     if (row.verdict === "alike") return row;
-    const { samples, over, margins, uncertainty } = pairingOf(row);
+    const { samples, over, margins, uncertainty } = replicationPairingOf(row);
     const values = samples[1].map((value, i) => value - samples[0][i]);
     const meanOf = (sample: Float64Array): Interval =>
       pairedDifference(new Float64Array(sample.length), sample, row.confidence, comparisons).difference;
     // Sampling the parameters adds error of its own if a renamed parameter gives the versions different
     // samples, or if the run is too short to use every sample.
     const sampling =
-      uncertainty.isNone || values.length < 2 || (hasSameSamples && values.length >= SAMPLE_HALF_COUNT)
+      uncertainty.isNone ||
+      values.length < 2 ||
+      (hasSameSamples && values.length >= PARAMETER_SAMPLE_HALF_COUNT)
         ? uncertainty.samplingError(meanOf(values), values)
         : meanOf(meansAndNoiseBySample(meansByParameterSampleHalf(values)).means);
     const interval = widenedByMargins(sampling, margins, Infinity, -Infinity);
@@ -48,7 +53,7 @@ export function expectedChanges(differences: readonly Difference[], models: read
       upper,
       comparisons,
       method: interval.method,
-      verdict: verdictOf(lower, upper, "undecided"),
+      verdict: verdictOfDifference(lower, upper, "undecided"),
     };
   });
 }
@@ -65,7 +70,7 @@ export function describeDowntimeRegressions(expected: readonly Difference[], tol
     ...new Set(
       worse.map(
         ({ service }) =>
-          `the expected downtime of ${service} rose by more than ${formatRoughValue(tolerate, TIME_SCALE)} per year`,
+          `the expected downtime of ${service} rose by more than ${formatRoughValue(tolerate, DURATION_UNIT_SCALE)} per year`,
       ),
     ),
   ];

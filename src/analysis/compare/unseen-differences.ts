@@ -3,9 +3,9 @@
  * Carlo runs.
  */
 import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
-import type { LastingMargins } from "../../metrics/definitions/service/lasting-margins.ts";
+import type { LastingEffectMargins } from "../../metrics/definitions/service/lasting-margins.ts";
 import {
-  isSignificantAddition,
+  isSignificantWidening,
   type UnseenFailure,
   unseenFailures,
 } from "../../metrics/definitions/service/unseen-failures.ts";
@@ -45,11 +45,11 @@ export function unseenFailureMargins(
   { estimate, lower, upper }: Interval,
   earlier: UnseenFailureBounds = new Map(),
   later: UnseenFailureBounds = new Map(),
-): LastingMargins {
+): LastingEffectMargins {
   const [below, above] = [excessOf(earlier, later), excessOf(later, earlier)];
   return {
-    below: isSignificantAddition(below, estimate, estimate - lower) ? below : 0,
-    above: isSignificantAddition(above, estimate, upper - estimate) ? above : 0,
+    below: isSignificantWidening(below, estimate, estimate - lower) ? below : 0,
+    above: isSignificantWidening(above, estimate, upper - estimate) ? above : 0,
   };
 }
 

@@ -1,10 +1,10 @@
 /** Compares the compiled models of variants to find out in which respects they differ. */
 
-import { isSameSoftware, softwareExposureFinder } from "../../model/causes/software.ts";
+import { hasSameSoftwareExposure, softwareExposureFinder } from "../../model/causes/software.ts";
 import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 
-export interface VariantChanges {
+export interface VariantModelDifferences {
   /**
    * Returns whether every variant that has a service with one of `names` exposes it to the same software
    * faults.
@@ -16,7 +16,7 @@ export interface VariantChanges {
   isSameSite(a: string, b: string): boolean;
 }
 
-export function variantChanges(models: readonly Model[]): VariantChanges {
+export function variantModelDifferences(models: readonly Model[]): VariantModelDifferences {
   const exposures = models.map(softwareExposureFinder);
   const rebalancers = new Map<string, string>();
   const changesRebalancing = models
@@ -34,7 +34,7 @@ export function variantChanges(models: readonly Model[]): VariantChanges {
         const index = services.findIndex(({ name }) => names.includes(name));
         return index < 0 ? [] : exposures[i](index);
       });
-      return software.length > 0 && software.every((other) => isSameSoftware(software[0], other));
+      return software.length > 0 && software.every((other) => hasSameSoftwareExposure(software[0], other));
     },
     changesRebalancing,
     isSameSite: (a, b) => sites.get(a) === sites.get(b),

@@ -4,11 +4,11 @@
  */
 
 import { join } from "node:path";
-import type { ContingencyBatch, ContingencyTask } from "../../../workers/contingency-task.ts";
-import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import type { ContingencyTask, ContingencyTaskResult } from "../../../workers/contingency-task.ts";
+import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
 import {
-  type Candidate,
-  type CandidateKind,
+  type ContingencyCandidate,
+  type ContingencyCandidateKind,
   type ContingencyTimes,
   contingencyModel,
   type FailedStartChances,
@@ -28,12 +28,12 @@ import { writeRows } from "../../storage/write-rows.ts";
 import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
-import { equivalenceClasses } from "./equivalent-hosts.ts";
+import { hostEquivalenceClasses } from "./equivalent-hosts.ts";
 import { PooledFailureSets, placementCountsBySetSize } from "./placements.ts";
 import { ContingencyError, ContingencyPool } from "./pool.ts";
-import { type Contingency, ContingencyRecord, type ServiceContingencies } from "./record.ts";
-import { type RecoveryTable, recoveryTable } from "./recoveries.ts";
-import { countSets, failureCombinations } from "./sets.ts";
+import { type Contingency, ContingencyAccumulator, type ServiceContingencies } from "./record.ts";
+import { type DisasterRecoveryTable, simulateDisasterRecoveryTable } from "./recoveries.ts";
+import { countCombinationsOrPermutations, failureCombinations } from "./sets.ts";
 
 /**
  * The maximum number of failure sets to simulate. The limit exists because their results are kept in memory.
@@ -48,7 +48,7 @@ export interface ContingencyOptions extends ContingencyTimes {
    * analysis.
    */
   readonly size: number;
-  readonly kinds: readonly CandidateKind[];
+  readonly kinds: readonly ContingencyCandidateKind[];
   /**
    * Whether the disaster-recovery table simulates every loss at the time `at`, instead of at times spread
    * over the following week.
@@ -67,8 +67,8 @@ export interface ContingencyOutcome extends ContingencyTimes {
   readonly version: string;
   readonly seed: string;
   readonly size: number;
-  readonly kinds: readonly CandidateKind[];
-  readonly candidates: readonly Candidate[];
+  readonly kinds: readonly ContingencyCandidateKind[];
+  readonly candidates: readonly ContingencyCandidate[];
   /** The number of failure sets requested. With sequential failures, each ordering counts as a set. */
   readonly asked: number;
   /** The number of failure sets simulated. With sequential failures, each ordering counts as a set. */
@@ -87,7 +87,7 @@ export interface ContingencyOutcome extends ContingencyTimes {
    */
   readonly degradations: readonly ServiceContingencies[];
   /** The disaster-recovery table, if the scenario has several sites, links or replicated data. */
-  readonly recoveries: RecoveryTable | undefined;
+  readonly recoveries: DisasterRecoveryTable | undefined;
   /** The number of rows written to the contingency table. */
   readonly rows: number;
   readonly timing: { readonly workers: number; readonly wall: number; readonly events: number };
@@ -99,7 +99,7 @@ export interface ContingencyOutcome extends ContingencyTimes {
  */
 export function totalFailureSetCount(candidates: number, size: number, apart: number): number {
   let sets = 0;
-  for (let of = 1; of <= size; of++) sets += countSets(candidates, of, apart > 0);
+  for (let of = 1; of <= size; of++) sets += countCombinationsOrPermutations(candidates, of, apart > 0);
   return sets;
 }
 
@@ -130,7 +130,7 @@ async function tryAll(
   const made = contingencyModel(model, options.kinds, options, options.size);
   const { seed, at, apart, duration } = options;
   const setup = { model, disasters, seed, at, isSpread: !options.isTimeFixed, duration };
-  const recoveries = disasters.length === 0 ? undefined : await recoveryTable(setup, options);
+  const recoveries = disasters.length === 0 ? undefined : await simulateDisasterRecoveryTable(setup, options);
   const pool = new ContingencyPool({ model: made.model, seed, apart, duration }, options);
   try {
     return await tryWith(pool, scenario, model, made, { ...options, recoveries, start });
@@ -150,9 +150,9 @@ async function tryWith(
   const start = performance.now();
   const asked = totalFailureSetCount(candidates.length, size, apart);
   const services = model.services.map(({ name }) => name);
-  const [record, degradations] = [0, 1].map(() => new ContingencyRecord(candidates, services));
+  const [record, degradations] = [0, 1].map(() => new ContingencyAccumulator(candidates, services));
   const placements = placementCountsBySetSize(model, candidates.length, size, apart > 0);
-  const classes = placements && equivalenceClasses(scripted);
+  const classes = placements && hostEquivalenceClasses(scripted);
   const [pooled, pooledDegradations] = [0, 1].map(
     () => classes && new PooledFailureSets(classes, services.length, apart > 0),
   );
@@ -160,7 +160,7 @@ async function tryWith(
   let events = 0;
   const batchSize = new BatchSizer();
   const next = tasks(candidates.length, size, apart > 0, batchSize, asked, pool.workers);
-  const run = async (task: ContingencyTask): Promise<ContingencyBatch | undefined> => {
+  const run = async (task: ContingencyTask): Promise<ContingencyTaskResult | undefined> => {
     try {
       return await pool.run({ ...task, placements: placements?.[task.size] });
     } catch (error) {
@@ -263,7 +263,7 @@ function tableRow(
   { parts, service, isLost, seconds }: Contingency,
   variant: string,
   services: readonly string[],
-  candidates: readonly Candidate[],
+  candidates: readonly ContingencyCandidate[],
   inSequence: boolean,
 ) {
   return {
@@ -280,7 +280,7 @@ function tableRow(
 function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
   const { scenario, recoveries, timing } = outcome;
   return {
-    ...manifestHead(outcome.version),
+    ...leadingManifestFields(outcome.version),
     command: "contingency",
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
     seed: outcome.seed,

@@ -1,15 +1,15 @@
 /** Finds the hosts that differ only in their names, so that swapping them changes no probability. */
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import { namedVotersOf } from "../../model/sites.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
  * Returns a number for each event in the script of a contingency model. Two events have the same number only
  * if they fail hosts with the same hardware, dependencies and roles.
  */
-export function equivalenceClasses(model: Model): number[] {
+export function hostEquivalenceClasses(model: Model): number[] {
   const traits = hostTraits(model);
   const firstWith = new Map<string, number>();
   return model.script.map(({ part }, candidate) => {
@@ -38,7 +38,7 @@ function hostTraits(model: Model): (string | number)[][] {
     for (const host of members) traits[host].push(sets);
     sets++;
   };
-  const hostsAmong = (parts: readonly Part[]) =>
+  const hostsAmong = (parts: readonly ComponentRef[]) =>
     parts.flatMap(({ kind, index }) => {
       if (kind === "instance") return nodeOfVm[index] < 0 ? [] : nodeOfVm[index];
       return kind === "host" ? index : [];
@@ -53,7 +53,7 @@ function hostTraits(model: Model): (string | number)[][] {
   )) {
     const placed = all.filter((host) => placeOfHost[host] >= 0);
     distinguish(placed);
-    for (const [, members] of grouped(placed, (host) => placeOfHost[host]))
+    for (const [, members] of groupByKey(placed, (host) => placeOfHost[host]))
       if (members.length > 1) distinguish(members);
   }
   for (const allowed of new Set(rules.filter(({ kind }) => kind === "pin").map((rule) => rule.allowed)))

@@ -3,14 +3,14 @@
  * several placements, and sets that differ only by equivalent hosts share their results.
  */
 import {
-  type ContingencyBatch,
+  type ContingencyTaskResult,
   countFailureSets,
   OUTCOME_UNAFFECTED,
   upperMedianOf,
 } from "../../../workers/contingency-task.ts";
 import { isInitialPlacementRandom } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import { countSets } from "./sets.ts";
+import { countCombinationsOrPermutations } from "./sets.ts";
 
 /**
  * The maximum number of placements to test. With this many, the probability estimated for one failure set has
@@ -41,7 +41,7 @@ export function placementCountsBySetSize(
     model.quorums.some(({ members }) => members.filter(({ kind }) => kind === "host").length > 1);
   if (!hasDrawnRoles && !isInitialPlacementRandom(model)) return undefined;
   return Array.from({ length: size + 1 }, (_, of) => {
-    const sets = countSets(candidates, Math.max(1, of), inSequence);
+    const sets = countCombinationsOrPermutations(candidates, Math.max(1, of), inSequence);
     const affordable = Math.floor(WORK_MAX / (sets * (model.hosts.length + model.instances.length)));
     return Math.min(PLACEMENTS_MAX, Math.max(of <= 1 ? SINGLE_FAILURES_MIN : 1, affordable));
   });
@@ -71,7 +71,7 @@ export class PooledFailureSets {
   readonly #classOf: readonly number[];
   readonly #services: number;
   readonly #inSequence: boolean;
-  readonly #tested: Pick<ContingencyBatch, "size" | "sets">[] = [];
+  readonly #tested: Pick<ContingencyTaskResult, "size" | "sets">[] = [];
   /** The effects on each service, for each class of equivalent failure sets that has any effect. */
   readonly #effects = new Map<string, Map<number, PooledEffect>>();
 
@@ -84,7 +84,7 @@ export class PooledFailureSets {
     this.#inSequence = inSequence;
   }
 
-  add(batch: ContingencyBatch): void {
+  add(batch: ContingencyTaskResult): void {
     const { size, sets, effects, seconds, typical, shares } = batch;
     this.#tested.push({ size, sets });
     for (const [at, effect] of effects.entries()) {
@@ -104,8 +104,8 @@ export class PooledFailureSets {
   }
 
   /** Yields the batches that were added, with the pooled results for each set. */
-  *batches(): Generator<ContingencyBatch> {
-    const kindsIn = (batch: Pick<ContingencyBatch, "size" | "sets">) =>
+  *batches(): Generator<ContingencyTaskResult> {
+    const kindsIn = (batch: Pick<ContingencyTaskResult, "size" | "sets">) =>
       Array.from({ length: countFailureSets(batch.size, batch.sets) }, (_, set) => this.#kindOf(batch, set));
     const counts = new Map<string, number>();
     for (const batch of this.#tested)
@@ -133,7 +133,7 @@ export class PooledFailureSets {
     }
   }
 
-  #kindOf({ size, sets }: Pick<ContingencyBatch, "size" | "sets">, set: number): string {
+  #kindOf({ size, sets }: Pick<ContingencyTaskResult, "size" | "sets">, set: number): string {
     const classes = sets.slice(set * size, (set + 1) * size).map((part) => this.#classOf[part]);
     return (this.#inSequence ? classes : classes.sort()).join();
   }

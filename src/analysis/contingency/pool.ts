@@ -1,20 +1,20 @@
 /** Provides the worker threads that simulate failure combinations. */
 import type {
-  ContingencyBatch,
   ContingencySetup,
   ContingencyTask,
+  ContingencyTaskResult,
 } from "../../../workers/contingency-task.ts";
-import type { RecoveryReplication, RecoverySetup } from "../../../workers/recovery-task.ts";
+import type { DisasterRecoverySetup, DisasterReplicationOutcomes } from "../../../workers/recovery-task.ts";
 import type { TaskFailure } from "../../../workers/task.ts";
-import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
+import { WorkerPool, type WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
 
 /** The error thrown if a combination of failures cannot be simulated, which indicates a bug in quorate. */
 export class ContingencyError extends Error {
   override readonly name = "ContingencyError";
 }
 
-export class ContingencyPool extends WorkerPool<ContingencyTask, ContingencyBatch> {
-  constructor(setup: ContingencySetup, options: PoolOptions) {
+export class ContingencyPool extends WorkerPool<ContingencyTask, ContingencyTaskResult> {
+  constructor(setup: ContingencySetup, options: WorkerPoolOptions) {
     super("contingencies", setup, options);
   }
 
@@ -24,8 +24,8 @@ export class ContingencyPool extends WorkerPool<ContingencyTask, ContingencyBatc
 }
 
 /** The threads that simulate the disaster-recovery table. Each task is a replication index. */
-export class RecoveryPool extends WorkerPool<number, RecoveryReplication> {
-  constructor(setup: RecoverySetup, options: PoolOptions) {
+export class DisasterRecoveryWorkerPool extends WorkerPool<number, DisasterReplicationOutcomes> {
+  constructor(setup: DisasterRecoverySetup, options: WorkerPoolOptions) {
     super("recoveries", setup, options);
   }
 

@@ -1,11 +1,11 @@
 /** Accumulates the results of a contingency analysis, keeping only the failure sets that affect a service. */
 import {
-  type ContingencyBatch,
+  type ContingencyTaskResult,
   countFailureSets,
-  OUTCOME_LOST,
+  OUTCOME_STILL_DOWN,
   OUTCOME_UNAFFECTED,
 } from "../../../workers/contingency-task.ts";
-import type { Candidate } from "../../model/injection/contingency.ts";
+import type { ContingencyCandidate } from "../../model/injection/contingency.ts";
 import { type FailureSetPattern, groupFailureSets } from "./groups.ts";
 import { failureSetKey, properSubsets } from "./sets.ts";
 
@@ -47,16 +47,16 @@ export interface ServiceContingencies {
   readonly needsNoFailure: boolean;
   readonly counts: readonly FailureSetCounts[];
   /** The minimal failure sets that cause a sustained outage, ordered by size. */
-  readonly losing: readonly FailureSetPattern<WorstOrderEffect>[];
+  readonly losing: readonly FailureSetPattern<FailureSetImpact>[];
   /** The minimal failure sets that cause only a temporary outage, ordered by size. */
-  readonly interrupting: readonly FailureSetPattern<WorstOrderEffect>[];
+  readonly interrupting: readonly FailureSetPattern<FailureSetImpact>[];
 }
 
 /**
  * The effect on one service when a set of components fails. The components can fail in different orders, and
  * this describes the order that is worst for the service.
  */
-export interface WorstOrderEffect {
+export interface FailureSetImpact {
   /** The failed components, as ascending indexes into the list of components that may fail. */
   readonly parts: readonly number[];
   readonly isLost: boolean;
@@ -68,31 +68,31 @@ export interface WorstOrderEffect {
   readonly probability: number;
 }
 
-export class ContingencyRecord {
+export class ContingencyAccumulator {
   /**
    * Every pair of a failure set and a service that it affects, in the order in which the sets were simulated.
    */
   readonly affected: Contingency[] = [];
-  readonly #candidates: readonly Candidate[];
+  readonly #candidates: readonly ContingencyCandidate[];
   readonly #services: readonly string[];
   /**
    * For each service, a map from the numeric key of a failure set to the set's effect when its components
    * fail in the worst order.
    */
-  readonly #worst: readonly Map<number, WorstOrderEffect>[];
+  readonly #worst: readonly Map<number, FailureSetImpact>[];
   /**
    * For each number of failed components, how many distinct sets of that size have been recorded. The same
    * components failing in a different order count as one set.
    */
   readonly #sets: number[] = [];
 
-  constructor(candidates: readonly Candidate[], services: readonly string[]) {
+  constructor(candidates: readonly ContingencyCandidate[], services: readonly string[]) {
     this.#candidates = candidates;
     this.#services = services;
     this.#worst = services.map(() => new Map());
   }
 
-  add({ size, sets, effects, seconds, typical, shares }: ContingencyBatch): void {
+  add({ size, sets, effects, seconds, typical, shares }: ContingencyTaskResult): void {
     const services = this.#services.length;
     const count = countFailureSets(size, sets);
     for (let set = 0; set < count; set++) {
@@ -106,7 +106,7 @@ export class ContingencyRecord {
           {
             parts: [...parts],
             service,
-            isLost: effects[at] === OUTCOME_LOST,
+            isLost: effects[at] === OUTCOME_STILL_DOWN,
             seconds: seconds[at],
             probability: shares[at],
           },
@@ -154,7 +154,7 @@ export class ContingencyRecord {
    * Returns the minimal sets of failed components that take `service` down: for good if `isLost` is true, and
    * otherwise temporarily. A set is minimal if no proper subset has the same or a worse outcome.
    */
-  #minimal(service: number, isLost: boolean): WorstOrderEffect[] {
+  #minimal(service: number, isLost: boolean): FailureSetImpact[] {
     const worst = this.#worst[service];
     return [...worst.values()].filter((set) => {
       if (set.isLost !== isLost || set.parts.length === 0) return false;
@@ -172,7 +172,7 @@ export class ContingencyRecord {
    * that test, so they must also match in type, such as hosts of one cluster. Sets that have their effect
    * in every placement are grouped separately, and come first.
    */
-  #groups(sets: readonly WorstOrderEffect[]): FailureSetPattern<WorstOrderEffect>[] {
+  #groups(sets: readonly FailureSetImpact[]): FailureSetPattern<FailureSetImpact>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);
     return sizes.flatMap((size) =>
       [true, false].flatMap((isCertain) =>

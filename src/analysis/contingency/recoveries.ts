@@ -2,7 +2,7 @@
  * Computes the disaster-recovery table: for the loss of each site, link, witness and array, the recovery time
  * and data loss of each service, and whether it needs responders.
  */
-import type { RecoveryReplication, RecoverySetup } from "../../../workers/recovery-task.ts";
+import type { DisasterRecoverySetup, DisasterReplicationOutcomes } from "../../../workers/recovery-task.ts";
 import type { RecoveryOutcome } from "../../engine/failure-tests/disaster-test.ts";
 import { DISASTER_CASES } from "../../model/injection/disaster-cases.ts";
 import type { Disaster } from "../../model/injection/disasters.ts";
@@ -10,10 +10,10 @@ import type { Model } from "../../model/model.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
 import { runConcurrentlyInOrder } from "../../runner/pool/in-order.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
-import type { PoolOptions } from "../../runner/pool/worker-pool.ts";
+import type { WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
 import type { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { ContingencyError, RecoveryPool } from "./pool.ts";
+import { ContingencyError, DisasterRecoveryWorkerPool } from "./pool.ts";
 
 /**
  * The maximum number of replications. The worst of 100 replications exceeds the 97th percentile with 95 %
@@ -35,7 +35,7 @@ const TOLERANCE = 1e-6;
  */
 export type DisasterRecoveryRow = Omit<RowOf<typeof RECOVERIES>, "variant">;
 
-export interface RecoveryTable {
+export interface DisasterRecoveryTable {
   readonly replications: number;
   /** Whether the replications place the loss at different times of the week. */
   readonly isSpread: boolean;
@@ -45,15 +45,15 @@ export interface RecoveryTable {
 }
 
 /** Simulates the losses of `setup` on worker threads. After an abort, the table has fewer replications. */
-export async function recoveryTable(
-  setup: RecoverySetup,
-  options: PoolOptions & { readonly onProgress?: (progress: Progress) => void },
-): Promise<RecoveryTable> {
+export async function simulateDisasterRecoveryTable(
+  setup: DisasterRecoverySetup,
+  options: WorkerPoolOptions & { readonly onProgress?: (progress: Progress) => void },
+): Promise<DisasterRecoveryTable> {
   const { signal, workers, onProgress } = options;
   const start = performance.now();
   const planned = replicationsFor(setup.model, setup.disasters);
-  const results: RecoveryReplication[] = [];
-  const pool = new RecoveryPool(setup, options);
+  const results: DisasterReplicationOutcomes[] = [];
+  const pool = new DisasterRecoveryWorkerPool(setup, options);
   let started = 0;
   const next = () => (signal?.aborted || started === planned ? undefined : started++);
   const run = (replication: number) =>
@@ -84,9 +84,9 @@ function replicationsFor({ hosts, instances, services }: Model, disasters: reado
  * loss in every replication.
  */
 export function summarizeRecoveries(
-  { model: { services }, disasters, isSpread }: RecoverySetup,
-  results: readonly RecoveryReplication[],
-): RecoveryTable {
+  { model: { services }, disasters, isSpread }: DisasterRecoverySetup,
+  results: readonly DisasterReplicationOutcomes[],
+): DisasterRecoveryTable {
   const rows = disasters.flatMap(({ name, kind }, disaster) =>
     DISASTER_CASES.flatMap((each) =>
       services.flatMap((service, index): DisasterRecoveryRow[] => {

@@ -30,7 +30,7 @@ export function* failureCombinations(
  * Returns the number of combinations of `size` out of `count` components, or of permutations with
  * `inSequence`.
  */
-export function countSets(count: number, size: number, inSequence: boolean): number {
+export function countCombinationsOrPermutations(count: number, size: number, inSequence: boolean): number {
   let sets = 1;
   for (let i = 0; i < size; i++) sets *= inSequence ? count - i : (count - i) / (i + 1);
   return Math.max(0, Math.round(sets));

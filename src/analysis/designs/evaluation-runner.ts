@@ -2,8 +2,8 @@
 import { setImmediate } from "node:timers/promises";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
-import type { Evaluation } from "./evaluation.ts";
-import type { DesignPool } from "./pool.ts";
+import type { DesignEvaluation } from "./evaluation.ts";
+import type { DesignWorkerPool } from "./pool.ts";
 import { simulateDesigns } from "./simulate.ts";
 
 /**
@@ -21,7 +21,7 @@ export interface SearchControls {
 const UNKNOWN_REPLICATIONS = 40;
 
 export class EvaluationRunner {
-  readonly pool: DesignPool;
+  readonly pool: DesignWorkerPool;
   readonly signal: AbortSignal | undefined;
   readonly #onProgress: SearchControls["onProgress"];
   /** Describes what the search has found so far. */
@@ -36,7 +36,7 @@ export class EvaluationRunner {
   #done = 0;
   #start = performance.now();
 
-  constructor(pool: DesignPool, { signal, onProgress }: SearchControls) {
+  constructor(pool: DesignWorkerPool, { signal, onProgress }: SearchControls) {
     this.pool = pool;
     this.signal = signal;
     this.#onProgress = onProgress;
@@ -71,7 +71,7 @@ export class EvaluationRunner {
   }
 
   /** Extends each of `evaluations` to `replications`. Throws SearchInterrupted if the signal aborts. */
-  async extend(evaluations: readonly Evaluation[], replications: number): Promise<void> {
+  async extend(evaluations: readonly DesignEvaluation[], replications: number): Promise<void> {
     const waiting = [...new Set(evaluations)];
     const of = waiting.reduce(
       (sum, evaluation) => sum + Math.max(0, replications - evaluation.replications),

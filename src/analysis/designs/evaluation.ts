@@ -1,14 +1,14 @@
 import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.ts";
-import { overheadInEvents, relativeEventCost } from "../../engine/rare-events/branch-plan.ts";
+import { relativeEventCost, replicationOverheadInEvents } from "../../engine/rare-events/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../../model/model.ts";
-import { uncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
+import { parameterUncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { LOSSES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import type { DesignWork } from "./simulate.ts";
+import type { DesignSimulationJob } from "./simulate.ts";
 import type { TargetServices } from "./targets.ts";
 
 /**
@@ -21,7 +21,7 @@ const REPLICATION_EVENTS = 300;
  * The simulated replications of one design with one seed. A search adds replications until the results are
  * precise enough for a decision.
  */
-export class Evaluation {
+export class DesignEvaluation {
   readonly model: Model;
   readonly accumulator: RunAccumulator;
   /** Receives the rows of all replications, in order. */
@@ -38,7 +38,10 @@ export class Evaluation {
     this.model = model;
     this.#runner = runner;
     this.#seed = seed;
-    this.accumulator = new RunAccumulator(summarizeModel(model, runner.plan), uncertaintyOf(seed, model));
+    this.accumulator = new RunAccumulator(
+      summarizeModel(model, runner.plan),
+      parameterUncertaintyOf(seed, model),
+    );
   }
 
   get replications(): number {
@@ -50,12 +53,12 @@ export class Evaluation {
    * model.
    */
   get workPerReplication(): number {
-    const events = this.accumulator.events / this.replications + overheadInEvents(this.model);
+    const events = this.accumulator.events / this.replications + replicationOverheadInEvents(this.model);
     return REPLICATION_EVENTS + relativeEventCost(this.model) * events;
   }
 
   /** Returns the work that extends the evaluation to `replications`. */
-  workUpTo(replications: number): DesignWork {
+  workUpTo(replications: number): DesignSimulationJob {
     const first = this.replications;
     return {
       runner: this.#runner,
@@ -118,7 +121,7 @@ export class Evaluation {
     const {
       rows,
       columns: { replication, weight, lost_s },
-    } = rowsOf(batches, LOSSES);
+    } = taskRowsForTable(batches, LOSSES);
     for (let row = 0; row < rows; row++)
       this.#lost[replication[row]] = (this.#lost[replication[row]] ?? 0) + weight[row] * lost_s[row];
   }

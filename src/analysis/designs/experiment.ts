@@ -1,21 +1,21 @@
 /** Simulates designs with common random numbers: one seed, and the same forced failures for all of them. */
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import {
-  type LastingFindings,
+  type LastingEffectFindings,
+  lastingEffectsMissedByBranches,
   replicationsToSample,
-  unfollowedEffects,
 } from "../../engine/rare-events/lasting-effects.ts";
-import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
-import { IN_MAINTENANCE, UNDISTURBED } from "../../engine/rare-events/strata.ts";
+import { forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
+import { MAINTENANCE_STRATUM, UNDISTURBED_STRATUM } from "../../engine/rare-events/strata.ts";
 import {
-  serviceFaultSources,
+  serviceFailureSourceNumbers,
   servicesWithIsolatedFaults,
-  withoutOwnFaults,
+  withoutServiceSoftwareFaults,
 } from "../../model/causes/own-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { chooseSampling } from "../../runner/method.ts";
-import { withBranches } from "../../runner/pool/branches.ts";
-import { Evaluation } from "./evaluation.ts";
+import { withImportanceSampling } from "../../runner/pool/branches.ts";
+import { DesignEvaluation } from "./evaluation.ts";
 import { type EvaluationRunner, SearchInterrupted } from "./evaluation-runner.ts";
 import { mergedSamplingPlanFor } from "./simulate.ts";
 
@@ -36,10 +36,10 @@ export interface ExperimentSetup {
    * The results of an earlier probe for lasting effects (harm that outlasts a repair), run on a version of
    * this design with more faults. If present, the probe is not repeated.
    */
-  readonly probed?: LastingFindings;
+  readonly probed?: LastingEffectFindings;
 }
 
-export class Experiment {
+export class PairedDesignExperiment {
   /**
    * The minimum number of replications needed to sample the baseline's rare harmful placements and lasting
    * effects, or 0 if it has none.
@@ -49,7 +49,7 @@ export class Experiment {
   readonly #setup: ExperimentSetup;
   /** The importance sampling plans of the tuned designs. It stays empty for plain Monte Carlo. */
   readonly #plans = new Map<ModeledDesign, BranchPlan>();
-  readonly #evaluations = new Map<ModeledDesign, Evaluation>();
+  readonly #evaluations = new Map<ModeledDesign, DesignEvaluation>();
 
   private constructor(runner: EvaluationRunner, setup: ExperimentSetup) {
     this.#runner = runner;
@@ -65,8 +65,8 @@ export class Experiment {
     setup: ExperimentSetup,
     tuned: readonly ModeledDesign[],
     report: EvaluationRunner["report"] = (progress) => runner.report(progress),
-  ): Promise<Experiment> {
-    const experiment = new Experiment(runner, setup);
+  ): Promise<PairedDesignExperiment> {
+    const experiment = new PairedDesignExperiment(runner, setup);
     const designs = [...new Set(tuned)];
     const models = designs.map((design) => experiment.#modelOf(design));
     runner.checkSignal();
@@ -92,7 +92,7 @@ export class Experiment {
       if (plan !== undefined) experiment.#plans.set(designs[i], plan);
     const [baseline] = samplings;
     const matters = (service: number): boolean => setup.focus?.includes(service) ?? true;
-    const forEffects = unfollowedEffects(baseline.runner.plan)
+    const forEffects = lastingEffectsMissedByBranches(baseline.runner.plan)
       .filter(
         ({ measure, service }) =>
           measure === "downtime" && matters(models[0].services.findIndex(({ name }) => name === service)),
@@ -106,7 +106,7 @@ export class Experiment {
     return experiment;
   }
 
-  findingsOf(design: ModeledDesign): LastingFindings | undefined {
+  findingsOf(design: ModeledDesign): LastingEffectFindings | undefined {
     return this.#plans.get(design);
   }
 
@@ -114,23 +114,27 @@ export class Experiment {
    * Returns a new experiment that reuses the importance sampling plans, but uses `seed` and samples the
    * uncertain parameters.
    */
-  repeatedWith(seed: string): Experiment {
-    const experiment = new Experiment(this.#runner, { ...this.#setup, seed, samplesParameters: true });
+  repeatedWith(seed: string): PairedDesignExperiment {
+    const experiment = new PairedDesignExperiment(this.#runner, {
+      ...this.#setup,
+      seed,
+      samplesParameters: true,
+    });
     for (const [design, plan] of this.#plans) experiment.#plans.set(design, plan);
     return experiment;
   }
 
   /** Returns the evaluation of `design`, which may have no replications yet. */
-  evaluationOf(design: ModeledDesign): Evaluation {
+  evaluationOf(design: ModeledDesign): DesignEvaluation {
     const known = this.#evaluations.get(design);
     if (known !== undefined) return known;
     const model = this.#modelOf(design);
     const plain = this.#runner.pool.runner(model, this.#setup.faultless);
     const plan = this.#plans.get(design) ?? mergedSamplingPlanFor([...this.#plans.values()], model);
-    const evaluation = new Evaluation(
+    const evaluation = new DesignEvaluation(
       model,
       this.#runner.pool.withCheckpoints(
-        plan === undefined ? plain : withBranches(plain, withOwnFaultsForced(plan, model)),
+        plan === undefined ? plain : withImportanceSampling(plain, withOwnFaultsForced(plan, model)),
         model,
       ),
       this.#setup.seed,
@@ -140,7 +144,7 @@ export class Experiment {
   }
 
   /** Returns the evaluations of `designs`, each with at least `replications`. */
-  async run(designs: readonly ModeledDesign[], replications: number): Promise<Evaluation[]> {
+  async run(designs: readonly ModeledDesign[], replications: number): Promise<DesignEvaluation[]> {
     const evaluations = designs.map((design) => this.evaluationOf(design));
     await this.#runner.extend(evaluations, replications);
     return evaluations;
@@ -148,7 +152,10 @@ export class Experiment {
 
   #modelOf({ model }: ModeledDesign): Model {
     const { faultless, samplesParameters } = this.#setup;
-    return withoutOwnFaults(samplesParameters ? model : { ...model, unknowns: undefined }, faultless);
+    return withoutServiceSoftwareFaults(
+      samplesParameters ? model : { ...model, unknowns: undefined },
+      faultless,
+    );
   }
 }
 
@@ -161,11 +168,11 @@ const OWN_FAULT_BRANCHES = 40;
  * between designs.
  */
 function withOwnFaultsForced(plan: BranchPlan, model: Model): BranchPlan {
-  const own = serviceFaultSources(model, servicesWithIsolatedFaults(model));
-  const classes = sourceClasses(model);
+  const own = serviceFailureSourceNumbers(model, servicesWithIsolatedFaults(model));
+  const classes = forcibleFailureClasses(model);
   const frequencies = plan.frequencies.slice();
   for (const [index, { members }] of classes.entries())
-    for (const stratum of [UNDISTURBED, IN_MAINTENANCE]) {
+    for (const stratum of [UNDISTURBED_STRATUM, MAINTENANCE_STRATUM]) {
       const cell = stratum * classes.length + index;
       // A frequency of 0 is kept. It means that these faults occur often enough without being forced.
       if (frequencies[cell] > 0 && members.every((source) => own.has(source)))

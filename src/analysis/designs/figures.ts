@@ -1,16 +1,16 @@
 /** Converts a design's estimates to the JSON of run.json. */
 
 import { z } from "zod";
-import { shareOfTime } from "../../metrics/definitions/estimators.ts";
+import { estimateShareOfTime } from "../../metrics/definitions/estimators.ts";
 import { MANIFEST_SCENARIO_SCHEMA, WARNING_SCHEMA } from "../../metrics/estimates/manifest.ts";
-import { DesignRankingTest, isOrderRobust } from "../../metrics/estimates/plausible-order.ts";
+import { DesignRankingTest, isDesignRankingRobust } from "../../metrics/estimates/plausible-order.ts";
 import { sampleErrorsWithSiteFactor } from "../../scenario/uncertainty/assumed-errors.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
 import type { DowntimeFormula } from "../../statistics/uncertainty/plausible-range.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Evaluation } from "./evaluation.ts";
-import { isOverBudget, sloStatusesOf } from "./slo-status.ts";
+import type { DesignEvaluation } from "./evaluation.ts";
+import { isOverErrorBudget, sloStatusesOf } from "./slo-status.ts";
 import type { TargetServices } from "./targets.ts";
 
 /** An estimate with its interval. A bound is null if no replication shows a difference. */
@@ -41,31 +41,31 @@ export function toStoredEstimate({
  * Returns the summed downtime of the services in seconds per year, with its confidence interval, or null
  * without an evaluation.
  */
-export function downtimeOf(
-  evaluation: Evaluation | undefined,
+export function summedDowntimeEstimate(
+  evaluation: DesignEvaluation | undefined,
   { services }: Pick<TargetServices, "services">,
   confidence: number,
 ): StoredEstimate | null {
   if (evaluation === undefined) return null;
-  // `shareOfTime` needs values of at most 1, which the sum over the services can exceed. The interval is
-  // therefore computed for their mean and then scaled up.
+  // `estimateShareOfTime` needs values of at most 1, which the sum over the services can exceed. The interval
+  // is therefore computed for their mean and then scaled up.
   const shares = evaluation.downtimes({ services, weights: services.map(() => 1 / services.length / YEAR) });
   return toStoredEstimate(
     scaleInterval(
-      shareOfTime(shares, { confidence, uncertainty: evaluation.accumulator.uncertainty }),
+      estimateShareOfTime(shares, { confidence, uncertainty: evaluation.accumulator.uncertainty }),
       services.length * YEAR,
     ),
   );
 }
 
 /** Returns the largest root causes of downtime for each service that is over the error budget of an SLO. */
-export function dominantCauses(
-  evaluation: Evaluation,
+export function largestCausesOfSloOverruns(
+  evaluation: DesignEvaluation,
   confidence: number,
 ): z.infer<typeof DOMINANT_CAUSE_SCHEMA>[] {
   const services = new Set(
     sloStatusesOf(evaluation, confidence)
-      .filter(isOverBudget)
+      .filter(isOverErrorBudget)
       .map(({ service }) => service),
   );
   return largestCauses(evaluation, [...services]);
@@ -75,7 +75,7 @@ export function dominantCauses(
  * Returns up to three of the largest root causes for each of `services`, with their shares of its downtime.
  */
 export function largestCauses(
-  evaluation: Evaluation,
+  evaluation: DesignEvaluation,
   services: readonly number[],
 ): z.infer<typeof DOMINANT_CAUSE_SCHEMA>[] {
   return services.flatMap((service) => {
@@ -90,7 +90,7 @@ export function largestCauses(
 }
 
 /** The fields of run.json that describe how a search ran. */
-export const SEARCH_FIELDS = {
+export const SEARCH_MANIFEST_FIELDS = {
   version: z.number(),
   quorate: z.string(),
   format: z.int(),
@@ -137,5 +137,5 @@ export function isRobustlyBetter(
   confidence: number,
 ): boolean | undefined {
   const chance = new DesignRankingTest(sampleErrorsWithSiteFactor).chance(better, worse);
-  return Number.isNaN(chance) ? undefined : isOrderRobust(chance, confidence);
+  return Number.isNaN(chance) ? undefined : isDesignRankingRobust(chance, confidence);
 }

@@ -9,10 +9,10 @@ import {
 import type { Model } from "../../model/model.ts";
 import type { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { WORK_PER_THREAD, workPerEvent } from "../../runner/pool/thread-count.ts";
-import { type PoolOptions, WorkerPool } from "../../runner/pool/worker-pool.ts";
-import { designWithResultTables } from "../../runner/run-tables.ts";
+import { WorkerPool, type WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
+import { resultStorageSpecFor } from "../../runner/run-tables.ts";
 
-export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
+export class DesignWorkerPool extends WorkerPool<DesignTask, ReplicationBatch> {
   /** The number of events simulated so far. */
   events = 0;
   /** The computing work done so far, expressed as the equivalent number of events in a small model. */
@@ -21,7 +21,7 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
   #evaluations = 0;
   readonly #job: ResumableJob | undefined;
 
-  constructor(options: PoolOptions, job?: ResumableJob) {
+  constructor(options: WorkerPoolOptions, job?: ResumableJob) {
     super("designs", undefined, options);
     this.#job = job;
   }
@@ -32,7 +32,7 @@ export class DesignPool extends WorkerPool<DesignTask, ReplicationBatch> {
    */
   withCheckpoints(runner: ReplicationRunner, model: Model): ReplicationRunner {
     return (
-      this.#job?.withCheckpoints(runner, designWithResultTables(model, this.#evaluations++, false)) ?? runner
+      this.#job?.withCheckpoints(runner, resultStorageSpecFor(model, this.#evaluations++, false)) ?? runner
     );
   }
 

@@ -12,7 +12,7 @@ import { importGapWarnings } from "../../warnings/import-gaps.ts";
  * Returns the texts of the scenario file and of any outage log, keyed by the file names in `names`. The
  * scenario starts with `header` as a comment.
  */
-export function scenarioFiles(
+export function scenarioAndOutageLogTexts(
   resolved: ResolvedScenario,
   variants: RawMap,
   header: readonly string[],

@@ -1,14 +1,14 @@
 /** Simulates many designs with common random numbers, for `sweep`, `advise` and `size`. */
 
 import type { ReplicationBatch, ReplicationRunner } from "../../../workers/task.ts";
-import { type BranchPlan, sharedPlan } from "../../engine/rare-events/branch-plan.ts";
-import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
+import { type BranchPlan, mergeBranchPlans } from "../../engine/rare-events/branch-plan.ts";
+import { forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Model } from "../../model/model.ts";
 import { runConcurrentlyInOrder } from "../../runner/pool/in-order.ts";
-import { type ReplicationRange, replicate } from "../../runner/pool/replicate.ts";
+import { deliverReplicationsInOrder, type ReplicationRange } from "../../runner/pool/replicate.ts";
 
 /** A range of replications to simulate for one design, with the callbacks that receive the results. */
-export interface DesignWork {
+export interface DesignSimulationJob {
   readonly runner: ReplicationRunner;
   readonly range: ReplicationRange;
   /** Receives the batches in order. */
@@ -31,24 +31,24 @@ interface DesignControls {
  */
 export async function simulateDesigns<T>(
   designs: readonly T[],
-  workOf: (design: T) => DesignWork,
+  workOf: (design: T) => DesignSimulationJob,
   { workers, batchSize, signal }: DesignControls,
   onBatch: (replications: number) => void,
 ): Promise<void> {
-  const simulate = async ({ runner, range, record, further, finish }: DesignWork): Promise<void> => {
+  const simulate = async ({ runner, range, record, further, finish }: DesignSimulationJob): Promise<void> => {
     const add = (batch: ReplicationBatch): void => {
       record?.add(batch);
       onBatch(batch.to - batch.from);
     };
     for (let stage = range; stage.count > 0; ) {
-      await replicate(runner, stage, add, { batchSize, signal });
+      await deliverReplicationsInOrder(runner, stage, add, { batchSize, signal });
       const count = signal?.aborted ? 0 : (further?.() ?? 0);
       stage = { ...stage, first: stage.first + stage.count, count };
     }
     finish?.();
   };
   let started = 0;
-  const next = (): DesignWork | undefined =>
+  const next = (): DesignSimulationJob | undefined =>
     started < designs.length ? workOf(designs[started++]) : undefined;
   // Several designs run at once, because one design cannot keep many threads busy. The next design also
   // starts while the last batches of another finish.
@@ -57,5 +57,5 @@ export async function simulateDesigns<T>(
 
 /** Merges the importance sampling plans that pilots have `learned`. Returns undefined if there are none. */
 export function mergedSamplingPlanFor(learned: readonly BranchPlan[], model: Model): BranchPlan | undefined {
-  return learned.length === 0 ? undefined : sharedPlan(learned, sourceClasses(model), model);
+  return learned.length === 0 ? undefined : mergeBranchPlans(learned, forcibleFailureClasses(model), model);
 }

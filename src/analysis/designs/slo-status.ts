@@ -1,13 +1,13 @@
 /** Judges a design against the scenario's SLOs. */
 
-import { estimateAssumptions } from "../../metrics/definitions/service/assumptions.ts";
+import { estimateAssumptionEffects } from "../../metrics/definitions/service/assumptions.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilitiesOfRun } from "../../metrics/definitions/service/unavailability.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import { isSloWithinPlausibleRange } from "../../metrics/estimates/verdict-doubts.ts";
 import { hasObjective } from "../../model/services.ts";
-import type { Evaluation } from "./evaluation.ts";
+import type { DesignEvaluation } from "./evaluation.ts";
 
 /** How a design does against one SLO of one service. */
 export interface SloStatus {
@@ -25,9 +25,12 @@ export interface SloStatus {
 /** The status of every SLO, in the same order for all designs. */
 export type SloStatuses = readonly SloStatus[];
 
-const known = new WeakMap<Evaluation, { readonly replications: number; readonly sloStatuses: SloStatuses }>();
+const known = new WeakMap<
+  DesignEvaluation,
+  { readonly replications: number; readonly sloStatuses: SloStatuses }
+>();
 
-export function sloStatusesOf(evaluation: Evaluation, confidence: number): SloStatuses {
+export function sloStatusesOf(evaluation: DesignEvaluation, confidence: number): SloStatuses {
   const { model, accumulator, replications } = evaluation;
   const cached = known.get(evaluation);
   if (cached?.replications === replications) return cached.sloStatuses;
@@ -42,7 +45,7 @@ export function sloStatusesOf(evaluation: Evaluation, confidence: number): SloSt
       confidence,
       {
         ...extras,
-        assumptions: estimateAssumptions(accumulator, service, unavailabilities[service], confidence),
+        assumptions: estimateAssumptionEffects(accumulator, service, unavailabilities[service], confidence),
       },
     );
     return estimates.thresholds.map((slo): SloStatus => {
@@ -67,11 +70,11 @@ export function worstVerdict(sloStatuses: SloStatuses): SloVerdict {
 }
 
 /** Returns whether the SLO is missed, or is undecided with an estimate beyond its limit. */
-export function isOverBudget({ verdict, use }: SloStatus): boolean {
+export function isOverErrorBudget({ verdict, use }: SloStatus): boolean {
   return verdict === "missed" || (verdict === "undecided" && use > 1);
 }
 
 /** Returns whether an SLO that was within its budget `before` is over it `after`. */
 export function breaksSlo(before: SloStatuses, after: SloStatuses): boolean {
-  return after.some((slo, i) => isOverBudget(slo) && !isOverBudget(before[i]));
+  return after.some((slo, i) => isOverErrorBudget(slo) && !isOverErrorBudget(before[i]));
 }

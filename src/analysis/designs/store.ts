@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import type { z } from "zod";
-import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
 import { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { leadingRequestFields, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
@@ -11,11 +11,11 @@ import { writeAtomically } from "../../storage/atomic-file.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { type CellValue, writeRows } from "../../storage/write-rows.ts";
-import type { Table } from "../../tables/table.ts";
+import type { TableDefinition } from "../../tables/table.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
 import type { SearchControls } from "./evaluation-runner.ts";
-import type { SEARCH_FIELDS } from "./figures.ts";
-import { DesignPool } from "./pool.ts";
+import type { SEARCH_MANIFEST_FIELDS } from "./figures.ts";
+import { DesignWorkerPool } from "./pool.ts";
 
 export interface SearchRequest extends SearchControls {
   readonly seed: string;
@@ -40,18 +40,18 @@ export interface SearchOutcome<T> {
   readonly stored?: {
     readonly rows: readonly Record<string, CellValue>[];
     /** Additional tables to write, each paired with its rows. */
-    readonly more?: readonly (readonly [Table, readonly Record<string, CellValue>[]])[];
+    readonly more?: readonly (readonly [TableDefinition, readonly Record<string, CellValue>[]])[];
     readonly files: ReadonlyMap<string, string>;
   };
 }
 
-export type SearchMetadata = z.infer<z.ZodObject<typeof SEARCH_FIELDS>>;
+export type SearchMetadata = z.infer<z.ZodObject<typeof SEARCH_MANIFEST_FIELDS>>;
 
 /**
  * Locks the results folder, runs `search` on a new pool, and stores its findings. A search is deterministic,
  * so it is resumed by repeating it with the checkpoints of its evaluations.
  */
-export async function runSearch<Command extends "advise" | "size", T>(
+export async function runAndStoreSearch<Command extends "advise" | "size", T>(
   {
     command,
     table,
@@ -59,20 +59,20 @@ export async function runSearch<Command extends "advise" | "size", T>(
     ...inputs
   }: {
     readonly command: Command;
-    readonly table: Table;
+    readonly table: TableDefinition;
     readonly scenario: RunScenario;
   } & Pick<StoredRequest, "size" | "real_names">,
   request: SearchRequest,
-  search: (pool: DesignPool) => Promise<SearchOutcome<T>>,
+  search: (pool: DesignWorkerPool) => Promise<SearchOutcome<T>>,
 ): Promise<SearchMetadata & T & { command: Command }> {
   const { seed, confidence, version, signal, folder } = request;
   const run = async (job?: ResumableJob): Promise<SearchMetadata & T & { command: Command }> => {
     const start = performance.now();
-    const pool = new DesignPool(request, job);
+    const pool = new DesignWorkerPool(request, job);
     const { body, stored } = await search(pool).finally(() => pool.close());
     const tables = job && stored ? [[table, stored.rows] as const, ...(stored.more ?? [])] : [];
     const result = {
-      ...manifestHead(version),
+      ...leadingManifestFields(version),
       command,
       scenario: manifestScenarioOf(scenario),
       seed,

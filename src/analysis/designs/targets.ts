@@ -21,7 +21,7 @@ export interface TargetServices {
  * entry points. If there are no entry points, it uses the non-internal services that nothing depends on
  * instead.
  */
-export function targetsOf(model: Model): TargetServices {
+export function targetServicesOf(model: Model): TargetServices {
   const priced = model.cost?.downtime.filter(({ perSecond }) => perSecond > 0) ?? [];
   if (priced.length > 0) {
     const price = Math.max(...priced.map(({ perSecond }) => perSecond));
@@ -45,6 +45,6 @@ export function targetsOf(model: Model): TargetServices {
 
 /** Returns the services that a search must estimate well: the targets, and all others that have an SLO. */
 export function targetAndSloServices(model: Model): number[] {
-  const targets = new Set(targetsOf(model).services);
+  const targets = new Set(targetServicesOf(model).services);
   return [...model.services.keys()].filter((i) => targets.has(i) || hasObjective(model.services[i]));
 }

@@ -5,16 +5,26 @@
 
 import { StateArrays } from "../../kernel/arrays.ts";
 import * as kernel from "../../kernel/distributions.ts";
-import { Streams } from "../../kernel/streams.ts";
-import { RANGE_PROBABILITY } from "../../scenario/uncertainty/range.ts";
-import type { FamilyName, ParameterPoint } from "../../statistics/fit/family.ts";
-import { type Fit, fitFamilies, fittedMeanInterval, hasBoundedLikelihood } from "../../statistics/fit/fit.ts";
+import { RandomStreams } from "../../kernel/streams.ts";
+import { UNCERTAIN_RANGE_COVERAGE } from "../../scenario/uncertainty/range.ts";
+import type { DistributionFamilyName, LogScaleParameters } from "../../statistics/fit/family.ts";
+import {
+  type DistributionFit,
+  fitFamilies,
+  fittedMeanInterval,
+  hasBoundedLikelihood,
+} from "../../statistics/fit/fit.ts";
 import {
   type BootstrapDraws,
   type GoodnessOfFit,
   goodnessOfFit,
 } from "../../statistics/fit/goodness-of-fit.ts";
-import { type Lifetimes, lifetimes, longestLifetime, totalTime } from "../../statistics/fit/lifetimes.ts";
+import {
+  createLifetimeSample,
+  type LifetimeSample,
+  longestLifetime,
+  totalObservedLifetime,
+} from "../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
 import { formatCount } from "../../text/format/format.ts";
@@ -28,7 +38,7 @@ export interface FitAnalysisOptions {
   readonly simulations: number | undefined;
 }
 
-export interface TestedFit extends Fit {
+export interface TestedFit extends DistributionFit {
   readonly goodness: GoodnessOfFit;
 }
 
@@ -42,8 +52,8 @@ export type FitVerdict =
   /** All complete observations have the same `value`, in seconds, and no censored one is longer. */
   | { readonly kind: "all-equal"; readonly value: number }
   /**
-   * There are too few uncensored observations (fewer than `MIN_FAILURES_TO_COMPARE_FITS`) to compare distribution
-   * families, so the exponential distribution is used.
+   * There are too few uncensored observations (fewer than `MIN_FAILURES_TO_COMPARE_FITS`) to compare
+   * distribution families, so the exponential distribution is used.
    */
   | { readonly kind: "too-few"; readonly take: TestedFit }
   /**
@@ -66,11 +76,11 @@ export type FitVerdict =
 export interface FitAnalysis {
   readonly observed: ObservedTimes;
   /** The durations used for fitting, in seconds and all positive. It is undefined if all durations are 0. */
-  readonly data: Lifetimes | undefined;
+  readonly data: LifetimeSample | undefined;
   /** The fitted families in order of increasing AIC. */
   readonly fits: readonly TestedFit[];
   /** The distribution families, such as Weibull, whose parameters could not be estimated. */
-  readonly failed: readonly FamilyName[];
+  readonly failed: readonly DistributionFamilyName[];
   readonly verdict: FitVerdict;
   /**
    * A lower confidence bound on the exponential mean, in seconds. It is set only if all observations are
@@ -149,13 +159,13 @@ export function fitAndRecommend(observed: ObservedTimes, options: FitAnalysisOpt
  * carry no information and are dropped.
  */
 function prepareData({ ended, censored, words }: ObservedTimes): {
-  data: Lifetimes | undefined;
+  data: LifetimeSample | undefined;
   notes: string[];
 } {
   const cut = Float64Array.from(censored.filter((time) => time > 0));
   const shortest = shortestPositive(ended) ?? shortestPositive(censored);
   if (shortest === undefined) return { data: undefined, notes: [] };
-  const data = lifetimes(
+  const data = createLifetimeSample(
     Float64Array.from(ended).map((time) => (time === 0 ? shortest / 2 : time)),
     cut,
   );
@@ -190,15 +200,15 @@ function shortestPositive(times: readonly number[]): number | undefined {
 }
 
 /** Returns the one-sided confidence interval of the exponential mean when no failure was observed. */
-function meanBound(data: Lifetimes, confidence: number): Interval {
-  const rate = poissonRateInterval(0, totalTime(data), confidence);
+function meanBound(data: LifetimeSample, confidence: number): Interval {
+  const rate = poissonRateInterval(0, totalObservedLifetime(data), confidence);
   return { ...rate, estimate: Infinity, lower: 1 / rate.upper, upper: Infinity };
 }
 
 /**
  * Chooses the fit to recommend. `fits` must be sorted by increasing AIC, and `data` must contain a failure.
  */
-export function chooseRecommendedFit(data: Lifetimes, fits: readonly TestedFit[]): FitVerdict {
+export function chooseRecommendedFit(data: LifetimeSample, fits: readonly TestedFit[]): FitVerdict {
   if (!hasBoundedLikelihood(data) && data.ended.length > 1)
     return { kind: "all-equal", value: data.ended[0] };
   const exponential = fits.find(({ family }) => family.parameters === 1) as TestedFit;
@@ -217,7 +227,11 @@ export function chooseRecommendedFit(data: Lifetimes, fits: readonly TestedFit[]
  * Returns whether a fitted distribution's mean could be far above both the longest observation and the
  * exponential fit's mean, which shows that the mean depends on an unobserved tail.
  */
-function dependsOnUnobservedTail(fit: Fit, exponential: Fit, data: Lifetimes): boolean {
+function dependsOnUnobservedTail(
+  fit: DistributionFit,
+  exponential: DistributionFit,
+  data: LifetimeSample,
+): boolean {
   const limit = Math.max(
     BEYOND_LONGEST * longestLifetime(data),
     BEYOND_EXPONENTIAL * exponential.mean.estimate,
@@ -226,13 +240,13 @@ function dependsOnUnobservedTail(fit: Fit, exponential: Fit, data: Lifetimes): b
   // Return true if the mean's upper confidence bound exceeds the limit or is NaN. The bound depends on the
   // confidence level, so compute it at a fixed level. Otherwise the user's choice of level could change which
   // distribution is recommended.
-  return !(fittedMeanInterval(fit, data, RANGE_PROBABILITY).upper <= limit);
+  return !(fittedMeanInterval(fit, data, UNCERTAIN_RANGE_COVERAGE).upper <= limit);
 }
 
 /** Converts fitted parameters to a distribution that the simulator can sample. */
 export function distributionOf(
-  family: FamilyName,
-  { spread, location }: ParameterPoint,
+  family: DistributionFamilyName,
+  { spread, location }: LogScaleParameters,
 ): kernel.Distribution {
   switch (family) {
     case "exponential":
@@ -250,9 +264,13 @@ export function distributionOf(
  * Returns a function that provides the random draws for one bootstrap sample. Each fitted quantity (lifetime
  * or repair time) and distribution family has separate random streams, which are reseeded for every sample.
  */
-function drawsOf(key: string, { family, point }: Fit, seed: string): (simulation: number) => BootstrapDraws {
+function drawsOf(
+  key: string,
+  { family, point }: DistributionFit,
+  seed: string,
+): (simulation: number) => BootstrapDraws {
   const distribution = distributionOf(family.name, point);
-  const streams = new Streams(new StateArrays(), [
+  const streams = new RandomStreams(new StateArrays(), [
     `fit|${key}|${family.name}|lifetime`,
     `fit|${key}|${family.name}|censoring`,
   ]);

@@ -3,20 +3,20 @@
  */
 
 import { detectColumnsByRole } from "../../scenario/logs/columns.ts";
-import { type DurationKind, durationKindOf } from "../../scenario/logs/lengths.ts";
-import type { LogColumn as Named } from "../../scenario/logs/log.ts";
+import { type DurationColumnKind, durationKindImpliedByColumn } from "../../scenario/logs/lengths.ts";
+import type { OutageLogColumn as Named } from "../../scenario/logs/log.ts";
 
 export type DurationColumnRole = "column" | "censored" | "count";
 
 /** The column names specified on the command line with `--column`, `--censored` and `--count`. */
-export type SpecifiedColumns = Partial<Record<DurationColumnRole, string>>;
+export type SpecifiedDurationColumns = Partial<Record<DurationColumnRole, string>>;
 
 export interface DurationColumn extends Named {
   readonly index: number;
 }
 
 /** The kinds of column that can hold the durations, the most likely first. */
-const KINDS: readonly DurationKind[] = ["lifetime", "repair", "length", "quantity"];
+const KINDS: readonly DurationColumnKind[] = ["lifetime", "repair", "length", "quantity"];
 
 /**
  * Common names of the other columns, the most likely first. Headers are compared in lowercase, with
@@ -37,7 +37,7 @@ const USUAL_NAMES: Readonly<Record<"censored" | "count", readonly string[]>> = {
 export function findColumnForRole(
   names: readonly string[],
   role: DurationColumnRole,
-  specified: SpecifiedColumns,
+  specified: SpecifiedDurationColumns,
   isPlausible: (index: number) => boolean = () => true,
 ): DurationColumn | undefined {
   const specifiedName = specified[role];
@@ -46,7 +46,7 @@ export function findColumnForRole(
     return index < 0 ? undefined : { role, name: specifiedName, index, isGuessed: false };
   }
   const taken = new Set(Object.values(specified));
-  const keys = names.map(role === "column" ? durationKindOf : normalize);
+  const keys = names.map(role === "column" ? durationKindImpliedByColumn : normalize);
   for (const usual of role === "column" ? KINDS : USUAL_NAMES[role]) {
     const index = keys.findIndex((key, i) => key === usual && !taken.has(names[i]) && isPlausible(i));
     if (index >= 0) return { role, name: names[index], index, isGuessed: true };
@@ -59,7 +59,7 @@ export function findColumnForRole(
  * other column `names` show that the rows are outages.
  */
 export function isRepairColumn(name: string, names: readonly string[] = []): boolean {
-  const kind = durationKindOf(name);
+  const kind = durationKindImpliedByColumn(name);
   if (kind !== "length" && kind !== "quantity") return kind === "repair";
   const others = names.filter((other) => other !== name).map(normalize);
   if (others.some((other) => USUAL_NAMES.censored.includes(other))) return false;
@@ -69,7 +69,7 @@ export function isRepairColumn(name: string, names: readonly string[] = []): boo
 }
 
 /** Returns whether `name` suggests an event indicator, which is the inverse of a censoring flag. */
-export function isEventColumn(name: string): boolean {
+export function isEventIndicatorColumn(name: string): boolean {
   return /^(event|observed|status|failed|failure|dead|is_failure|uncensored)$/.test(normalize(name));
 }
 

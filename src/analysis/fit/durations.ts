@@ -1,21 +1,30 @@
 /** Reads a CSV file with a column of durations and optional columns of censoring flags and counts. */
 
 import { csvRows } from "../../scenario/logs/csv-rows.ts";
-import { durationKindOf, parseLogDuration, unitOfName } from "../../scenario/logs/lengths.ts";
+import {
+  durationKindImpliedByColumn,
+  parseOutageLogDuration,
+  timeUnitImpliedByColumn,
+} from "../../scenario/logs/lengths.ts";
 import type { RowCondition } from "../../scenario/logs/log.ts";
-import { FILE_START, type LogCell, LogProblems, quoted } from "../../scenario/logs/problems.ts";
-import { LogTable } from "../../scenario/logs/table.ts";
+import {
+  type OutageLogCell,
+  OutageLogProblemCollector,
+  quoteForTerminal,
+  WHOLE_FILE_POSITION,
+} from "../../scenario/logs/problems.ts";
+import { OutageLogTable } from "../../scenario/logs/table.ts";
 import { isDate } from "../../scenario/logs/time-fields.ts";
 import { rowsWhere } from "../../scenario/logs/where.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { parseUnit, YEAR } from "../../text/units.ts";
+import { parseNumberWithUnit, YEAR } from "../../text/units.ts";
 import { escapeAndTruncate } from "../../text/visible.ts";
 import {
   type DurationColumn,
   findColumnForRole,
-  isEventColumn,
+  isEventIndicatorColumn,
   isRepairColumn,
-  type SpecifiedColumns,
+  type SpecifiedDurationColumns,
 } from "./columns.ts";
 import type { FitInput } from "./observed.ts";
 
@@ -37,14 +46,14 @@ const LENGTH_MAX = 40;
  */
 export function readDurations(
   text: string,
-  specified: SpecifiedColumns,
+  specified: SpecifiedDurationColumns,
   specifiedUnit: string | undefined,
   areRepairs = false,
   where?: readonly RowCondition[],
 ): FitInput {
-  const problems = new LogProblems(text, "command");
+  const problems = new OutageLogProblemCollector(text, "command");
   const isHeader = (names: readonly string[]) => findColumnForRole(names, "column", specified) !== undefined;
-  const table = new LogTable(rowsWhere(csvRows(text, [isHeader], problems), where, problems));
+  const table = new OutageLogTable(rowsWhere(csvRows(text, [isHeader], problems), where, problems));
   const { names } = table;
   const [column, censoring, counting] = (["column", "censored", "count"] as const).map((role) => {
     const found = findColumnForRole(names, role, specified, (index) => !table.mostly(index, isDate));
@@ -54,14 +63,14 @@ export function readDurations(
   });
   if (column === undefined) {
     const advice = "specify --start and --end for an outage log, or --column for durations";
-    throw problems.fatal(FILE_START, `no column name was recognized; ${advice}`, true);
+    throw problems.fatal(WHOLE_FILE_POSITION, `no column name was recognized; ${advice}`, true);
   }
   if (table.length === 0)
     throw problems.fatal(
-      FILE_START,
+      WHOLE_FILE_POSITION,
       where ? "no row is left; correct --where" : "the file has no rows below the header",
     );
-  const unit = specifiedUnit ?? unitOfName(column.name);
+  const unit = specifiedUnit ?? timeUnitImpliedByColumn(column.name);
   const ended: number[] = [];
   const censored: number[] = [];
   const cellOf = (row: number, { index }: DurationColumn) => table.read(row, index);
@@ -82,13 +91,13 @@ export function readDurations(
     for (let i = 0; i < count; i++) target.push(duration);
   }
   problems.check();
-  if (ended.length + censored.length === 0) throw problems.fatal(FILE_START, "all counts are 0");
+  if (ended.length + censored.length === 0) throw problems.fatal(WHOLE_FILE_POSITION, "all counts are 0");
   const isRepair = areRepairs || isRepairColumn(column.name, names);
-  const kind = durationKindOf(column.name);
+  const kind = durationKindImpliedByColumn(column.name);
   table.notes.push(...notesOn(names, column, censoring, specifiedUnit, unit));
   if (!isRepair && censoring === undefined && (kind === "length" || kind === "quantity"))
     table.notes.push(
-      `${quoted(column.name)} is read as the time to failure. If it holds the durations of outages, specify it with --duration.`,
+      `${quoteForTerminal(column.name)} is read as the time to failure. If it holds the durations of outages, specify it with --duration.`,
     );
   const total = ended.length + censored.length;
   return {
@@ -121,17 +130,21 @@ function notesOn(
   if (specifiedUnit === undefined && unit !== undefined) {
     notes.push(`The unit (${unit}) was inferred from the column name. Use --unit to override it.`);
   }
-  const event = names.find((name) => name !== column.name && isEventColumn(name));
+  const event = names.find((name) => name !== column.name && isEventIndicatorColumn(name));
   if (censoring === undefined && event !== undefined) {
     notes.push(
-      `The column ${quoted(event)} is ignored, so no duration is treated as right-censored. Use --censored to name a column that is true or 1 for censored rows.`,
+      `The column ${quoteForTerminal(event)} is ignored, so no duration is treated as right-censored. Use --censored to name a column that is true or 1 for censored rows.`,
     );
   }
   return notes;
 }
 
 /** Returns the duration in `cell` in seconds. If it is invalid, adds to `problems` and returns NaN. */
-function durationIn(cell: LogCell, unit: string | undefined, problems: LogProblems): number {
+function durationIn(
+  cell: OutageLogCell,
+  unit: string | undefined,
+  problems: OutageLogProblemCollector,
+): number {
   const { text } = cell;
   const fail = (message: string) => {
     problems.add(cell, message);
@@ -139,7 +152,7 @@ function durationIn(cell: LogCell, unit: string | undefined, problems: LogProble
   };
   if (text === "") return fail("the duration is missing");
   const noDuration = () =>
-    fail(`${quoted(text)} is not a duration; use a number and a unit, such as 90min, 3h or 2d`);
+    fail(`${quoteForTerminal(text)} is not a duration; use a number and a unit, such as 90min, 3h or 2d`);
   if (text.length > LENGTH_MAX) return noDuration();
   if (/^\d{1,3}(,\d{3})+(\.\d+)?$/.test(text))
     return fail(`${text} has an ambiguous comma; use a decimal point and no thousands separator`);
@@ -147,32 +160,35 @@ function durationIn(cell: LogCell, unit: string | undefined, problems: LogProble
   const isNumber = NUMBER.test(text);
   if (isNumber && unit === undefined)
     return fail(`${text} has no unit; specify one with --unit, such as --unit h`);
-  const parsed = parseUnit(isNumber ? `${text}${unit}` : text, "duration");
-  const seconds = "value" in parsed ? parsed.value : parseLogDuration(text, unit);
+  const parsed = parseNumberWithUnit(isNumber ? `${text}${unit}` : text, "duration");
+  const seconds = "value" in parsed ? parsed.value : parseOutageLogDuration(text, unit);
   if (seconds === "no unit")
-    return fail(`${quoted(text)} may be h:mm or m:ss; specify --unit h or --unit min`);
+    return fail(`${quoteForTerminal(text)} may be h:mm or m:ss; specify --unit h or --unit min`);
   if (typeof seconds !== "number") return noDuration();
-  if (seconds < 0) return fail(`${quoted(text)} is negative; a duration must be 0 or more`);
+  if (seconds < 0) return fail(`${quoteForTerminal(text)} is negative; a duration must be 0 or more`);
   return seconds > DURATION_MAX
-    ? fail(`${quoted(text)} exceeds the maximum of 30,000 years; check the unit`)
+    ? fail(`${quoteForTerminal(text)} exceeds the maximum of 30,000 years; check the unit`)
     : seconds;
 }
 
 const YES = ["true", "t", "yes", "y", "1", "censored", "running", "suspended", "s", "c"];
 const NO = ["false", "f", "no", "n", "0", ""];
 
-function censoredIn(cell: LogCell, problems: LogProblems): boolean {
+function censoredIn(cell: OutageLogCell, problems: OutageLogProblemCollector): boolean {
   const word = cell.text.toLowerCase();
   if (!YES.includes(word) && !NO.includes(word)) {
     const advice = "use true, yes or 1 for censored rows, and false, no or 0 for the others";
-    problems.add(cell, `${quoted(cell.text)} is not a valid censoring flag; ${advice}`);
+    problems.add(cell, `${quoteForTerminal(cell.text)} is not a valid censoring flag; ${advice}`);
   }
   return YES.includes(word);
 }
 
-function countIn(cell: LogCell, problems: LogProblems): number {
+function countIn(cell: OutageLogCell, problems: OutageLogProblemCollector): number {
   const count = Number(cell.text);
   if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
-  problems.add(cell, `${quoted(cell.text)} is not a count; use a whole number from 0 to ${OBSERVATIONS_MAX}`);
+  problems.add(
+    cell,
+    `${quoteForTerminal(cell.text)} is not a count; use a whole number from 0 to ${OBSERVATIONS_MAX}`,
+  );
   return 0;
 }

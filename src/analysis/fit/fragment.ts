@@ -1,9 +1,9 @@
 /** Formats fitted distributions as YAML fragments for a scenario. */
 
-import { RANGE_PROBABILITY, RANGE_RATIO_MAX } from "../../scenario/uncertainty/range.ts";
+import { UNCERTAIN_RANGE_COVERAGE, UNCERTAIN_RANGE_RATIO_MAX } from "../../scenario/uncertainty/range.ts";
 import { normalQuantile } from "../../statistics/distributions.ts";
-import { type Fit, fittedMeanInterval } from "../../statistics/fit/fit.ts";
-import { totalTime } from "../../statistics/fit/lifetimes.ts";
+import { type DistributionFit, fittedMeanInterval } from "../../statistics/fit/fit.ts";
+import { totalObservedLifetime } from "../../statistics/fit/lifetimes.ts";
 import { poissonRateInterval } from "../../statistics/rate.ts";
 import { YEAR } from "../../text/units.ts";
 import type { FitAnalysis } from "./analysis.ts";
@@ -50,8 +50,8 @@ const DURATION_MAX = 5e17;
 
 /** Converts a fit to scenario syntax. Returns undefined if its parameters are outside the accepted range. */
 export function scenarioDistribution(
-  { family, point, mean: { estimate } }: Fit,
-  text = durationText,
+  { family, point, mean: { estimate } }: DistributionFit,
+  text = scenarioDurationText,
 ): ScenarioDistribution | undefined {
   const spread = Math.exp(point.spread);
   const hasShape = family.name === "weibull" || family.name === "gamma";
@@ -83,7 +83,7 @@ export function recommendedDistributionYaml({ verdict, observed }: FitAnalysis):
     // A lifetime of 0 would make the component fail endlessly at a single instant.
     return verdict.value === 0 && observed.key === "lifetime"
       ? undefined
-      : durationText(verdict.value, DIGITS);
+      : scenarioDurationText(verdict.value, DIGITS);
   }
   const distribution = scenarioDistribution(verdict.take);
   return distribution && flowYaml(distribution);
@@ -96,10 +96,10 @@ export function recommendedDistributionYaml({ verdict, observed }: FitAnalysis):
  */
 function fragmentRange({ verdict, data }: FitAnalysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
-  const { lower, upper, estimate } = fittedMeanInterval(verdict.take, data, RANGE_PROBABILITY);
-  if (!(upper / lower < RANGE_RATIO_MAX)) return undefined;
+  const { lower, upper, estimate } = fittedMeanInterval(verdict.take, data, UNCERTAIN_RANGE_COVERAGE);
+  if (!(upper / lower < UNCERTAIN_RANGE_RATIO_MAX)) return undefined;
   const distribution = scenarioDistribution(verdict.take, (seconds, digits) => {
-    const [from, to] = [lower, upper].map((end) => durationText((seconds * end) / estimate, digits));
+    const [from, to] = [lower, upper].map((end) => scenarioDurationText((seconds * end) / estimate, digits));
     return from === to ? from : `{unknown: ${from}..${to}}`;
   });
   return distribution && flowYaml(distribution);
@@ -142,14 +142,19 @@ export const LIFETIME_MAX = 200 * YEAR;
  */
 function annualizedFailureRate({ verdict, data }: FitAnalysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
-  if (!(fittedMeanInterval(verdict.take, data, RANGE_PROBABILITY).upper > LIFETIME_MAX)) return undefined;
-  const { lower, upper } = poissonRateInterval(data.ended.length, totalTime(data) / YEAR, RANGE_PROBABILITY);
+  if (!(fittedMeanInterval(verdict.take, data, UNCERTAIN_RANGE_COVERAGE).upper > LIFETIME_MAX))
+    return undefined;
+  const { lower, upper } = poissonRateInterval(
+    data.ended.length,
+    totalObservedLifetime(data) / YEAR,
+    UNCERTAIN_RANGE_COVERAGE,
+  );
   const [least, most] = [lower, upper].map((rate) => Number((-100 * Math.expm1(-rate)).toPrecision(3)));
   return `{unknown: ${least}%..${most}%}`;
 }
 
 /** Formats a duration in scenario syntax, such as `213.4d`, with `digits` significant digits. */
-export function durationText(seconds: number, digits: number): string {
+export function scenarioDurationText(seconds: number, digits: number): string {
   if (seconds === 0) return "0s";
   const [, unit, size] = UNITS.find(([from]) => seconds >= from) as (typeof UNITS)[number];
   return `${Number((seconds / size).toPrecision(digits))}${unit}`;

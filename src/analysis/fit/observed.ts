@@ -1,4 +1,4 @@
-import type { LogColumn } from "../../scenario/logs/log.ts";
+import type { OutageLogColumn } from "../../scenario/logs/log.ts";
 
 /**
  * The observed lifetimes or repair times from a file, before fitting. All times are in seconds and may be 0.
@@ -24,7 +24,7 @@ export interface ObservedTimes {
 export interface FitInput {
   /** A one-line description of the data, such as `84 outages on 12 components`. */
   readonly summary: string;
-  readonly columns: readonly LogColumn[];
+  readonly columns: readonly OutageLogColumn[];
   readonly notes: readonly string[];
   readonly observed: readonly ObservedTimes[];
 }

@@ -1,19 +1,19 @@
 /** Converts an outage log to operating times between failures and repair times. */
 
 import type { Host } from "../../model/hosts.ts";
-import type { Log, Period } from "../../scenario/logs/log.ts";
-import { sampledPeriods } from "../../scenario/logs/monitoring.ts";
+import type { ParsedOutageLog, Period } from "../../scenario/logs/log.ts";
+import { periodsWithSamples } from "../../scenario/logs/monitoring.ts";
 import {
-  componentNamesInLog,
+  componentNamesInOutageLog,
   futurePeriodNotes,
-  type Outage,
-  outagesByPart,
-  unobservedNotes,
+  type LoggedOutage,
+  outagesByComponent,
+  unobservedTimeNotes,
 } from "../../scenario/logs/outages.ts";
-import { partFinder } from "../../scenario/logs/part-names.ts";
-import { clippedTo } from "../../scenario/logs/periods.ts";
+import { componentIndexFinder } from "../../scenario/logs/part-names.ts";
+import { clipPeriods } from "../../scenario/logs/periods.ts";
 import { quoteFirstNames } from "../../scenario/logs/problems.ts";
-import { formatCount, pluralize } from "../../text/format/format.ts";
+import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
 import { formatUtcTime } from "../../text/format/moment.ts";
 import { canonicalHostNames } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -22,7 +22,7 @@ import type { FitInput } from "./observed.ts";
 /**
  * The user's description of the observed components and period. Times are in seconds since the Unix epoch.
  */
-export interface Fleet {
+export interface ObservedFleet {
   /** The time at which all components entered service. */
   readonly from?: number;
   /** The end of the observation period. */
@@ -42,12 +42,12 @@ interface DurationSample {
  * Extracts lifetimes and repair times from `log`. Throws a UsageError if `fleet` is inconsistent with the
  * log.
  */
-export function fitInputFromOutageLog(log: Log, fleet: Fleet): FitInput {
+export function fitInputFromOutageLog(log: ParsedOutageLog, fleet: ObservedFleet): FitInput {
   if (fleet.population !== undefined && fleet.from === undefined && log.watched === undefined)
     throw new UsageError("--population requires --from, the time at which the components entered service");
-  const found = outagesByPart(log, partOf(log, fleet));
+  const found = outagesByComponent(log, partOf(log, fleet));
   const { byPart, watched, unknown, notes } = found;
-  if (componentNamesInLog(log).length === 0 && (fleet.population ?? fleet.hosts) === undefined)
+  if (componentNamesInOutageLog(log).length === 0 && (fleet.population ?? fleet.hosts) === undefined)
     throw new UsageError(
       "the log has no outages, so it does not show what it covers; specify --population or --scenario",
     );
@@ -73,24 +73,26 @@ export function fitInputFromOutageLog(log: Log, fleet: Fleet): FitInput {
   const population = fleet.population ?? populationOf(byPart, fleet, log);
   if (population < byPart.size)
     throw new UsageError(`--population ${population} is less than the ${byPart.size} components in the log`);
-  const covered = log.watched ? sampledPeriods(log.watched.values()) : [{ from, until }];
-  const unlisted = clippedTo(covered, { from, until });
+  const covered = log.watched ? periodsWithSamples(log.watched.values()) : [{ from, until }];
+  const unlisted = clipPeriods(covered, { from, until });
   if ((population - byPart.size) * unlisted.length > UNLISTED_TIMES_MAX)
     throw new UsageError(
-      `--population ${population} is too large for a log with ${pluralize(unlisted.length - 1, "gap")}; omit it, or shorten the period with --from and --until`,
+      `--population ${population} is too large for a log with ${formatCountWithNoun(unlisted.length - 1, "gap")}; omit it, or shorten the period with --from and --until`,
     );
   for (let i = byPart.size; i < population; i++)
     for (const period of unlisted) uptimes.censored.push(period.until - period.from);
   return {
-    summary: `${pluralize(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${pluralize(population, "component")}, observed until ${formatUtcTime(until)}`,
+    summary: `${formatCountWithNoun(count, "outage")} on ${population > failed ? `${formatCount(failed)} of ` : ""}${formatCountWithNoun(population, "component")}, observed until ${formatUtcTime(until)}`,
     columns: log.columns.filter(({ role }) => role !== "cause"),
     notes: [
       ...futurePeriodNotes(until),
       ...log.notes,
       ...namesNotes(log, byPart.size, unknown),
       ...notes,
-      ...unobservedNotes(log, found, { from, until }),
-      ...(outside > 0 ? [`Ignored ${pluralize(outside, "outage")} outside the observation period.`] : []),
+      ...unobservedTimeNotes(log, found, { from, until }),
+      ...(outside > 0
+        ? [`Ignored ${formatCountWithNoun(outside, "outage")} outside the observation period.`]
+        : []),
       ...(from === -Infinity ? [UNKNOWN_AGE] : []),
       ...log.assumed,
     ],
@@ -126,9 +128,12 @@ const UNKNOWN_AGE =
  * Returns a function that maps a name in the outage log to a component ID, so that different spellings count
  * as one component. The ID is the host index if a scenario is given, and otherwise the canonical spelling.
  */
-function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number | undefined {
-  if (hosts !== undefined) return partFinder(hosts.map(({ name }) => name));
-  const spellings = canonicalHostNames(componentNamesInLog(log));
+function partOf(
+  log: ParsedOutageLog,
+  { hosts }: ObservedFleet,
+): (name: string) => string | number | undefined {
+  if (hosts !== undefined) return componentIndexFinder(hosts.map(({ name }) => name));
+  const spellings = canonicalHostNames(componentNamesInOutageLog(log));
   return (name) => spellings.get(name);
 }
 
@@ -139,8 +144,8 @@ function partOf(log: Log, { hosts }: Fleet): (name: string) => string | number |
  */
 function populationOf(
   byPart: ReadonlyMap<string | number, unknown>,
-  { hosts, from }: Fleet,
-  log: Log,
+  { hosts, from }: ObservedFleet,
+  log: ParsedOutageLog,
 ): number {
   if (hosts === undefined || from === undefined || log.watched !== undefined) return byPart.size;
   const clusters = new Set([...byPart.keys()].map((host) => hosts[Number(host)].cluster));
@@ -153,7 +158,7 @@ function populationOf(
  * Anything still in progress at the end of the period is censored. Returns the number of outages.
  */
 function addComponentTimes(
-  outages: readonly Outage[],
+  outages: readonly LoggedOutage[],
   { from, until }: Period,
   uptimes: DurationSample,
   repairs: DurationSample,
@@ -176,7 +181,7 @@ function addComponentTimes(
  * next up sample. Returns the number of outages whose start was observed.
  */
 function addMonitoredTimes(
-  outages: readonly Outage[],
+  outages: readonly LoggedOutage[],
   monitored: readonly Period[],
   bounds: Period,
   uptimes: DurationSample,
@@ -187,7 +192,7 @@ function addMonitoredTimes(
     const until = Math.min(period.until, bounds.until);
     let from = Math.max(period.from, bounds.from);
     for (; outages[next]?.start < from; next++) from = Math.max(from, outages[next].end);
-    const inPeriod: Outage[] = [];
+    const inPeriod: LoggedOutage[] = [];
     for (; outages[next]?.start < until; next++)
       inPeriod.push(outages[next].end < period.until ? outages[next] : { ...outages[next], end: Infinity });
     count += addComponentTimes(inPeriod, { from, until }, uptimes, repairs);
@@ -195,16 +200,18 @@ function addMonitoredTimes(
   return count;
 }
 
-function namesNotes(log: Log, parts: number, unknown: readonly string[]): string[] {
+function namesNotes(log: ParsedOutageLog, parts: number, unknown: readonly string[]): string[] {
   if (parts === 0) return [];
   if (!log.columns.some(({ role }) => role === "part"))
     return [
       "No component column was found, so all outages are attributed to one component. Use --part to specify the column.",
     ];
-  const names = componentNamesInLog(log).length - unknown.length;
+  const names = componentNamesInOutageLog(log).length - unknown.length;
   return [
     ...(names > parts
-      ? [`The ${pluralize(names, "name")} in the log refer to ${pluralize(parts, "component")}.`]
+      ? [
+          `The ${formatCountWithNoun(names, "name")} in the log refer to ${formatCountWithNoun(parts, "component")}.`,
+        ]
       : []),
     ...(unknown.length > 0
       ? [`Ignored names that match no host in the scenario: ${quoteFirstNames(unknown)}.`]

@@ -1,10 +1,10 @@
 /** Matches the services of two versions of a scenario, even if some were renamed. */
 import type { Model } from "../../model/model.ts";
-import type { Part, Service } from "../../model/services.ts";
-import { partsOfTerms } from "../../model/structure/terms.ts";
+import type { ComponentRef, Service } from "../../model/services.ts";
+import { directlyNeededComponents } from "../../model/structure/terms.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { asMap, valueAt } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
@@ -42,7 +42,11 @@ const definition: Signature = ({ resolved, model }, service) =>
 
 const dependencies: Signature = (side, index) =>
   [
-    ...new Set(partsOfTerms(side.model, { kind: "service", index }).flatMap((part) => describe(side, part))),
+    ...new Set(
+      directlyNeededComponents(side.model, { kind: "service", index }).flatMap((part) =>
+        describe(side, part),
+      ),
+    ),
   ].sort();
 
 const dependents: Signature = ({ model, currentNames }, service) => {
@@ -96,8 +100,8 @@ export function matchServices(
     level = shared.length > 0 ? 0 : level + 1;
   }
   const renamed = [...old.currentNames].map(([from, to]) => ({ from, to }));
-  const currentByKey = new Map(grouped(now.model.services, keyOf));
-  const pairs = grouped(before.model.services, keyOf).flatMap(([key, members]) =>
+  const currentByKey = new Map(groupByKey(now.model.services, keyOf));
+  const pairs = groupByKey(before.model.services, keyOf).flatMap(([key, members]) =>
     members.map(
       ({ name }, i) => [currentByKey.get(old.currentNames.get(key) ?? key)?.[i]?.name ?? name, name] as const,
     ),
@@ -126,7 +130,7 @@ function sideOf(version: ScenarioVersion, other: ScenarioVersion): Side {
  * that several services share, are left out.
  */
 function uniquelyDescribed(side: Side, signature: Signature): Map<string, string> {
-  const alike = grouped([...side.unmatched], ([, index]) => JSON.stringify(signature(side, index)));
+  const alike = groupByKey([...side.unmatched], ([, index]) => JSON.stringify(signature(side, index)));
   return new Map(
     alike.flatMap(([key, same]) => (key !== "[]" && same.length === 1 ? [[key, same[0][0]]] : [])),
   );
@@ -136,9 +140,10 @@ function uniquelyDescribed(side: Side, signature: Signature): Map<string, string
  * Describes a component for a service's signature by the name of its group. If the other version has no group
  * of that name, the group's scenario keys and values are used instead.
  */
-function describe(side: Side, part: Part): string[] {
+function describe(side: Side, part: ComponentRef): string[] {
   const { model, resolved, other, currentNames } = side;
-  if (part.kind === "quorum") return partsOfTerms(model, part).flatMap((member) => describe(side, member));
+  if (part.kind === "quorum")
+    return directlyNeededComponents(model, part).flatMap((member) => describe(side, member));
   const name = keyOf(model[`${part.kind}s`][part.index]);
   if (part.kind === "service") return [currentNames.get(name) ?? name];
   const [cluster, group] = name.replace(/-\d+$/, "").split("/");

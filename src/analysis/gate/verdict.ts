@@ -2,9 +2,9 @@
 
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
-import type { GateRequest } from "../../runner/checkpoints/request.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import type { RegressionGateRequest } from "../../runner/checkpoints/request.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { gainedSinglePoints } from "../../warnings/single-points/gained-single-points.ts";
 import type { Difference } from "../compare/comparison.ts";
 import { describeDowntimeRegressions, isDowntimeDifference } from "../compare/expected-changes.ts";
@@ -21,13 +21,17 @@ export interface GateEvidence {
   readonly expected: readonly Difference[];
 }
 
-const listed = (names: readonly string[]): string => nameList(names, 3, " and ");
+const listed = (names: readonly string[]): string => formatAbridgedNameList(names, 3, " and ");
 
 /**
  * Returns a clause for each reason why the change fails the gate. `failOn` is the mildest SLO verdict that
  * counts as a failure.
  */
-export function gateFailures(evidence: GateEvidence, request: GateRequest, failOn: string): string[] {
+export function gateFailures(
+  evidence: GateEvidence,
+  request: RegressionGateRequest,
+  failOn: string,
+): string[] {
   const { models, match, expected } = evidence;
   if (models.length === 1) return newlyMissed(evidence, failOn);
   const { removed, added, formerNames } = match;
@@ -36,7 +40,7 @@ export function gateFailures(evidence: GateEvidence, request: GateRequest, failO
   return [
     ...(isUnmatched ? [unmatched] : []),
     ...newlyMissed(evidence, failOn),
-    ...grouped(gainedSinglePoints(models[0], models[1], formerNames), ({ point }) => point).map(
+    ...groupByKey(gainedSinglePoints(models[0], models[1], formerNames), ({ point }) => point).map(
       ([point, all]) =>
         `${point} is now a single point of failure for ${listed(all.map(({ service }) => service))}`,
     ),
@@ -51,7 +55,7 @@ export function gateFailures(evidence: GateEvidence, request: GateRequest, failO
  */
 export function inconclusiveServices(expected: readonly Difference[], tolerate: number): string[] {
   const downtimes = expected.filter(isDowntimeDifference);
-  return grouped(downtimes, ({ service }) => service).flatMap(([service, rows]) =>
+  return groupByKey(downtimes, ({ service }) => service).flatMap(([service, rows]) =>
     rows.every(({ estimate, lower }) => estimate > tolerate && lower <= tolerate) ? service : [],
   );
 }

@@ -1,9 +1,9 @@
 /** Lists the scenario settings that the interactive page of `quorate play` offers for what-if edits. */
 
 import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
-import { withOldPaths } from "../../compat/scenario/editable-settings.ts";
+import { withLegacySettingPaths } from "../../compat/scenario/editable-settings.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { isMap, parsePath, pathText, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, isMap, parseKeyPath, valueAt } from "../../scenario/paths.ts";
 
 export interface EditableSetting {
   readonly heading: string;
@@ -25,8 +25,8 @@ const RATES: Readonly<Record<string, string>> = {
 };
 
 /**
- * The labels for the settings of a stretched datastore, keyed by their path within the datastore. `DATA_KEYS`
- * does the same for the data settings of a service.
+ * The labels for the settings of a stretched datastore, keyed by their path within the datastore.
+ * `SERVICE_DATA_KEYS` does the same for the data settings of a service.
  */
 const STORAGE_KEYS: Readonly<Record<string, string>> = {
   witness: "storage witness",
@@ -52,14 +52,14 @@ const DATA_KEYS: Readonly<Record<string, string>> = {
 export function editableSettingsOf({ values, raw, legacy }: ResolvedScenario): EditableSetting[] {
   return legacy === undefined
     ? settingsIn(values, raw)
-    : withOldPaths(settingsIn(values, legacy.translation), legacy);
+    : withLegacySettingPaths(settingsIn(values, legacy.translation), legacy);
 }
 
 function settingsIn(values: ResolvedScenario["values"], raw: ResolvedScenario["raw"]): EditableSetting[] {
   const inForce = new Map(values.map(({ path, value }) => [path, value]));
   const keysAt = keysIn(raw);
   const rates = values.flatMap(({ path, value }): EditableSetting[] => {
-    const keys = parsePath(path);
+    const keys = parseKeyPath(path);
     const [owner, failures, failure, key] = keys.slice(-4);
     if (keys[0] === "changes" && key === "chance")
       return [{ heading: "Failure rates", label: `${owner} ${failure}: probability`, path, value }];
@@ -73,7 +73,7 @@ function settingsIn(values: ResolvedScenario["values"], raw: ResolvedScenario["r
    */
   const present = (heading: string, owner: readonly string[], labels: typeof DATA_KEYS): EditableSetting[] =>
     Object.entries(labels).flatMap(([keys, label]) => {
-      const path = pathText([...owner, ...keys.split(".")]);
+      const path = formatKeyPath([...owner, ...keys.split(".")]);
       const value = inForce.get(path);
       if (value === undefined) return [];
       const deciders =
@@ -95,7 +95,7 @@ function settingsIn(values: ResolvedScenario["values"], raw: ResolvedScenario["r
   const links = keysAt("domains")
     .filter((name) => keysAt("domains", name).includes("between"))
     .map((name): EditableSetting => {
-      const path = pathText(["domains", name, "count"]);
+      const path = formatKeyPath(["domains", name, "count"]);
       return {
         heading: "Links",
         label: `${name}: number of parallel links`,
@@ -140,7 +140,7 @@ function clusterSettings(
   const apart = ["", "host", ...PLACES.filter((place) => places.includes(place))];
 
   const setting = (label: string, keys: readonly string[], choices?: readonly string[]): EditableSetting => {
-    const path = pathText(["clusters", cluster, ...keys]);
+    const path = formatKeyPath(["clusters", cluster, ...keys]);
     const value = inForce.get(path) ?? "";
     return {
       heading: `Cluster ${cluster}`,

@@ -2,7 +2,7 @@
  * Represents the faults that a user injects into a live simulation, and converts them to scenario script
  * entries.
  */
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 
 /** An action that the user can apply to a component: failing it, or starting maintenance on it. */
 export interface UserAction {
@@ -55,7 +55,7 @@ function scriptDuration(milliseconds: number): string {
  */
 export function scriptSecondsFromMilliseconds(milliseconds: number | undefined): number {
   if (milliseconds === undefined) return Infinity;
-  const parsed = parseUnit(scriptDuration(milliseconds), "duration");
+  const parsed = parseNumberWithUnit(scriptDuration(milliseconds), "duration");
   if ("problem" in parsed) throw new RangeError(parsed.problem);
   return parsed.value;
 }
@@ -71,7 +71,7 @@ export function endOfFault({ at, lasts, repairedAfter }: InjectedFault): number 
  * skips multiples of 100 ms, where periodic timers fire. It also skips the millisecond offsets, such as .001,
  * that other actions and repairs use.
  */
-export function untiedActionTimeAfter(time: number, faults: readonly InjectedFault[]): number {
+export function nextUnusedActionTimeMs(time: number, faults: readonly InjectedFault[]): number {
   const taken = new Set(
     faults.flatMap(({ at, repairedAfter = 0 }) => [at % 1000, (at + repairedAfter) % 1000]),
   );
@@ -86,7 +86,7 @@ export function untiedActionTimeAfter(time: number, faults: readonly InjectedFau
  * overlapping actions on that component are removed. An action overlaps if it starts while the component is
  * down, or less than 1 s before the component fails.
  */
-export function withFault(faults: readonly InjectedFault[], fault: InjectedFault): InjectedFault[] {
+export function withInjectedFault(faults: readonly InjectedFault[], fault: InjectedFault): InjectedFault[] {
   const isReplaced = ({ part, at }: InjectedFault) =>
     fault.verb === "fail" &&
     part === fault.part &&

@@ -9,11 +9,11 @@ import {
   unavailabilitiesWithSamplingError,
 } from "../../metrics/definitions/service/unavailability.ts";
 import type { Model } from "../../model/model.ts";
-import { uncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
+import { parameterUncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import { extendForPrecision } from "../../runner/pilot.ts";
-import { initialPlan } from "../../runner/plan.ts";
-import { replicate } from "../../runner/pool/replicate.ts";
+import { initialRunSizePlan } from "../../runner/plan.ts";
+import { deliverReplicationsInOrder } from "../../runner/pool/replicate.ts";
 import type { Interval } from "../../statistics/interval.ts";
 
 export interface LiveEstimate {
@@ -45,19 +45,26 @@ export async function refineEstimate(
   const [simulated] = (await chooseSampling([runner], [model], { seed })) ?? [];
   const minimum =
     simulated.runner.plan === undefined ? REPORTED_REPLICATIONS_MIN.plain : REPORTED_REPLICATIONS_MIN.forced;
-  const record = new RunAccumulator(summarizeModel(model, simulated.runner.plan), uncertaintyOf(seed, model));
+  const record = new RunAccumulator(
+    summarizeModel(model, simulated.runner.plan),
+    parameterUncertaintyOf(seed, model),
+  );
   const estimate = (isFinal: boolean): LiveEstimate => ({
     unavailabilities: unavailabilitiesOfRun(record, CONFIDENCE),
     replications: record.replications,
     isFinal,
   });
-  let plan = await initialPlan(simulated, model, { seed, confidence: CONFIDENCE });
+  let plan = await initialRunSizePlan(simulated, model, { seed, confidence: CONFIDENCE });
   while (plan !== undefined && record.replications < plan.replications) {
     const first = record.replications;
-    await replicate(simulated.runner, { seed, first, count: plan.replications - first }, ({ batches }) => {
-      record.add(batches);
-      if (record.replications >= minimum) onEstimate(estimate(false));
-    });
+    await deliverReplicationsInOrder(
+      simulated.runner,
+      { seed, first, count: plan.replications - first },
+      ({ batches }) => {
+        record.add(batches);
+        if (record.replications >= minimum) onEstimate(estimate(false));
+      },
+    );
     plan = extendForPrecision(plan, unavailabilitiesWithSamplingError(record, CONFIDENCE));
   }
   onEstimate(estimate(true));

@@ -2,18 +2,18 @@
 
 import type { Cluster } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
-import type { WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
+import type { ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import { compile } from "../../scenario/compile/compile.ts";
 import { readScenario } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
-import { stretchedStorageOn } from "../../scenario/translation/settings.ts";
+import { formatKeyPath, parseKeyPath, valueAt } from "../../scenario/paths.ts";
+import { translateStretchedStorage } from "../../scenario/translation/settings.ts";
 
 /** The keys of clusters and instance groups whose allowed values depend on the platform. */
 const CHOICES = ["recovery", "rebalancing", "storage", "eviction", "proactive"];
 
 /** Returns the clusters that can change their platform: those that run VMs, not pods, on physical hosts. */
-export function switchableClusters({ clusters, hosts }: Model): Cluster[] {
+export function clustersAbleToChangePlatform({ clusters, hosts }: Model): Cluster[] {
   return clusters.filter(
     (cluster) =>
       cluster.kubernetes === undefined &&
@@ -29,14 +29,14 @@ export function switchableClusters({ clusters, hosts }: Model): Cluster[] {
  * invalid.
  */
 export function moveScenarioToPlatform(
-  written: WrittenScenario,
+  written: ReloadableScenario,
   platform: string,
-): { written: WrittenScenario; leftOut: string[]; converted: string[] } {
+): { written: ReloadableScenario; leftOut: string[]; converted: string[] } {
   const resolved = readScenario(written);
   const model = compile(resolved);
   const overrides = { ...written.overrides };
-  for (const { name } of switchableClusters(model))
-    overrides[pathText(["clusters", name, "platform"])] = platform;
+  for (const { name } of clustersAbleToChangePlatform(model))
+    overrides[formatKeyPath(["clusters", name, "platform"])] = platform;
   const leftOut: string[] = [];
   const converted = new Map<string, string>();
   for (;;) {
@@ -50,7 +50,7 @@ export function moveScenarioToPlatform(
       if (next === undefined) throw error;
       const equivalent = converted.delete(next)
         ? undefined
-        : stretchedStorageOn(platform, valueAt(resolved.written, parsePath(next)));
+        : translateStretchedStorage(platform, valueAt(resolved.written, parseKeyPath(next)));
       if (equivalent === undefined) leftOut.push(next);
       else converted.set(next, `${Object.keys(equivalent)[0]} for ${next}`);
       overrides[next] = equivalent ?? null;
@@ -65,7 +65,7 @@ export function moveScenarioToPlatform(
  */
 function choiceAt(path: string): string[] {
   if (!path.startsWith("clusters.")) return [];
-  const keys = parsePath(path);
+  const keys = parseKeyPath(path);
   const depth = keys[2] === "instances" ? 4 : 2;
-  return CHOICES.includes(keys[depth]) ? [pathText(keys.slice(0, depth + 1))] : [];
+  return CHOICES.includes(keys[depth]) ? [formatKeyPath(keys.slice(0, depth + 1))] : [];
 }

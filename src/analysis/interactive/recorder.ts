@@ -6,14 +6,14 @@
 import { FaultInjector, type PredictedInterruption } from "../../engine/fault-injector.ts";
 import type { Simulation, SimulationSnapshot } from "../../engine/simulation.ts";
 import { timelineDictionaries } from "../../engine/timeline/names.ts";
-import { EVENT_TABLE, TIMELINE_EVENTS } from "../../engine/timeline/table.ts";
-import { withInjectionPoints } from "../../model/injection/injection-points.ts";
+import { TIMELINE_EVENT_TABLE, TIMELINE_EVENTS } from "../../engine/timeline/table.ts";
+import { withInjectableFailures } from "../../model/injection/injection-points.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment, MomentChanges } from "../../model/moment.ts";
 import { decodeTimelineEvent, type ReplayedEvent } from "../../runner/replay/replay.ts";
-import { beginSampledPath, type SamplePath } from "../../runner/replay/sample-path.ts";
+import { type SamplePath, startSamplePathSimulation } from "../../runner/replay/sample-path.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import { TIMELINE } from "../../tables/tables.ts";
 import {
   faultsDivergeAt,
@@ -60,7 +60,7 @@ const RECENT = 3;
  */
 const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 
-export class Recorder {
+export class PlaybackRecorder {
   /** The initial state and the events at time 0. */
   readonly opening: { readonly moment: Moment; readonly events: readonly ReplayedEvent[] };
   readonly #model: Model;
@@ -79,8 +79,11 @@ export class Recorder {
   #recent: TimedSnapshot[] = [];
 
   constructor(model: Model, samplePath: SamplePath) {
-    this.#model = withInjectionPoints(sampledModel(model, samplePath.seed, samplePath.replication));
-    this.#simulation = beginSampledPath(this.#model, samplePath, { timeline: true, conditions: true });
+    this.#model = withInjectableFailures(sampledModel(model, samplePath.seed, samplePath.replication));
+    this.#simulation = startSamplePathSimulation(this.#model, samplePath, {
+      timeline: true,
+      conditions: true,
+    });
     this.#injector = new FaultInjector(this.#simulation);
     this.#names = timelineDictionaries(this.#model);
     const breakable = this.#names.parts.slice(0, this.#simulation.context.parts.firstQuorum);
@@ -182,7 +185,7 @@ export class Recorder {
   }
 
   #takeEvents(): ReplayedEvent[] {
-    const { rows, columns } = rowsOf([this.#simulation.takeTimeline()], TIMELINE);
+    const { rows, columns } = taskRowsForTable([this.#simulation.takeTimeline()], TIMELINE);
     const scriptedTimes = new Set([
       ...this.#steps.map(({ time }) => time),
       ...this.#model.script.map(({ at }) => at),
@@ -196,7 +199,7 @@ export class Recorder {
         this.#isReported[incident] =
           !ROUTINE.includes(cause) || (cause === "maintenance" && scriptedTimes.has(columns.time_s[row]));
       }
-      if (this.#isReported[incident] || EVENT_TABLE[event]?.isServiceState)
+      if (this.#isReported[incident] || TIMELINE_EVENT_TABLE[event]?.isServiceState)
         events.push(decodeTimelineEvent(columns, row, this.#names));
     }
     return events;

@@ -4,7 +4,7 @@
  */
 import type { Moment, MomentChanges } from "../../model/moment.ts";
 
-export class StateLog {
+export class SiteStateHistory {
   readonly #state: Moment;
   /**
    * The logged state changes, one per row. Applying a row swaps its values with those of the current state,

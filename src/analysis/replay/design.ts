@@ -4,25 +4,25 @@
  */
 import { join } from "node:path";
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
-import { earlierResultIn } from "../../runner/checkpoints/request.ts";
+import { readEarlierResult } from "../../runner/checkpoints/request.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import { compileAtMedians } from "../../scenario/compile/compile.ts";
 import { parseScenario } from "../../scenario/index.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { runSubfolders } from "../../storage/folder/runs.ts";
-import { storedCommand } from "../../storage/folder/stored-command.ts";
+import { commandOfStoredResult } from "../../storage/folder/stored-command.ts";
 import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
-import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { RUN_MANIFEST_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import { SWEEP_MANIFEST } from "../sweep/manifest.ts";
-import { shortNames } from "../sweep/names.ts";
-import { rawText } from "../sweep/parse-parameters.ts";
-import { SCENARIO_PARAMETER } from "../sweep/scenarios.ts";
+import { shortestDistinctPathNames } from "../sweep/names.ts";
+import { yamlValueText } from "../sweep/parse-parameters.ts";
+import { SCENARIO_PARAMETER_NAME } from "../sweep/scenarios.ts";
 import type { ReplaySource } from "./source.ts";
 
 interface DesignChoice {
@@ -39,14 +39,14 @@ export function replaySourceOfDesign(
   folder: string,
   { design: number, seed, variant }: DesignChoice,
 ): ReplaySource {
-  if (storedCommand(folder) !== "sweep")
+  if (commandOfStoredResult(folder) !== "sweep")
     throw new UsageError(`${folder} is not the results folder of a sweep; omit --design`);
   runSubfolders(folder);
-  const request = earlierResultIn(folder)?.request;
-  const run = request && readJson(verifiedPath(folder, RUN_FILE), SWEEP_MANIFEST);
+  const request = readEarlierResult(folder)?.request;
+  const run = request && readJson(verifiedResultFilePath(folder, RUN_MANIFEST_FILE), SWEEP_MANIFEST);
   if (request === undefined || run?.designs === undefined)
     throw new UsageError(
-      `${folder} does not list the designs of a sweep, as those before 0.7.0 do not; repeat the sweep, for example with quorate resume ${shellWord(folder)}`,
+      `${folder} does not list the designs of a sweep, as those before 0.7.0 do not; repeat the sweep, for example with quorate resume ${quoteForShell(folder)}`,
     );
   const design = run.designs[number ?? -1];
   if (number === undefined || design === undefined)
@@ -66,10 +66,10 @@ export function replaySourceOfDesign(
     stored.variant,
   );
   const model = compileAtMedians(resolved);
-  const names = shortNames(Object.keys(design.changes));
+  const names = shortestDistinctPathNames(Object.keys(design.changes));
   const values = [
-    ...(request.scenarios.length > 1 ? [`${SCENARIO_PARAMETER}=${stored.name}`] : []),
-    ...Object.values(design.changes).map((value, i) => `${names[i]}=${rawText(value)}`),
+    ...(request.scenarios.length > 1 ? [`${SCENARIO_PARAMETER_NAME}=${stored.name}`] : []),
+    ...Object.values(design.changes).map((value, i) => `${names[i]}=${yamlValueText(value)}`),
   ];
   return {
     scenario: describeScenarioForRun(resolved, model, stored.file),

@@ -1,13 +1,13 @@
 /** Checks that a replayed replication matches the results that its run stored. */
 import { join } from "node:path";
 import { NONE } from "../../kernel/none.ts";
-import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { readStoredRowBatches } from "../../metrics/accumulators/stored-rows.ts";
 import type { ReplayedOutage } from "../../runner/replay/replay.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { engineMismatchNotice } from "../../storage/provenance.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 
 /**
@@ -23,8 +23,8 @@ export async function matchesStoredOutages(
   if (replication >= run.finished || !entryExists(join(run.folder, OUTAGES.file))) return undefined;
   const replayed = new Set(outages.map(({ service, start, duration }) => `${service} ${start} ${duration}`));
   let stored = 0;
-  for await (const { to, batches } of storedRows(run, [OUTAGES])) {
-    const { rows, columns } = rowsOf(batches, OUTAGES);
+  for await (const { to, batches } of readStoredRowBatches(run, [OUTAGES])) {
+    const { rows, columns } = taskRowsForTable(batches, OUTAGES);
     for (let row = 0; row < rows; row++) {
       if (columns.replication[row] !== replication || columns.branch[row] !== (branch?.number ?? NONE))
         continue;

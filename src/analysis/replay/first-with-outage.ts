@@ -1,6 +1,6 @@
 /** Finds a replication with an outage to display, since most simulated years of a reliable site have none. */
 import type { Model } from "../../model/model.ts";
-import { beginSampledPath } from "../../runner/replay/sample-path.ts";
+import { startSamplePathSimulation } from "../../runner/replay/sample-path.ts";
 
 /**
  * The limits that keep the search for a replication with an outage to a second or two. The search is skipped
@@ -19,7 +19,7 @@ export function firstReplicationWithOutage(model: Model, seed: string): number |
   if (model.hosts.length > SEARCH_LIMITS.hosts) return undefined;
   let events = 0;
   for (let replication = 0; replication < SEARCH_LIMITS.replications; replication++) {
-    const simulation = beginSampledPath(model, { seed, replication }, {});
+    const simulation = startSamplePathSimulation(model, { seed, replication }, {});
     for (let slice = 1; slice <= SLICES; slice++) {
       events += simulation.advance(model.horizon * (slice / SLICES));
       if (

@@ -2,17 +2,21 @@
 import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { eventFilter, partNameWithoutCluster, partsNamed } from "../../runner/replay/filter.ts";
 import {
-  eventsOf,
+  componentNamesMatching,
+  componentNameWithoutCluster,
+  eventFilter,
+} from "../../runner/replay/filter.ts";
+import {
   type ReplayedEvent,
   type ReplayedIncident,
   type ReplayedOutage,
   type ReplayOverview,
+  replayEvents,
 } from "../../runner/replay/replay.ts";
-import { pathEndTime, type SamplePath } from "../../runner/replay/sample-path.ts";
-import { formatDayTime } from "../../text/format/day-time.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { type SamplePath, samplePathEndTime } from "../../runner/replay/sample-path.ts";
+import { formatSimTimeToTenthSecond } from "../../text/format/day-time.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { mostSimilarName, spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
 
@@ -63,7 +67,7 @@ export interface ReplaySelection {
   readonly cutAt: number | undefined;
 }
 
-export interface IncidentLimits {
+export interface IncidentDisplayLimits {
   /**
    * The maximum number of incidents that a replay shows by default. The incidents that caused the longest
    * outages are chosen first.
@@ -78,8 +82,8 @@ export interface IncidentLimits {
 
 /** The maximum number of events to collect. Half a million events take about 100 MB. */
 export const EVENTS_MAX = 500_000;
-export const TEXT_INCIDENT_LIMITS: IncidentLimits = { incidents: 5, contributing: 4 };
-export const JSON_INCIDENT_LIMITS: IncidentLimits = { incidents: Infinity, contributing: Infinity };
+export const TEXT_INCIDENT_LIMITS: IncidentDisplayLimits = { incidents: 5, contributing: 4 };
+export const JSON_INCIDENT_LIMITS: IncidentDisplayLimits = { incidents: Infinity, contributing: Infinity };
 
 /**
  * The resolution of the times in a query, in seconds. Events are collected for this much longer, to allow for
@@ -96,15 +100,17 @@ export function selectForReplay(
   samplePath: SamplePath,
   overview: ReplayOverview,
   requested: ReplayQuery,
-  limits: IncidentLimits,
+  limits: IncidentDisplayLimits,
 ): ReplaySelection {
   const query = withinBranch(requested, samplePath);
-  const end = pathEndTime(model, samplePath);
+  const end = samplePathEndTime(model, samplePath);
   const { from = 0, to = end } = query;
   const parts = query.part === undefined ? undefined : matchingParts(model, query.part);
   checkIncident(overview, query);
   if (from > end)
-    throw new UsageError(`the timeline ends at ${formatDayTime(end)}; specify an earlier time with --from`);
+    throw new UsageError(
+      `the timeline ends at ${formatSimTimeToTenthSecond(end)}; specify an earlier time with --from`,
+    );
   const outages = matchingOutages(model, overview, query);
   const { incidents: matching, omittedIncidents = 0 } = matchingIncidents(outages, query, limits);
   const isDefault = matching !== undefined && query.incident === undefined && query.service === undefined;
@@ -120,7 +126,7 @@ export function selectForReplay(
   const lastDelay = delays.reduce((last, delay) => Math.max(last, delay.to), 0);
   const until =
     incidents === undefined ? to : Math.min(to, Math.max(lastDelay, lastEventTime(incidents, overview)));
-  const { events, cutAt } = eventsOf(model, samplePath, filter, until + TIME_RESOLUTION, EVENTS_MAX);
+  const { events, cutAt } = replayEvents(model, samplePath, filter, until + TIME_RESOLUTION, EVENTS_MAX);
   const byIncident = groupByIncident(events, overview);
   return { query, samplePath, overview, outages, events, byIncident, omittedIncidents, omittedDelays, cutAt };
 }
@@ -138,11 +144,11 @@ function lastEventTime(numbers: ReadonlySet<number>, { incidents }: ReplayOvervi
 }
 
 function matchingParts(model: Model, name: string): string[] {
-  const parts = partsNamed(model, name);
+  const parts = componentNamesMatching(model, name);
   if (parts.length > 0) return parts;
   const { parts: fullNames } = timelineDictionaries(model);
   const groups = [...new Set(fullNames.map((part) => part.replace(/-\d+$/, "")))];
-  const near = mostSimilarName(name, [...fullNames, ...fullNames.map(partNameWithoutCluster)]);
+  const near = mostSimilarName(name, [...fullNames, ...fullNames.map(componentNameWithoutCluster)]);
   const hint =
     near === undefined ? spellingSuggestionText(name, groups) : `did you mean ${JSON.stringify(near)}?`;
   throw new UsageError(`there is no component ${JSON.stringify(name)}; ${hint}`);
@@ -182,11 +188,11 @@ function matchingOutages(model: Model, { outages }: ReplayOverview, query: Repla
 function matchingIncidents(
   outages: readonly ReplayedOutage[],
   { incident, part, service, all }: ReplayQuery,
-  limits: IncidentLimits,
+  limits: IncidentDisplayLimits,
 ): { readonly incidents?: ReadonlySet<number>; readonly omittedIncidents?: number } {
   if (incident !== undefined) return { incidents: new Set([incident]) };
   if (service === undefined && (part !== undefined || all)) return {};
-  const longestFirst = grouped(
+  const longestFirst = groupByKey(
     outages.toSorted((a, b) => b.duration - a.duration),
     (outage) => outage.incident ?? NONE,
   );
@@ -203,7 +209,7 @@ function groupByIncident(
   { incidents }: ReplayOverview,
 ): IncidentEvents[] {
   const startOf = ({ incident, events }: IncidentEvents): number => incident?.start ?? events[0].time;
-  return grouped(selected, ({ incident }) => incident)
+  return groupByKey(selected, ({ incident }) => incident)
     .map(([number, events]) => ({ incident: number === undefined ? undefined : incidents[number], events }))
     .sort((a, b) => startOf(a) - startOf(b));
 }

@@ -9,7 +9,7 @@ import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
 import { describeScenarioForRun, type RunScenario } from "../../runner/stored/scenario.ts";
 import { readStoredRun, type StoredRun } from "../../runner/stored/stored-run.ts";
 import { compile } from "../../scenario/index.ts";
-import { scenarioText } from "../../scenario/input-files.ts";
+import { readScenarioText } from "../../scenario/input-files.ts";
 import { parseVariant } from "../../scenario/load/single-variant.ts";
 import { safeFileName } from "../../storage/file-name.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
@@ -42,7 +42,7 @@ const DEFAULT_SEED = "1";
  * files and comparison folders. Throws a ScenarioError or ResultsError for unreadable or invalid input, and a
  * UsageError if `seed` or `variant` conflicts with a stored run.
  */
-export function replaySource(path: string, seed: string | undefined, variant?: string): ReplaySource {
+export function readReplaySource(path: string, seed: string | undefined, variant?: string): ReplaySource {
   if (!isFolder(path)) return fromFile(path, seed ?? DEFAULT_SEED, variant);
   if (variant === undefined) return fromRun(path, seed);
   const ofComparison = join(path, safeFileName(variant));
@@ -58,7 +58,7 @@ function isFolder(path: string): boolean {
 }
 
 function fromFile(file: string, seed: string, variant: string | undefined): ReplaySource {
-  const text = scenarioText(file);
+  const text = readScenarioText(file);
   const resolved = parseVariant(text, file, variant);
   const model = compile(resolved);
   const replications = model.legacy?.replications ?? DEFAULT_REPLICATION_COUNT;

@@ -2,7 +2,7 @@
 
 import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { Model } from "../../model/model.ts";
-import { overviewOf, type ReplayOverview } from "../../runner/replay/replay.ts";
+import { type ReplayOverview, simulateReplayOverview } from "../../runner/replay/replay.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { TableWriter } from "../../storage/table-writer.ts";
@@ -28,7 +28,7 @@ export function writeTimeline(
     warm_up_s: String(model.warmUp),
   });
   try {
-    const overview = overviewOf(model, samplePath, (batch) => writer.append(batch));
+    const overview = simulateReplayOverview(model, samplePath, (batch) => writer.append(batch));
     writer.close();
     return overview;
   } catch (error) {

@@ -4,17 +4,23 @@
  */
 
 import type { InstanceGroup } from "../../model/instances.ts";
-import { groupsOf } from "../../scenario/compile/groups.ts";
+import { instanceGroupsOf } from "../../scenario/compile/groups.ts";
 import { valueAt } from "../../scenario/paths.ts";
-import type { ExportedTotal, ExportedTotalKind } from "../../scenario/schema/exported.ts";
+import type { ExportedVmKind, ExportedVmTotal } from "../../scenario/schema/exported.ts";
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { type ClusterToSize, clusterIn, clustersToSize, type HostDesign, isGrowthGroup } from "./design.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import {
+  type ClusterToSize,
+  clustersToSize,
+  findClusterInModel,
+  type HostCountDesign,
+  isGrowthGroup,
+} from "./design.ts";
 import { countVmsWithUnknownDisk } from "./input-checks.ts";
 import { witnessCounts } from "./machines.ts";
 import { RECONCILED_AMOUNTS, RECONCILIATION_ROW_KINDS, type ReconciliationRow } from "./sizing.ts";
-import { groupsOfVms, totalsNeedingCapacity, UNSIMULATED_VM_KINDS, vcpuCounter } from "./usage.ts";
+import { groupsOfVms, UNSIMULATED_VM_KINDS, vcpuCounter, vmTotalsNeedingCapacity } from "./usage.ts";
 
 type Amounts = Record<(typeof RECONCILED_AMOUNTS)[number], number>;
 type Entry = readonly [
@@ -28,7 +34,7 @@ type Entry = readonly [
  * The categories of VMs in the exports. They do not overlap, and together they cover everything that was
  * exported.
  */
-const LISTED: readonly ExportedTotalKind[] = [
+const LISTED: readonly ExportedVmKind[] = [
   "running",
   "stopped",
   "templates",
@@ -50,7 +56,7 @@ function minus(amounts: Partial<Amounts>, ...others: Partial<Amounts>[]): Amount
   return sumOf([amounts, sumOf(others, -1)]);
 }
 
-function amountsOf({ count, cpu, memory, disk }: ExportedTotal = {}): Amounts {
+function amountsOf({ count, cpu, memory, disk }: ExportedVmTotal = {}): Amounts {
   return sumOf([{ vms: count, vcpus: cpu, memory_bytes: memory, data_bytes: disk }]);
 }
 
@@ -59,8 +65,8 @@ function amountsOf({ count, cpu, memory, disk }: ExportedTotal = {}): Amounts {
  * and added rows add up to the design's total.
  */
 export function reconciliationRows(
-  today: HostDesign,
-  design: HostDesign,
+  today: HostCountDesign,
+  design: HostCountDesign,
   clusters: readonly ClusterToSize[],
 ): ReconciliationRow[] {
   const current = clustersToSize(today);
@@ -95,7 +101,7 @@ export function reconciliationRows(
   ]);
   // Matching entries from several clusters are summed into one row. A row that contains nothing but a
   // rounding error in its byte counts is dropped.
-  return grouped(entries, ([fate, item, reason]) => fate + item + reason)
+  return groupByKey(entries, ([fate, item, reason]) => fate + item + reason)
     .map(([, same]) => {
       const [[fate, item, reason]] = same;
       const sum = sumOf(same.map(([, , , amounts]) => amounts));
@@ -110,10 +116,10 @@ export function reconciliationRows(
 }
 
 /** Returns the number of hosts of each cluster by name, including its witnesses. */
-function hostCountsOf({ model }: HostDesign, clusters: readonly ClusterToSize[]): Map<string, number> {
+function hostCountsOf({ model }: HostCountDesign, clusters: readonly ClusterToSize[]): Map<string, number> {
   const witnesses = witnessCounts(model, clusters);
   return new Map(
-    clusters.map((sized, i) => [sized.name, witnesses[i] + clusterIn(model, sized).hosts.length]),
+    clusters.map((sized, i) => [sized.name, witnesses[i] + findClusterInModel(model, sized).hosts.length]),
   );
 }
 
@@ -139,23 +145,23 @@ function hostEntries({ standby }: ClusterToSize, before: number, after: number):
  * has the total of the management VMs that the platform adds.
  */
 function vmsIn(
-  { resolved: { scenario, written }, model }: HostDesign,
+  { resolved: { scenario, written }, model }: HostCountDesign,
   sized: ClusterToSize,
 ): { listed: Map<string, Amounts>; builtIn: Amounts } {
   const vcpusOf = vcpuCounter(model, sized);
-  const keys = groupsOf(scenario, sized.name).filter(
+  const keys = instanceGroupsOf(scenario, sized.name).filter(
     ({ key }) => valueAt(written, ["clusters", sized.name, "instances", key]) === undefined,
   );
   const isBuiltIn = (group: InstanceGroup): boolean =>
     keys.some(({ name }) => group.name === `${sized.name}/${name}`);
   const amountsOfOneEach = (groups: readonly InstanceGroup[]): Amounts =>
     sumOf(groups.map((group) => amountsOf({ ...group, count: 1, cpu: vcpusOf(group) })));
-  const vms = groupsOfVms(model, clusterIn(model, sized).instances).filter(
+  const vms = groupsOfVms(model, findClusterInModel(model, sized).instances).filter(
     (group) => !isGrowthGroup(sized, group),
   );
   return {
     listed: new Map(
-      grouped(
+      groupByKey(
         vms.filter((group) => !isBuiltIn(group)),
         ({ name }) => name,
       ).map(([name, same]) => [name, amountsOfOneEach(same)]),
@@ -169,9 +175,9 @@ function vmsIn(
  * design no longer has it.
  */
 function vmEntries(
-  today: HostDesign,
+  today: HostCountDesign,
   old: ClusterToSize,
-  design: HostDesign,
+  design: HostCountDesign,
   sized: ClusterToSize | undefined,
 ): Entry[] {
   const exported = today.resolved.scenario.exported?.[old.name];
@@ -179,8 +185,8 @@ function vmEntries(
   const { listed: after, builtIn } = sized
     ? vmsIn(design, sized)
     : { listed: new Map<string, Amounts>(), builtIn: {} };
-  const kept = (...kinds: ExportedTotalKind[]): ExportedTotal[] =>
-    sized ? totalsNeedingCapacity(design, sized, kinds) : [];
+  const kept = (...kinds: ExportedVmKind[]): ExportedVmTotal[] =>
+    sized ? vmTotalsNeedingCapacity(design, sized, kinds) : [];
   const [assumedBefore, assumed] = [
     countVmsWithUnknownDisk(today, old),
     sized ? countVmsWithUnknownDisk(design, sized) : 0,
@@ -251,11 +257,11 @@ function vmEntries(
  * templates.
  */
 function idleEntries(
-  exported: Partial<Record<ExportedTotalKind, ExportedTotal>> | undefined,
-  isKept: (kind: ExportedTotalKind) => boolean,
+  exported: Partial<Record<ExportedVmKind, ExportedVmTotal>> | undefined,
+  isKept: (kind: ExportedVmKind) => boolean,
 ): Entry[] {
   const idle = (
-    kind: ExportedTotalKind,
+    kind: ExportedVmKind,
     item: string,
     carried: readonly (keyof Amounts)[],
     reason: string,

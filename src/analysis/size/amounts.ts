@@ -1,14 +1,14 @@
 /** Formats and rounds the numbers and byte sizes that `quorate size` reports. */
 
 /** Formats a number with three significant digits, or as a whole number from 100 upward. */
-export function amountText(amount: number): string {
+export function threeDigitNumberText(amount: number): string {
   return (Math.abs(amount) >= 100 ? Math.round(amount) : Number(amount.toPrecision(3))).toLocaleString(
     "en-US",
   );
 }
 
 export function gibText(bytes: number): string {
-  return `${amountText(bytes / 2 ** 30)} GiB`;
+  return `${threeDigitNumberText(bytes / 2 ** 30)} GiB`;
 }
 
 /** Rounds a required size up to the three digits that are printed, so that ordering that size suffices. */

@@ -5,9 +5,9 @@ import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { TargetServices } from "../designs/targets.ts";
-import { type HostDesign, isVcenter } from "./design.ts";
+import { type HostCountDesign, isVcenter } from "./design.ts";
 import { hostDesignWithChanges } from "./family.ts";
 
 const PREFIX = "vm_of_size_";
@@ -29,7 +29,7 @@ function isOrdinaryVm(model: Model, group: InstanceGroup): boolean {
 function sampleOf(model: Model): { vm: number; weight: number }[] {
   const { instances, groups } = model;
   const vms = [...instances.keys()].filter((vm) => isOrdinaryVm(model, groups[instances[vm].group]));
-  const strata = grouped(vms, (vm) => {
+  const strata = groupByKey(vms, (vm) => {
     const { cluster, recovery, storage, store, migratable } = groups[instances[vm].group];
     return String([cluster, recovery?.by, storage, store, migratable]);
   });
@@ -46,7 +46,7 @@ function sampleOf(model: Model): { vm: number; weight: number }[] {
  * Adds a service for each sampled VM, to measure its downtime. Returns `design` unchanged if it has SLOs,
  * because the services with SLOs are compared instead, or if it would exceed the limit on services.
  */
-export function withSampledVms(design: HostDesign): HostDesign {
+export function withServicesForSampledVms(design: HostCountDesign): HostCountDesign {
   const { model } = design;
   if (model.services.some(hasObjective)) return design;
   const services = sampleOf(model).map(({ vm }, i) => [
@@ -63,7 +63,7 @@ export type WeightedServices = Pick<TargetServices, "services" | "weights">;
  * Returns the services of the sampled VMs, with weights such that the weighted sum of their downtimes is the
  * downtime of an average VM. With `cluster`, returns only the services of that cluster's VMs.
  */
-export function averageVmServices(model: Model, cluster?: string): WeightedServices {
+export function weightedServicesOfSampledVms(model: Model, cluster?: string): WeightedServices {
   const clusterOf = (vm: number): string =>
     model.clusters[model.groups[model.instances[vm].group].cluster].name;
   const chosen = sampleOf(model)

@@ -1,37 +1,37 @@
 /** Converts a design and its evaluation to plain data, and to the rows of sizes.arrow. */
 
-import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { SIZES } from "../../tables/schemas/sizes.ts";
-import type { Evaluation } from "../designs/evaluation.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import {
-  dominantCauses,
-  downtimeOf,
   isRobustlyBetter,
   largestCauses,
+  largestCausesOfSloOverruns,
   type StoredEstimate,
+  summedDowntimeEstimate,
 } from "../designs/figures.ts";
-import { isOverBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
-import { averageVmServices } from "./average-vm.ts";
-import { comparedDowntime, differenceOf } from "./differences.ts";
+import { isOverErrorBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
+import { weightedServicesOfSampledVms } from "./average-vm.ts";
+import { comparedDowntime, subtractEstimates } from "./differences.ts";
 import { describeHardware, type HardwareDescriptionContext } from "./hardware.ts";
-import { type MeasurementOptions, serviceIndexesIn } from "./measurement.ts";
+import { type PlatformEvaluatorOptions, serviceIndexesIn } from "./measurement.ts";
 import type { DesignWithLimitingChecks } from "./minimum.ts";
 import { limitingChecksText, type SizedDesign, type Sizing } from "./sizing.ts";
 
-export interface DesignDescriptionContext extends MeasurementOptions, HardwareDescriptionContext {
-  readonly today: Evaluation;
+export interface DesignDescriptionContext extends PlatformEvaluatorOptions, HardwareDescriptionContext {
+  readonly today: DesignEvaluation;
   /**
    * The evaluations of the designs that were described before this one, by platform. Each new design is
    * ranked against them.
    */
-  readonly earlier: ReadonlyMap<string, Evaluation>;
+  readonly earlier: ReadonlyMap<string, DesignEvaluation>;
 }
 
 export function describeSizedDesign(
   platform: string,
   found: DesignWithLimitingChecks,
-  evaluation: Evaluation,
+  evaluation: DesignEvaluation,
   basis: DesignDescriptionContext,
 ): SizedDesign {
   const { confidence, today } = basis;
@@ -41,9 +41,15 @@ export function describeSizedDesign(
   const sloStatuses = sloStatusesOf(evaluation, confidence);
   const [downtime, now] = [evaluation, today].map(
     (each) =>
-      downtimeOf(each, { services: serviceIndexesIn(each, basis.services) }, confidence) as StoredEstimate,
+      summedDowntimeEstimate(
+        each,
+        { services: serviceIndexesIn(each, basis.services) },
+        confidence,
+      ) as StoredEstimate,
   );
-  const hasAverage = [evaluation, today].every(({ model }) => averageVmServices(model).services.length > 0);
+  const hasAverage = [evaluation, today].every(
+    ({ model }) => weightedServicesOfSampledVms(model).services.length > 0,
+  );
   return {
     platform,
     ...describeHardware(found, basis),
@@ -51,7 +57,7 @@ export function describeSizedDesign(
       ? comparedDowntime(
           [evaluation, today],
           confidence,
-          ({ model }, cluster) => averageVmServices(model, cluster),
+          ({ model }, cluster) => weightedServicesOfSampledVms(model, cluster),
           today.model.clusters.map(({ name }) => name),
         )
       : null,
@@ -63,14 +69,14 @@ export function describeSizedDesign(
       })),
     })),
     downtime_s_per_year: downtime,
-    change_s_per_year: evaluation === today ? null : differenceOf(downtime, now),
+    change_s_per_year: evaluation === today ? null : subtractEstimates(downtime, now),
     verdict: sloStatuses.length === 0 ? null : worstVerdict(sloStatuses),
     ...(sloStatuses.some(({ verdict, isInDoubt }) => isInDoubt && verdict !== "undecided") && {
       verdict_reversible: true as const,
     }),
     order: orderOf(evaluation, downtime, basis),
-    dominant: sloStatuses.some(isOverBudget)
-      ? dominantCauses(evaluation, confidence)
+    dominant: sloStatuses.some(isOverErrorBudget)
+      ? largestCausesOfSloOverruns(evaluation, confidence)
       : largestCauses(evaluation, services.slice(0, 1)),
     replications: evaluation.replications,
   };
@@ -81,16 +87,16 @@ export function describeSizedDesign(
  * whether the ranking holds over the plausible range of the assumed inputs.
  */
 function orderOf(
-  evaluation: Evaluation,
+  evaluation: DesignEvaluation,
   downtime: StoredEstimate,
   { earlier, services, confidence }: DesignDescriptionContext,
 ): SizedDesign["order"] {
   return [...earlier].flatMap(([than, other]) => {
-    const { estimate, lower, upper } = differenceOf(
+    const { estimate, lower, upper } = subtractEstimates(
       downtime,
-      downtimeOf(other, { services: serviceIndexesIn(other, services) }, confidence)!,
+      summedDowntimeEstimate(other, { services: serviceIndexesIn(other, services) }, confidence)!,
     );
-    if (!(Number(lower) > 0 || Number(upper) < 0) || Math.abs(estimate) < DOWNTIME_FLOOR) return [];
+    if (!(Number(lower) > 0 || Number(upper) < 0) || Math.abs(estimate) < ANNUAL_DOWNTIME_FLOOR) return [];
     const [better, worse] = (estimate < 0 ? [evaluation, other] : [other, evaluation]).map((each) =>
       each.accumulator.responseOf(serviceIndexesIn(each, services)),
     );
@@ -99,7 +105,7 @@ function orderOf(
   });
 }
 
-export function sizeRows({
+export function sizesTableRows({
   today,
   designs,
 }: Pick<Sizing, "today" | "designs">): Record<(typeof SIZES)["columns"][number]["name"], CellValue>[] {

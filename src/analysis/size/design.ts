@@ -5,18 +5,18 @@
 
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { NONE } from "../../kernel/none.ts";
-import { partOfSide } from "../../model/arbitration.ts";
+import { componentOfStorageSide } from "../../model/arbitration.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { hostsForInstances } from "../../model/structure/host-roles.ts";
-import { countOf } from "../../scenario/compile/counts.ts";
+import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
+import { declaredItemCount } from "../../scenario/compile/counts.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { asMap, pathText, valueAt } from "../../scenario/paths.ts";
+import { asMap, formatKeyPath, valueAt } from "../../scenario/paths.ts";
 import type { HostGroupSpec } from "../../scenario/schema/hosts.ts";
 import type { Scenario } from "../../scenario/schema/scenario.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { type FailureToSurvive, listFailuresToSurvive } from "../../warnings/overload/design-failures.ts";
 
 /**
@@ -25,7 +25,7 @@ import { type FailureToSurvive, listFailuresToSurvive } from "../../warnings/ove
  */
 export type HostCounts = Readonly<Record<string, number>>;
 
-export interface HostDesign {
+export interface HostCountDesign {
   readonly resolved: ResolvedScenario;
   readonly model: Model;
   readonly counts: HostCounts;
@@ -84,7 +84,7 @@ export interface ClusterToSize {
  * Returns the clusters to size. These are the clusters of physical hosts that either run VMs or stand by to
  * take them over.
  */
-export function clustersToSize({ resolved: { scenario, written }, model }: HostDesign): ClusterToSize[] {
+export function clustersToSize({ resolved: { scenario, written }, model }: HostCountDesign): ClusterToSize[] {
   return model.clusters.flatMap((cluster) => {
     const { name, platform, hosts, instances } = cluster;
     const isPhysical = hosts.every((host) => model.hosts[host].nestedIn === undefined);
@@ -96,11 +96,11 @@ export function clustersToSize({ resolved: { scenario, written }, model }: HostD
     const open = new Set(vmHostsOf(model, cluster));
     const groups = hostGroupsOf(scenario, cluster)
       .filter(({ members }) => members.some((host) => open.has(host)))
-      .map((group) => ({ ...group, path: pathText(["clusters", name, "hosts", group.key, "count"]) }));
+      .map((group) => ({ ...group, path: formatKeyPath(["clusters", name, "hosts", group.key, "count"]) }));
     const pins = model.rules.filter(({ kind, must }) => kind === "pin" && must);
     const locations = locationLossesToSurvive(model, cluster);
     const traitsOf = ({ spec, members }: (typeof groups)[number]): HostGroupTraits => ({
-      size: hostSizeProduct(spec),
+      size: coresTimesMemory(spec),
       pins: String(pins.map(({ allowed }) => members.some((host) => allowed[host] === 1))),
       places: String(locations.map((lost) => members.some((host) => lost.hosts.has(host)))),
     });
@@ -142,16 +142,16 @@ function failuresToSurvive({ hosts, admission }: Cluster): number {
 }
 
 /** Returns the product of a host's cores and memory, by which host groups are ranked. */
-export function hostSizeProduct({ cpu = 0, memory = 0 }: HostGroupSpec): number {
+export function coresTimesMemory({ cpu = 0, memory = 0 }: HostGroupSpec): number {
   return cpu * memory;
 }
 
-export function clusterIndexIn({ clusters }: Model, { name }: ClusterToSize): number {
+export function clusterIndexInModel({ clusters }: Model, { name }: ClusterToSize): number {
   return clusters.findIndex((cluster) => cluster.name === name);
 }
 
-export function clusterIn(model: Model, sized: ClusterToSize): Cluster {
-  return model.clusters[clusterIndexIn(model, sized)];
+export function findClusterInModel(model: Model, sized: ClusterToSize): Cluster {
+  return model.clusters[clusterIndexInModel(model, sized)];
 }
 
 /**
@@ -159,7 +159,7 @@ export function clusterIn(model: Model, sized: ClusterToSize): Cluster {
  * out, because a cluster without VMs has no placement rules that would exclude them.
  */
 export function vmHostsOf(model: Model, cluster: Cluster): number[] {
-  return hostsForInstances(model, cluster).filter(
+  return hostsAllowedByAffinity(model, cluster).filter(
     (host) => !(model.hosts[host].disk === 0 && cluster.controllers?.includes(host)),
   );
 }
@@ -176,7 +176,7 @@ export function hostGroupsOf(
   return Object.entries(scenario.clusters[name].hosts).map(([key, spec]) => ({
     key,
     spec,
-    members: left.splice(0, countOf(scenario, spec)),
+    members: left.splice(0, declaredItemCount(scenario, spec)),
   }));
 }
 
@@ -193,7 +193,7 @@ export function locationLossesToSurvive(model: Model, cluster: Cluster): Failure
         ? (store.arbitration?.sides ?? [])
         : [],
     )
-    .filter((side) => partOfSide(side).kind === "domain")
+    .filter((side) => componentOfStorageSide(side).kind === "domain")
     .map(
       ({ place: index, hosts }): FailureToSurvive => ({
         basis: "domain",
@@ -204,7 +204,7 @@ export function locationLossesToSurvive(model: Model, cluster: Cluster): Failure
       }),
     );
   const spread = listFailuresToSurvive(model, needed, unplaced).filter(({ basis }) => basis === "domain");
-  return grouped([...spread, ...sides], ({ name }) => name).map(([, [first]]) => first);
+  return groupByKey([...spread, ...sides], ({ name }) => name).map(([, [first]]) => first);
 }
 
 /**

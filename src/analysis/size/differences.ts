@@ -1,10 +1,10 @@
 /** Compares the downtime of a design with today's, and finds the main cause of a change. */
-import { shareOfTime } from "../../metrics/definitions/estimators.ts";
+import { estimateShareOfTime } from "../../metrics/definitions/estimators.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { YEAR } from "../../text/units.ts";
-import type { Evaluation } from "../designs/evaluation.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import { type StoredEstimate, toStoredEstimate } from "../designs/figures.ts";
 import type { WeightedServices } from "./average-vm.ts";
 import { type ComparedDowntime, isSignificantDowntimeChange } from "./sizing.ts";
@@ -13,7 +13,7 @@ import { type ComparedDowntime, isSignificantDowntimeChange } from "./sizing.ts"
  * Returns `a` minus `b`. The estimates count as independent, because each platform has its own sampling plan
  * and run length.
  */
-export function differenceOf(a: StoredEstimate, b: StoredEstimate): StoredEstimate {
+export function subtractEstimates(a: StoredEstimate, b: StoredEstimate): StoredEstimate {
   const estimate = a.estimate - b.estimate;
   const margin = (own: number | null, other: number | null): number =>
     Math.sqrt(((own ?? Infinity) - a.estimate) ** 2 + ((other ?? Infinity) - b.estimate) ** 2);
@@ -30,18 +30,21 @@ export function differenceOf(a: StoredEstimate, b: StoredEstimate): StoredEstima
  * services.
  */
 export function comparedDowntime(
-  [evaluation, today]: readonly Evaluation[],
+  [evaluation, today]: readonly DesignEvaluation[],
   confidence: number,
-  servicesOf: (evaluation: Evaluation, cluster?: string) => WeightedServices,
+  servicesOf: (evaluation: DesignEvaluation, cluster?: string) => WeightedServices,
   clusters: readonly (string | undefined)[] = [undefined],
 ): ComparedDowntime {
   const [after, before] = [evaluation, today].map((each) => {
     const shares = each.downtimes(servicesOf(each)).map((seconds) => seconds / YEAR);
     return toStoredEstimate(
-      scaleInterval(shareOfTime(shares, { confidence, uncertainty: each.accumulator.uncertainty }), YEAR),
+      scaleInterval(
+        estimateShareOfTime(shares, { confidence, uncertainty: each.accumulator.uncertainty }),
+        YEAR,
+      ),
     );
   });
-  const change = evaluation === today ? null : differenceOf(after, before);
+  const change = evaluation === today ? null : subtractEstimates(after, before);
   const figures = { downtime_s_per_year: after, change_s_per_year: change };
   if (change === null || !isSignificantDowntimeChange(change)) return { ...figures, main_cause: null };
   const changes = clusters.flatMap((cluster) => {
@@ -64,7 +67,7 @@ const BATCHES = 12;
  * means.
  */
 function yearlyCauses(
-  evaluation: Evaluation,
+  evaluation: DesignEvaluation,
   services: WeightedServices,
 ): Map<string, { mean: number; variance: number }> {
   const ends = Array.from({ length: BATCHES + 1 }, (_, i) =>

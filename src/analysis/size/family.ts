@@ -5,36 +5,36 @@
 
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { compile } from "../../scenario/compile/compile.ts";
-import { countOf } from "../../scenario/compile/counts.ts";
+import { declaredItemCount } from "../../scenario/compile/counts.ts";
 import { type ResolvedScenario, readWithOverrides } from "../../scenario/load/load.ts";
 import { applyOverrides } from "../../scenario/load/overrides.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { mapValues, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, mapValues, parseKeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { HostGroupSpec } from "../../scenario/schema/hosts.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { amountText, gibText } from "./amounts.ts";
+import { gibText, threeDigitNumberText } from "./amounts.ts";
 import {
   type ClusterToSize,
   clustersToSize,
+  coresTimesMemory,
+  type HostCountDesign,
   type HostCounts,
-  type HostDesign,
-  hostSizeProduct,
 } from "./design.ts";
 import { plannedGrowthOf } from "./growth.ts";
-import { coarsestLocationSplit, qdevicePatch, spreadVotersPatch, storagePatch } from "./layout.ts";
-import { removeHostLimitsPatch } from "./limited-groups.ts";
-import type { FailedCheck } from "./sizing.ts";
-import { allowedVcpusPerThread, cpuOvercommitPatch, defaultVcpuRatio } from "./vcpu-ratio.ts";
+import { coarsestLocationSplit, qdevicePatch, spreadVotersPatch, storageLayoutPatch } from "./layout.ts";
+import { liftHostRestrictionsPatch } from "./limited-groups.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
+import { allowedVcpusPerThread, cpuOvercommitPatch, defaultVcpusPerThreadLimit } from "./vcpu-ratio.ts";
 
 /** The size of the hosts to buy, in the syntax of a scenario. An absent field keeps today's value. */
-export interface TargetHost {
+export interface HostSizeToBuy {
   readonly cpu?: number;
   readonly memory?: string;
   readonly disk?: string;
 }
 
-export interface DesignInputs {
-  readonly host?: TargetHost;
+export interface DesignFamilyInputs {
+  readonly host?: HostSizeToBuy;
   /** The share by which the load grows, such as 0.2. */
   readonly growth?: number;
   /**
@@ -58,21 +58,21 @@ export class DesignFamily {
   readonly clusters: readonly ClusterToSize[];
   /** The keys of the services that still exist after the move to the platform. */
   readonly services: readonly string[];
-  readonly #today: HostDesign;
+  readonly #today: HostCountDesign;
   /** The scenario after the move to the platform, with the requested host size and storage applied. */
   readonly #target: ResolvedScenario;
   readonly #variant: RawMap;
   readonly #patch: RawMap;
-  readonly #known = new Map<string, HostDesign | ScenarioError>();
+  readonly #known = new Map<string, HostCountDesign | ScenarioError>();
 
   /**
    * `variant` holds the changes that move the scenario to the platform. Throws a ScenarioError if the
    * resulting scenario is invalid.
    */
   constructor(
-    today: HostDesign,
+    today: HostCountDesign,
     variant: RawMap,
-    { host = {}, growth = 0, headroom = 0, vcpuRatio, storage }: DesignInputs,
+    { host = {}, growth = 0, headroom = 0, vcpuRatio, storage }: DesignFamilyInputs,
   ) {
     this.#today = today;
     this.#variant = applyOverrides({}, variant);
@@ -97,12 +97,12 @@ export class DesignFamily {
       ...Object.keys(cluster.today).flatMap((path) =>
         sizes.map(([key, value]) => ({ [path.replace(/count$/, key)]: value })),
       ),
-      this.#stated(cluster, "storage") ? {} : storagePatch(today, moved, cluster, isOwn(cluster)),
-      removeHostLimitsPatch(moved, cluster.name),
+      this.#stated(cluster, "storage") ? {} : storageLayoutPatch(today, moved, cluster, isOwn(cluster)),
+      liftHostRestrictionsPatch(moved, cluster.name),
       // The key `stopped` is removed, because a sizing counts stopped VMs from the totals of the exports
       // instead.
       moved.scenario.clusters[cluster.name].stopped
-        ? { [pathText(["clusters", cluster.name, "stopped"])]: null }
+        ? { [formatKeyPath(["clusters", cluster.name, "stopped"])]: null }
         : {},
     ]);
     this.#patch = Object.assign({ ...variant }, ...hardware, variant);
@@ -115,7 +115,7 @@ export class DesignFamily {
       const ratio = isStated
         ? allowedVcpusPerThread(target, cluster)
         : (vcpuRatio ??
-          defaultVcpuRatio(today, current.find(({ name }) => name === cluster.name) ?? cluster));
+          defaultVcpusPerThreadLimit(today, current.find(({ name }) => name === cluster.name) ?? cluster));
       // The CPU overcommit is left unchanged if the variant states it, or if the scenario states it and the
       // platform stays the same.
       const isKept =
@@ -129,7 +129,7 @@ export class DesignFamily {
         ...cluster,
         traits: mapValues(cluster.today, (_, path) => ({
           ...cluster.traits[path],
-          size: hostSizeProduct(this.#groupAt(path)),
+          size: coresTimesMemory(this.#groupAt(path)),
         })),
         terms: {
           growth,
@@ -146,20 +146,20 @@ export class DesignFamily {
    * A failed check if the hosts are too small however many there are, or else undefined. A host is too small
    * if the platform's overhead uses it up or leaves too few cores for some VM.
    */
-  get tooSmall(): FailedCheck | undefined {
+  get tooSmall(): FailedSizingCheck | undefined {
     for (const { name, today } of this.clusters)
       for (const { cpu = 0, memory = 0, reserved } of Object.keys(today).map((path) => this.#groupAt(path))) {
         const { cpu: cores = 0, memory: bytes = 0 } = reserved ?? {};
         if (cores >= cpu || bytes >= memory)
           return {
             check: cores >= cpu ? "CPU" : "memory",
-            reason: `The platform and its storage need ${amountText(cores)} cores and ${gibText(bytes)} of each host, but hosts of ${name} have only ${cpu} cores and ${gibText(memory)}. Use larger ones with --host-cpu and --host-memory.`,
+            reason: `The platform and its storage need ${threeDigitNumberText(cores)} cores and ${gibText(bytes)} of each host, but hosts of ${name} have only ${cpu} cores and ${gibText(memory)}. Use larger ones with --host-cpu and --host-memory.`,
           };
       }
     return this.clusters.flatMap((cluster) => this.#tooWide(cluster) ?? []).at(0);
   }
 
-  #tooWide({ name, today }: ClusterToSize): FailedCheck | undefined {
+  #tooWide({ name, today }: ClusterToSize): FailedSizingCheck | undefined {
     const hosts = Object.keys(today).map((path) => this.#groupAt(path));
     const left = Math.max(...hosts.map(({ cpu = Infinity, reserved }) => cpu - (reserved?.cpu ?? 0)));
     const wide = Object.entries(this.#target.scenario.clusters[name].instances ?? {}).find(
@@ -168,7 +168,7 @@ export class DesignFamily {
     return (
       wide && {
         check: "CPU",
-        reason: `A VM of ${name}/${wide[0]} has ${wide[1].cpu} vCPUs, but the platform and its storage leave a host only ${amountText(left)} cores. Use larger hosts with --host-cpu.`,
+        reason: `A VM of ${name}/${wide[0]} has ${wide[1].cpu} vCPUs, but the platform and its storage leave a host only ${threeDigitNumberText(left)} cores. Use larger hosts with --host-cpu.`,
       }
     );
   }
@@ -177,14 +177,14 @@ export class DesignFamily {
    * If a design is invalid because a group of VMs has more memory than any host, returns a failed check that
    * names the real VM responsible.
    */
-  tooLarge({ problems }: ScenarioError): FailedCheck | undefined {
+  tooLarge({ problems }: ScenarioError): FailedSizingCheck | undefined {
     for (const { name, today } of this.clusters) {
       const { name: vm, memory = 0 } = this.#target.scenario.exported?.[name]?.largest ?? {};
       const hosts = Object.keys(today).map((path) => this.#groupAt(path));
       const left = Math.max(
         ...hosts.map(({ memory = Infinity, reserved }) => memory - (reserved?.memory ?? 0)),
       );
-      const instances = pathText(["clusters", name, "instances"]);
+      const instances = formatKeyPath(["clusters", name, "instances"]);
       const isRefused = problems.some(({ path }) => path.startsWith(instances) && path.endsWith(".memory"));
       if (isRefused && vm !== undefined && memory > left)
         return {
@@ -200,7 +200,9 @@ export class DesignFamily {
   hostsIn(counts: HostCounts, { today }: ClusterToSize): number {
     return sumBy(Object.keys(today), (path) => {
       const group = this.#groupAt(path);
-      return group.per ? countOf(this.#target.scenario, { ...group, count: counts[path] }) : counts[path];
+      return group.per
+        ? declaredItemCount(this.#target.scenario, { ...group, count: counts[path] })
+        : counts[path];
     });
   }
 
@@ -225,20 +227,20 @@ export class DesignFamily {
   }
 
   /** Returns the design with `counts`, or the reason why it is invalid. */
-  with(counts: HostCounts): HostDesign | ScenarioError {
+  with(counts: HostCounts): HostCountDesign | ScenarioError {
     const key = JSON.stringify(Object.entries(counts).sort());
     const known = this.#known.get(key) ?? this.#read(counts);
     this.#known.set(key, known);
     return known;
   }
 
-  #read(counts: HostCounts): HostDesign | ScenarioError {
+  #read(counts: HostCounts): HostCountDesign | ScenarioError {
     const patch: RawMap = { ...this.#patch, ...counts };
     for (const cluster of this.clusters) {
       const [hosts, controllers] = [this.hostsIn(counts, cluster), controllersPath(cluster)];
       if (hosts === 2) Object.assign(patch, qdevicePatch(this.#target, cluster));
-      // A count of 0 controllers requests a compact cluster. A cluster with more than `COMPACT_CLUSTER_LIMITS.most` hosts
-      // keeps its dedicated controllers anyway.
+      // A count of 0 controllers requests a compact cluster. A cluster with more than
+      // `COMPACT_CLUSTER_LIMITS.most` hosts keeps its dedicated controllers anyway.
       if (counts[controllers] !== 0) continue;
       if (hosts <= COMPACT_CLUSTER_LIMITS.most) patch[controllers] = null;
       else delete patch[controllers];
@@ -257,7 +259,7 @@ export class DesignFamily {
   }
 
   #groupAt(path: string): HostGroupSpec {
-    const [, cluster, , key] = parsePath(path);
+    const [, cluster, , key] = parseKeyPath(path);
     return this.#target.scenario.clusters[cluster].hosts[key];
   }
 
@@ -267,7 +269,7 @@ export class DesignFamily {
    */
   #keptIn({ scenario }: ResolvedScenario, cluster: ClusterToSize): ClusterToSize[] {
     const kept = Object.entries(cluster.today).filter(([path]) => {
-      const key = parsePath(path)[3];
+      const key = parseKeyPath(path)[3];
       return (
         scenario.clusters[cluster.name]?.hosts[key] &&
         (key !== "controllers" || Object.keys(cluster.today).length === 1)
@@ -280,7 +282,7 @@ export class DesignFamily {
 }
 
 function controllersPath({ name }: ClusterToSize): string {
-  return pathText(["clusters", name, "hosts", "controllers"]);
+  return formatKeyPath(["clusters", name, "hosts", "controllers"]);
 }
 
 /**
@@ -288,9 +290,9 @@ function controllersPath({ name }: ClusterToSize): string {
  * invalid.
  */
 export function hostDesignWithChanges(
-  { resolved: { asWritten, overrides }, counts }: HostDesign,
+  { resolved: { asWritten, overrides }, counts }: HostCountDesign,
   changes: RawMap,
-): HostDesign | ScenarioError {
+): HostCountDesign | ScenarioError {
   try {
     const resolved = readWithOverrides(asWritten, { ...overrides, ...changes });
     return { resolved, model: compile(resolved), counts };

@@ -1,7 +1,7 @@
 /** Adds VMs to a cluster to represent the planned growth of its load. */
-import { groupsOf } from "../../scenario/compile/groups.ts";
+import { instanceGroupsOf } from "../../scenario/compile/groups.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { InstanceGroupSpec } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 
@@ -27,7 +27,7 @@ export function plannedGrowthOf(
   cluster: string,
   growth: number,
 ): PlannedGrowth {
-  const groups = groupsOf(scenario, cluster).map(({ spec }) => spec);
+  const groups = instanceGroupsOf(scenario, cluster).map(({ spec }) => spec);
   const vms = sumBy(groups, ({ count }) => count);
   const mean = (amount: (spec: InstanceGroupSpec) => number): number =>
     sumBy(groups, (spec) => spec.count * amount(spec)) / vms;
@@ -60,7 +60,7 @@ export function plannedGrowthOf(
     [1, added % 1],
   ].filter(([count, share]) => count * share > 0);
   const entries = parts.map(([count, share], i) => [
-    pathText(["clusters", cluster, "instances", GROUPS[i]]),
+    formatKeyPath(["clusters", cluster, "instances", GROUPS[i]]),
     groupOf(count, share),
   ]);
   return { patch: Object.fromEntries(entries), groups: parts.map((_, i) => `${cluster}/${GROUPS[i]}`) };

@@ -5,23 +5,29 @@
 
 import type { TranslationNote } from "../../scenario/translation/draft.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { reconciliationRows } from "./accounts.ts";
-import { type ClusterToSize, clusterIn, clusterIndexIn, type HostDesign, isVcenter } from "./design.ts";
+import {
+  type ClusterToSize,
+  clusterIndexInModel,
+  findClusterInModel,
+  type HostCountDesign,
+  isVcenter,
+} from "./design.ts";
 import { runsVms, witnessCounts } from "./machines.ts";
-import { clusterUtilizationOf, hostLines } from "./materials.ts";
+import { billOfMaterialsHostLines, clusterUtilizationOf } from "./materials.ts";
 import type { DesignWithLimitingChecks } from "./minimum.ts";
 import { licensesOf, type PriceSheet } from "./prices.ts";
 import { nonMigratableVms } from "./simulated-checks.ts";
-import type { HostLine, SizedDesign } from "./sizing.ts";
+import type { BillOfMaterialsHostLine, SizedDesign } from "./sizing.ts";
 import { failedReplicaHostCheck, groupsColocatedByPatching } from "./totals.ts";
 import { worstFailureOutcomes } from "./tried-failures.ts";
-import { dataBytesByStorage, datastoreNeedOf } from "./usage.ts";
+import { dataBytesByStorage, requiredDatastoreCapacity } from "./usage.ts";
 import { requiredOvercommitSetting } from "./vcpu-ratio.ts";
 
 export interface HardwareDescriptionContext {
   /** The baseline, which is today's site. */
-  readonly current: HostDesign;
+  readonly current: HostCountDesign;
   readonly clusters: readonly ClusterToSize[];
   readonly prices: PriceSheet | undefined;
 }
@@ -43,10 +49,12 @@ export function describeHardware(
 > {
   const { model, resolved } = design;
   const lines = witnessCounts(model, clusters).map((witnesses, i) =>
-    hostLines(design, clusters[i], witnesses, prices),
+    billOfMaterialsHostLines(design, clusters[i], witnesses, prices),
   );
   const tried = worstFailureOutcomes(model, clusters);
-  const countsOf = (hosts: readonly HostLine[]): Pick<SizedDesign, "hosts" | "controllers"> => ({
+  const countsOf = (
+    hosts: readonly BillOfMaterialsHostLine[],
+  ): Pick<SizedDesign, "hosts" | "controllers"> => ({
     hosts: sumBy(hosts, ({ count }) => count),
     controllers: sumBy(hosts, (line) => (runsVms(line) ? 0 : line.count)),
   });
@@ -54,7 +62,7 @@ export function describeHardware(
     name: sized.name,
     ...countsOf(lines[i]),
     limit: limits.get(sized.name) ?? null,
-    disk_bytes_per_host: datastoreNeedOf(design, sized).perHost || null,
+    disk_bytes_per_host: requiredDatastoreCapacity(design, sized).perHost || null,
     materials: lines[i],
     data_bytes: dataBytesByStorage(design, sized),
     use: clusterUtilizationOf(design, sized, lines[i]),
@@ -64,14 +72,14 @@ export function describeHardware(
     joined_by_patching: groupsColocatedByPatching(model, sized),
     fixed_vms:
       sized.failures === 0
-        ? clusterIn(model, sized).instances.length
-        : nonMigratableVms(model, clusterIndexIn(model, sized)).length,
+        ? findClusterInModel(model, sized).instances.length
+        : nonMigratableVms(model, clusterIndexInModel(model, sized)).length,
   }));
   const licenses = licensesOf(
     described.flatMap(({ materials, disk_bytes_per_host }, i) =>
       materials.map((line) => ({
         ...line,
-        platform: clusterIn(model, clusters[i]).platform,
+        platform: findClusterInModel(model, clusters[i]).platform,
         isPooled: disk_bytes_per_host !== null,
       })),
     ),
@@ -107,7 +115,7 @@ export function describeHardware(
  * Returns the names of today's VMs that `design` no longer has. A vCenter that is only assumed, because the
  * exports do not list it, is not included.
  */
-function leftBehind({ model }: HostDesign, design: HostDesign): string[] {
+function leftBehind({ model }: HostCountDesign, design: HostCountDesign): string[] {
   const kept = new Set(design.model.instances.map(({ name, realName = name }) => realName));
   return model.instances.flatMap(({ name, realName, group }) => {
     const isAssumedVcenter = realName === undefined && isVcenter(model, model.groups[group]);
@@ -116,10 +124,14 @@ function leftBehind({ model }: HostDesign, design: HostDesign): string[] {
   });
 }
 
-function notesOn(design: HostDesign, clusters: readonly ClusterToSize[], fixed: number): TranslationNote[] {
+function notesOn(
+  design: HostCountDesign,
+  clusters: readonly ClusterToSize[],
+  fixed: number,
+): TranslationNote[] {
   const { domains = {} } = design.resolved.scenario;
   return [
-    fixed > 0 && `Patching may stop ${pluralize(fixed, "VM")} that cannot migrate.`,
+    fixed > 0 && `Patching may stop ${formatCountWithNoun(fixed, "VM")} that cannot migrate.`,
     ...clusters.flatMap((sized) => [
       failedReplicaHostCheck(design, sized, true) &&
         `The datastore of ${sized.name} cannot rebuild until a failed host is repaired.`,

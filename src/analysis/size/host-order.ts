@@ -4,7 +4,7 @@
  */
 
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { ClusterToSize, HostCounts } from "./design.ts";
 
 /**
@@ -25,7 +25,7 @@ export function countsAfterAddingHosts(
     keyOf: (path: string) => unknown,
     rank: (same: string[]) => number,
   ): string[] =>
-    grouped(paths, keyOf)
+    groupByKey(paths, keyOf)
       .map(([, same]) => same)
       .reduce((a, b) => (rank(b) < rank(a) ? b : a));
   const hostsIn = (paths: string[]): number => sumBy(paths, (path) => more[path]);

@@ -3,19 +3,19 @@
  * input.
  */
 
-import { groupsOf } from "../../scenario/compile/groups.ts";
+import { instanceGroupsOf } from "../../scenario/compile/groups.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { pathText, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, valueAt } from "../../scenario/paths.ts";
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { type ClusterToSize, clustersToSize, type HostDesign } from "./design.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { type ClusterToSize, clustersToSize, type HostCountDesign } from "./design.ts";
 import { hostDesignWithChanges } from "./family.ts";
 import { hostRestrictedGroupsOf } from "./limited-groups.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { Sizing } from "./sizing.ts";
 import { failedDiskSpaceCheck, failedHeadroomCheck } from "./totals.ts";
-import { resourceBalancesOf, totalsNeedingCapacity, UNSIMULATED_VM_KINDS } from "./usage.ts";
+import { resourceBalancesOf, UNSIMULATED_VM_KINDS, vmTotalsNeedingCapacity } from "./usage.ts";
 
 /** What the user should verify if today's site fails each check. */
 const SUSPECTS: Readonly<Record<string, string>> = {
@@ -29,11 +29,11 @@ const SUSPECTS: Readonly<Record<string, string>> = {
  * Returns the capacity checks that today's clusters fail even in normal operation, with no component down, no
  * growth and no headroom.
  */
-export function checksFailedByCurrentEstate(current: HostDesign): NonNullable<Sizing["today_fails"]> {
+export function capacityChecksFailingToday(current: HostCountDesign): NonNullable<Sizing["today_fails"]> {
   // The management plane is removed first, because a vCenter that the import only assumed is not part of
   // today's load.
   const unmanaged = current.model.clusters.flatMap(({ name, platform }) =>
-    platform === "vsphere" ? [[pathText(["clusters", name, "management"]), "none"]] : [],
+    platform === "vsphere" ? [[formatKeyPath(["clusters", name, "management"]), "none"]] : [],
   );
   const bare = hostDesignWithChanges(current, Object.fromEntries(unmanaged));
   const today = bare instanceof ScenarioError ? current : bare;
@@ -53,10 +53,10 @@ export function checksFailedByCurrentEstate(current: HostDesign): NonNullable<Si
 
 /** Returns the number of running VMs whose disk size is unknown, and therefore assumed. */
 export function countVmsWithUnknownDisk(
-  { resolved: { scenario, written } }: HostDesign,
+  { resolved: { scenario, written } }: HostCountDesign,
   { name }: ClusterToSize,
 ): number {
-  const unstated = sumBy(groupsOf(scenario, name), ({ key, spec }) => {
+  const unstated = sumBy(instanceGroupsOf(scenario, name), ({ key, spec }) => {
     const group = valueAt(written, ["clusters", name, "instances", key]);
     return group === undefined || valueAt(group, ["disk"]) !== undefined ? 0 : spec.count;
   });
@@ -67,22 +67,22 @@ export function countVmsWithUnknownDisk(
 }
 
 /** Returns a sentence for each input that decides the number of hosts, but is unknown. */
-export function describeUnknownInputs(today: HostDesign, clusters: readonly ClusterToSize[]): string[] {
+export function describeUnknownInputs(today: HostCountDesign, clusters: readonly ClusterToSize[]): string[] {
   const { scenario, written } = today.resolved;
   const disks = sumBy(clusters, (sized) => countVmsWithUnknownDisk(today, sized));
   const idle = sumBy(
-    clusters.flatMap((sized) => totalsNeedingCapacity(today, sized, UNSIMULATED_VM_KINDS.data)),
+    clusters.flatMap((sized) => vmTotalsNeedingCapacity(today, sized, UNSIMULATED_VM_KINDS.data)),
     ({ unknownDisks }) => unknownDisks,
   );
   const unsized = sumBy(
-    clusters.flatMap((sized) => totalsNeedingCapacity(today, sized, ["unsized"])),
+    clusters.flatMap((sized) => vmTotalsNeedingCapacity(today, sized, ["unsized"])),
     ({ count }) => count,
   );
   const active = clusters.filter(({ standby }) => !standby);
   const lacksDemand = active.some(
     ({ name }) =>
       valueAt(written, ["clusters", name, "demand"]) === undefined &&
-      groupsOf(scenario, name).every(({ spec }) => !spec.demand),
+      instanceGroupsOf(scenario, name).every(({ spec }) => !spec.demand),
   );
   const lacksThreads = active.some((sized) =>
     machinesOf(today, sized).some((machine) => runsVms(machine) && !machine.threadsPerCore),
@@ -97,11 +97,11 @@ export function describeUnknownInputs(today: HostDesign, clusters: readonly Clus
     clusters.some(({ name }) => hostRestrictedGroupsOf(today.resolved, name).length > 0) &&
       "Some of today's hosts cannot run some VMs. A design assumes that all its hosts have the same CPU features, datastores and networks.",
     disks > 0 &&
-      `The disk size of ${pluralize(disks, "VM")} is unknown, so ${ASSUMED_DISK_BYTES / 1e9} GB per VM is assumed. Set "disk".`,
+      `The disk size of ${formatCountWithNoun(disks, "VM")} is unknown, so ${ASSUMED_DISK_BYTES / 1e9} GB per VM is assumed. Set "disk".`,
     idle > 0 &&
-      `The exports give no disk size for ${pluralize(idle, "stopped VM or placeholder", "stopped VMs or placeholders")}, so ${ASSUMED_DISK_BYTES / 1e9} GB per VM is assumed.`,
+      `The exports give no disk size for ${formatCountWithNoun(idle, "stopped VM or placeholder", "stopped VMs or placeholders")}, so ${ASSUMED_DISK_BYTES / 1e9} GB per VM is assumed.`,
     unsized > 0 &&
-      `The exports lack the size or the cluster of ${pluralize(unsized, "VM")}. The totals include what is known, so check those rows.`,
+      `The exports lack the size or the cluster of ${formatCountWithNoun(unsized, "VM")}. The totals include what is known, so check those rows.`,
     (lacksDemand || scenario.gaps?.["peak-load"]) &&
       'The CPU load is assumed or that of one moment. Set "demand" to your peak.',
     lacksThreads &&

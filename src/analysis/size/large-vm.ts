@@ -1,9 +1,9 @@
 /** Finds a VM that is so large that a cluster needs more hosts than its totals suggest. */
 
 import { sumBy } from "../../statistics/sum.ts";
-import { amountText, gibText } from "./amounts.ts";
-import { type ClusterToSize, clusterIn, type HostDesign, vmHostsOf } from "./design.ts";
-import type { FailedCheck } from "./sizing.ts";
+import { gibText, threeDigitNumberText } from "./amounts.ts";
+import { type ClusterToSize, findClusterInModel, type HostCountDesign, vmHostsOf } from "./design.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
 import { groupsOfVms } from "./usage.ts";
 
 /**
@@ -22,8 +22,8 @@ export interface LargeVm {
  * Returns the VM that takes the largest share of an average host's memory or CPU, or undefined if that share
  * is below `LARGE_SHARE`.
  */
-export function largeVmOf({ model }: HostDesign, sized: ClusterToSize): LargeVm | undefined {
-  const cluster = clusterIn(model, sized);
+export function largeVmOf({ model }: HostCountDesign, sized: ClusterToSize): LargeVm | undefined {
+  const cluster = findClusterInModel(model, sized);
   const hosts = vmHostsOf(model, cluster).map((host) => model.hosts[host]);
   const meanCores = sumBy(hosts, ({ cores }) => cores) / hosts.length;
   const meanMemory = sumBy(hosts, ({ memory }) => memory) / hosts.length;
@@ -42,8 +42,8 @@ export function largeVmOf({ model }: HostDesign, sized: ClusterToSize): LargeVm 
  * Returns the failed check with `vm` named as its likely cause. The check is unchanged if there is no `vm`,
  * or if the check does not depend on VM sizes.
  */
-export function withVmAsCause(failed: FailedCheck, vm: LargeVm | undefined): FailedCheck {
+export function blameFailedCheckOnVm(failed: FailedSizingCheck, vm: LargeVm | undefined): FailedSizingCheck {
   if (vm === undefined || failed.check === "quorum" || failed.check === "scenario") return failed;
-  const advice = `The largest VM is ${vm.name}, with ${amountText(vm.vcpus)} vCPUs and ${gibText(vm.memory)}. Set hosts aside for it with "in", make it smaller, or use larger hosts.`;
+  const advice = `The largest VM is ${vm.name}, with ${threeDigitNumberText(vm.vcpus)} vCPUs and ${gibText(vm.memory)}. Set hosts aside for it with "in", make it smaller, or use larger hosts.`;
   return { ...failed, vm: vm.name, reason: `${failed.reason} ${advice}` };
 }

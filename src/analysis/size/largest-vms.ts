@@ -2,12 +2,12 @@
  * Checks the largest real VMs of an import against the hosts of a design. The model gives each VM the mean
  * size of its group, so no other check uses their real sizes.
  */
-import type { ExportedTotal } from "../../scenario/schema/exported.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { amountText, gibText } from "./amounts.ts";
-import type { ClusterToSize, HostDesign } from "./design.ts";
+import type { ExportedVmTotal } from "../../scenario/schema/exported.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { gibText, threeDigitNumberText } from "./amounts.ts";
+import type { ClusterToSize, HostCountDesign } from "./design.ts";
 import { type Machine, machinesOf, runsVms } from "./machines.ts";
-import type { FailedCheck } from "./sizing.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
 
 /**
  * The factor by which a VM's memory may exceed a host's reported memory, because a host reports slightly less
@@ -26,9 +26,9 @@ interface Need {
   readonly offerText: (amount: number) => string;
 }
 
-function needsOf({ resolved: { scenario } }: HostDesign, sized: ClusterToSize): Need[] {
+function needsOf({ resolved: { scenario } }: HostCountDesign, sized: ClusterToSize): Need[] {
   const { largest, widest } = scenario.exported?.[sized.name] ?? {};
-  const isKept = (vm: ExportedTotal | undefined): vm is ExportedTotal =>
+  const isKept = (vm: ExportedVmTotal | undefined): vm is ExportedVmTotal =>
     vm !== undefined && vm.keep !== false;
   const needs: Need[] = [];
   if (isKept(largest)) {
@@ -53,9 +53,9 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: ClusterToSize): 
       check: "CPU",
       name: widest.name ?? `The widest VM of ${sized.name}`,
       amount: vcpus,
-      size: `${amountText(vcpus)} vCPUs`,
+      size: `${threeDigitNumberText(vcpus)} vCPUs`,
       offeredBy: ({ cores, threadsPerCore }) => cores * (threadsPerCore ?? proven),
-      offerText: (threads) => `${amountText(threads)} threads. Use larger hosts with --host-cpu`,
+      offerText: (threads) => `${threeDigitNumberText(threads)} threads. Use larger hosts with --host-cpu`,
     });
   }
   return needs;
@@ -65,7 +65,10 @@ function needsOf({ resolved: { scenario } }: HostDesign, sized: ClusterToSize): 
  * Returns a failed check if some VM is too large for every host of `design`. Adding hosts cannot fix such a
  * failure.
  */
-export function failedOversizedVmCheck(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
+export function failedOversizedVmCheck(
+  design: HostCountDesign,
+  sized: ClusterToSize,
+): FailedSizingCheck | undefined {
   const machines = machinesOf(design, sized).filter(runsVms);
   for (const { check, name, amount, size, offeredBy, offerText } of needsOf(design, sized)) {
     const most = machines.reduce((best, machine) => Math.max(best, offeredBy(machine)), 0);
@@ -83,7 +86,10 @@ export function failedOversizedVmCheck(design: HostDesign, sized: ClusterToSize)
  * Checks that each of the largest VMs still fits on some host after the number of host failures that the
  * cluster must survive.
  */
-export function checkLargestVmsFit(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
+export function checkLargestVmsFit(
+  design: HostCountDesign,
+  sized: ClusterToSize,
+): FailedSizingCheck | undefined {
   const machines = machinesOf(design, sized).filter(runsVms);
   for (const { check, name, amount, size, offeredBy } of needsOf(design, sized)) {
     const fitting = machines.filter((machine) => offeredBy(machine) >= amount).length;
@@ -93,7 +99,7 @@ export function checkLargestVmsFit(design: HostDesign, sized: ClusterToSize): Fa
       return {
         check,
         vm: name,
-        reason: `${name} has ${size}, and fits on only ${pluralize(fitting, "host")}.`,
+        reason: `${name} has ${size}, and fits on only ${formatCountWithNoun(fitting, "host")}.`,
       };
   }
   return undefined;

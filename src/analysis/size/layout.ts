@@ -1,21 +1,21 @@
 /** The patches that give a design its storage, its witnesses and the locations of its controllers. */
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import type { Model } from "../../model/model.ts";
-import { majority } from "../../model/structure/terms.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
 import { choiceSettings } from "../../scenario/translation/draft.ts";
-import { stretchedStorageOn } from "../../scenario/translation/settings.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { translateStretchedStorage } from "../../scenario/translation/settings.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { FailureToSurvive } from "../../warnings/overload/design-failures.ts";
 import {
   type ClusterToSize,
-  clusterIn,
-  type HostDesign,
+  findClusterInModel,
+  type HostCountDesign,
   locationLossesToSurvive,
   vmHostsOf,
 } from "./design.ts";
-import { controlQuorums } from "./machines.ts";
+import { controlPlaneQuorums } from "./machines.ts";
 
 /**
  * The locations of one kind, such as rooms, over which a cluster is spread. The cluster must survive the loss
@@ -32,12 +32,12 @@ interface Division {
  * all hosts.
  */
 export function coarsestLocationSplit(model: Model, sized: ClusterToSize): Division | undefined {
-  const cluster = clusterIn(model, sized);
+  const cluster = findClusterInModel(model, sized);
   const open = vmHostsOf(model, cluster);
   const used = locationLossesToSurvive(model, cluster).filter(({ hosts }) =>
     open.some((host) => hosts.has(host)),
   );
-  return grouped(used, ({ points }) => model.domains[points[0].index].level)
+  return groupByKey(used, ({ points }) => model.domains[points[0].index].level)
     .map(([level, places]) => ({
       level,
       places: places.toSorted((a, b) => a.points[0].index - b.points[0].index),
@@ -56,7 +56,7 @@ export function coarsestLocationSplit(model: Model, sized: ClusterToSize): Divis
  * it. The patch is empty if the scenario already has a witness.
  */
 function witnessOf(
-  { resolved, model }: HostDesign,
+  { resolved, model }: HostCountDesign,
   sized: ClusterToSize,
   { level, places }: Division,
 ): [name: string, patch: RawMap] {
@@ -73,7 +73,7 @@ function witnessOf(
   ];
   return [
     name,
-    Object.fromEntries(domains.map(([key, domain]) => [pathText(["domains", String(key)]), domain])),
+    Object.fromEntries(domains.map(([key, domain]) => [formatKeyPath(["domains", String(key)]), domain])),
   ];
 }
 
@@ -81,8 +81,8 @@ function witnessOf(
  * Returns the patch that moves all data to the platform's own storage if `isOwn`, and that stretches a
  * distributed datastore if it spans two locations. `target` is the scenario on that platform.
  */
-export function storagePatch(
-  today: HostDesign,
+export function storageLayoutPatch(
+  today: HostCountDesign,
   target: ResolvedScenario,
   sized: ClusterToSize,
   isOwn: boolean,
@@ -90,7 +90,7 @@ export function storagePatch(
   const { on, storage, instances = {} } = target.scenario.clusters[sized.name];
   const [product] = Object.keys(PRODUCTION_SETUPS[on.name]?.datastores ?? {});
   if (product === undefined || !(isOwn || storage.store)) return {};
-  const path = (...keys: string[]): string => pathText(["clusters", sized.name, ...keys, "storage"]);
+  const path = (...keys: string[]): string => formatKeyPath(["clusters", sized.name, ...keys, "storage"]);
   const existing = [storage, ...Object.values(instances).map((group) => group.storage)].find(
     (each) => each?.store,
   );
@@ -105,7 +105,7 @@ export function storagePatch(
     return {
       ...moved,
       ...domains,
-      [path()]: stretchedStorageOn(on.name, { [product]: { apart: division.level, witness } }),
+      [path()]: translateStretchedStorage(on.name, { [product]: { apart: division.level, witness } }),
     };
   }
   if (storage.store) return moved;
@@ -121,7 +121,7 @@ function votersPatch(
   const plane = String(scenario.clusters[name].management);
   return Object.fromEntries(
     Object.keys(scenario.services?.[plane]?.quorum ?? {}).map((quorum) => [
-      pathText(["services", plane, "quorum", quorum]),
+      formatKeyPath(["services", plane, "quorum", quorum]),
       members,
     ]),
   );
@@ -141,7 +141,7 @@ export function qdevicePatch(target: ResolvedScenario, sized: ClusterToSize): Ra
     return {};
   const name = `${sized.name}-qdevice`;
   return {
-    [pathText(["domains", name])]: { kind: "rack" },
+    [formatKeyPath(["domains", name])]: { kind: "rack" },
     ...votersPatch(target, sized, [sized.name, name]),
   };
 }
@@ -150,17 +150,17 @@ export function qdevicePatch(target: ResolvedScenario, sized: ClusterToSize): Ra
  * Returns the patch that spreads the control plane's voters over three locations. The patch is empty unless
  * the loss of one location would leave the voters without a majority.
  */
-export function spreadVotersPatch(design: HostDesign, sized: ClusterToSize): RawMap {
+export function spreadVotersPatch(design: HostCountDesign, sized: ClusterToSize): RawMap {
   const { model, resolved } = design;
-  const cluster = clusterIn(model, sized);
-  const [{ members } = { members: [] }] = controlQuorums(model, cluster);
+  const cluster = findClusterInModel(model, sized);
+  const [{ members } = { members: [] }] = controlPlaneQuorums(model, cluster);
   const division =
     members.length > 0 && members.every(({ kind }) => kind === "host")
       ? coarsestLocationSplit(model, sized)
       : undefined;
   const votesOutside = ({ hosts }: FailureToSurvive): number =>
     members.filter(({ index }) => !hosts.has(index)).length;
-  if (!division?.places.some((place) => votesOutside(place) < majority(members.length))) return {};
+  if (!division?.places.some((place) => votesOutside(place) < majoritySize(members.length))) return {};
   const places = division.places.slice(0, 3);
   const [witness, domains] = places.length === 2 ? witnessOf(design, sized, division) : [[], {}];
   const owner = model.clusters[model.hosts[members[0].index].cluster].name;
@@ -172,7 +172,7 @@ export function spreadVotersPatch(design: HostDesign, sized: ClusterToSize): Raw
       : {};
   // Dedicated controllers can be moved, one to each location.
   if (hosts.controllers?.disk === 0 && members.length === 3) {
-    const path = pathText(["clusters", owner, "hosts", "controllers"]);
+    const path = formatKeyPath(["clusters", owner, "hosts", "controllers"]);
     const locations = [...places.map(({ name }) => name), witness].flat();
     return {
       ...domains,

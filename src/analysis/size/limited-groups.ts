@@ -3,7 +3,7 @@
  * datastores or networks. The hosts of a design are assumed to be alike.
  */
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { pathText, type RawMap } from "../../scenario/paths.ts";
+import { formatKeyPath, type RawMap } from "../../scenario/paths.ts";
 
 /**
  * Returns the keys of the groups in the cluster `name` that the import restricted to some hosts, except those
@@ -20,7 +20,7 @@ export function hostRestrictedGroupsOf({ scenario }: ResolvedScenario, name: str
  * Returns the patch that lifts the host restrictions that the import placed on the groups of the cluster
  * `name`.
  */
-export function removeHostLimitsPatch(target: ResolvedScenario, name: string): RawMap {
+export function liftHostRestrictionsPatch(target: ResolvedScenario, name: string): RawMap {
   // If the platform has dedicated controllers, `in` is set to the whole cluster, which is safe because the
   // controllers have no disks for VMs. Otherwise `in` is removed, because naming the cluster would let VMs
   // run on its controllers.
@@ -28,7 +28,7 @@ export function removeHostLimitsPatch(target: ResolvedScenario, name: string): R
   const places = on.management?.controllers === "apart" ? name : null;
   return Object.fromEntries(
     hostRestrictedGroupsOf(target, name).map((key) => [
-      pathText(["clusters", name, "instances", key, "in"]),
+      formatKeyPath(["clusters", name, "instances", key, "in"]),
       places,
     ]),
   );

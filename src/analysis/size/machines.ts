@@ -5,8 +5,14 @@ import type { Model } from "../../model/model.ts";
 import type { Quorum } from "../../model/quorums.ts";
 import { locationsOf } from "../../scenario/compile/domains/domain-graph.ts";
 import { valueAt } from "../../scenario/paths.ts";
-import { productOf } from "../../warnings/platform-needs.ts";
-import { type ClusterToSize, clusterIn, type HostDesign, hostGroupsOf, vmHostsOf } from "./design.ts";
+import { datastoreProductName } from "../../warnings/platform-needs.ts";
+import {
+  type ClusterToSize,
+  findClusterInModel,
+  type HostCountDesign,
+  hostGroupsOf,
+  vmHostsOf,
+} from "./design.ts";
 import type { HostRole } from "./sizing.ts";
 
 export interface Machine {
@@ -29,13 +35,15 @@ export function runsVms({ role }: { readonly role: HostRole }): boolean {
  * deducted from its free capacity.
  */
 export function machinesOf(
-  { resolved: { scenario, written }, model }: HostDesign,
+  { resolved: { scenario, written }, model }: HostCountDesign,
   sized: ClusterToSize,
 ): Machine[] {
-  const cluster = clusterIn(model, sized);
+  const cluster = findClusterInModel(model, sized);
   const open = new Set(vmHostsOf(model, cluster));
   const setup = PRODUCTION_SETUPS[cluster.platform];
-  const datastores = model.stores.filter((store) => model.clusters[store.cluster] === cluster).map(productOf);
+  const datastores = model.stores
+    .filter((store) => model.clusters[store.cluster] === cluster)
+    .map(datastoreProductName);
   const roleOf = (host: number): HostRole => {
     const isController = cluster.controllers?.includes(host);
     if (!open.has(host)) return cluster.witnesses?.includes(host) && !isController ? "witness" : "controller";
@@ -61,7 +69,7 @@ export function machinesOf(
 }
 
 /** Returns the quorums of the cluster's control plane. */
-export function controlQuorums({ services, quorums }: Model, { management }: Cluster): Quorum[] {
+export function controlPlaneQuorums({ services, quorums }: Model, { management }: Cluster): Quorum[] {
   return (services[management]?.terms ?? []).flatMap(({ parts }) =>
     parts.flatMap(({ kind, index }) => (kind === "quorum" ? quorums[index] : [])),
   );
@@ -74,13 +82,13 @@ export function controlQuorums({ services, quorums }: Model, { management }: Clu
 export function witnessCounts(model: Model, clusters: readonly ClusterToSize[]): number[] {
   const counted = new Set<number>();
   return clusters.map((sized) => {
-    const cluster = clusterIn(model, sized);
+    const cluster = findClusterInModel(model, sized);
     const before = counted.size;
     const occupied = cluster.hosts.flatMap((host) =>
       locationsOf(model.domains, model.hosts[host].requirements),
     );
     const voters = [
-      ...controlQuorums(model, cluster).flatMap(({ members }) => members),
+      ...controlPlaneQuorums(model, cluster).flatMap(({ members }) => members),
       ...model.stores.flatMap((store) =>
         store.kind === "external" || model.clusters[store.cluster] !== cluster
           ? []

@@ -3,17 +3,17 @@
 import { sumBy } from "../../statistics/sum.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import { MATERIALS } from "../../tables/schemas/materials.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { roundUpToThreeDigits } from "./amounts.ts";
-import { type ClusterToSize, clusterIn, type HostDesign } from "./design.ts";
+import { type ClusterToSize, findClusterInModel, type HostCountDesign } from "./design.ts";
 import { machinesOf, runsVms } from "./machines.ts";
-import { hostPrice, type PriceSheet, USUAL_SOCKETS } from "./prices.ts";
-import type { ClusterUtilization, HostLine, HostRole, Sizing } from "./sizing.ts";
+import { DEFAULT_SOCKETS_PER_HOST, type PriceSheet, yearlyHostPrice } from "./prices.ts";
+import type { BillOfMaterialsHostLine, ClusterUtilization, HostRole, Sizing } from "./sizing.ts";
 import {
   dataBytesByStorage,
-  datastoreNeedOf,
   groupsOfVms,
   normalAndWorstBalances,
+  requiredDatastoreCapacity,
   resourceBalancesOf,
 } from "./usage.ts";
 
@@ -21,18 +21,18 @@ import {
  * Returns one line of the bill of materials for each set of identical hosts. If the scenario gives no disk
  * capacity for a host, its disks are sized for its share of the datastore and of the VMs' local disks.
  */
-export function hostLines(
-  design: HostDesign,
+export function billOfMaterialsHostLines(
+  design: HostCountDesign,
   sized: ClusterToSize,
   witnesses: number,
   prices: PriceSheet | undefined,
-): HostLine[] {
+): BillOfMaterialsHostLine[] {
   const { model } = design;
   const machines = machinesOf(design, sized);
-  const { holders, perHost } = datastoreNeedOf(design, sized);
+  const { holders, perHost } = requiredDatastoreCapacity(design, sized);
   // Each host needs room for an equal share of the local data, and for the largest local disk.
   const local =
-    groupsOfVms(model, clusterIn(model, sized).instances).reduce(
+    groupsOfVms(model, findClusterInModel(model, sized).instances).reduce(
       (most, { storage, disk }) => Math.max(most, storage === "local" ? disk : 0),
       dataBytesByStorage(design, sized).local / machines.filter(runsVms).length,
     ) /
@@ -46,7 +46,14 @@ export function hostLines(
     return local > 0 && runsVms({ role }) ? (stated ?? roundUpToThreeDigits(local)) : 0;
   };
   const sizes = machines.map(
-    ({ host, role, cores, threadsPerCore = 1, sockets = prices?.sockets ?? USUAL_SOCKETS, memory }) => {
+    ({
+      host,
+      role,
+      cores,
+      threadsPerCore = 1,
+      sockets = prices?.sockets ?? DEFAULT_SOCKETS_PER_HOST,
+      memory,
+    }) => {
       return {
         role,
         sockets,
@@ -57,9 +64,9 @@ export function hostLines(
       };
     },
   );
-  const lines: Omit<HostLine, "cost_per_year">[] = grouped(sizes, (size) => JSON.stringify(size)).map(
-    ([, same]) => ({ ...same[0], count: same.length }),
-  );
+  const lines: Omit<BillOfMaterialsHostLine, "cost_per_year">[] = groupByKey(sizes, (size) =>
+    JSON.stringify(size),
+  ).map(([, same]) => ({ ...same[0], count: same.length }));
   if (witnesses > 0)
     lines.push({
       role: "witness",
@@ -72,7 +79,7 @@ export function hostLines(
     });
   return lines.map((line) => ({
     ...line,
-    cost_per_year: prices ? line.count * hostPrice(prices, line) : null,
+    cost_per_year: prices ? line.count * yearlyHostPrice(prices, line) : null,
   }));
 }
 
@@ -80,9 +87,9 @@ export function hostLines(
  * Returns a cluster's utilization of CPU, memory and disk, in normal operation and after the worst failure.
  */
 export function clusterUtilizationOf(
-  design: HostDesign,
+  design: HostCountDesign,
   sized: ClusterToSize,
-  lines: readonly HostLine[],
+  lines: readonly BillOfMaterialsHostLine[],
 ): ClusterUtilization {
   const balances = resourceBalancesOf(design, sized);
   const [memory, cores, threads] = (["memory", "cores", "threads"] as const).map((resource) =>
@@ -92,7 +99,7 @@ export function clusterUtilizationOf(
     const [before, after] = pair.map(({ need, left }) => (left > 0 ? need / left : null));
     return { before, after };
   };
-  const { used, needed, left = needed, holders, perHost } = datastoreNeedOf(design, sized);
+  const { used, needed, left = needed, holders, perHost } = requiredDatastoreCapacity(design, sized);
   const local = {
     need: dataBytesByStorage(design, sized).local,
     left: sumBy(lines, ({ count, disk_bytes }) => count * disk_bytes),
@@ -117,7 +124,7 @@ export function clusterUtilizationOf(
   };
 }
 
-export function materialRows({
+export function billOfMaterialsRows({
   today,
   designs,
 }: Pick<Sizing, "today" | "designs">): Record<string, CellValue>[] {

@@ -5,13 +5,13 @@ import { hasObjective } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
-import type { Evaluation } from "../designs/evaluation.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
-import { Experiment } from "../designs/experiment.ts";
+import { PairedDesignExperiment } from "../designs/experiment.ts";
 import { meanDifference } from "../designs/figures.ts";
-import { isOverBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
-import { averageVmServices, withSampledVms } from "./average-vm.ts";
-import type { HostDesign } from "./design.ts";
+import { isOverErrorBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
+import { weightedServicesOfSampledVms, withServicesForSampledVms } from "./average-vm.ts";
+import type { HostCountDesign } from "./design.ts";
 
 /**
  * A design is simulated in growing rounds, starting with `first` replications unless it has uncertain
@@ -23,30 +23,30 @@ const ROUNDS = { first: 12, precision: 0.07, work: 4_000_000 };
 /** A design whose estimate exceeds this multiple of an error budget is rejected without further rounds. */
 const HOPELESS_USE = 2;
 
-export interface MeasurementOptions {
+export interface PlatformEvaluatorOptions {
   readonly seed: string;
   readonly confidence: number;
   /** The services whose downtime is compared. */
   readonly services: readonly string[];
 }
 
-const MEASURED = new WeakMap<HostDesign, HostDesign>();
+const MEASURED = new WeakMap<HostCountDesign, HostCountDesign>();
 
 /**
  * Returns `design` with a service added for each sampled VM. The result is cached, because an experiment
  * reuses earlier replications only for the same design object.
  */
-function measured(design: HostDesign): HostDesign {
-  const known = MEASURED.get(design) ?? withSampledVms(design);
+function measured(design: HostCountDesign): HostCountDesign {
+  const known = MEASURED.get(design) ?? withServicesForSampledVms(design);
   MEASURED.set(design, known);
   return known;
 }
 
-export class PlatformMeasurement {
-  readonly #experiment: Experiment;
-  readonly #options: MeasurementOptions;
+export class PlatformDesignEvaluator {
+  readonly #experiment: PairedDesignExperiment;
+  readonly #options: PlatformEvaluatorOptions;
 
-  private constructor(experiment: Experiment, options: MeasurementOptions) {
+  private constructor(experiment: PairedDesignExperiment, options: PlatformEvaluatorOptions) {
     this.#experiment = experiment;
     this.#options = options;
   }
@@ -54,22 +54,25 @@ export class PlatformMeasurement {
   /** Tunes importance sampling on `design`. Larger designs on the same platform reuse that tuning. */
   static async open(
     runner: EvaluationRunner,
-    design: HostDesign,
-    options: MeasurementOptions,
+    design: HostCountDesign,
+    options: PlatformEvaluatorOptions,
     report?: EvaluationRunner["report"],
-  ): Promise<PlatformMeasurement> {
+  ): Promise<PlatformDesignEvaluator> {
     const setup = { seed: options.seed, faultless: [], samplesParameters: true };
-    return new PlatformMeasurement(await Experiment.open(runner, setup, [measured(design)], report), options);
+    return new PlatformDesignEvaluator(
+      await PairedDesignExperiment.open(runner, setup, [measured(design)], report),
+      options,
+    );
   }
 
   /**
    * Simulates `design` until its downtime estimate is precise and its SLOs are decided, or until the limit on
    * work is reached, and returns the evaluation.
    */
-  async precise(design: HostDesign): Promise<Evaluation> {
+  async precise(design: HostCountDesign): Promise<DesignEvaluation> {
     const { confidence, services } = this.#options;
     const [evaluation] = await this.#until([design], ([each]) => {
-      const average = averageVmServices(each.model);
+      const average = weightedServicesOfSampledVms(each.model);
       const isPrecise = [
         downtimesOf(each, services),
         ...(average.services.length > 0 ? [each.downtimes(average)] : []),
@@ -85,12 +88,12 @@ export class PlatformMeasurement {
    * Returns the highest ratio of use to error budget among the SLOs for which `design` is over budget, or 0
    * if there are none.
    */
-  async excessOf(design: HostDesign): Promise<number> {
-    const useOf = (evaluation: Evaluation): number =>
+  async excessOf(design: HostCountDesign): Promise<number> {
+    const useOf = (evaluation: DesignEvaluation): number =>
       Math.max(
         0,
         ...sloStatusesOf(evaluation, this.#options.confidence)
-          .filter(isOverBudget)
+          .filter(isOverErrorBudget)
           .map(({ use }) => Math.max(1, use)),
       );
     const [evaluation] = await this.#until(
@@ -104,10 +107,14 @@ export class PlatformMeasurement {
    * Returns how many seconds of downtime a year `after` saves compared with `before`. Returns undefined
    * unless the saving is significant and its estimate exceeds `least` seconds.
    */
-  async savingAbove(least: number, before: HostDesign, after: HostDesign): Promise<number | undefined> {
+  async savingAbove(
+    least: number,
+    before: HostCountDesign,
+    after: HostCountDesign,
+  ): Promise<number | undefined> {
     const { confidence, services } = this.#options;
     if (momentsOf(downtimesOf(await this.precise(before), services)).mean <= least) return undefined;
-    const savingOf = ([from, to]: readonly Evaluation[]): Interval =>
+    const savingOf = ([from, to]: readonly DesignEvaluation[]): Interval =>
       downtimeChange(to, from, services, confidence);
     const evaluations = await this.#until([before, after], (both) => {
       const { estimate, lower, upper } = savingOf(both);
@@ -117,7 +124,7 @@ export class PlatformMeasurement {
     return lower > 0 && estimate > least ? estimate : undefined;
   }
 
-  #isDecided(evaluation: Evaluation): boolean {
+  #isDecided(evaluation: DesignEvaluation): boolean {
     return worstVerdict(sloStatusesOf(evaluation, this.#options.confidence)) !== "undecided";
   }
 
@@ -126,9 +133,9 @@ export class PlatformMeasurement {
    * returns true or the limit on work is reached.
    */
   async #until(
-    designs: readonly HostDesign[],
-    isDone: (evaluations: Evaluation[]) => boolean,
-  ): Promise<Evaluation[]> {
+    designs: readonly HostCountDesign[],
+    isDone: (evaluations: DesignEvaluation[]) => boolean,
+  ): Promise<DesignEvaluation[]> {
     const least = designs[0].model.services.some(hasObjective) ? REPLICATIONS_TO_DECIDE_MIN : 0;
     // The count must stay even, because each draw of the uncertain parameters is used by two replications.
     for (let count = designs[0].model.unknowns ? 100 : ROUNDS.first; ; count += 2 * Math.ceil(count / 4)) {
@@ -139,11 +146,11 @@ export class PlatformMeasurement {
   }
 }
 
-export function serviceIndexesIn({ model }: Evaluation, names: readonly string[]): number[] {
+export function serviceIndexesIn({ model }: DesignEvaluation, names: readonly string[]): number[] {
   return [...model.services.keys()].filter((service) => names.includes(model.services[service].name));
 }
 
-function downtimesOf(evaluation: Evaluation, names: readonly string[]): Float64Array {
+function downtimesOf(evaluation: DesignEvaluation, names: readonly string[]): Float64Array {
   const services = serviceIndexesIn(evaluation, names);
   return evaluation.downtimes({ services, weights: services.map(() => 1) });
 }
@@ -153,8 +160,8 @@ function downtimesOf(evaluation: Evaluation, names: readonly string[]): Float64A
  * evaluations have in common.
  */
 function downtimeChange(
-  before: Evaluation,
-  after: Evaluation,
+  before: DesignEvaluation,
+  after: DesignEvaluation,
   services: readonly string[],
   confidence: number,
 ): Interval {

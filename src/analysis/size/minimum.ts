@@ -3,15 +3,15 @@
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { mapValues } from "../../scenario/paths.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { type ClusterToSize, clusterIn, type HostCounts, type HostDesign } from "./design.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { type ClusterToSize, findClusterInModel, type HostCountDesign, type HostCounts } from "./design.ts";
 import { COMPACT_CLUSTER_LIMITS, type DesignFamily } from "./family.ts";
 import { smallestPassingCount } from "./fewest-steps.ts";
 import { countsAfterAddingHosts } from "./host-order.ts";
-import { largeVmOf, withVmAsCause } from "./large-vm.ts";
+import { blameFailedCheckOnVm, largeVmOf } from "./large-vm.ts";
 import { failedOversizedVmCheck } from "./largest-vms.ts";
 import { firstFailedSimulatedCheck } from "./simulated-checks.ts";
-import type { FailedCheck } from "./sizing.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
 import { failedQuorumCheck, firstFailedCapacityCheck, invalidDesignAsFailedCheck } from "./totals.ts";
 
 /**
@@ -40,15 +40,15 @@ const EXTRA_STEPS = {
 const BALANCING_STEPS = 4;
 
 export interface DesignWithLimitingChecks {
-  readonly design: HostDesign;
+  readonly design: HostCountDesign;
   /** For each cluster by name, the check that fails with one host fewer. */
-  readonly limits: ReadonlyMap<string, FailedCheck>;
+  readonly limits: ReadonlyMap<string, FailedSizingCheck>;
 }
 
 interface ClusterMinimum {
   readonly counts: HostCounts;
   /** The check that fails with one host fewer. */
-  readonly limit: FailedCheck;
+  readonly limit: FailedSizingCheck;
 }
 
 /**
@@ -59,7 +59,7 @@ interface ClusterMinimum {
 export async function smallestDesignByCapacity(
   family: DesignFamily,
   pause: (cluster: number) => Promise<void>,
-): Promise<DesignWithLimitingChecks | FailedCheck> {
+): Promise<DesignWithLimitingChecks | FailedSizingCheck> {
   const { clusters, tooSmall } = family;
   if (tooSmall !== undefined) return tooSmall;
   const valid = await firstValidDesign(family, () => pause(0));
@@ -67,14 +67,14 @@ export async function smallestDesignByCapacity(
   const oversized = clusters.flatMap((cluster) => failedOversizedVmCheck(valid, cluster) ?? []).at(0);
   if (oversized !== undefined) return oversized;
   let { counts } = valid;
-  const limits = new Map<string, FailedCheck>();
+  const limits = new Map<string, FailedSizingCheck>();
   for (const [i, cluster] of clusters.entries()) {
     const found = await new ClusterSearch(family, cluster, () => pause(i)).minimum(counts);
     if ("check" in found) return found;
     counts = found.counts;
     limits.set(cluster.name, found.limit);
   }
-  return { design: family.with(counts) as HostDesign, limits };
+  return { design: family.with(counts) as HostCountDesign, limits };
 }
 
 /**
@@ -84,7 +84,7 @@ export async function smallestDesignByCapacity(
 async function firstValidDesign(
   family: DesignFamily,
   pause: () => Promise<void>,
-): Promise<HostDesign | ScenarioError> {
+): Promise<HostCountDesign | ScenarioError> {
   const today: HostCounts = Object.assign({}, ...family.clusters.map((cluster) => cluster.today));
   let counts = today;
   for (let steps = 4; ; steps *= 4) {
@@ -119,7 +119,7 @@ class ClusterSearch {
   readonly #cluster: ClusterToSize;
   readonly #pause: () => Promise<void>;
   /** The result of the simulated checks for each design, which is cached because they are slow. */
-  readonly #simulated = new Map<HostDesign, FailedCheck | undefined>();
+  readonly #simulated = new Map<HostCountDesign, FailedSizingCheck | undefined>();
 
   constructor(family: DesignFamily, cluster: ClusterToSize, pause: () => Promise<void>) {
     this.#family = family;
@@ -131,7 +131,7 @@ class ClusterSearch {
    * Finds the fewest hosts in two stages. Cheap checks of the capacity totals give a lower bound, and then
    * hosts are added until the simulated checks pass. The other clusters keep their counts from `start`.
    */
-  async minimum(start: HostCounts): Promise<ClusterMinimum | FailedCheck> {
+  async minimum(start: HostCounts): Promise<ClusterMinimum | FailedSizingCheck> {
     const [family, cluster] = [this.#family, this.#cluster];
     const smallest = { ...start, ...mapValues(cluster.today, () => 1) };
 
@@ -140,31 +140,31 @@ class ClusterSearch {
       async (each) => !(await this.#failedTotals(countsAt(each))),
       STEPS_MAX,
     );
-    if (steps === undefined) return (await this.#failedTotals(countsAt(STEPS_MAX))) as FailedCheck;
-    const byTotals = family.with(countsAt(steps)) as HostDesign;
+    if (steps === undefined) return (await this.#failedTotals(countsAt(STEPS_MAX))) as FailedSizingCheck;
+    const byTotals = family.with(countsAt(steps)) as HostCountDesign;
 
     const largeVm = largeVmOf(byTotals, cluster);
     const passing = await this.#grownUntilPassing(
       byTotals,
       this.#extraStepsMax(byTotals, steps, largeVm !== undefined),
     );
-    if ("failed" in passing) return withVmAsCause(passing.failed, largeVm);
+    if ("failed" in passing) return blameFailedCheckOnVm(passing.failed, largeVm);
 
     const { counts, limit } = await this.#withoutSpareHosts(await this.#withLimit(smallest, passing.counts));
     const added = family.hostsIn(counts, cluster) - family.hostsIn(byTotals.counts, cluster);
     if (added <= 0) return this.#compacted({ counts, limit });
-    const reason = `${limit.reason} Totals alone would suggest ${pluralize(added, "host")} fewer.`;
-    return this.#compacted({ counts, limit: withVmAsCause({ ...limit, reason }, largeVm) });
+    const reason = `${limit.reason} Totals alone would suggest ${formatCountWithNoun(added, "host")} fewer.`;
+    return this.#compacted({ counts, limit: blameFailedCheckOnVm({ ...limit, reason }, largeVm) });
   }
 
   /**
    * Returns the maximum number of steps that the second stage may add. The limit roughly doubles the cluster,
    * because more hosts are unlikely to help beyond that. It is higher if large VMs may need a host each.
    */
-  #extraStepsMax({ model }: HostDesign, stepsByTotals: number, hasLargeVm: boolean): number {
+  #extraStepsMax({ model }: HostCountDesign, stepsByTotals: number, hasLargeVm: boolean): number {
     const usual = stepsByTotals + EXTRA_STEPS.margin;
     if (!hasLargeVm) return usual;
-    const vms = clusterIn(model, this.#cluster).instances.length;
+    const vms = findClusterInModel(model, this.#cluster).instances.length;
     return Math.max(usual, Math.min(EXTRA_STEPS.forLargeVm, vms));
   }
 
@@ -173,15 +173,15 @@ class ClusterSearch {
    * returns the check that still fails.
    */
   async #grownUntilPassing(
-    design: HostDesign,
+    design: HostCountDesign,
     stepsMax: number,
-  ): Promise<{ counts: HostCounts } | { failed: FailedCheck }> {
+  ): Promise<{ counts: HostCounts } | { failed: FailedSizingCheck }> {
     const countsAt = (steps: number): HostCounts =>
       addHostsKeepingQuorumBalance(this.#family, design.counts, this.#cluster, steps);
     const passes = async (steps: number): Promise<boolean> => !(await this.#failedCheck(countsAt(steps)));
     const steps = await smallestPassingCount(passes, stepsMax, EXTRA_STEPS.singly);
     if (steps !== undefined) return { counts: countsAt(steps) };
-    return { failed: (await this.#failedCheck(countsAt(stepsMax))) as FailedCheck };
+    return { failed: (await this.#failedCheck(countsAt(stepsMax))) as FailedSizingCheck };
   }
 
   /**
@@ -233,7 +233,7 @@ class ClusterSearch {
     let { limit } = withControllers;
     let counts = family.compact(withControllers.counts, cluster);
     while (counts !== undefined && family.hostsIn(counts, cluster) <= COMPACT_CLUSTER_LIMITS.most) {
-      const failed: FailedCheck | undefined =
+      const failed: FailedSizingCheck | undefined =
         family.hostsIn(counts, cluster) < COMPACT_CLUSTER_LIMITS.least
           ? { check: "quorum", reason: "A compact cluster needs three hosts for its control plane." }
           : await this.#failedCheck(counts);
@@ -244,17 +244,17 @@ class ClusterSearch {
     return withControllers;
   }
 
-  async #failedTotals(counts: HostCounts): Promise<FailedCheck | undefined> {
+  async #failedTotals(counts: HostCounts): Promise<FailedSizingCheck | undefined> {
     await this.#pause();
     return firstFailedCapacityCheck(this.#family.with(counts), this.#cluster);
   }
 
   /** Runs all checks, the cheapest first, and returns the first that fails. */
-  async #failedCheck(counts: HostCounts): Promise<FailedCheck | undefined> {
+  async #failedCheck(counts: HostCounts): Promise<FailedSizingCheck | undefined> {
     const byTotals = await this.#failedTotals(counts);
     if (byTotals !== undefined) return byTotals;
     // The cast is safe, because an invalid design has already failed the check of the totals.
-    const design = this.#family.with(counts) as HostDesign;
+    const design = this.#family.with(counts) as HostCountDesign;
     const byQuorum = failedQuorumCheck(design.model, this.#cluster);
     if (byQuorum !== undefined) return byQuorum;
     if (!this.#simulated.has(design))

@@ -7,27 +7,31 @@ import { markAsHandled } from "../../runner/pool/in-order.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import type { DesignFamily } from "./family.ts";
-import { type MeasurementOptions, PlatformMeasurement } from "./measurement.ts";
+import { PlatformDesignEvaluator, type PlatformEvaluatorOptions } from "./measurement.ts";
 import { type DesignWithLimitingChecks, smallestDesignByCapacity } from "./minimum.ts";
-import type { FailedCheck } from "./sizing.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
 
 /**
  * The smallest design of a platform and its measurement, whose pilot may still be running. If no design is
  * feasible, it is the failed check instead.
  */
 type Preparation =
-  | { readonly minimum: DesignWithLimitingChecks; readonly measurement: Promise<PlatformMeasurement> }
-  | FailedCheck;
+  | { readonly minimum: DesignWithLimitingChecks; readonly measurement: Promise<PlatformDesignEvaluator> }
+  | FailedSizingCheck;
 
-export class PlatformPreparations {
+export class BackgroundPlatformPreparer {
   readonly #families: readonly DesignFamily[];
   readonly #runner: EvaluationRunner;
-  readonly #options: MeasurementOptions;
+  readonly #options: PlatformEvaluatorOptions;
   readonly #started: Promise<Preparation>[] = [];
   /** The index of the platform that is being simulated. No other platform reports progress. */
   #current = -1;
 
-  constructor(families: readonly DesignFamily[], runner: EvaluationRunner, options: MeasurementOptions) {
+  constructor(
+    families: readonly DesignFamily[],
+    runner: EvaluationRunner,
+    options: PlatformEvaluatorOptions,
+  ) {
     this.#families = families;
     this.#runner = runner;
     this.#options = options;
@@ -68,7 +72,7 @@ export class PlatformPreparations {
     if ("check" in minimum) return minimum;
     return {
       minimum,
-      measurement: markAsHandled(PlatformMeasurement.open(runner, minimum.design, this.#options, report)),
+      measurement: markAsHandled(PlatformDesignEvaluator.open(runner, minimum.design, this.#options, report)),
     };
   }
 }

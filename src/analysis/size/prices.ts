@@ -1,13 +1,13 @@
 /** Reads a price sheet, and prices a design with it. */
 
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
-import { scenarioText } from "../../scenario/input-files.ts";
+import { readScenarioText } from "../../scenario/input-files.ts";
 import { parseYamlMap } from "../../scenario/load/load.ts";
-import { scenarioError } from "../../scenario/load/problems.ts";
+import { errorFromDiagnostics } from "../../scenario/load/problems.ts";
 import { asMap, type KeyPath } from "../../scenario/paths.ts";
 import { ConfigNode, ReadContext } from "../../scenario/schema/config-node.ts";
 import { map, mapOfNamedEntries } from "../../scenario/schema/maps.ts";
-import { type Money, money } from "../../scenario/schema/money.ts";
+import { type Money, moneyTypeFor } from "../../scenario/schema/money.ts";
 import {
   count,
   flag,
@@ -19,13 +19,13 @@ import {
   word,
 } from "../../scenario/schema/type.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
 import { YEAR } from "../../text/units.ts";
 import { runsVms } from "./machines.ts";
-import { type HostLine, LICENSE_UNITS, type LicenseLine } from "./sizing.ts";
+import { type BillOfMaterialsHostLine, LICENSE_UNITS, type LicenseLine } from "./sizing.ts";
 
-const yearly = money("per time");
+const yearly = moneyTypeFor("per time");
 
 const license = map({
   price: required(yearly, "price of one unit"),
@@ -56,7 +56,7 @@ export type PriceSheet = ValueOf<typeof sheet>;
 export function readPrices(
   file: string,
   platforms: readonly string[],
-  text = scenarioText(file),
+  text = readScenarioText(file),
 ): PriceSheet {
   const { file: source, data } = parseYamlMap(
     text,
@@ -65,9 +65,9 @@ export function readPrices(
   );
   const context = new ReadContext();
   const prices = new ConfigNode(context, [], data, undefined, "platform default").read(sheet);
-  if (context.diagnostics.length > 0) throw scenarioError(source, context.diagnostics);
+  if (context.diagnostics.length > 0) throw errorFromDiagnostics(source, context.diagnostics);
   const refuse = (path: KeyPath, message: string): never => {
-    throw scenarioError(source, [{ path, message, atKey: true }]);
+    throw errorFromDiagnostics(source, [{ path, message, atKey: true }]);
   };
   const checkAmount = (path: KeyPath, { currency, per }: Money): void => {
     if (currency !== prices.host.currency)
@@ -98,7 +98,7 @@ export function readPrices(
 }
 
 /** The number of sockets that is assumed if neither the scenario nor the price sheet gives one. */
-export const USUAL_SOCKETS = 2;
+export const DEFAULT_SOCKETS_PER_HOST = 2;
 
 function perYear(price: Money | undefined): number {
   return price ? (price.amount * YEAR) / (price.per ?? YEAR) : 0;
@@ -108,7 +108,10 @@ function perYear(price: Money | undefined): number {
  * Returns the yearly price of one host. If the sheet has a price for a controller or a witness, nothing is
  * added for its cores, memory or disks.
  */
-export function hostPrice(prices: PriceSheet, line: Omit<HostLine, "cost_per_year">): number {
+export function yearlyHostPrice(
+  prices: PriceSheet,
+  line: Omit<BillOfMaterialsHostLine, "cost_per_year">,
+): number {
   const flat = (line.role === "witness" ? prices.witness : undefined) ?? prices.controller;
   if (!runsVms(line) && flat !== undefined) return perYear(flat);
   return (
@@ -123,14 +126,14 @@ export function hostPrice(prices: PriceSheet, line: Omit<HostLine, "cost_per_yea
  * A line of the bill of materials, with the platform that its hosts are licensed for. `isPooled` is true if
  * their disks form a distributed datastore.
  */
-type LicensedHosts = HostLine & { readonly platform: string; readonly isPooled: boolean };
+type LicensedHosts = BillOfMaterialsHostLine & { readonly platform: string; readonly isPooled: boolean };
 
 /**
  * Counts the licenses that `hosts` need. If a platform has no prices, every kind of unit is counted, without
  * a cost.
  */
 export function licensesOf(hosts: readonly LicensedHosts[], prices: PriceSheet | undefined): LicenseLine[] {
-  return grouped(hosts, ({ platform }) => platform).flatMap(([platform, own]) => {
+  return groupByKey(hosts, ({ platform }) => platform).flatMap(([platform, own]) => {
     const licenses: readonly (Partial<ValueOf<typeof license>> & Pick<LicenseLine, "per">)[] =
       prices?.licenses[platform] ?? LICENSE_UNITS.map((per) => ({ per }));
     const unitsOf = ({

@@ -7,22 +7,22 @@ import { hasObjective, type Service } from "../../model/services.ts";
 import type { StoredRequest } from "../../runner/checkpoints/request.ts";
 import { describeScenarioForRun, type RunScenario } from "../../runner/stored/scenario.ts";
 import { compile } from "../../scenario/compile/compile.ts";
-import { scenarioText } from "../../scenario/input-files.ts";
+import { readScenarioText } from "../../scenario/input-files.ts";
 import {
+  baselineAndVariantsOf,
   parseYamlMap,
   type ResolvedScenario,
   readScenario,
   resolveInclude,
-  variantsIn,
 } from "../../scenario/load/load.ts";
-import { scenarioError } from "../../scenario/load/problems.ts";
+import { errorFromDiagnostics } from "../../scenario/load/problems.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
 import { TRANSLATE_KEY } from "../../scenario/translation/translate.ts";
-import { SIZED_FILES } from "../../storage/run-folder.ts";
-import { scenarioFiles } from "../designs/scenario-files.ts";
-import { targetsOf } from "../designs/targets.ts";
-import { clusterIn, clustersToSize, type HostDesign } from "./design.ts";
-import { DesignFamily, type DesignInputs } from "./family.ts";
+import { SIZE_OUTPUT_FILES } from "../../storage/run-folder.ts";
+import { scenarioAndOutageLogTexts } from "../designs/scenario-files.ts";
+import { targetServicesOf } from "../designs/targets.ts";
+import { clustersToSize, findClusterInModel, type HostCountDesign } from "./design.ts";
+import { DesignFamily, type DesignFamilyInputs } from "./family.ts";
 import { type PriceSheet, readPrices } from "./prices.ts";
 
 /**
@@ -31,7 +31,7 @@ import { type PriceSheet, readPrices } from "./prices.ts";
  */
 const CURRENT_PLATFORM = "present";
 
-export interface SizeInputs extends DesignInputs {
+export interface SizeInputs extends DesignFamilyInputs {
   readonly platforms?: readonly string[];
   /** The path of a price sheet. */
   readonly prices?: string;
@@ -43,7 +43,7 @@ export interface PreparedSizing {
    * The baseline, read back from the text of sized.yaml, so that `compare` later simulates exactly the same
    * model.
    */
-  readonly today: HostDesign;
+  readonly today: HostCountDesign;
   readonly families: ReadonlyMap<string, DesignFamily>;
   readonly services: readonly string[];
   readonly growth: number;
@@ -60,10 +60,10 @@ export function prepareSizing(
   resolved: ResolvedScenario,
   model: Model,
   { platforms, host = {}, growth = 0, vcpuRatio, headroom, storage, prices }: SizeInputs,
-  priceSheet = prices === undefined ? undefined : scenarioText(prices),
+  priceSheet = prices === undefined ? undefined : readScenarioText(prices),
 ): PreparedSizing {
   const refusal = (key: string, message: string): Error =>
-    scenarioError(resolved.source, [{ path: [key], message, atKey: true }]);
+    errorFromDiagnostics(resolved.source, [{ path: [key], message, atKey: true }]);
   if (resolved.legacy)
     throw refusal(
       "name",
@@ -72,19 +72,19 @@ export function prepareSizing(
   if (isScriptOnly(model))
     throw refusal("script", "a script gives no downtime per year; allow random failures");
   const clusters = clustersToSize({ resolved, model, counts: {} });
-  const current = [...new Set(clusters.map((sized) => clusterIn(model, sized).platform))];
-  if (clusters.every((sized) => clusterIn(model, sized).instances.length === 0))
+  const current = [...new Set(clusters.map((sized) => findClusterInModel(model, sized).platform))];
+  if (clusters.every((sized) => findClusterInModel(model, sized).instances.length === 0))
     throw refusal(
       "clusters",
       "no cluster runs VMs on physical hosts; to vary other hosts, use quorate sweep",
     );
-  const { [SIZED_FILES.scenario]: text, ...files } = Object.fromEntries(
-    scenarioFiles(resolved, {}, [], SIZED_FILES),
+  const { [SIZE_OUTPUT_FILES.scenario]: text, ...files } = Object.fromEntries(
+    scenarioAndOutageLogTexts(resolved, {}, [], SIZE_OUTPUT_FILES),
   );
   const flat = readScenario({
     text,
     files,
-    fileName: SIZED_FILES.scenario,
+    fileName: SIZE_OUTPUT_FILES.scenario,
     ownName: model.name,
     overrides: {},
     variant: undefined,
@@ -95,7 +95,7 @@ export function prepareSizing(
     (current.length === 1 && Object.hasOwn(PRODUCTION_SETUPS, current[0]) ? current : [CURRENT_PLATFORM]);
   const { asWritten } = resolved;
   const variants = [
-    ...variantsIn(
+    ...baselineAndVariantsOf(
       resolveInclude(parseYamlMap(asWritten.text, asWritten.fileName), (name) => asWritten.files[name]),
       asWritten.ownName,
       asWritten.overrides,
@@ -114,13 +114,13 @@ export function prepareSizing(
   // The hosts of standby clusters run nothing, so a service that needs only them is not worth comparing.
   const idle = new Set(
     clusters.flatMap((sized) =>
-      sized.standby && clusters.some(({ standby }) => !standby) ? clusterIn(model, sized).hosts : [],
+      sized.standby && clusters.some(({ standby }) => !standby) ? findClusterInModel(model, sized).hosts : [],
     ),
   );
   const needsOnlyIdleHosts = ({ terms }: Service): boolean =>
     terms.length > 0 &&
     terms.every(({ parts }) => parts.every(({ kind, index }) => kind === "host" && idle.has(index)));
-  const services = targetsOf(model)
+  const services = targetServicesOf(model)
     .services.map((service) => model.services[service])
     .filter((service) => hasObjective(service) || !isManagementPlaneName(service.name))
     .filter((service) => hasObjective(service) || !needsOnlyIdleHosts(service))

@@ -9,14 +9,14 @@ import type { EventHandlers } from "../../engine/mechanisms/dispatcher.ts";
 import { Simulation } from "../../engine/simulation.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import { migratesTogether } from "../../model/policies/placement.ts";
+import { canMigrateAffinityGroup } from "../../model/policies/placement.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { DAY } from "../../text/units.ts";
-import { overloadOf } from "../../warnings/overload/overload.ts";
+import { findFirstOverload } from "../../warnings/overload/overload.ts";
 import { type OverloadFigures, overloadText } from "../../warnings/wording/overload-catalog.ts";
-import { type ClusterToSize, clusterIndexIn, type HostDesign } from "./design.ts";
+import { type ClusterToSize, clusterIndexInModel, type HostCountDesign } from "./design.ts";
 import { hostDesignWithChanges } from "./family.ts";
-import type { FailedCheck } from "./sizing.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
 import { invalidDesignAsFailedCheck } from "./totals.ts";
 
 /**
@@ -29,8 +29,11 @@ const ROLLOUT = "drill_of_size";
 const HOST_TIME = DAY;
 
 /** Places the VMs, fails hosts and locations, and patches every host. Returns the first check that fails. */
-export function firstFailedSimulatedCheck(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
-  const index = clusterIndexIn(design.model, sized);
+export function firstFailedSimulatedCheck(
+  design: HostCountDesign,
+  sized: ClusterToSize,
+): FailedSizingCheck | undefined {
+  const index = clusterIndexInModel(design.model, sized);
   const groups = design.model.groups.filter(({ cluster }) => cluster === index);
   if (groups.length === 0) return undefined;
   const horizon = HOST_TIME * (1 + design.model.clusters[index].hosts.length);
@@ -54,7 +57,7 @@ export function firstFailedSimulatedCheck(design: HostDesign, sized: ClusterToSi
     )
   )
     return { check: "placement", reason: "Even without a failure, some VMs find no host." };
-  const overload = overloadOf(
+  const overload = findFirstOverload(
     model,
     [...model.services.keys()].filter((service) => groupOfService.has(model.services[service].name)),
     sized.failures,
@@ -72,7 +75,7 @@ export function firstFailedSimulatedCheck(design: HostDesign, sized: ClusterToSi
   };
 }
 
-function checkOf({ unplaced, needed_cores }: OverloadFigures): FailedCheck["check"] {
+function checkOf({ unplaced, needed_cores }: OverloadFigures): FailedSizingCheck["check"] {
   if (unplaced) return "placement";
   return needed_cores ? "CPU" : "memory";
 }
@@ -89,7 +92,9 @@ export function nonMigratableVms(model: Model, cluster: number): number[] {
       kind === "pin" && must && hosts.filter((host) => allowed[host] === 1).length < 2,
   );
   const pinned = new Set(
-    [...pins, ...(migratesTogether(placement) ? [] : affinityGroups)].flatMap((rule) => rule.instances),
+    [...pins, ...(canMigrateAffinityGroup(placement) ? [] : affinityGroups)].flatMap(
+      (rule) => rule.instances,
+    ),
   );
   return own.filter((vm) => {
     const { migratable, eviction } = groups[instances[vm].group];

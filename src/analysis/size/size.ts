@@ -1,19 +1,19 @@
 /** Implements `quorate size`: finds the smallest design that works on each platform. */
 import { formatProvisionalDowntime } from "../../runner/provisional.ts";
-import { SIZED_FILES } from "../../storage/run-folder.ts";
+import { SIZE_OUTPUT_FILES } from "../../storage/run-folder.ts";
 import { MATERIALS } from "../../tables/schemas/materials.ts";
 import { SIZES } from "../../tables/schemas/sizes.ts";
-import { pluralize } from "../../text/format/format.ts";
-import type { Evaluation } from "../designs/evaluation.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import type { DesignEvaluation } from "../designs/evaluation.ts";
 import { EvaluationRunner, SearchInterrupted } from "../designs/evaluation-runner.ts";
-import { scenarioFiles } from "../designs/scenario-files.ts";
-import { runSearch, type SearchMetadata, type SearchRequest } from "../designs/store.ts";
-import { describeSizedDesign, sizeRows } from "./describe.ts";
-import { clusterIndexIn, clustersToSize } from "./design.ts";
-import { checksFailedByCurrentEstate, describeUnknownInputs } from "./input-checks.ts";
-import { materialRows } from "./materials.ts";
-import { type MeasurementOptions, PlatformMeasurement } from "./measurement.ts";
-import { PlatformPreparations } from "./preparations.ts";
+import { scenarioAndOutageLogTexts } from "../designs/scenario-files.ts";
+import { runAndStoreSearch, type SearchMetadata, type SearchRequest } from "../designs/store.ts";
+import { describeSizedDesign, sizesTableRows } from "./describe.ts";
+import { clusterIndexInModel, clustersToSize } from "./design.ts";
+import { capacityChecksFailingToday, describeUnknownInputs } from "./input-checks.ts";
+import { billOfMaterialsRows } from "./materials.ts";
+import { PlatformDesignEvaluator, type PlatformEvaluatorOptions } from "./measurement.ts";
+import { BackgroundPlatformPreparer } from "./preparations.ts";
 import type { PreparedSizing } from "./question.ts";
 import type { Sizing } from "./sizing.ts";
 import { addHostsForAvailability } from "./upward.ts";
@@ -26,7 +26,7 @@ type SizingBody = Omit<Sizing, keyof SearchMetadata | "command">;
  */
 export function sizePlatforms(question: PreparedSizing, request: SearchRequest): Promise<Sizing> {
   const { scenario, today, families, services, growth, prices } = question;
-  return runSearch(
+  return runAndStoreSearch(
     { command: "size", table: SIZES, scenario, size: question.asked },
     request,
     async (pool) => {
@@ -35,7 +35,7 @@ export function sizePlatforms(question: PreparedSizing, request: SearchRequest):
         services: [...services],
         growth,
         headroom: question.asked?.headroom ?? 0,
-        today_fails: checksFailedByCurrentEstate(today),
+        today_fails: capacityChecksFailingToday(today),
         unknown_inputs: describeUnknownInputs(today, [...families.values()][0].clusters),
         today: null,
         designs: [],
@@ -50,14 +50,14 @@ export function sizePlatforms(question: PreparedSizing, request: SearchRequest):
       if (body.unfinished.length === families.size) return { body };
       const variants = Object.fromEntries(body.designs.map(({ platform, patch }) => [platform, patch]));
       const header = [
-        `This is ${scenario.name}, with a variant for each design. To check them, run: quorate compare ${SIZED_FILES.scenario}`,
+        `This is ${scenario.name}, with a variant for each design. To check them, run: quorate compare ${SIZE_OUTPUT_FILES.scenario}`,
       ];
       return {
         body,
         stored: {
-          rows: sizeRows(body),
-          more: [[MATERIALS, materialRows(body)] as const],
-          files: scenarioFiles(today.resolved, variants, header, SIZED_FILES),
+          rows: sizesTableRows(body),
+          more: [[MATERIALS, billOfMaterialsRows(body)] as const],
+          files: scenarioAndOutageLogTexts(today.resolved, variants, header, SIZE_OUTPUT_FILES),
         },
       };
     },
@@ -69,7 +69,7 @@ async function fill(
   body: SizingBody,
   { today, families, prices }: PreparedSizing,
   runner: EvaluationRunner,
-  options: MeasurementOptions,
+  options: PlatformEvaluatorOptions,
 ): Promise<void> {
   // The progress display shows the minimum number of hosts as soon as it is known, because simulating the
   // downtime takes far longer.
@@ -79,16 +79,16 @@ async function fill(
       .flat()
       .map(
         ({ platform, hosts, downtime_s_per_year: { estimate } }) =>
-          `  ${platform}: ${pluralize(hosts, "host")}, downtime ${formatProvisionalDowntime({ estimate, lower: estimate, upper: estimate })}`,
+          `  ${platform}: ${formatCountWithNoun(hosts, "host")}, downtime ${formatProvisionalDowntime({ estimate, lower: estimate, upper: estimate })}`,
       ),
     ...pending,
   ];
   runner.expect(1 / (families.size + 1));
   runner.begin("Today");
-  const current = await PlatformMeasurement.open(runner, today, options);
-  const preparations = new PlatformPreparations([...families.values()], runner, options);
+  const current = await PlatformDesignEvaluator.open(runner, today, options);
+  const preparations = new BackgroundPlatformPreparer([...families.values()], runner, options);
   const evaluation = await current.precise(today);
-  const earlier = new Map<string, Evaluation>();
+  const earlier = new Map<string, DesignEvaluation>();
   const basis = {
     ...options,
     clusters: clustersToSize(today),
@@ -109,10 +109,10 @@ async function fill(
       const { minimum } = preparation;
       const { model } = minimum.design;
       const hosts = family.clusters.reduce(
-        (sum, sized) => sum + model.clusters[clusterIndexIn(model, sized)].hosts.length,
+        (sum, sized) => sum + model.clusters[clusterIndexInModel(model, sized)].hosts.length,
         0,
       );
-      pending = [`  ${platform}: at least ${pluralize(hosts, "host")}`];
+      pending = [`  ${platform}: at least ${formatCountWithNoun(hosts, "host")}`];
       const measurement = await preparation.measurement;
       runner.begin(stage);
       const found = await addHostsForAvailability(

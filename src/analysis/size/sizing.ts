@@ -6,7 +6,7 @@
 import { z } from "zod";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import { TRANSLATION_NOTE_KINDS } from "../../scenario/translation/draft.ts";
-import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_FIELDS } from "../designs/figures.ts";
+import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_MANIFEST_FIELDS } from "../designs/figures.ts";
 
 /** The checks that a design must pass. See docs/methods/sizing.md. */
 const CHECKS = [
@@ -176,7 +176,7 @@ const DESIGN = z.object({
 });
 
 export const SIZING_MANIFEST = z.object({
-  ...SEARCH_FIELDS,
+  ...SEARCH_MANIFEST_FIELDS,
   command: z.literal("size"),
   currency: z.string().nullable(),
   /** The services whose downtime is compared. */
@@ -203,9 +203,9 @@ export const SIZING_MANIFEST = z.object({
 export type Sizing = z.infer<typeof SIZING_MANIFEST>;
 /** The design for one platform, or today's site. */
 export type SizedDesign = z.infer<typeof DESIGN>;
-export type FailedCheck = z.infer<typeof SHORTFALL>;
-export type HostLine = z.infer<typeof HOST_LINE>;
-export type HostRole = HostLine["role"];
+export type FailedSizingCheck = z.infer<typeof SHORTFALL>;
+export type BillOfMaterialsHostLine = z.infer<typeof HOST_LINE>;
+export type HostRole = BillOfMaterialsHostLine["role"];
 export type LicenseLine = z.infer<typeof LICENSE_LINE>;
 export type ClusterUtilization = z.infer<typeof USE>;
 export type FailureTestOutcome = z.infer<typeof TRIED>;

@@ -3,28 +3,28 @@
 import type { Cluster } from "../../model/clusters.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { majority } from "../../model/structure/terms.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
 import { type Problem, ScenarioError } from "../../scenario/load/problems.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { formatExactPercent, pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun, formatExactPercent } from "../../text/format/format.ts";
 import { measuredRawSpaceFactor } from "../../warnings/platform-needs.ts";
 import { formatTerabytes } from "../../warnings/wording/overload-catalog.ts";
-import { amountText, gibText } from "./amounts.ts";
+import { gibText, threeDigitNumberText } from "./amounts.ts";
 import {
   type ClusterToSize,
-  clusterIn,
-  type HostDesign,
+  findClusterInModel,
+  type HostCountDesign,
   locationLossesToSurvive,
   vmHostsOf,
 } from "./design.ts";
 import { checkLargestVmsFit } from "./largest-vms.ts";
 import { machinesOf, runsVms } from "./machines.ts";
-import type { FailedCheck } from "./sizing.ts";
+import type { FailedSizingCheck } from "./sizing.ts";
 import {
   dataBytesByStorage,
-  datastoreNeedOf,
   groupsOfVms,
   type ResourceBalance,
+  requiredDatastoreCapacity,
   resourceBalancesOf,
 } from "./usage.ts";
 
@@ -42,9 +42,9 @@ const SMALL_SITE = 3;
  * fail, so callers can search by the number of hosts.
  */
 export function firstFailedCapacityCheck(
-  design: HostDesign | ScenarioError,
+  design: HostCountDesign | ScenarioError,
   sized: ClusterToSize,
-): FailedCheck | undefined {
+): FailedSizingCheck | undefined {
   if (design instanceof ScenarioError) return invalidDesignAsFailedCheck(design);
   const { model } = design;
   return (
@@ -53,14 +53,14 @@ export function firstFailedCapacityCheck(
       .flatMap((balance) => failedHeadroomCheck(balance, sized) ?? [])
       .at(0) ??
     checkLargestVmsFit(design, sized) ??
-    failedRules(model, clusterIn(model, sized), sized.separated) ??
+    failedRules(model, findClusterInModel(model, sized), sized.separated) ??
     failedDiskSpaceCheck(design, sized) ??
     failedReplicaHostCheck(design, sized)
   );
 }
 
 /** Maps the last key in the path of a scenario error to the check that is reported as failed. */
-const CHECK_OF_KEY: ReadonlyMap<unknown, FailedCheck["check"]> = new Map([
+const CHECK_OF_KEY: ReadonlyMap<unknown, FailedSizingCheck["check"]> = new Map([
   ["storage", "replicas"],
   ["apart", "anti-affinity"],
   ["memory", "memory"],
@@ -71,8 +71,8 @@ const CHECK_OF_KEY: ReadonlyMap<unknown, FailedCheck["check"]> = new Map([
  * Reports an invalid design as a failed check. Among several problems, it prefers a lack of CPU or memory as
  * the likeliest cause.
  */
-export function invalidDesignAsFailedCheck({ problems }: ScenarioError): FailedCheck {
-  const checkOf = ({ path }: Problem): FailedCheck["check"] =>
+export function invalidDesignAsFailedCheck({ problems }: ScenarioError): FailedSizingCheck {
+  const checkOf = ({ path }: Problem): FailedSizingCheck["check"] =>
     CHECK_OF_KEY.get(path.split(".").at(-1)) ?? "scenario";
   const problem = problems.find((each) => ["CPU", "memory"].includes(checkOf(each))) ?? problems[0];
   const { path, message } = problem;
@@ -80,7 +80,7 @@ export function invalidDesignAsFailedCheck({ problems }: ScenarioError): FailedC
   return { check, reason: `The scenario is invalid at ${path}: ${message.replace(/(?<![.?])$/, ".")}` };
 }
 
-function failedStandby(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
+function failedStandby(design: HostCountDesign, sized: ClusterToSize): FailedSizingCheck | undefined {
   const { standby, failures, terms } = sized;
   if (standby === undefined) return undefined;
   const factor = 1 + (failures > 0 ? (terms?.growth ?? 0) : 0);
@@ -103,17 +103,17 @@ function failedStandby(design: HostDesign, sized: ClusterToSize): FailedCheck | 
 export function failedHeadroomCheck(
   { resource, lost, tiedTo, need, left }: ResourceBalance,
   { terms }: ClusterToSize,
-): FailedCheck | undefined {
+): FailedSizingCheck | undefined {
   const { headroom = 0, vcpuRatio = Infinity } = terms ?? {};
   const isRatio = resource === "threads";
   if (!(need > left * ROUNDING * (isRatio ? vcpuRatio : 1 - headroom))) return undefined;
   const format = (amount: number): string =>
-    resource === "memory" ? gibText(amount) : `${amountText(amount)} ${resource}`;
+    resource === "memory" ? gibText(amount) : `${threeDigitNumberText(amount)} ${resource}`;
   const needed = isRatio
-    ? `${format(need / vcpuRatio)} at ${amountText(vcpuRatio)} vCPUs each`
+    ? `${format(need / vcpuRatio)} at ${threeDigitNumberText(vcpuRatio)} vCPUs each`
     : format(need / (1 - headroom)) +
       (headroom > 0 ? ` with ${formatExactPercent(headroom)} of headroom` : "");
-  const vms = tiedTo ? `The VMs that are tied to ${pluralize(tiedTo, "host")}` : "The VMs";
+  const vms = tiedTo ? `The VMs that are tied to ${formatCountWithNoun(tiedTo, "host")}` : "The VMs";
   const cause = lost ? `the loss of ${lost}` : "the platform";
   return {
     check: resource === "memory" ? "memory" : "CPU",
@@ -125,7 +125,11 @@ export function failedHeadroomCheck(
  * Checks that there is a separate host for each VM under an anti-affinity rule. If the rule is mandatory and
  * the VMs can migrate, one more host is needed to receive a VM during a drain.
  */
-function failedRules(model: Model, cluster: Cluster, separated: readonly string[]): FailedCheck | undefined {
+function failedRules(
+  model: Model,
+  cluster: Cluster,
+  separated: readonly string[],
+): FailedSizingCheck | undefined {
   const hosts = vmHostsOf(model, cluster).length;
   for (const { must, group, count } of rulesOverHosts(model, cluster, separated)) {
     const needsSpare = must && group.migratable;
@@ -140,7 +144,7 @@ function failedRules(model: Model, cluster: Cluster, separated: readonly string[
 
 /** Returns the groups whose soft anti-affinity needs every host, so that each drain breaks it. */
 export function groupsColocatedByPatching(model: Model, sized: ClusterToSize): string[] {
-  const cluster = clusterIn(model, sized);
+  const cluster = findClusterInModel(model, sized);
   const hosts = vmHostsOf(model, cluster).length;
   return rulesOverHosts(model, cluster, sized.separated)
     .filter(({ must, count }) => !must && hosts > 1 && count >= hosts)
@@ -166,9 +170,12 @@ function rulesOverHosts(
 /**
  * Returns a failed check if the distributed datastore or the hosts' local disks cannot hold the VMs' data.
  */
-export function failedDiskSpaceCheck(design: HostDesign, sized: ClusterToSize): FailedCheck | undefined {
+export function failedDiskSpaceCheck(
+  design: HostCountDesign,
+  sized: ClusterToSize,
+): FailedSizingCheck | undefined {
   const { model } = design;
-  const { holders, needed, left = Infinity } = datastoreNeedOf(design, sized);
+  const { holders, needed, left = Infinity } = requiredDatastoreCapacity(design, sized);
   if (needed > left * ROUNDING)
     return {
       check: "disk",
@@ -177,7 +184,7 @@ export function failedDiskSpaceCheck(design: HostDesign, sized: ClusterToSize): 
   // If there is a distributed datastore, the hosts' stated disk capacity belongs to it, so the local disks
   // are not checked.
   if (holders.length > 0) return undefined;
-  const cluster = clusterIn(model, sized);
+  const cluster = findClusterInModel(model, sized);
   const { local } = dataBytesByStorage(design, sized);
   const room = vmHostsOf(model, cluster).map(
     (host) => (model.hosts[host].disk ?? Infinity) * ROUNDING * (1 - (sized.terms?.headroom ?? 0)),
@@ -230,11 +237,11 @@ function hostsOfPolicy(factor: number | undefined, hostsToday: number): number {
  * to rebuild replicas after a failure.
  */
 export function failedReplicaHostCheck(
-  design: HostDesign,
+  design: HostCountDesign,
   sized: ClusterToSize,
   needsSpare = sized.hostsToday > SMALL_SITE,
-): FailedCheck | undefined {
-  const { holders } = datastoreNeedOf(design, sized);
+): FailedSizingCheck | undefined {
+  const { holders } = requiredDatastoreCapacity(design, sized);
   for (const store of design.model.stores) {
     if (
       store.kind !== "replicated" ||
@@ -242,7 +249,11 @@ export function failedReplicaHostCheck(
       holders.length === 0
     )
       continue;
-    const factor = measuredRawSpaceFactor(design.resolved.scenario, clusterIn(design.model, sized), store);
+    const factor = measuredRawSpaceFactor(
+      design.resolved.scenario,
+      findClusterInModel(design.model, sized),
+      store,
+    );
     const parts = store.witnessAt
       ? store.replicas
       : Math.max(store.replicas + store.witnesses, hostsOfPolicy(factor, sized.hostsToday));
@@ -261,11 +272,11 @@ export function failedReplicaHostCheck(
  * votes, and quorums of VMs, which it assumes to be spread evenly. Unlike the capacity checks, it can start
  * to fail when a host is added, because one location may then hold half of the votes.
  */
-export function failedQuorumCheck(model: Model, sized: ClusterToSize): FailedCheck | undefined {
-  const cluster = clusterIn(model, sized);
+export function failedQuorumCheck(model: Model, sized: ClusterToSize): FailedSizingCheck | undefined {
+  const cluster = findClusterInModel(model, sized);
   const [open, { failures }] = [vmHostsOf(model, cluster).length, sized];
   for (const { name, members } of model.quorums) {
-    const tolerated = members.length - majority(members.length);
+    const tolerated = members.length - majoritySize(members.length);
     const voters = members.flatMap(({ kind, index }) =>
       kind === "host" && cluster.hosts.includes(index) ? index : [],
     );
@@ -275,7 +286,7 @@ export function failedQuorumCheck(model: Model, sized: ClusterToSize): FailedChe
     const losses =
       voters.length === cluster.hosts.length
         ? [
-            { lost: pluralize(failures, "host"), votes: failures },
+            { lost: formatCountWithNoun(failures, "host"), votes: failures },
             ...locationLossesToSurvive(model, cluster).map((place) => ({
               lost: place.name,
               votes: voters.filter((host) => place.hosts.has(host)).length,

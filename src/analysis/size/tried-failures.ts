@@ -1,13 +1,18 @@
 /** Simulates each failure that a design is meant to survive, including its effects on quorums and storage. */
 import { PeakLoadTest, withPeakCpuDemand } from "../../engine/failure-tests/peak-load-test.ts";
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
-import { restartedElsewhereBy } from "../../model/instances.ts";
+import { restarterAfterHostFailure } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { type FailureToSurvive, listFailuresToSurvive } from "../../warnings/overload/design-failures.ts";
 import { hostSetsWithConfinedInstances } from "../../warnings/overload/overload.ts";
-import { type ClusterToSize, clusterIn, clusterIndexIn, locationLossesToSurvive } from "./design.ts";
-import { controlQuorums } from "./machines.ts";
+import {
+  type ClusterToSize,
+  clusterIndexInModel,
+  findClusterInModel,
+  locationLossesToSurvive,
+} from "./design.ts";
+import { controlPlaneQuorums } from "./machines.ts";
 import type { FailureTestOutcome } from "./sizing.ts";
 
 /** Returns, for each of `clusters`, the worst outcome of each kind of failure. */
@@ -22,7 +27,7 @@ export function worstFailureOutcomes(
     const outcomes = failuresOf(model, sized, placement).map((failure) =>
       outcomeOf(model, sized, test, placement, failure),
     );
-    return grouped(outcomes, ({ failure }) => failure).map(
+    return groupByKey(outcomes, ({ failure }) => failure).map(
       ([, same]) =>
         same.toSorted((a, b) => Number(a.survives) - Number(b.survives) || b.vms_down - a.vms_down)[0],
     );
@@ -34,7 +39,7 @@ function obstacleOf({ instances, groups, clusters }: Model, vm: number): Failure
   const group = groups[instances[vm].group];
   const { hosts, recovery } = clusters[group.cluster];
   if (hosts.length === 1) return "single host";
-  if (restartedElsewhereBy(group, recovery) === "automatic") return null;
+  if (restarterAfterHostFailure(group, recovery) === "automatic") return null;
   return group.storage === "local" ? "local disks" : "no HA";
 }
 
@@ -47,13 +52,13 @@ function obstacleOf({ instances, groups, clusters }: Model, vm: number): Failure
  * - each location.
  */
 function failuresOf(model: Model, sized: ClusterToSize, placement: SampledPlacement): FailureToSurvive[] {
-  const cluster = clusterIn(model, sized);
-  const needed = { instances: new Set(cluster.instances), clusters: [clusterIndexIn(model, sized)] };
+  const cluster = findClusterInModel(model, sized);
+  const needed = { instances: new Set(cluster.instances), clusters: [clusterIndexInModel(model, sized)] };
   const fullest = listFailuresToSurvive(model, needed, placement, sized.failures).filter(
     ({ basis }) => basis === "host" || basis === "reserve",
   );
   const exposed = [
-    ...grouped(cluster.instances, (vm) => obstacleOf(model, vm)).map(([, [vm]]) => vm),
+    ...groupByKey(cluster.instances, (vm) => obstacleOf(model, vm)).map(([, [vm]]) => vm),
     ...hostSetsWithConfinedInstances(model, cluster.hosts, cluster.instances).flatMap(
       ({ hosts, instances }) => (hosts.length === 1 ? instances.slice(0, 1) : []),
     ),
@@ -84,11 +89,11 @@ function outcomeOf(
   placement: SampledPlacement,
   failure: FailureToSurvive,
 ): FailureTestOutcome {
-  const cluster = clusterIn(model, sized);
+  const cluster = findClusterInModel(model, sized);
   const { hosts, name } = failure;
   const [plane] = test.run(
     failure,
-    controlQuorums(model, cluster).length > 0 && cluster.hosts.length > 1 ? [cluster.management] : [],
+    controlPlaneQuorums(model, cluster).length > 0 && cluster.hosts.length > 1 ? [cluster.management] : [],
   );
   const { available, volumeDown, stalled } = test.state;
   const isStalled = cluster.hosts.some((host) => stalled[host] === 1);
@@ -100,7 +105,9 @@ function outcomeOf(
     (vm): FailureTestOutcome["cause"] =>
       obstacleOf(model, vm) ?? (volumeDown[vm] || isStalled ? "storage" : "placement"),
   );
-  const [[commonest] = [null]] = grouped(causes, (each) => each).sort(([, a], [, b]) => b.length - a.length);
+  const [[commonest] = [null]] = groupByKey(causes, (each) => each).sort(
+    ([, a], [, b]) => b.length - a.length,
+  );
   const cause = plane === "down" ? "quorum" : commonest;
   const refusal = cause === "placement" ? test.whyNoHost(down[causes.indexOf(cause)]) : undefined;
   return {

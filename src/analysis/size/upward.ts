@@ -6,10 +6,10 @@
 import { hasObjective } from "../../model/services.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
 import { formatCount } from "../../text/format/format.ts";
-import type { HostDesign } from "./design.ts";
+import type { HostCountDesign } from "./design.ts";
 import type { DesignFamily } from "./family.ts";
 import { smallestPassingCount } from "./fewest-steps.ts";
-import type { PlatformMeasurement } from "./measurement.ts";
+import type { PlatformDesignEvaluator } from "./measurement.ts";
 import { addHostsKeepingQuorumBalance, type DesignWithLimitingChecks } from "./minimum.ts";
 
 /**
@@ -33,7 +33,7 @@ const STEPS_MAX = 64;
 export async function addHostsForAvailability(
   family: DesignFamily,
   minimum: DesignWithLimitingChecks,
-  measurement: PlatformMeasurement,
+  measurement: PlatformDesignEvaluator,
   today: number,
 ): Promise<DesignWithLimitingChecks> {
   return minimum.design.model.services.some(hasObjective)
@@ -45,7 +45,7 @@ export async function addHostsForAvailability(
  * Returns `design` with each cluster i grown by `steps[i]` steps, or `design` itself if the result is
  * invalid.
  */
-function larger(family: DesignFamily, design: HostDesign, steps: readonly number[]): HostDesign {
+function larger(family: DesignFamily, design: HostCountDesign, steps: readonly number[]): HostCountDesign {
   const other = family.with(
     family.clusters.reduce(
       (counts, cluster, i) => addHostsKeepingQuorumBalance(family, counts, cluster, steps[i]),
@@ -62,7 +62,7 @@ function larger(family: DesignFamily, design: HostDesign, steps: readonly number
 async function toMeetSlos(
   family: DesignFamily,
   minimum: DesignWithLimitingChecks,
-  measurement: PlatformMeasurement,
+  measurement: PlatformDesignEvaluator,
 ): Promise<DesignWithLimitingChecks> {
   const excessWith = (steps: readonly number[]): Promise<number> =>
     measurement.excessOf(larger(family, minimum.design, steps));
@@ -89,7 +89,7 @@ async function toMeetSlos(
 async function whileWorthwhile(
   family: DesignFamily,
   minimum: DesignWithLimitingChecks,
-  measurement: PlatformMeasurement,
+  measurement: PlatformDesignEvaluator,
   least: number,
 ): Promise<DesignWithLimitingChecks> {
   const { clusters } = family;

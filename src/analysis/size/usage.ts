@@ -3,17 +3,17 @@
 import { withPeakCpuDemand } from "../../engine/failure-tests/peak-load-test.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import type { ExportedTotal, ExportedTotalKind } from "../../scenario/schema/exported.ts";
+import type { ExportedVmKind, ExportedVmTotal } from "../../scenario/schema/exported.ts";
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import type { StorageSpec } from "../../scenario/schema/storage.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { hostSetsWithConfinedInstances } from "../../warnings/overload/overload.ts";
-import { type DiskNeed, diskNeedOf } from "../../warnings/platform-needs.ts";
+import { type RebuildDiskRequirement, rebuildDiskRequirement } from "../../warnings/platform-needs.ts";
 import {
   type ClusterToSize,
-  clusterIn,
-  type HostDesign,
+  findClusterInModel,
+  type HostCountDesign,
   isGrowthGroup,
   locationLossesToSurvive,
   vmHostsOf,
@@ -45,17 +45,17 @@ export interface ResourceBalance {
 export const UNSIMULATED_VM_KINDS = {
   compute: ["placeholders", "unsized", "reduced"],
   data: ["stopped", "templates", "unsized", "replicas"],
-} as const satisfies Record<string, readonly ExportedTotalKind[]>;
+} as const satisfies Record<string, readonly ExportedVmKind[]>;
 
 /**
  * Returns the totals of the exported VMs of the given `kinds` that need capacity. Placeholders and replicas
  * need it only after a disaster, so they count for a design but not for the baseline.
  */
-export function totalsNeedingCapacity(
-  { resolved }: HostDesign,
+export function vmTotalsNeedingCapacity(
+  { resolved }: HostCountDesign,
   { name, terms }: ClusterToSize,
-  kinds: readonly ExportedTotalKind[],
-): ExportedTotal[] {
+  kinds: readonly ExportedVmKind[],
+): ExportedVmTotal[] {
   const totals = resolved.scenario.exported?.[name] ?? {};
   const isReserved = terms !== undefined && totals.placeholders?.keep !== false;
   return kinds
@@ -75,16 +75,18 @@ export function groupsOfVms({ groups, instances }: Model, vms: readonly number[]
  */
 export function vcpuCounter(model: Model, sized: ClusterToSize): (group: InstanceGroup) => number {
   const most = Math.floor(
-    Math.max(...new Set(vmHostsOf(model, clusterIn(model, sized)).map((host) => model.hosts[host].cores))),
+    Math.max(
+      ...new Set(vmHostsOf(model, findClusterInModel(model, sized)).map((host) => model.hosts[host].cores)),
+    ),
   );
   return ({ name, cpu }) => (cpu === most ? Math.max(cpu, sized.vcpus.get(name) ?? 0) : cpu);
 }
 
 /** Compares demand with capacity for each resource, each set of confined VMs, and each failure to survive. */
-export function resourceBalancesOf(design: HostDesign, sized: ClusterToSize): ResourceBalance[] {
+export function resourceBalancesOf(design: HostCountDesign, sized: ClusterToSize): ResourceBalance[] {
   const model = withPeakCpuDemand(design.model);
   const { failures } = sized;
-  const cluster = clusterIn(model, sized);
+  const cluster = findClusterInModel(model, sized);
   const free = new Map(
     machinesOf(design, sized)
       .filter(runsVms)
@@ -107,7 +109,7 @@ export function resourceBalancesOf(design: HostDesign, sized: ClusterToSize): Re
       // cannot survive the failures. A larger cluster would not help them.
       if (i > 0 && hosts.length <= failures && isDoomed(instances)) return [];
       const losses = [
-        ...(failures > 0 ? [{ name: pluralize(failures, "host"), hosts: new Set(largest) }] : []),
+        ...(failures > 0 ? [{ name: formatCountWithNoun(failures, "host"), hosts: new Set(largest) }] : []),
         ...locations.filter((lost) => hosts.some((host) => !lost.hosts.has(host))),
         { name: undefined, hosts: new Set<number>() },
       ];
@@ -142,15 +144,15 @@ export function resourceBalancesOf(design: HostDesign, sized: ClusterToSize): Re
  * and the exported VMs that are not simulated are added.
  */
 function needCounter(
-  design: HostDesign,
+  design: HostCountDesign,
   sized: ClusterToSize,
 ): (vms: readonly number[], isWhole: boolean) => Machine["free"] {
   const { model, resolved } = design;
   const isLimited = resolved.scenario.clusters[sized.name].overcommit.memory < Infinity;
   const vcpusOf = vcpuCounter(model, sized);
   const growth = sized.terms?.growth ?? 0;
-  const others = totalsNeedingCapacity(design, sized, UNSIMULATED_VM_KINDS.compute);
-  const own = groupsOfVms(model, clusterIn(model, sized).instances);
+  const others = vmTotalsNeedingCapacity(design, sized, UNSIMULATED_VM_KINDS.compute);
+  const own = groupsOfVms(model, findClusterInModel(model, sized).instances);
   // VMs that are not simulated are assumed to be as busy as the cluster's simulated VMs. A standby or empty
   // cluster uses all VMs of the site instead.
   const peers =
@@ -204,16 +206,19 @@ function dataPlaceOf({ stores }: Model, { storage, store }: InstanceGroup): Stor
  * Returns the bytes of VM data on each kind of storage. They include stopped VMs, templates and growth, but
  * not the storage's redundant copies.
  */
-export function dataBytesByStorage(design: HostDesign, sized: ClusterToSize): Record<StorageKind, number> {
+export function dataBytesByStorage(
+  design: HostCountDesign,
+  sized: ClusterToSize,
+): Record<StorageKind, number> {
   const { model, resolved } = design;
   const { growth = 0, keepsArrays = true } = sized.terms ?? {};
   const data = { distributed: 0, local: 0, array: 0 };
-  for (const group of groupsOfVms(model, clusterIn(model, sized).instances)) {
+  for (const group of groupsOfVms(model, findClusterInModel(model, sized).instances)) {
     const place = dataPlaceOf(model, group);
     if (place !== undefined && !isGrowthGroup(sized, group)) data[place] += (1 + growth) * group.disk;
   }
   const usual = usualPlaceOf(resolved.scenario.clusters[sized.name].storage, data);
-  for (const { disk = 0, onArrays = 0, unknownDisks = 0 } of totalsNeedingCapacity(
+  for (const { disk = 0, onArrays = 0, unknownDisks = 0 } of vmTotalsNeedingCapacity(
     design,
     sized,
     UNSIMULATED_VM_KINDS.data,
@@ -238,14 +243,20 @@ function usualPlaceOf(storage: StorageSpec, data: Record<StorageKind, number>): 
  * Returns the disk capacity that the distributed datastore needs to hold all of its data after the loss of
  * `failures` hosts.
  */
-export function datastoreNeedOf(
-  design: HostDesign,
+export function requiredDatastoreCapacity(
+  design: HostCountDesign,
   sized: ClusterToSize,
   failures = sized.failures,
-): DiskNeed {
+): RebuildDiskRequirement {
   const plan = {
     data: dataBytesByStorage(design, sized).distributed,
     fillMax: 1 - (sized.terms?.headroom ?? 0),
   };
-  return diskNeedOf(design.resolved, design.model, clusterIn(design.model, sized), failures, plan);
+  return rebuildDiskRequirement(
+    design.resolved,
+    design.model,
+    findClusterInModel(design.model, sized),
+    failures,
+    plan,
+  );
 }

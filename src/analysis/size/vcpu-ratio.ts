@@ -4,8 +4,8 @@
  */
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { parsePath, pathText, type RawMap } from "../../scenario/paths.ts";
-import type { ClusterToSize, HostDesign } from "./design.ts";
+import { formatKeyPath, parseKeyPath, type RawMap } from "../../scenario/paths.ts";
+import type { ClusterToSize, HostCountDesign } from "./design.ts";
 import { resourceBalancesOf } from "./usage.ts";
 
 /** The default limit on vCPUs per thread. It is Nova's default, which is the lowest of any platform. */
@@ -15,7 +15,7 @@ const USUAL_RATIO = 4;
  * Returns the default limit on vCPUs per thread: `USUAL_RATIO`, or the ratio that the cluster reaches today
  * after its worst failure if that is higher.
  */
-export function defaultVcpuRatio(today: HostDesign, sized: ClusterToSize): number {
+export function defaultVcpusPerThreadLimit(today: HostCountDesign, sized: ClusterToSize): number {
   const ratios = resourceBalancesOf(today, sized).map(({ resource, need, left }) =>
     resource === "threads" && left > 0 ? need / left : 0,
   );
@@ -25,7 +25,7 @@ export function defaultVcpuRatio(today: HostDesign, sized: ClusterToSize): numbe
 function threadsPerCore({ scenario }: ResolvedScenario, { name, today }: ClusterToSize): number {
   return Math.min(
     ...Object.keys(today).map(
-      (path) => scenario.clusters[name].hosts[parsePath(path)[3]].threadsPerCore ?? 1,
+      (path) => scenario.clusters[name].hosts[parseKeyPath(path)[3]].threadsPerCore ?? 1,
     ),
   );
 }
@@ -45,7 +45,7 @@ export function cpuOvercommitPatch(target: ResolvedScenario, sized: ClusterToSiz
   const allowed = Math.max(usual, Math.ceil(ratio));
   if (allowed === allowedVcpusPerThread(target, sized)) return {};
   return {
-    [pathText(["clusters", sized.name, "overcommit", "cpu"])]:
+    [formatKeyPath(["clusters", sized.name, "overcommit", "cpu"])]:
       allowed < Infinity ? allowed * threadsPerCore(target, sized) : "unlimited",
   };
 }

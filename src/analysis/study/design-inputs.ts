@@ -14,7 +14,7 @@ export interface VaryingInput {
 const LABELS = /^(name|title|description)$|\.description$/;
 
 /** Collects the effective values of one design after another, and keeps only their differences. */
-export class InputDifferences {
+export class VaryingInputCollector {
   #first: ReadonlyMap<string, string> | undefined;
   /** For each design, the values in which it differs from the first. */
   readonly #changes: Map<string, string | undefined>[] = [];
@@ -70,11 +70,13 @@ export class InputDifferences {
  * design, and the result holds the new numbers.
  */
 function refined(kinds: readonly number[], { values }: VaryingInput): number[] {
-  return numberDistinctKeys(values.map((value, design) => `${kinds[design]} ${valueKey(value)}`));
+  return assignNumbersToDistinctKeys(
+    values.map((value, design) => `${kinds[design]} ${unitNormalizedValueKey(value)}`),
+  );
 }
 
 /** Numbers the distinct `keys` in the order of their first appearance. */
-export function numberDistinctKeys(keys: readonly string[]): number[] {
+export function assignNumbersToDistinctKeys(keys: readonly string[]): number[] {
   const levels = new Map<string, number>();
   return keys.map((key) => {
     if (!levels.has(key)) levels.set(key, levels.size);
@@ -83,14 +85,14 @@ export function numberDistinctKeys(keys: readonly string[]): number[] {
 }
 
 function isSameValue(value: string, other: string | undefined): boolean {
-  return value === other || valueKey(value) === valueKey(other);
+  return value === other || unitNormalizedValueKey(value) === unitNormalizedValueKey(other);
 }
 
 /** Returns a text that is the same for equal values, such as `60m` and `1h`. */
-export function valueKey(value: string | undefined): string {
-  return JSON.stringify(value === undefined ? null : (quantityIn(value) ?? value));
+export function unitNormalizedValueKey(value: string | undefined): string {
+  return JSON.stringify(value === undefined ? null : (parseQuantityText(value) ?? value));
 }
 
-export function quantityIn(value: string): ReturnType<typeof quantityOf> {
+export function parseQuantityText(value: string): ReturnType<typeof quantityOf> {
   return quantityOf(/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(value) ? Number(value) : value);
 }

@@ -1,9 +1,9 @@
 /** Builds designs.arrow, whose columns are the inputs that differ between the designs of a study. */
 import type { CellValue } from "../../storage/write-rows.ts";
-import type { Column, Table } from "../../tables/table.ts";
+import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
 import { DESIGNS } from "../../tables/tables.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
-import { quantityIn, type VaryingInput } from "./design-inputs.ts";
+import { parseQuantityText, type VaryingInput } from "./design-inputs.ts";
 
 /** The maximum number of inputs that get a column. Unrelated scenarios can differ in hundreds of inputs. */
 const INPUTS_MAX = 36;
@@ -11,7 +11,7 @@ const INPUTS_MAX = 36;
 const INT32_MAX = 2 ** 31 - 1;
 
 export interface DesignsTable {
-  readonly table: Table;
+  readonly table: TableDefinition;
   readonly rows: Record<string, CellValue>[];
   /** The number of varying inputs that have no column. */
   readonly omitted: number;
@@ -24,7 +24,7 @@ export interface DesignsTable {
 export function designsTable(
   keys: readonly Readonly<Record<string, CellValue>>[],
   inputs: readonly VaryingInput[],
-  keyColumns: readonly Column[] = DESIGNS.columns,
+  keyColumns: readonly ColumnDefinition[] = DESIGNS.columns,
   most = INPUTS_MAX,
 ): DesignsTable {
   const coverage = ({ values }: VaryingInput): number => values.filter((value) => value !== undefined).length;
@@ -46,8 +46,8 @@ export function omittedInputsWarning(omitted: number): Warning {
 }
 
 /** Gives an input the narrowest type that holds all its values. */
-function typedColumn({ path, values }: VaryingInput): { column: Column; cells: CellValue[] } {
-  const columnOf = (type: Column["type"], form: string): Column => ({
+function typedColumn({ path, values }: VaryingInput): { column: ColumnDefinition; cells: CellValue[] } {
+  const columnOf = (type: ColumnDefinition["type"], form: string): ColumnDefinition => ({
     name: path,
     type,
     nullable: type !== "bool",
@@ -56,13 +56,13 @@ function typedColumn({ path, values }: VaryingInput): { column: Column; cells: C
   if (values.every((value) => value === "true" || value === "false"))
     return { column: columnOf("bool", ""), cells: values.map((value) => value === "true") };
   const present = values.filter((value) => value !== undefined);
-  const [unit, ...otherUnits] = new Set(present.map((value) => quantityIn(value)?.unit));
+  const [unit, ...otherUnits] = new Set(present.map((value) => parseQuantityText(value)?.unit));
   if (unit === undefined || otherUnits.length > 0)
     return {
       column: { ...columnOf("name", " in scenario syntax"), dictionary: path },
       cells: values.map((value) => value ?? null),
     };
-  const cells = values.map((value) => (value === undefined ? null : quantityIn(value)!.value));
+  const cells = values.map((value) => (value === undefined ? null : parseQuantityText(value)!.value));
   const isCount = present.every((value) => /^\d+$/.test(value) && Number(value) <= INT32_MAX);
   return {
     column: isCount ? columnOf("int32", "") : { ...columnOf("float64", " in SI units"), unit },

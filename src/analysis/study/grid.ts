@@ -1,8 +1,8 @@
 /** Recognizes designs that form a grid: every combination of their parameters' values occurs once. */
-import { parsePath } from "../../scenario/paths.ts";
+import { parseKeyPath } from "../../scenario/paths.ts";
 import { NATIVE_REBALANCER } from "../../scenario/schema/choices.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { numberDistinctKeys, type VaryingInput, valueKey } from "./design-inputs.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { assignNumbersToDistinctKeys, unitNormalizedValueKey, type VaryingInput } from "./design-inputs.ts";
 
 /** One dimension of a grid. */
 export interface GridParameter {
@@ -18,12 +18,12 @@ export interface GridParameter {
  * Returns the parameters of the grid, or undefined unless the designs form a full grid of at least two
  * parameters.
  */
-export function gridOf(inputs: readonly VaryingInput[]): GridParameter[] | undefined {
+export function fullGridParametersOf(inputs: readonly VaryingInput[]): GridParameter[] | undefined {
   const varying = inputs
     .filter((input) => !isRebalancerOption(input))
     .map(parameterOf)
     .filter(({ values }) => values.length > 1);
-  const distinct = grouped(varying, ({ levels }) => levels.join()).map(([, same]) => ({
+  const distinct = groupByKey(varying, ({ levels }) => levels.join()).map(([, same]) => ({
     ...same[0],
     paths: same.flatMap(({ paths }) => paths),
   }));
@@ -37,7 +37,7 @@ export function gridOf(inputs: readonly VaryingInput[]): GridParameter[] | undef
 
 /** Returns whether `input` is a rebalancer setting whose value is the same in every design that has it. */
 function isRebalancerOption({ path, values }: VaryingInput): boolean {
-  const [section, , key, inner] = parsePath(path);
+  const [section, , key, inner] = parseKeyPath(path);
   const isFixed = new Set(values.filter((value) => value !== undefined)).size === 1;
   return section === "clusters" && key === "rebalancing" && inner !== undefined && isFixed;
 }
@@ -47,12 +47,12 @@ function isRebalancerOption({ path, values }: VaryingInput): boolean {
  * rebalancing is only on or off.
  */
 function parameterOf({ path, values }: VaryingInput): GridParameter {
-  const [section, , key, inner] = parsePath(path);
+  const [section, , key, inner] = parseKeyPath(path);
   const isRebalancer = section === "clusters" && key === "rebalancing" && inner === undefined;
   const texts = values.map((value = "none") =>
     isRebalancer && value !== "none" ? NATIVE_REBALANCER : value,
   );
-  const levels = numberDistinctKeys(texts.map(valueKey));
+  const levels = assignNumbersToDistinctKeys(texts.map(unitNormalizedValueKey));
   const count = new Set(levels).size;
   return { paths: [path], levels, values: Array.from({ length: count }, (_, i) => texts[levels.indexOf(i)]) };
 }

@@ -1,6 +1,6 @@
 /** Writes the tables that every study has. They can be joined on the column `variant`. */
 import { join } from "node:path";
-import type { ServiceCause } from "../../metrics/estimates/causes.ts";
+import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import type { MetricRow } from "../../metrics/estimates/metric-rows.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { CAUSES, METRICS } from "../../tables/tables.ts";
@@ -10,7 +10,7 @@ export interface StudyRows {
   readonly designs: DesignsTable;
   /** Absent for a batch, which writes its own metrics table with an extra column for the scenario. */
   readonly metrics?: Iterable<MetricRow>;
-  readonly causes: Iterable<ServiceCause>;
+  readonly causes: Iterable<ServiceRootCauseRow>;
 }
 
 /**

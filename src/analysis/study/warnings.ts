@@ -1,7 +1,7 @@
 /** Builds the warnings that concern a batch or a comparison as a whole, rather than any single run. */
 import type { Result } from "../../metrics/estimates/result.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { omittedInputsWarning } from "./designs-table.ts";
@@ -19,9 +19,13 @@ export function studyWarnings(runs: readonly Pick<Result, "run">[], omittedInput
   const found = unequalCapacityWarnings(runs.map(({ run }) => run.capacity)).flatMap((warning, i) =>
     warning === undefined ? [] : { warning, name: runs[i].run.scenario.name },
   );
-  const unequal = grouped(found, ({ warning }) => warning.message).map(([message, same]) => {
+  const unequal = groupByKey(found, ({ warning }) => warning.message).map(([message, same]) => {
     const parts = same.map(({ name }) => name);
-    return { ...same[0].warning, parts, message: `In ${nameList(parts, NAMES_MAX, " and ")}: ${message}` };
+    return {
+      ...same[0].warning,
+      parts,
+      message: `In ${formatAbridgedNameList(parts, NAMES_MAX, " and ")}: ${message}`,
+    };
   });
   return [...unequal, ...(omittedInputs > 0 ? [omittedInputsWarning(omittedInputs)] : [])];
 }

@@ -7,10 +7,10 @@ import { costTotals } from "../../metrics/definitions/cost.ts";
 import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import { hasObjective, objectivesIn, type ServiceObjectives } from "../../model/services.ts";
+import { hasObjective, pickSloFields, type ServiceObjectives } from "../../model/services.ts";
 
 /** The services, SLOs and cost of one design point. */
-export interface SweepCandidate {
+export interface SweepDesignSummary {
   readonly services: readonly (ServiceObjectives & { readonly name: string })[];
   /** The length of one replication without its warm-up, in seconds. */
   readonly observed: number;
@@ -27,10 +27,10 @@ export interface ReportedService extends ServiceObjectives {
   readonly index: number;
 }
 
-export function candidateOf(model: Model): SweepCandidate {
+export function summarizeSweepDesign(model: Model): SweepDesignSummary {
   const { services, cost } = model;
   return {
-    services: services.map((service) => ({ name: service.name, ...objectivesIn(service) })),
+    services: services.map((service) => ({ name: service.name, ...pickSloFields(service) })),
     observed: model.horizon - model.warmUp,
     isScripted: isScriptOnly(model),
     ...(cost !== undefined &&
@@ -44,7 +44,7 @@ export function candidateOf(model: Model): SweepCandidate {
  * Returns the names of the services to report: those that exist at every design point and have an SLO at one
  * or more. If none has an SLO, it returns all services that exist at every design point.
  */
-export function reportedServiceNames(candidates: readonly SweepCandidate[]): string[] {
+export function reportedServiceNames(candidates: readonly SweepDesignSummary[]): string[] {
   const everywhere = candidates[0].services
     .map(({ name }) => name)
     .filter((name) => candidates.every(({ services }) => services.some((other) => other.name === name)));
@@ -55,8 +55,8 @@ export function reportedServiceNames(candidates: readonly SweepCandidate[]): str
 }
 
 /** Looks up the index and SLOs of each service in `names` at one design point. */
-export function reportedServicesAt(
-  { services }: SweepCandidate,
+export function reportedServicesOfDesign(
+  { services }: SweepDesignSummary,
   names: readonly string[],
 ): ReportedService[] {
   return names.map((name) => {

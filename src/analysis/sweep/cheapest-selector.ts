@@ -1,20 +1,26 @@
 /** Selects the cheapest design point of a sweep that meets every SLO. */
 
 import type { ObservationRequest } from "../../statistics/selection.ts";
-import type { SelectionStatus, Selector, SelectorInput, SelectorOptions, SweepChoice } from "./selector.ts";
-import { SloSearch } from "./slo-search.ts";
+import type {
+  DesignSelector,
+  DesignSelectorInput,
+  DesignSelectorOptions,
+  SelectionStatus,
+  SweepChoice,
+} from "./selector.ts";
+import { SequentialSloTester } from "./slo-search.ts";
 
-export class CheapestSelector implements Selector {
-  readonly #input: SelectorInput;
-  readonly #options: SelectorOptions;
-  readonly #search: SloSearch;
+export class CheapestDesignSelector implements DesignSelector {
+  readonly #input: DesignSelectorInput;
+  readonly #options: DesignSelectorOptions;
+  readonly #search: SequentialSloTester;
 
-  constructor(input: SelectorInput, options: SelectorOptions) {
+  constructor(input: DesignSelectorInput, options: DesignSelectorOptions) {
     const cost = (point: number) => input.candidates[point].cost?.total ?? Number.POSITIVE_INFINITY;
     this.#input = input;
     this.#options = options;
     const order = input.eligible.toSorted((a, b) => cost(a) - cost(b) || a - b);
-    this.#search = new SloSearch(input, order, options);
+    this.#search = new SequentialSloTester(input, order, options);
   }
 
   wanted(): readonly ObservationRequest[] {

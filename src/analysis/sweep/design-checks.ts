@@ -2,26 +2,26 @@
  * Computes, for each design of a sweep, the warnings and omitted causes that `quorate run` would report for
  * it.
  */
-import { unseenWarnings } from "../../metrics/estimates/unseen-warnings.ts";
+import { unseenFailureWarnings } from "../../metrics/estimates/unseen-warnings.ts";
 import { defaultRateWarnings } from "../../metrics/estimates/warnings.ts";
 import { omittedCauses } from "../../model/causes/omitted-causes.ts";
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { precisionWarnings } from "../../runner/precision.ts";
-import { storedWarnings } from "../../runner/stored/scenario.ts";
-import { defaultRates, type ResolvedScenario } from "../../scenario/index.ts";
-import { importedValues } from "../../scenario/load/imported-values.ts";
+import { warningsWithoutLocalPaths } from "../../runner/stored/scenario.ts";
+import { defaultFailureRates, type ResolvedScenario } from "../../scenario/index.ts";
+import { estateValueLookup } from "../../scenario/load/imported-values.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
-import { overrideWarning, suspectOverrides, withoutOverrides } from "../../warnings/override-paths.ts";
+import { suspectOverrides, suspectOverrideWarning, withoutOverrides } from "../../warnings/override-paths.ts";
 import { singlePointWarnings } from "../../warnings/single-points/single-point-warnings.ts";
-import { keyServiceCallWarnings } from "../../warnings/uncertain-calls.ts";
+import { entryOrSloServiceCallWarnings } from "../../warnings/uncertain-calls.ts";
 import { siteCapacity } from "../../warnings/unequal-capacity.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { type StructuralFindings, scenarioWarnings, structuralFindings } from "../../warnings/warnings.ts";
-import type { CompiledDesign, Sweep, SweepSetup } from "./outcome.ts";
-import { isRange } from "./parameter.ts";
+import type { CompiledDesign, PlannedSweep, SweepSetup } from "./outcome.ts";
+import { isParameterRange } from "./parameter.ts";
 import type { SweepPilots } from "./pilots.ts";
-import type { PointResult } from "./point-record.ts";
+import type { SweepDesignResult } from "./point-record.ts";
 
 /** The findings that designs with the same structure share. */
 interface LayoutFindings {
@@ -29,8 +29,8 @@ interface LayoutFindings {
   readonly singlePoints: readonly Warning[];
 }
 
-export class DesignChecks {
-  readonly #sweep: Sweep;
+export class DesignWarningFinder {
+  readonly #sweep: PlannedSweep;
   readonly #options: Pick<SweepSetup, "method" | "select" | "precision">;
   readonly #pilots: SweepPilots;
   readonly #layouts = new Map<string, LayoutFindings>();
@@ -38,7 +38,7 @@ export class DesignChecks {
   readonly #unchanged = new Map<string, ResolvedScenario | undefined>();
 
   constructor(
-    sweep: Sweep,
+    sweep: PlannedSweep,
     options: Pick<SweepSetup, "method" | "select" | "precision">,
     pilots: SweepPilots,
   ) {
@@ -48,23 +48,27 @@ export class DesignChecks {
   }
 
   /** Adds the findings to the `result` of a design. The warnings have the same order as in a run. */
-  checked(point: number, { resolved, model, file }: CompiledDesign, result: PointResult): PointResult {
+  checked(
+    point: number,
+    { resolved, model, file }: CompiledDesign,
+    result: SweepDesignResult,
+  ): SweepDesignResult {
     const { structural, singlePoints } = this.#layoutFindings(this.#sweep.structures[point], resolved, model);
     const { statistics = [], causes = [], maintenance = [] } = result.sampleWarnings ?? {};
     const ifRandom = <T>(found: () => T[]): T[] => (isScriptOnly(model) ? [] : found());
     const warnings = [
       ...this.#overrideWarnings(resolved),
-      ...storedWarnings(resolved, scenarioWarnings(resolved, model, structural), file),
+      ...warningsWithoutLocalPaths(resolved, scenarioWarnings(resolved, model, structural), file),
       ...ifRandom(() => [...this.#unseenWarnings(result), ...statistics]),
       ...(this.#pilots.isUnprobed(point, model) ? [toWarning({ code: "unprobed-design", parts: [] })] : []),
       ...this.#precisionWarnings(result),
       ...causes,
       ...singlePoints,
       ...maintenance,
-      ...ifRandom(() => defaultRateWarnings(defaultRates(resolved), result.assumedShares ?? [])),
+      ...ifRandom(() => defaultRateWarnings(defaultFailureRates(resolved), result.assumedShares ?? [])),
       ...importGapWarnings(resolved, model),
       ...ifRandom(() =>
-        keyServiceCallWarnings(model, downtimesOf(model, result), () => importedValues(resolved)),
+        entryOrSloServiceCallWarnings(model, downtimesOf(model, result), () => estateValueLookup(resolved)),
       ),
       ...fixedParameterWarnings(resolved),
     ];
@@ -93,26 +97,26 @@ export class DesignChecks {
     };
     const isToggled = (path: string): boolean =>
       this.#sweep.parameters.some(({ paths, values }) => {
-        if (isRange(values) || !paths.includes(path)) return false;
+        if (isParameterRange(values) || !paths.includes(path)) return false;
         return new Set(values.map(({ raw }) => raw[paths.indexOf(path)] === null)).size > 1;
       });
     return suspectOverrides(resolved, unchanged)
       .filter(
         ({ path, near, effect }) => near !== undefined || effect === "removes a default" || !isToggled(path),
       )
-      .map(overrideWarning);
+      .map(suspectOverrideWarning);
   }
 
-  #precisionWarnings({ replications, services }: PointResult): Warning[] {
+  #precisionWarnings({ replications, services }: SweepDesignResult): Warning[] {
     const { precision: goal } = this.#options;
     if (goal === undefined || replications < goal.maximum) return [];
     const wanted = services.map(({ name }) => ({ service: name, precision: goal.precision }));
     return precisionWarnings({ goal, replications, pilotReplications: 0, services: wanted }, services);
   }
 
-  #unseenWarnings({ unseen = [] }: PointResult): Warning[] {
+  #unseenWarnings({ unseen = [] }: SweepDesignResult): Warning[] {
     const { method, select } = this.#options;
-    return unseenWarnings(unseen, {
+    return unseenFailureWarnings(unseen, {
       method: method === "plain" ? "requested" : "chosen",
       designs: select === undefined ? "all" : "selected",
     });
@@ -122,7 +126,7 @@ export class DesignChecks {
 /**
  * Returns the downtime of every service in seconds per year, or an empty list if there are no replications.
  */
-function downtimesOf({ services }: Model, { causes }: PointResult): number[] {
+function downtimesOf({ services }: Model, { causes }: SweepDesignResult): number[] {
   if (causes === undefined) return [];
   const downtimes = new Map(services.map(({ name }) => [name, 0]));
   for (const { service, downtime_s_per_year } of causes)

@@ -6,11 +6,11 @@ import { latinHypercube } from "../../statistics/sensitivity/latin-hypercube.ts"
 import { morrisDesign, morrisPointsPerTrajectory } from "../../statistics/sensitivity/morris.ts";
 import { sobolDesign, sobolPointsPerSample } from "../../statistics/sensitivity/sobol.ts";
 import {
-  isRange,
-  type Parameter,
+  isParameterRange,
   type ParameterValue,
+  parameterValueAtFraction,
   rangeEndsOrListedValues,
-  valueAtPosition,
+  type SweepParameter,
 } from "./parameter.ts";
 
 /**
@@ -22,7 +22,7 @@ import {
  * - `sobol`: `size` base samples for Sobol indices.
  * - `one-at-a-time`: the baseline, and then each value of one parameter at a time.
  */
-export type SweepPlan =
+export type DesignGenerationMethod =
   | { readonly kind: "grid" | "table" | "one-at-a-time" }
   | { readonly kind: "latin" | "morris" | "sobol"; readonly size: number };
 
@@ -36,7 +36,7 @@ export type DesignPoint = readonly (ParameterValue | undefined)[];
  * combination more than once, so each of its `rows` refers to one of the distinct `points`.
  */
 export interface DesignMatrix {
-  readonly plan: SweepPlan;
+  readonly plan: DesignGenerationMethod;
   /** The distinct design points. */
   readonly points: readonly DesignPoint[];
   /**
@@ -55,9 +55,9 @@ export interface DesignMatrix {
  * Returns the number of combinations of parameter values that `plan` generates. Combinations can repeat, so
  * this is an upper bound on the number of distinct design points.
  */
-export function sweepPlanRowCount(
-  plan: SweepPlan,
-  parameters: readonly Parameter[],
+export function designMatrixRowCount(
+  plan: DesignGenerationMethod,
+  parameters: readonly SweepParameter[],
   listed: readonly DesignPoint[] = [],
 ): number {
   const sizes = parameters.map((parameter) => rangeEndsOrListedValues(parameter).length);
@@ -82,8 +82,8 @@ export function sweepPlanRowCount(
  * if a grid has a continuous range instead of a list of values.
  */
 export function createDesignMatrix(
-  plan: SweepPlan,
-  parameters: readonly Parameter[],
+  plan: DesignGenerationMethod,
+  parameters: readonly SweepParameter[],
   uniform: () => number,
   listed: readonly DesignPoint[] = [],
 ): DesignMatrix {
@@ -104,16 +104,17 @@ export function createDesignMatrix(
 }
 
 /** Returns every combination of the parameter values, with the first parameter varying slowest. */
-function grid(parameters: readonly Parameter[]): DesignPoint[] {
+function grid(parameters: readonly SweepParameter[]): DesignPoint[] {
   let points: DesignPoint[] = [[]];
   for (const { name, values } of parameters) {
-    if (isRange(values)) throw new RangeError(`${name} is a range, but a grid needs a list of values`);
+    if (isParameterRange(values))
+      throw new RangeError(`${name} is a range, but a grid needs a list of values`);
     points = points.flatMap((point) => values.map((value) => [...point, value]));
   }
   return points;
 }
 
-function oneAtATime(parameters: readonly Parameter[]): DesignPoint[] {
+function oneAtATime(parameters: readonly SweepParameter[]): DesignPoint[] {
   const base: DesignPoint = parameters.map(() => undefined);
   const changed = parameters.flatMap((parameter, i) =>
     rangeEndsOrListedValues(parameter).map((value) => base.with(i, value)),
@@ -121,8 +122,14 @@ function oneAtATime(parameters: readonly Parameter[]): DesignPoint[] {
   return [base, ...changed];
 }
 
-function sampled(plan: SweepPlan, parameters: readonly Parameter[], positions: Float64Array[]): DesignMatrix {
-  const rows = positions.map((at) => parameters.map((parameter, i) => valueAtPosition(parameter, at[i])));
+function sampled(
+  plan: DesignGenerationMethod,
+  parameters: readonly SweepParameter[],
+  positions: Float64Array[],
+): DesignMatrix {
+  const rows = positions.map((at) =>
+    parameters.map((parameter, i) => parameterValueAtFraction(parameter, at[i])),
+  );
   return distinct(plan, rows, positions);
 }
 
@@ -130,7 +137,7 @@ function sampled(plan: SweepPlan, parameters: readonly Parameter[], positions: F
  * Builds a design matrix in which rows with equal values share a design point, so that it is simulated once.
  */
 function distinct(
-  plan: SweepPlan,
+  plan: DesignGenerationMethod,
   rowValues: readonly DesignPoint[],
   positions: readonly Float64Array[],
 ): DesignMatrix {
@@ -147,8 +154,8 @@ function distinct(
 }
 
 /** Returns the scenario overrides for a design point, as a map from path to value. */
-export function overridesOfPoint(
-  parameters: readonly Parameter[],
+export function overridesOfDesign(
+  parameters: readonly SweepParameter[],
   point: DesignPoint,
 ): Record<string, unknown> {
   const pairs = parameters.flatMap(({ paths }, i) => {
@@ -162,7 +169,7 @@ export function overridesOfPoint(
  * Formats the changes at a design point, as in `clusters.prod.hosts.esx.count=8, mtbf=1y`. Returns "baseline"
  * if there are none.
  */
-export function pointText(parameters: readonly Parameter[], point: DesignPoint): string {
+export function designChangesText(parameters: readonly SweepParameter[], point: DesignPoint): string {
   const changes = parameters.flatMap(({ name }, i) => {
     const value = point[i];
     return value === undefined ? [] : [`${name}=${value.text}`];

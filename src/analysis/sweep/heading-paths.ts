@@ -1,13 +1,13 @@
 /** Matches the column headings of a table of designs to scenario paths, ignoring letter case. */
 import { asMap, isMap, type KeyPath, valueAt } from "../../scenario/paths.ts";
-import { jsonSchema } from "../../scenario/schema/scenario.ts";
+import { scenarioJsonSchema } from "../../scenario/schema/scenario.ts";
 
 /** Returns `path` with each key spelled as in the effective values `raw`, or else as in the schema. */
 export function withScenarioSpelling(path: readonly string[], raw: unknown): KeyPath {
   const spelled: string[] = [];
   for (const key of path) {
     const siblings = Object.keys(asMap(valueAt(raw, spelled)));
-    spelled.push(matchIn(siblings, key) ?? matchIn(keysIn(jsonSchema()), key) ?? key);
+    spelled.push(matchIn(siblings, key) ?? matchIn(keysIn(scenarioJsonSchema()), key) ?? key);
   }
   return spelled;
 }

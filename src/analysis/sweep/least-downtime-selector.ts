@@ -3,20 +3,20 @@
  */
 
 import { hasObjective } from "../../model/services.ts";
-import { BestSelection } from "../../statistics/best-selection.ts";
+import { BestSelectionProcedure } from "../../statistics/best-selection.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import type { ObservationRequest } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
-import { reportedServicesAt } from "./candidates.ts";
+import { reportedServicesOfDesign } from "./candidates.ts";
 import {
   DEFAULT_INDIFFERENCE_SHARE,
+  type DesignSelector,
+  type DesignSelectorInput,
+  type DesignSelectorOptions,
   type SelectionStatus,
-  type Selector,
-  type SelectorInput,
-  type SelectorOptions,
   type SweepChoice,
 } from "./selector.ts";
-import { SloSearch } from "./slo-search.ts";
+import { SequentialSloTester } from "./slo-search.ts";
 
 /**
  * The minimum indifference zone for a service without an SLO, in seconds of downtime per year. Design points
@@ -36,9 +36,9 @@ const PILOT = 100;
  * until one does not, and those that are left are ranked again. Ranking and testing each get half of the
  * error probability.
  */
-export class LeastDowntimeSelector implements Selector {
-  readonly #input: SelectorInput;
-  readonly #options: SelectorOptions;
+export class LeastDowntimeSelector implements DesignSelector {
+  readonly #input: DesignSelectorInput;
+  readonly #options: DesignSelectorOptions;
   /** The index of the service that ranks the designs: the first that has an SLO, or else the first. */
   readonly #service: number;
   /** The lower limit on the default indifference zone, in seconds of downtime per year. */
@@ -49,15 +49,15 @@ export class LeastDowntimeSelector implements Selector {
   /** The design points that are not known to miss an SLO. */
   #remaining: readonly number[];
   /** The ranking of `#remaining`, which is undefined until the pilot replications have finished. */
-  #ranking: BestSelection | undefined;
+  #ranking: BestSelectionProcedure | undefined;
   /** The number of observations that `#ranking` has received, by design point. */
   readonly #received = new Map<number, number>();
   /** The test of the SLOs of each design point that has been examined. */
-  readonly #checks = new Map<number, SloSearch>();
+  readonly #checks = new Map<number, SequentialSloTester>();
   #wanted: readonly ObservationRequest[] = [];
 
-  constructor(input: SelectorInput, options: SelectorOptions) {
-    const byPoint = input.candidates.map((candidate) => reportedServicesAt(candidate, input.services));
+  constructor(input: DesignSelectorInput, options: DesignSelectorOptions) {
+    const byPoint = input.candidates.map((candidate) => reportedServicesOfDesign(candidate, input.services));
     const wanted = input.services.findIndex((_, service) =>
       byPoint.some((each) => hasObjective(each[service])),
     );
@@ -122,7 +122,7 @@ export class LeastDowntimeSelector implements Selector {
     return ranking.wanted().map(({ design, count }) => ({ design: this.#remaining[design], count }));
   }
 
-  #startRanking(): BestSelection {
+  #startRanking(): BestSelectionProcedure {
     const { indifference, maximum } = this.#options;
     const means = this.#remaining.map(
       (point) => momentsOf(this.#downtimes(point).subarray(0, this.#pilotSize)).mean,
@@ -130,7 +130,7 @@ export class LeastDowntimeSelector implements Selector {
     this.#indifference =
       indifference ?? Math.max(this.#minIndifference, DEFAULT_INDIFFERENCE_SHARE * Math.min(...means));
     this.#received.clear();
-    this.#ranking = new BestSelection({
+    this.#ranking = new BestSelectionProcedure({
       designs: this.#remaining.length,
       confidence: 1 - this.#error,
       indifference: this.#indifference,
@@ -145,7 +145,7 @@ export class LeastDowntimeSelector implements Selector {
    * need.
    */
   #checkLeaders(): readonly ObservationRequest[] {
-    const { selected, designs } = (this.#ranking as BestSelection).result();
+    const { selected, designs } = (this.#ranking as BestSelectionProcedure).result();
     const places = [...designs.keys()].sort(
       (a, b) => Number(b === selected) - Number(a === selected) || designs[a].mean - designs[b].mean || a - b,
     );
@@ -163,11 +163,11 @@ export class LeastDowntimeSelector implements Selector {
     return [];
   }
 
-  #checkOf(point: number): SloSearch {
+  #checkOf(point: number): SequentialSloTester {
     const { eligible } = this.#input;
     const check =
       this.#checks.get(point) ??
-      new SloSearch(this.#input, [point], {
+      new SequentialSloTester(this.#input, [point], {
         ...this.#options,
         confidence: 1 - this.#error / eligible.length,
         hasSeenDowntime: eligible.some((other) => this.#downtimes(other).some((downtime) => downtime > 0)),

@@ -5,26 +5,31 @@
 
 import { z } from "zod";
 import {
+  leadingManifestFields,
   MANIFEST_SCENARIO_SCHEMA,
-  manifestHead,
   RUN_MANIFEST_SCHEMA,
 } from "../../metrics/estimates/manifest.ts";
 import { manifestScenarioOf } from "../../runner/stored/scenario.ts";
-import { parsePath } from "../../scenario/paths.ts";
+import { parseKeyPath } from "../../scenario/paths.ts";
 import { PROVENANCE_SCHEMA } from "../../storage/provenance.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { overloadText, REASONS_TO_SURVIVE } from "../../warnings/wording/overload-catalog.ts";
-import { overridesOfPoint } from "./design.ts";
+import { overridesOfDesign } from "./design.ts";
 import { namesOfParameters } from "./names.ts";
 import type { SweepOutcome } from "./outcome.ts";
-import { isRange, type Parameter } from "./parameter.ts";
+import { isParameterRange, type SweepParameter } from "./parameter.ts";
 import { scenarioIndexOf } from "./scenarios.ts";
 import { SELECTION_GOALS, SELECTION_STATUSES, type SweepChoice } from "./selector.ts";
-import { type Tie, tieOf } from "./ties.ts";
-import { type CheckedDesign, designWarnings, omittedServiceWarnings, sweepWarnings } from "./warnings.ts";
+import { type LowestDowntimeTie, lowestDowntimeTieOf } from "./ties.ts";
+import {
+  type DesignWithFindings,
+  designWarnings,
+  omittedServiceWarnings,
+  sweepWarnings,
+} from "./warnings.ts";
 
 const PATHS = z.object({
-  name: z.string().refine((path) => parsePath(path).length > 0),
+  name: z.string().refine((path) => parseKeyPath(path).length > 0),
   paths: z.array(z.string()).readonly(),
 });
 
@@ -58,7 +63,7 @@ const SELECTION = z.object({
   points: z.array(z.object({ point: z.int(), standing: z.enum(SELECTION_STATUSES), replications: z.int() })),
 });
 
-const TIE: z.ZodType<Tie> = z.object({
+const TIE: z.ZodType<LowestDowntimeTie> = z.object({
   service: z.string(),
   designs: z.array(z.int()),
   negligible_s_per_year: z.number(),
@@ -161,7 +166,7 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     findings === undefined ? [] : { ...findings, number, values: values.map((value) => value?.text) },
   );
   const run: SweepManifest = {
-    ...manifestHead(options.version),
+    ...leadingManifestFields(options.version),
     command: "sweep",
     scenario: manifestScenarioOf(scenarios[0]),
     ...(scenarios.length > 1 && { scenarios: scenarios.map(manifestScenarioOf) }),
@@ -179,11 +184,13 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
     },
     designs: design.points.map((point, number) => ({
       scenario: names[scenarioIndexOf(names, point)],
-      changes: overridesOfPoint(sweep.parameters, point),
+      changes: overridesOfDesign(sweep.parameters, point),
       replications: points[number].replications,
     })),
     ...(choice !== undefined && { selection: choiceJson(choice, outcome) }),
-    ...(hasTies && { ties: outcome.services.map((_, i) => tieOf(points, i, options.confidence)) }),
+    ...(hasTies && {
+      ties: outcome.services.map((_, i) => lowestDowntimeTieOf(points, i, options.confidence)),
+    }),
     ...(outcome.overloaded.size > 0 && { overloaded: overloadedJson(outcome) }),
     interrupted: outcome.interrupted,
     omitted_causes: omissionsJson(checked, outcome.services),
@@ -209,21 +216,21 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
  * the designs concerned.
  */
 function omissionsJson(
-  designs: readonly CheckedDesign[],
+  designs: readonly DesignWithFindings[],
   services: readonly string[],
 ): SweepManifest["omitted_causes"] {
   const all = designs.flatMap(({ number, omitted }) =>
     omitted.filter(({ service }) => services.includes(service)).map((each) => ({ ...each, number })),
   );
-  return grouped(all, ({ service, causes }) => JSON.stringify([service, causes])).map(([, same]) => ({
+  return groupByKey(all, ({ service, causes }) => JSON.stringify([service, causes])).map(([, same]) => ({
     service: same[0].service,
     causes: same[0].causes,
     designs: same.map(({ number }) => number),
   }));
 }
 
-function parameterJson({ name, paths, values }: Parameter): StoredParameter {
-  if (!isRange(values))
+function parameterJson({ name, paths, values }: SweepParameter): StoredParameter {
+  if (!isParameterRange(values))
     return { name, paths, values: values.map(({ raw }) => (raw.length === 1 ? raw[0] : raw)) };
   const { low, high, unit, isWhole, isLogarithmic } = values;
   const scale = isLogarithmic ? "logarithmic" : "linear";

@@ -1,18 +1,18 @@
 /** Short names for the parameters of a sweep. */
-import { parsePath, pathText } from "../../scenario/paths.ts";
+import { formatKeyPath, parseKeyPath } from "../../scenario/paths.ts";
 
 /**
  * Shortens each path to its last two keys, or to as many as distinguish it from the other paths. A cluster
  * setting such as `platform` needs only its last key, except for `cost`, which would be mistaken for the cost
  * of the design.
  */
-export function shortNames(paths: readonly string[]): string[] {
-  const keys = paths.map(parsePath);
+export function shortestDistinctPathNames(paths: readonly string[]): string[] {
+  const keys = paths.map(parseKeyPath);
   return keys.map((path, i) => {
     const isOfCluster = path.length === 3 && path[0] === "clusters" && path[2] !== "cost";
     for (let length = isOfCluster ? 1 : Math.min(2, path.length); length < path.length; length++) {
-      const end = pathText(path.slice(-length));
-      if (!keys.some((other, j) => j !== i && pathText(other.slice(-length)) === end)) return end;
+      const end = formatKeyPath(path.slice(-length));
+      if (!keys.some((other, j) => j !== i && formatKeyPath(other.slice(-length)) === end)) return end;
     }
     return paths[i];
   });
@@ -22,6 +22,6 @@ export function shortNames(paths: readonly string[]): string[] {
 export function namesOfParameters(
   parameters: readonly { readonly name: string; readonly paths: readonly string[] }[],
 ): string[] {
-  const names = shortNames(parameters.flatMap(({ paths }) => paths));
+  const names = shortestDistinctPathNames(parameters.flatMap(({ paths }) => paths));
   return parameters.map(({ name, paths }) => names.splice(0, paths.length).join(" + ") || name);
 }

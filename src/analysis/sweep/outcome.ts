@@ -8,12 +8,12 @@ import type { RunScenario } from "../../runner/stored/scenario.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
 import type { DesignOverload } from "../../warnings/overload/overload.ts";
 import type { VaryingInput } from "../study/design-inputs.ts";
-import type { SweepCandidate } from "./candidates.ts";
+import type { SweepDesignSummary } from "./candidates.ts";
 import type { DesignMatrix, DesignPoint } from "./design.ts";
-import type { Parameter } from "./parameter.ts";
+import type { SweepParameter } from "./parameter.ts";
 import type { SweepChoice } from "./selector.ts";
 import type { Sensitivity } from "./sensitivity.ts";
-import type { SimulatedPoint } from "./tables.ts";
+import type { SimulatedDesign } from "./tables.ts";
 
 /** One design of a sweep. Its model has the median of each uncertain parameter. */
 export interface CompiledDesign {
@@ -24,14 +24,14 @@ export interface CompiledDesign {
 }
 
 /** A planned sweep in which the scenario of every design point has been validated. */
-export interface Sweep {
+export interface PlannedSweep {
   /** The files or variants from which the designs derive. The first is the baseline. */
   readonly scenarios: readonly RunScenario[];
   /** The `--set` arguments as the user wrote them. */
   readonly set: readonly string[];
   /** The text of the `--designs` file. */
   readonly table?: string;
-  readonly parameters: readonly Parameter[];
+  readonly parameters: readonly SweepParameter[];
   readonly design: DesignMatrix;
   /**
    * The parameter values of each design point. A parameter that the point leaves unchanged has the scenario's
@@ -39,8 +39,8 @@ export interface Sweep {
    */
   readonly values: readonly DesignPoint[];
   /** The services, SLOs and cost of each design point. */
-  readonly candidates: readonly SweepCandidate[];
-  /** The `structureKey` of each design point. */
+  readonly candidates: readonly SweepDesignSummary[];
+  /** The `modelStructureKey` of each design point. */
   readonly structures: readonly string[];
   /** The inputs whose effective values differ between the design points. */
   readonly inputs: readonly VaryingInput[];
@@ -94,18 +94,18 @@ export interface SweepSetup {
 }
 
 /** The overload of each design point that lacks capacity, keyed by the number of the point. */
-export type OverloadedPoints = ReadonlyMap<number, DesignOverload>;
+export type OverloadsByDesign = ReadonlyMap<number, DesignOverload>;
 
 export interface SweepOutcome {
-  readonly sweep: Sweep;
+  readonly sweep: PlannedSweep;
   readonly options: SweepSetup;
-  readonly points: readonly SimulatedPoint[];
+  readonly points: readonly SimulatedDesign[];
   /** The names of the reported services. */
   readonly services: readonly string[];
   readonly sensitivities: readonly Sensitivity[];
   readonly choice?: SweepChoice;
   /** The design points that were ruled out for lack of capacity. */
-  readonly overloaded: OverloadedPoints;
+  readonly overloaded: OverloadsByDesign;
   readonly interrupted: boolean;
   /** Whether this sweep replaced an earlier run in the results folder. */
   readonly replaced: boolean;

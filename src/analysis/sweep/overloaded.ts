@@ -1,13 +1,13 @@
 /** Finds the design points of a sweep that cannot carry their load after a failure that they must survive. */
 import { setImmediate } from "node:timers/promises";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
-import { type DesignOverload, overloadOf } from "../../warnings/overload/overload.ts";
-import { reportedServiceNames, reportedServicesAt } from "./candidates.ts";
-import type { OverloadedPoints, Sweep } from "./outcome.ts";
-import type { PointResult } from "./point-record.ts";
+import { type DesignOverload, findFirstOverload } from "../../warnings/overload/overload.ts";
+import { reportedServiceNames, reportedServicesOfDesign } from "./candidates.ts";
+import type { OverloadsByDesign, PlannedSweep } from "./outcome.ts";
+import type { SweepDesignResult } from "./point-record.ts";
 
 /** Checks all design points, or as many as it can before `signal` aborts. */
-export function overloadedPoints(sweep: Sweep, signal?: AbortSignal): Promise<OverloadedPoints> {
+export function findOverloadedDesigns(sweep: PlannedSweep, signal?: AbortSignal): Promise<OverloadsByDesign> {
   return check(sweep, [...sweep.candidates.keys()], "all", signal);
 }
 
@@ -16,9 +16,9 @@ export function overloadedPoints(sweep: Sweep, signal?: AbortSignal): Promise<Ov
  * and returns those that cannot. A sweep without `--select` reports the passing point as the cheapest.
  */
 export function findOverloadedAmongCheapest(
-  sweep: Sweep,
-  results: readonly PointResult[],
-): Promise<OverloadedPoints> {
+  sweep: PlannedSweep,
+  results: readonly SweepDesignResult[],
+): Promise<OverloadsByDesign> {
   const costs = sweep.candidates.map(({ cost }) => cost?.total);
   const meeting = [...results.keys()].filter(
     (point) =>
@@ -30,19 +30,19 @@ export function findOverloadedAmongCheapest(
 }
 
 async function check(
-  { candidates, designOf }: Sweep,
+  { candidates, designOf }: PlannedSweep,
   points: readonly number[],
   extent: "all" | "until one passes",
   signal?: AbortSignal,
-): Promise<OverloadedPoints> {
+): Promise<OverloadsByDesign> {
   const names = reportedServiceNames(candidates);
   const overloaded = new Map<number, DesignOverload>();
   for (const point of points) {
     // Yield to the event loop, so that Ctrl-C is noticed.
     await setImmediate();
     if (signal?.aborted) break;
-    const services = reportedServicesAt(candidates[point], names).map(({ index }) => index);
-    const overload = overloadOf(designOf(point).model, services);
+    const services = reportedServicesOfDesign(candidates[point], names).map(({ index }) => index);
+    const overload = findFirstOverload(designOf(point).model, services);
     if (overload !== undefined) overloaded.set(point, overload);
     else if (extent === "until one passes") break;
   }

@@ -1,16 +1,16 @@
 /** Defines the parameters of a sweep: paths into a scenario and the values that they take. */
 import { hertzOf } from "../../compat/scenario/old.ts";
 import { isMap } from "../../scenario/paths.ts";
-import { type Dimension, parseUnit } from "../../text/units.ts";
+import { type Dimension, parseNumberWithUnit } from "../../text/units.ts";
 
 /** A YAML value to assign to a scenario path. The value null removes the key. */
-export type RawValue =
+export type RawYamlValue =
   | string
   | number
   | boolean
   | null
-  | readonly RawValue[]
-  | { readonly [key: string]: RawValue };
+  | readonly RawYamlValue[]
+  | { readonly [key: string]: RawYamlValue };
 
 /** One value of a sweep parameter. */
 export interface ParameterValue {
@@ -20,7 +20,7 @@ export interface ParameterValue {
    * The value in scenario syntax. A sweep parameter can set several scenario paths at once, so there is one
    * entry per path.
    */
-  readonly raw: readonly RawValue[];
+  readonly raw: readonly RawYamlValue[];
   /**
    * The value as a number with a unit, or undefined if it is anything else. If the sweep parameter sets
    * several scenario keys, this is the value for the first.
@@ -47,7 +47,7 @@ export interface ParameterRange {
   readonly isLogarithmic: boolean;
 }
 
-export interface Parameter {
+export interface SweepParameter {
   /** The name of the sweep parameter, which is the first scenario path that it sets. */
   readonly name: string;
   /** The scenario paths that the parameter sets together. */
@@ -74,7 +74,7 @@ export function quantityOf(raw: unknown): Quantity | undefined {
   if (typeof raw === "number") return Number.isFinite(raw) ? { value: raw, unit: "1" } : undefined;
   if (typeof raw !== "string") return undefined;
   for (const [dimension, unit] of Object.entries(SI_UNITS)) {
-    const parsed = parseUnit(raw, dimension as Dimension);
+    const parsed = parseNumberWithUnit(raw, dimension as Dimension);
     if ("value" in parsed) return { value: parsed.value, unit };
   }
   const hertz = hertzOf(raw);
@@ -88,7 +88,7 @@ export function canonicalValueKey(raw: unknown): string {
   );
 }
 
-export function isRange(values: Parameter["values"]): values is ParameterRange {
+export function isParameterRange(values: SweepParameter["values"]): values is ParameterRange {
   return "low" in values;
 }
 
@@ -96,15 +96,18 @@ export function isRange(values: Parameter["values"]): values is ParameterRange {
  * Maps `position` in [0, 1] to a value of a sweep parameter. If the parameter has a list of values, each gets
  * an equal share of the interval.
  */
-export function valueAtPosition({ paths, values }: Parameter, position: number): ParameterValue {
-  return isRange(values)
+export function parameterValueAtFraction(
+  { paths, values }: SweepParameter,
+  position: number,
+): ParameterValue {
+  return isParameterRange(values)
     ? rangeValue(values, position, paths.length)
     : values[binAt(position, values.length)];
 }
 
 /** Returns the two endpoints of a range parameter, or all values of a list parameter. */
-export function rangeEndsOrListedValues({ paths, values }: Parameter): readonly ParameterValue[] {
-  return isRange(values) ? [0, 1].map((end) => rangeValue(values, end, paths.length)) : values;
+export function rangeEndsOrListedValues({ paths, values }: SweepParameter): readonly ParameterValue[] {
+  return isParameterRange(values) ? [0, 1].map((end) => rangeValue(values, end, paths.length)) : values;
 }
 
 /** Divides [0, 1] into `count` equal bins and returns the index of the bin that contains `position`. */
@@ -119,7 +122,7 @@ function binAt(position: number, count: number): number {
 function rangeValue(range: ParameterRange, position: number, paths: number): ParameterValue {
   const number = numberInRange(range, position);
   const raw = range.unit === "" ? number : `${number}${range.unit}`;
-  return { text: String(raw), raw: new Array<RawValue>(paths).fill(raw), quantity: quantityOf(raw) };
+  return { text: String(raw), raw: new Array<RawYamlValue>(paths).fill(raw), quantity: quantityOf(raw) };
 }
 
 function numberInRange({ low, high, isWhole, isLogarithmic }: ParameterRange, position: number): number {

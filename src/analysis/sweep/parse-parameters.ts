@@ -1,17 +1,17 @@
 /** Parses the values of `--set`, `PATH=V1,V2,...` or `PATH=LOW..HIGH`, into the parameters of a sweep. */
 import { parseDocument } from "yaml";
-import { parsePath, pathText } from "../../scenario/paths.ts";
+import { formatKeyPath, parseKeyPath } from "../../scenario/paths.ts";
 import { toFlowYaml } from "../../scenario/schema/type.ts";
 import { UsageError } from "../../usage-error.ts";
 import {
   canonicalValueKey,
-  type Parameter,
   type ParameterRange,
   type ParameterValue,
   type Quantity,
   quantityOf,
-  type RawValue,
+  type RawYamlValue,
   rangeEndsOrListedValues,
+  type SweepParameter,
 } from "./parameter.ts";
 
 /** The top-level scenario keys that a sweep cannot vary, each with the advice for the error message. */
@@ -29,7 +29,7 @@ const OPENING = ["[", "{"];
 const CLOSING = ["]", "}"];
 
 /** Parses the `--set` values. Throws a UsageError if one is malformed or a path is set twice. */
-export function parseParameters(texts: readonly string[]): Parameter[] {
+export function parseSweepParameters(texts: readonly string[]): SweepParameter[] {
   const parameters = texts.map(parseParameter);
   const seen = new Set<string>();
   for (const path of parameters.flatMap(({ paths }) => paths)) {
@@ -41,7 +41,7 @@ export function parseParameters(texts: readonly string[]): Parameter[] {
 }
 
 /** Parses the `--set` values of a single design, each of which has one YAML value. */
-export function parseSettings(texts: readonly string[]): Record<string, unknown> {
+export function parseSingleDesignOverrides(texts: readonly string[]): Record<string, unknown> {
   const settings = new Map<string, unknown>();
   for (const text of texts) {
     const [left] = splitAtTopLevel(text, "=");
@@ -50,7 +50,7 @@ export function parseSettings(texts: readonly string[]): Record<string, unknown>
       throw new UsageError(
         `--set ${shown(text)}: expected PATH=VALUE, such as clusters.prod.hosts.esx.count=8`,
       );
-    const path = parsePathText(left.trim(), { name: "rename the file" });
+    const path = canonicalScenarioPath(left.trim(), { name: "rename the file" });
     if (settings.has(path))
       throw new UsageError(`--set ${path} is specified twice; to try several values, use quorate sweep`);
     const parsed = parseYaml(value);
@@ -69,7 +69,7 @@ export function parseSettings(texts: readonly string[]): Record<string, unknown>
  * Throws a UsageError if a `--set` argument that lists several values is responsible for one of
  * `invalidPaths`. A command that runs a single design accepts only one value.
  */
-export function refuseSeveralValues(texts: readonly string[], invalidPaths: readonly string[]): void {
+export function refuseMultiValueSetArgument(texts: readonly string[], invalidPaths: readonly string[]): void {
   for (const text of texts.filter(hasSeveralValues)) {
     const { name } = parseParameter(text);
     if (invalidPaths.some((path) => `${path}.`.startsWith(`${name}.`))) throw severalValuesError(text);
@@ -104,23 +104,23 @@ function parseYaml(text: string): unknown {
   }
 }
 
-function parseParameter(text: string): Parameter {
+function parseParameter(text: string): SweepParameter {
   const [left, ...rest] = splitAtTopLevel(text, "=");
   if (rest.length === 0) {
     throw new UsageError(
       `--set ${shown(text)}: expected PATH=VALUES, such as clusters.prod.hosts.esx.count=8,12,16`,
     );
   }
-  const paths = splitAtTopLevel(left, "+").map((path) => parsePathText(path.trim()));
+  const paths = splitAtTopLevel(left, "+").map((path) => canonicalScenarioPath(path.trim()));
   const [name] = paths;
   return { name, paths, values: parseValues(name, paths.length, text.slice(left.length + 1)) };
 }
 
 /** Validates a scenario path and returns its canonical spelling, regardless of how it was quoted. */
-export function parsePathText(text: string, refused = NOT_TO_SET): string {
+export function canonicalScenarioPath(text: string, refused = NOT_TO_SET): string {
   let path: string[];
   try {
-    path = parsePath(text);
+    path = parseKeyPath(text);
   } catch (error) {
     throw new UsageError(`--set: ${(error as Error).message}`);
   }
@@ -128,7 +128,7 @@ export function parsePathText(text: string, refused = NOT_TO_SET): string {
   if (Object.hasOwn(refused, first))
     throw new UsageError(`--set ${text}: ${first} cannot be varied; ${refused[first]}`);
   if (path.includes("__proto__")) throw new UsageError(`--set ${shown(text)}: "__proto__" cannot be set`);
-  return pathText(path);
+  return formatKeyPath(path);
 }
 
 function parseValues(name: string, pathCount: number, text: string): ParameterValue[] | ParameterRange {
@@ -144,7 +144,7 @@ function parseValues(name: string, pathCount: number, text: string): ParameterVa
     throw new UsageError(
       `--set ${name}: the list has ${parts.length} values, but the limit is ${VALUES_MAX}; list fewer`,
     );
-  const values = parts.map((part) => parseValue(name, pathCount, part));
+  const values = parts.map((part) => parseSweepParameterValue(name, pathCount, part));
   const keys = values.map(({ raw }) => canonicalValueKey(raw));
   const repeated = values.find((_, i) => keys.indexOf(keys[i]) < i);
   if (repeated !== undefined)
@@ -156,7 +156,7 @@ function parseValues(name: string, pathCount: number, text: string): ParameterVa
  * Parses one value of a sweep parameter that sets `pathCount` scenario paths: a single YAML value for all
  * paths, or one per path, joined by `+`.
  */
-export function parseValue(name: string, pathCount: number, text: string): ParameterValue {
+export function parseSweepParameterValue(name: string, pathCount: number, text: string): ParameterValue {
   const parts = pathCount === 1 ? [text] : splitAtTopLevel(text, "+").map((part) => part.trim());
   if (parts.length !== 1 && parts.length !== pathCount)
     throw new UsageError(
@@ -164,18 +164,18 @@ export function parseValue(name: string, pathCount: number, text: string): Param
     );
   const raws = parts.map((part) => parseRawValue(name, part));
   return {
-    text: raws.map(rawText).join("+"),
-    raw: raws.length === pathCount ? raws : new Array<RawValue>(pathCount).fill(raws[0]),
+    text: raws.map(yamlValueText).join("+"),
+    raw: raws.length === pathCount ? raws : new Array<RawYamlValue>(pathCount).fill(raws[0]),
     quantity: quantityOf(raws[0]),
   };
 }
 
 /** Formats a value for tables and messages. Text is not quoted, unless it is inside a list or a map. */
-export function rawText(raw: unknown): string {
+export function yamlValueText(raw: unknown): string {
   return typeof raw === "string" ? raw : toFlowYaml(raw);
 }
 
-function parseRawValue(name: string, text: string): RawValue {
+function parseRawValue(name: string, text: string): RawYamlValue {
   const invalid = (why: string) => new UsageError(`--set ${name}: ${shown(text)} ${why}`);
   if (text === "") throw new UsageError(`--set ${name}: a value is missing; list the values as in 8,12,16`);
   const raw = parseYaml(text);
@@ -186,7 +186,7 @@ function parseRawValue(name: string, text: string): RawValue {
     throw invalid("is not a single value; quote text that contains special characters");
   const problem = problemIn(raw);
   if (problem !== undefined) throw invalid(problem);
-  return raw as RawValue;
+  return raw as RawYamlValue;
 }
 
 /** Returns why a parsed value, or anything inside it, cannot be a value of a scenario. */

@@ -4,21 +4,24 @@
  */
 
 import type { ReplicationRunner } from "../../../workers/task.ts";
-import { type BranchPlan, sharedPlan } from "../../engine/rare-events/branch-plan.ts";
-import { findingsFromSimilarModels, lastingFindingsOf } from "../../engine/rare-events/lasting-effects.ts";
+import { type BranchPlan, mergeBranchPlans } from "../../engine/rare-events/branch-plan.ts";
+import {
+  lastingEffectFindingsOf,
+  mergeLastingEffectFindings,
+} from "../../engine/rare-events/lasting-effects.ts";
 import { isMemoryless } from "../../engine/rare-events/memoryless.ts";
-import { sourceClasses } from "../../engine/rare-events/source-classes.ts";
+import { forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
 import type { Model } from "../../model/model.ts";
 import type { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { type PilotChoice, pilotChoiceOf } from "../../runner/checkpoints/pilot-store.ts";
 import { chooseSampling } from "../../runner/method.ts";
-import { withBranches } from "../../runner/pool/branches.ts";
+import { withImportanceSampling } from "../../runner/pool/branches.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import type { Sweep, SweepSetup } from "./outcome.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import type { PlannedSweep, SweepSetup } from "./outcome.ts";
 import { checkpointedTablesOf } from "./point-record.ts";
-import { POINTS_PER_POOL, type SweepPools } from "./pools.ts";
-import { timeReplication } from "./speed.ts";
+import { DESIGNS_PER_WORKER_POOL, type SweepPools } from "./pools.ts";
+import { measureSecondsPerReplication } from "./speed.ts";
 
 /** The number of designs with a full pilot. The first and the last design are always among them. */
 const FULL_PILOTS = 3;
@@ -38,13 +41,13 @@ const TIMED_DESIGNS = 3;
 type PilotOptions = Pick<SweepSetup, "seed" | "signal" | "method" | "onProgress">;
 
 /** Returns the designs among `points` that get a pilot, starting with those that get a full one. */
-export function pilotedPoints(
-  { structures, design }: Pick<Sweep, "structures" | "design">,
+export function designsToPilot(
+  { structures, design }: Pick<PlannedSweep, "structures" | "design">,
   points: readonly number[],
 ): number[] {
   const full = evenlySpaced(points, FULL_PILOTS);
   const known = new Set(full.map((point) => structures[point]));
-  const others = grouped(points, (point) => structures[point]).flatMap(([structure, [first]]) =>
+  const others = groupByKey(points, (point) => structures[point]).flatMap(([structure, [first]]) =>
     known.has(structure) ? [] : first,
   );
   return [...full, ...evenlySpaced(others, BRIEF_PILOTS["size" in design.plan ? "sampled" : "listed"])];
@@ -61,12 +64,12 @@ function evenlySpaced(points: readonly number[], most: number): number[] {
 /** Runs the pilots for a selection of the designs in `points`, unless `job` has already saved the results. */
 export async function runPilots(
   job: ResumableJob,
-  sweep: Sweep,
+  sweep: PlannedSweep,
   pools: SweepPools,
   points: readonly number[],
   options: PilotOptions,
 ): Promise<SweepPilots> {
-  const chosen = options.method === "plain" ? [] : pilotedPoints(sweep, points);
+  const chosen = options.method === "plain" ? [] : designsToPilot(sweep, points);
   const seconds = new Map<number, number>();
   const choices =
     chosen.length === 0 ? [] : await job.pilot(chosen, () => tune(pools, chosen, seconds, options));
@@ -89,21 +92,24 @@ async function tune(
   const choices: PilotChoice[] = [];
   while (choices.length < chosen.length) {
     const first = choices.length;
-    const isFinished = await pools.use(chosen.slice(first, first + POINTS_PER_POOL), async (designs) => {
-      const runners = designs.map(({ runner }) => runner);
-      const models = designs.map(({ model }) => model);
-      const fullPilots = Math.max(0, FULL_PILOTS - first);
-      const options = { method, seed, signal, onProgress, isCoarse: true, fullPilots };
-      const setups = await chooseSampling(runners, models, options);
-      if (setups === undefined) return false;
-      choices.push(...setups.map(pilotChoiceOf));
-      const groups = first > 0 ? [] : grouped([...setups.keys()], (i) => setups[i].isNegligible);
-      for (const i of groups.flatMap(([, group]) => evenlySpaced(group, TIMED_DESIGNS))) {
-        const time = await timeReplication(setups[i].runner, seed, signal);
-        if (time !== undefined) seconds.set(chosen[i], time);
-      }
-      return true;
-    });
+    const isFinished = await pools.use(
+      chosen.slice(first, first + DESIGNS_PER_WORKER_POOL),
+      async (designs) => {
+        const runners = designs.map(({ runner }) => runner);
+        const models = designs.map(({ model }) => model);
+        const fullPilots = Math.max(0, FULL_PILOTS - first);
+        const options = { method, seed, signal, onProgress, isCoarse: true, fullPilots };
+        const setups = await chooseSampling(runners, models, options);
+        if (setups === undefined) return false;
+        choices.push(...setups.map(pilotChoiceOf));
+        const groups = first > 0 ? [] : groupByKey([...setups.keys()], (i) => setups[i].isNegligible);
+        for (const i of groups.flatMap(([, group]) => evenlySpaced(group, TIMED_DESIGNS))) {
+          const time = await measureSecondsPerReplication(setups[i].runner, seed, signal);
+          if (time !== undefined) seconds.set(chosen[i], time);
+        }
+        return true;
+      },
+    );
     if (!isFinished) return undefined;
   }
   return choices;
@@ -148,10 +154,14 @@ export class SweepPilots {
     const alike = forced.filter(
       ({ isNegligible }) => isNegligible === this.#choices.get(point)?.isNegligible,
     );
-    const classes = sourceClasses(model);
-    const { effects: _, ...plan } = sharedPlan(plansOf(alike.length > 0 ? alike : forced), classes, model);
-    const { effects } = findingsFromSimilarModels(plansOf(this.#ofStructure(point)), classes, model);
-    return { ...plan, ...lastingFindingsOf([], effects) };
+    const classes = forcibleFailureClasses(model);
+    const { effects: _, ...plan } = mergeBranchPlans(
+      plansOf(alike.length > 0 ? alike : forced),
+      classes,
+      model,
+    );
+    const { effects } = mergeLastingEffectFindings(plansOf(this.#ofStructure(point)), classes, model);
+    return { ...plan, ...lastingEffectFindingsOf([], effects) };
   }
 
   /**
@@ -198,7 +208,7 @@ export class SweepPilots {
   /** Wraps the `runner` of a design, so that it follows its plan and uses the checkpoints of `job`. */
   runnerOf(job: ResumableJob, runner: ReplicationRunner, model: Model, point: number): ReplicationRunner {
     const plan = this.planOf(point, model);
-    const sampling = plan === undefined ? runner : withBranches(runner, plan);
+    const sampling = plan === undefined ? runner : withImportanceSampling(runner, plan);
     return job.withCheckpoints(sampling, { number: point, model, ...checkpointedTablesOf(model) });
   }
 

@@ -6,29 +6,39 @@ import { compile, compileAtMedians } from "../../scenario/compile/compile.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { reportedServiceNames } from "./candidates.ts";
-import { createDesignMatrix, type DesignPoint, type SweepPlan, sweepPlanRowCount } from "./design.ts";
-import type { Sweep } from "./outcome.ts";
-import { isRange, type Parameter } from "./parameter.ts";
+import {
+  createDesignMatrix,
+  type DesignGenerationMethod,
+  type DesignPoint,
+  designMatrixRowCount,
+} from "./design.ts";
+import type { PlannedSweep } from "./outcome.ts";
+import { isParameterRange, type SweepParameter } from "./parameter.ts";
 import {
   baselineValuesOf,
+  checkDesignsComparable,
   checkNonzeroErrorBudgets,
-  checkPaths,
-  checkPointsComparable,
-  compileAndCheckPoints,
+  checkParameterPathsExist,
+  compileAndCheckDesigns,
   scenarioReaderOf,
   withoutBaselineValues,
 } from "./points.ts";
 import { sweepRandom } from "./random.ts";
-import { checkComparable, type SweptScenario, scenarioIndexOf, scenarioParameter } from "./scenarios.ts";
+import {
+  checkScenariosComparable,
+  type SweptScenario,
+  scenarioIndexOf,
+  scenarioParameter,
+} from "./scenarios.ts";
 
 /** The maximum number of design points for `--select`, which keeps all of their models in memory at once. */
 const SELECTED_FROM_MAX = 200;
 
 export interface SweepRequest {
   /** The parameters to vary, parsed from the `--set` command-line arguments. */
-  readonly parameters: readonly Parameter[];
+  readonly parameters: readonly SweepParameter[];
   readonly set: readonly string[];
-  readonly plan: SweepPlan;
+  readonly plan: DesignGenerationMethod;
   /** The text of a table of designs, and its rows. */
   readonly table?: string;
   readonly points?: readonly DesignPoint[];
@@ -41,12 +51,12 @@ export interface SweepRequest {
  * Plans a sweep of one or several scenarios. Throws a UsageError that describes an invalid request or lists
  * the design points that cannot be simulated.
  */
-export function planSweep(scenarios: readonly SweptScenario[], asked: SweepRequest): Sweep {
+export function planSweep(scenarios: readonly SweptScenario[], asked: SweepRequest): PlannedSweep {
   const bases = scenarios.map(({ resolved }) => resolved);
   const names = bases.map(({ name }) => name);
-  for (const base of bases) checkPaths(asked.parameters, base, bases.length > 1);
+  for (const base of bases) checkParameterPathsExist(asked.parameters, base, bases.length > 1);
   const models = bases.map((base) => compile(base));
-  checkComparable(models);
+  checkScenariosComparable(models);
   const request = bases.length > 1 ? withScenarioParameter(asked, names) : asked;
   const { plan, selects } = request;
   const baselines = bases.map((base) => baselineValuesOf(request.parameters, base));
@@ -57,8 +67,8 @@ export function planSweep(scenarios: readonly SweptScenario[], asked: SweepReque
   checkSize(request, parameters);
   const design = createDesignMatrix(plan, parameters, sweepRandom(request.seed, "design"), request.points);
   const scenarioOf = scenarioReaderOf(bases, parameters, design);
-  const { candidates, structures, inputs } = compileAndCheckPoints(parameters, design, scenarioOf);
-  checkPointsComparable(candidates, reportedServiceNames(candidates));
+  const { candidates, structures, inputs } = compileAndCheckDesigns(parameters, design, scenarioOf);
+  checkDesignsComparable(candidates, reportedServiceNames(candidates));
   if (selects) checkNonzeroErrorBudgets(candidates);
   const [{ horizon, warmUp }] = models;
   const stored = scenarios.map(({ resolved, file }, i) => describeScenarioForRun(resolved, models[i], file));
@@ -95,14 +105,14 @@ function withScenarioParameter(request: SweepRequest, names: readonly string[]):
   };
 }
 
-function checkSize({ plan, selects, points }: SweepRequest, parameters: readonly Parameter[]): void {
-  const range = parameters.find(({ values }) => isRange(values));
+function checkSize({ plan, selects, points }: SweepRequest, parameters: readonly SweepParameter[]): void {
+  const range = parameters.find(({ values }) => isParameterRange(values));
   if (plan.kind === "grid" && range !== undefined) {
     throw new UsageError(
       `--set ${range.name} is a range, which requires --latin, --morris, --sobol or --one-at-a-time; add one of them, or list the values (8,12,16)`,
     );
   }
-  const rows = sweepPlanRowCount(plan, parameters, points);
+  const rows = designMatrixRowCount(plan, parameters, points);
   const limit = selects ? SELECTED_FROM_MAX : SWEEP_DESIGNS_MAX;
   if (rows > limit) {
     const advice =

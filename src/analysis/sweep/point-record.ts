@@ -1,18 +1,21 @@
 /** Accumulates the replications of one design point of a sweep and reduces them to estimates. */
 
 import type { ReplicationBatch } from "../../../workers/task.ts";
-import { DowntimeByAssumption } from "../../metrics/accumulators/assumed-downtime.ts";
-import { AttributedDowntime, addAttributedDowntime } from "../../metrics/accumulators/attributed-downtime.ts";
+import { AssumptionDowntimeAccumulator } from "../../metrics/accumulators/assumed-downtime.ts";
+import {
+  addAttributedDowntime,
+  DowntimeAttributionAccumulator,
+} from "../../metrics/accumulators/attributed-downtime.ts";
 import { NumberList } from "../../metrics/accumulators/number-list.ts";
-import type { RecoverySavings } from "../../metrics/accumulators/recovery-savings.ts";
-import { forEachChain, type ModelSummary } from "../../metrics/accumulators/run-accumulator.ts";
+import type { RecoverySavingsAccumulator } from "../../metrics/accumulators/recovery-savings.ts";
+import { forEachOutageWithChainRows, type ModelSummary } from "../../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { ServiceAccumulators, serviceTablesOf } from "../../metrics/accumulators/service-accumulators.ts";
-import { sloValues } from "../../metrics/definitions/service/slo-values.ts";
+import { sloMeasureByReplication } from "../../metrics/definitions/service/slo-values.ts";
 import { type Slo, slosOf } from "../../metrics/definitions/service/thresholds.ts";
-import { unavailabilities } from "../../metrics/definitions/service/unavailability.ts";
-import { causeWarnings } from "../../metrics/estimates/cause-warnings.ts";
-import { causesOf, type ServiceCause } from "../../metrics/estimates/causes.ts";
+import { estimateUnavailabilities } from "../../metrics/definitions/service/unavailability.ts";
+import { rebalancerAndRecoveryWarnings } from "../../metrics/estimates/cause-warnings.ts";
+import { rootCauseRowsOf, type ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import {
   MAINTENANCE_COLUMNS,
@@ -21,56 +24,56 @@ import {
 } from "../../metrics/estimates/maintenance-warnings.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
+  describeWorstUnseenFailure,
   hasUnseenFailures,
-  type UnseenFinding,
-  unseenFinding,
+  type WorstUnseenFailure,
 } from "../../metrics/estimates/unseen-warnings.ts";
-import { type AssumedShares, smallSampleWarnings } from "../../metrics/estimates/warnings.ts";
+import { type DowntimeSharesByAssumption, smallSampleWarnings } from "../../metrics/estimates/warnings.ts";
 import type { OmittedCauses } from "../../model/causes/omitted-causes.ts";
 import type { Model } from "../../model/model.ts";
 import type { CheckpointedDesign } from "../../runner/checkpoints/checkpoint-store.ts";
-import { designWithResultTables } from "../../runner/run-tables.ts";
+import { resultStorageSpecFor } from "../../runner/run-tables.ts";
 import type { Interval } from "../../statistics/interval.ts";
-import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
+import type { ReplicationGroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { assumptionEffects } from "../../statistics/uncertainty/plausible-range.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { ACTIVITY, CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { SiteCapacity } from "../../warnings/unequal-capacity.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { isLongRunAvailabilitySlo, type ReportedService } from "./candidates.ts";
-import type { PointObservations } from "./selector.ts";
+import type { DesignObservations } from "./selector.ts";
 
 /** The estimates for a design point, from the replications that were simulated. */
-export interface PointResult {
+export interface SweepDesignResult {
   readonly replications: number;
   readonly events: number;
   /** The estimates for each reported service. The list is empty if there are no replications. */
-  readonly services: readonly PointService[];
+  readonly services: readonly DesignServiceEstimates[];
   /**
    * The size of each nonempty group of replications. Sensitivity measures use these groups to estimate
-   * sampling error. Replication r belongs to group r modulo `REPLICATION_GROUPS`.
+   * sampling error. Replication r belongs to group r modulo `REPLICATION_GROUP_COUNT`.
    */
   readonly groupCounts: Float64Array;
   /**
    * The failures that the replications did not sample, and for which a confidence interval was therefore
    * widened.
    */
-  readonly unseen?: readonly UnseenFinding[];
+  readonly unseen?: readonly WorstUnseenFailure[];
   /**
    * The warnings derived from the simulated replications, by category. Warnings about `unseen` failures are
    * not included.
    */
   readonly sampleWarnings?: Readonly<Record<"statistics" | "causes" | "maintenance", readonly Warning[]>>;
   /** For each reported service, the shares of its downtime that rest on assumed values. */
-  readonly assumedShares?: readonly AssumedShares[];
+  readonly assumedShares?: readonly DowntimeSharesByAssumption[];
   /** The root causes of every service, whether or not it is reported. */
-  readonly causes?: readonly ServiceCause[];
+  readonly causes?: readonly ServiceRootCauseRow[];
   /**
-   * The findings that `DesignChecks` adds. They are absent if the sweep was interrupted before this design
-   * was checked.
+   * The findings that `DesignWarningFinder` adds. They are absent if the sweep was interrupted before this
+   * design was checked.
    */
   readonly findings?: DesignFindings;
 }
@@ -84,16 +87,16 @@ export interface DesignFindings {
   readonly capacity: SiteCapacity;
 }
 
-export interface PointService extends ServiceEstimates {
+export interface DesignServiceEstimates extends ServiceEstimates {
   /**
-   * The service's mean downtime, in seconds per year, in each of the `REPLICATION_GROUPS` batches into which the
-   * replications are divided.
+   * The service's mean downtime, in seconds per year, in each of the `REPLICATION_GROUP_COUNT` batches into
+   * which the replications are divided.
    */
-  readonly groupMeans: GroupMeans;
+  readonly groupMeans: ReplicationGroupMeans;
 }
 
 /** The result of a design point that has no replications. */
-export const EMPTY_POINT_RESULT: PointResult = {
+export const EMPTY_SWEEP_DESIGN_RESULT: SweepDesignResult = {
   replications: 0,
   events: 0,
   services: [],
@@ -105,7 +108,7 @@ export const EMPTY_POINT_RESULT: PointResult = {
  * groups lets sensitivity measures separate sampling error from real effects. Replication r belongs to group
  * r modulo this number.
  */
-export const REPLICATION_GROUPS = 30;
+export const REPLICATION_GROUP_COUNT = 30;
 
 /**
  * The maximum number of outages kept per service, at 56 bytes each. A sweep with `--select` holds the records
@@ -114,21 +117,23 @@ export const REPLICATION_GROUPS = 30;
  */
 const OUTAGES_MAX = 20_000;
 
-/** Returns which tables and rows a `PointRecord` reads. The checkpoints of its design must store them. */
+/**
+ * Returns which tables and rows a `DesignAccumulator` reads. The checkpoints of its design must store them.
+ */
 export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "tables" | "thinned"> {
   const tables = [...serviceTablesOf(model), UNFORCED, ACTIVITY];
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
-  return { tables: [...tables, CHAINS, INCIDENTS], thinned: designWithResultTables(model, 0, false).thinned };
+  return { tables: [...tables, CHAINS, INCIDENTS], thinned: resultStorageSpecFor(model, 0, false).thinned };
 }
 
 /** Accumulates the replications of one design point, and computes its estimates and warnings from them. */
-export class PointRecord implements PointObservations {
+export class DesignAccumulator implements DesignObservations {
   readonly #watched: readonly ReportedService[];
   readonly #model: ModelSummary;
   readonly #records: ServiceAccumulators;
-  readonly #attributed: readonly AttributedDowntime[];
-  readonly #savings: RecoverySavings | undefined;
-  readonly #assumed: DowntimeByAssumption | undefined;
+  readonly #attributed: readonly DowntimeAttributionAccumulator[];
+  readonly #savings: RecoverySavingsAccumulator | undefined;
+  readonly #assumed: AssumptionDowntimeAccumulator | undefined;
   readonly #activity = Object.fromEntries(
     MAINTENANCE_COLUMNS.map((name) => [name, new NumberList()]),
   ) as Record<MaintenanceColumn, NumberList>;
@@ -138,9 +143,9 @@ export class PointRecord implements PointObservations {
   constructor(watched: readonly ReportedService[], model: ModelSummary) {
     this.#watched = watched;
     this.#model = model;
-    this.#attributed = model.services.map(() => new AttributedDowntime());
+    this.#attributed = model.services.map(() => new DowntimeAttributionAccumulator());
     this.#savings = model.createSavings?.();
-    this.#assumed = model.assumptions && new DowntimeByAssumption(model.assumptions);
+    this.#assumed = model.assumptions && new AssumptionDowntimeAccumulator(model.assumptions);
     const numbers = watched.map(({ index }) => index);
     const needsOutages = watched.some(({ yearly, budgets }) => yearly !== undefined || budgets !== undefined);
     this.#records = new ServiceAccumulators(model, numbers, needsOutages ? undefined : OUTAGES_MAX);
@@ -153,19 +158,24 @@ export class PointRecord implements PointObservations {
   /** Adds the next batch of replications, which must arrive in order. */
   add({ batches, events, from, to }: ReplicationBatch): void {
     this.#records.add(batches);
-    const outages = rowsOf(batches, OUTAGES);
-    addAttributedDowntime(this.#attributed, this.#model.levels, rowsOf(batches, REPLICATIONS), outages);
+    const outages = taskRowsForTable(batches, OUTAGES);
+    addAttributedDowntime(
+      this.#attributed,
+      this.#model.levels,
+      taskRowsForTable(batches, REPLICATIONS),
+      outages,
+    );
     if (this.#assumed ?? this.#savings) this.#addChains(batches);
-    const activity = rowsOf(batches, ACTIVITY).columns;
+    const activity = taskRowsForTable(batches, ACTIVITY).columns;
     for (const name of MAINTENANCE_COLUMNS) this.#activity[name].pushAll(activity[name]);
     this.#replications += to - from;
     this.#events += events;
   }
 
   #addChains(batches: readonly ColumnBatch[]): void {
-    const [outages, chains] = [rowsOf(batches, OUTAGES), rowsOf(batches, CHAINS)];
-    const incidents = rowsOf(batches, INCIDENTS);
-    forEachChain(outages, chains, (outage, first, end) => {
+    const [outages, chains] = [taskRowsForTable(batches, OUTAGES), taskRowsForTable(batches, CHAINS)];
+    const incidents = taskRowsForTable(batches, INCIDENTS);
+    forEachOutageWithChainRows(outages, chains, (outage, first, end) => {
       if (this.#watched.some(({ index }) => index === outages.columns.service[outage]))
         this.#assumed?.addOutage(outages.columns, outage, chains.columns, first, end, incidents);
       this.#savings?.addOutage(outages.columns, outage, chains.columns.part.subarray(first, end));
@@ -177,7 +187,7 @@ export class PointRecord implements PointObservations {
   }
 
   sloValues(service: number, slo: Slo): Float64Array {
-    return sloValues(this.#records.of(this.#watched[service].index), slo);
+    return sloMeasureByReplication(this.#records.of(this.#watched[service].index), slo);
   }
 
   /**
@@ -199,19 +209,19 @@ export class PointRecord implements PointObservations {
 
   #unavailabilities(confidence: number): Interval[] {
     const numbers = this.#watched.map(({ index }) => index);
-    return unavailabilities(this.#model, numbers, (service) => this.#records.of(service), confidence);
+    return estimateUnavailabilities(this.#model, numbers, (service) => this.#records.of(service), confidence);
   }
 
   /**
    * Returns the estimates from all replications so far. The group means use only the first `common`
    * replications, which every design of the sweep has.
    */
-  result(confidence: number, common = Infinity): PointResult {
-    if (this.#replications === 0) return EMPTY_POINT_RESULT;
+  result(confidence: number, common = Infinity): SweepDesignResult {
+    if (this.#replications === 0) return EMPTY_SWEEP_DESIGN_RESULT;
     const grouped = Math.min(common, this.#replications);
-    const groupCounts = new Float64Array(Math.min(REPLICATION_GROUPS, grouped));
+    const groupCounts = new Float64Array(Math.min(REPLICATION_GROUP_COUNT, grouped));
     for (let replication = 0; replication < grouped; replication++)
-      groupCounts[replication % REPLICATION_GROUPS]++;
+      groupCounts[replication % REPLICATION_GROUP_COUNT]++;
     const numbers = this.#watched.map(({ index }) => index);
     const recordOf = (service: number) => this.#records.of(service);
     const unavailability = this.#unavailabilities(confidence);
@@ -233,24 +243,29 @@ export class PointRecord implements PointObservations {
         shares: this.#assumed === undefined ? [] : assumptionEffects(this.#assumed.of(numbers[i])),
       })),
       causes: this.#attributed.flatMap((attributed, service) =>
-        causesOf(this.#model, service, attributed, { confidence, uncertainty: NO_UNCERTAINTY }),
+        rootCauseRowsOf(this.#model, service, attributed, { confidence, uncertainty: NO_UNCERTAINTY }),
       ),
       unseen: services.flatMap((service, i) =>
         hasUnseenFailures(service)
-          ? unseenFinding(service.name, recordOf(numbers[i]), this.#model.causes)
+          ? describeWorstUnseenFailure(service.name, recordOf(numbers[i]), this.#model.causes)
           : [],
       ),
     };
   }
 
-  #warnings(): PointResult["sampleWarnings"] {
+  #warnings(): SweepDesignResult["sampleWarnings"] {
     const [model, replications] = [this.#model, this.#replications];
     return {
       statistics: smallSampleWarnings({
         model: { services: this.#watched.map(({ index }) => model.services[index]) },
         services: this.#watched.map(({ index }) => this.#records.of(index)),
       }),
-      causes: causeWarnings({ model, replications, attributed: this.#attributed, savings: this.#savings }),
+      causes: rebalancerAndRecoveryWarnings({
+        model,
+        replications,
+        attributed: this.#attributed,
+        savings: this.#savings,
+      }),
       maintenance: maintenanceWarnings({ model, replications, activity: this.#activity }),
     };
   }
@@ -260,13 +275,13 @@ function groupMeans(
   { downtimeShares }: ServiceAccumulator,
   counts: Float64Array,
   replications: number,
-): GroupMeans {
+): ReplicationGroupMeans {
   const sums = new Float64Array(counts.length);
   downtimeShares
     .values()
     .subarray(0, replications)
     .forEach((share, replication) => {
-      sums[replication % REPLICATION_GROUPS] += share;
+      sums[replication % REPLICATION_GROUP_COUNT] += share;
     });
   return sums.map((sum, group) => (sum / counts[group]) * YEAR);
 }

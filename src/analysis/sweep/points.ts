@@ -4,23 +4,23 @@ import { slosOf } from "../../metrics/definitions/service/thresholds.ts";
 import { compileAtChosenValues, type ResolvedScenario, ScenarioError } from "../../scenario/index.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
 import { readWithOverrides } from "../../scenario/load/load.ts";
-import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, parseKeyPath, valueAt } from "../../scenario/paths.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
-import { InputDifferences, type VaryingInput } from "../study/design-inputs.ts";
-import { candidateOf, isLongRunAvailabilitySlo, type SweepCandidate } from "./candidates.ts";
-import { type DesignMatrix, overridesOfPoint, pointText } from "./design.ts";
+import { type VaryingInput, VaryingInputCollector } from "../study/design-inputs.ts";
+import { isLongRunAvailabilitySlo, type SweepDesignSummary, summarizeSweepDesign } from "./candidates.ts";
+import { type DesignMatrix, designChangesText, overridesOfDesign } from "./design.ts";
 import {
   canonicalValueKey,
-  isRange,
-  type Parameter,
+  isParameterRange,
   type ParameterValue,
   quantityOf,
-  type RawValue,
+  type RawYamlValue,
+  type SweepParameter,
 } from "./parameter.ts";
-import { rawText } from "./parse-parameters.ts";
+import { yamlValueText } from "./parse-parameters.ts";
 import { isScenarioParameter, scenarioIndexOf } from "./scenarios.ts";
-import { structureKey } from "./structure-key.ts";
+import { modelStructureKey } from "./structure-key.ts";
 
 /**
  * The maximum number of distinct error messages to print for invalid design points. The rest are only
@@ -32,16 +32,16 @@ const MESSAGES_MAX = 5;
  * Throws a UsageError if a sweep parameter's scenario path leads through a key that the scenario lacks. Only
  * the last key of a path may be new. If `isNamed` is true, the message includes the scenario's name.
  */
-export function checkPaths(
-  parameters: readonly Parameter[],
+export function checkParameterPathsExist(
+  parameters: readonly SweepParameter[],
   { raw, name }: ResolvedScenario,
   isNamed: boolean,
 ): void {
   for (const text of parameters.flatMap(({ paths }) => paths)) {
-    const path = parsePath(text);
+    const path = parseKeyPath(text);
     for (let depth = 1; depth < path.length; depth++) {
       const parent = valueAt(raw, path.slice(0, depth - 1));
-      const section = depth === 1 ? "the scenario" : pathText(path.slice(0, depth - 1));
+      const section = depth === 1 ? "the scenario" : formatKeyPath(path.slice(0, depth - 1));
       const at = isNamed ? `in ${name}, ${section}` : section;
       if (typeof parent !== "object" || parent === null)
         throw new UsageError(`--set ${text}: ${at} is a single value and has no keys; shorten the path`);
@@ -62,16 +62,16 @@ export function checkPaths(
  * only as the user wrote it, without defaults. If a parameter sets several scenario keys, the first is used.
  */
 export function baselineValuesOf(
-  parameters: readonly Parameter[],
+  parameters: readonly SweepParameter[],
   { name, raw, written }: ResolvedScenario,
 ): (ParameterValue | undefined)[] {
   return parameters.map((parameter) => {
     if (isScenarioParameter(parameter)) return { text: name, raw: [name] };
-    const path = parsePath(parameter.name);
+    const path = parseKeyPath(parameter.name);
     const effective = valueAt(raw, path);
     const found = typeof effective === "object" ? valueAt(written, path) : effective;
     if (found === undefined || found === null) return undefined;
-    return { text: rawText(found), raw: [found as RawValue], quantity: quantityOf(found) };
+    return { text: yamlValueText(found), raw: [found as RawYamlValue], quantity: quantityOf(found) };
   });
 }
 
@@ -80,12 +80,12 @@ export function baselineValuesOf(
  * otherwise be compared with itself. Throws a UsageError if a parameter has no other value.
  */
 export function withoutBaselineValues(
-  parameters: readonly Parameter[],
+  parameters: readonly SweepParameter[],
   baselineValues: readonly (ParameterValue | undefined)[],
-): Parameter[] {
+): SweepParameter[] {
   return parameters.map((parameter, i) => {
     const { name, values } = parameter;
-    if (isRange(values)) return parameter;
+    if (isParameterRange(values)) return parameter;
     const others = values.filter(
       ({ raw }) => canonicalValueKey(raw) !== canonicalValueKey(baselineValues[i]?.raw),
     );
@@ -102,13 +102,13 @@ export function withoutBaselineValues(
  */
 export function scenarioReaderOf(
   bases: readonly ResolvedScenario[],
-  parameters: readonly Parameter[],
+  parameters: readonly SweepParameter[],
   { points }: DesignMatrix,
 ): (point: number) => ResolvedScenario {
   const names = bases.map(({ name }) => name);
   return (point) => {
     const { asWritten, overrides } = bases[scenarioIndexOf(names, points[point])];
-    const changes = { ...overrides, ...overridesOfPoint(parameters, points[point]) };
+    const changes = { ...overrides, ...overridesOfDesign(parameters, points[point]) };
     return readWithOverrides(asWritten, changes, { textOf: readReferencedText });
   };
 }
@@ -117,12 +117,12 @@ export function scenarioReaderOf(
  * Compiles every design point once, and returns their summaries and the inputs in which they differ. If any
  * are invalid, throws a single UsageError with their parameter values and problems.
  */
-export function compileAndCheckPoints(
-  parameters: readonly Parameter[],
+export function compileAndCheckDesigns(
+  parameters: readonly SweepParameter[],
   { points }: DesignMatrix,
   scenarioOf: (point: number) => ResolvedScenario,
-): { candidates: SweepCandidate[]; structures: string[]; inputs: VaryingInput[] } {
-  const varied = new InputDifferences();
+): { candidates: SweepDesignSummary[]; structures: string[]; inputs: VaryingInput[] } {
+  const varied = new VaryingInputCollector();
   const messages = new Map<string, number[]>();
   const structures: string[] = [];
   const candidates = points.flatMap((_, number) => {
@@ -130,8 +130,8 @@ export function compileAndCheckPoints(
       const scenario = scenarioOf(number);
       varied.add(scenario.values);
       const model = compileAtChosenValues(scenario);
-      structures.push(structureKey(model));
-      return [candidateOf(model)];
+      structures.push(modelStructureKey(model));
+      return [summarizeSweepDesign(model)];
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       const message = error.problems
@@ -144,7 +144,7 @@ export function compileAndCheckPoints(
   if (messages.size === 0) return { candidates, structures, inputs: varied.varying() };
   const reports = [...messages].slice(0, MESSAGES_MAX).map(([message, [first, ...others]]) => {
     const subject = others.length === 0 ? "is" : `and ${others.length} more are`;
-    return `design ${first} (${pointText(parameters, points[first])}) ${subject} invalid:\n${message}`;
+    return `design ${first} (${designChangesText(parameters, points[first])}) ${subject} invalid:\n${message}`;
   });
   if (messages.size > MESSAGES_MAX) reports.push(`... and ${messages.size - MESSAGES_MAX} more problems`);
   throw new UsageError(reports.join("\n"));
@@ -154,8 +154,8 @@ export function compileAndCheckPoints(
  * Throws a UsageError unless the design points are comparable: they must have a service in common, and their
  * costs must use the same currency and period.
  */
-export function checkPointsComparable(
-  candidates: readonly SweepCandidate[],
+export function checkDesignsComparable(
+  candidates: readonly SweepDesignSummary[],
   services: readonly string[],
 ): void {
   if (services.length === 0)
@@ -177,7 +177,7 @@ export function checkPointsComparable(
  * Throws a UsageError for an SLO whose error budget is zero, because no number of replications can confirm
  * such an SLO.
  */
-export function checkNonzeroErrorBudgets(candidates: readonly SweepCandidate[]): void {
+export function checkNonzeroErrorBudgets(candidates: readonly SweepDesignSummary[]): void {
   for (const service of candidates.flatMap(({ services }) => services)) {
     const absolute = slosOf(service).find(({ limit }) => limit === 0);
     if (absolute === undefined) continue;

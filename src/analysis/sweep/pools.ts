@@ -1,15 +1,15 @@
 /** Provides the worker threads on which a sweep runs its pilots and its replications. */
-import { concurrentPilots } from "../../runner/method.ts";
-import { OutagePrescans } from "../../runner/pool/outage-prescans.ts";
+import { concurrentPilotCount } from "../../runner/method.ts";
+import { OutagePrescanCache } from "../../runner/pool/outage-prescans.ts";
 import { type PooledRunner, ReplicationPool } from "../../runner/pool/replication-pool.ts";
-import type { PoolOptions } from "../../runner/pool/worker-pool.ts";
-import type { CompiledDesign, Sweep, SweepSetup } from "./outcome.ts";
+import type { WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
+import type { CompiledDesign, PlannedSweep, SweepSetup } from "./outcome.ts";
 
 /**
  * The number of designs whose models and simulations are in memory together. Each batch needs a new thread
  * pool, which takes about 200 ms to start.
  */
-export const POINTS_PER_POOL = 32;
+export const DESIGNS_PER_WORKER_POOL = 32;
 
 /**
  * Design points of the same structure share one scan for possible outages (a prescan) if their models'
@@ -37,21 +37,21 @@ interface DesignsInPool {
  * replication, because new threads would repeat the JIT compilation and allocate more memory.
  */
 export class SweepPools {
-  readonly #sweep: Pick<Sweep, "designOf" | "candidates">;
-  readonly #options: PoolOptions;
-  readonly #prescans = new OutagePrescans(PRESCAN_DURATION_RATIO);
+  readonly #sweep: Pick<PlannedSweep, "designOf" | "candidates">;
+  readonly #options: WorkerPoolOptions;
+  readonly #prescans = new OutagePrescanCache(PRESCAN_DURATION_RATIO);
   readonly #keptModels: number;
   #kept: DesignsInPool | undefined;
 
   constructor(
-    sweep: Pick<Sweep, "designOf" | "candidates">,
-    { workers, signal, select }: PoolOptions & Pick<SweepSetup, "select">,
+    sweep: Pick<PlannedSweep, "designOf" | "candidates">,
+    { workers, signal, select }: WorkerPoolOptions & Pick<SweepSetup, "select">,
   ) {
     this.#sweep = sweep;
     this.#options = { workers, signal, youngGenerationMb: YOUNG_GENERATION_MB };
     // A selection returns to every design at each stage. Other sweeps never work on more designs at a
     // time than their pilots do.
-    this.#keptModels = select === undefined ? concurrentPilots(workers) : Infinity;
+    this.#keptModels = select === undefined ? concurrentPilotCount(workers) : Infinity;
   }
 
   /**
@@ -63,7 +63,7 @@ export class SweepPools {
     work: (designs: readonly PooledDesign[]) => Promise<T>,
   ): Promise<T> {
     const { candidates } = this.#sweep;
-    if (candidates.length <= POINTS_PER_POOL) {
+    if (candidates.length <= DESIGNS_PER_WORKER_POOL) {
       this.#kept ??= this.#open([...candidates.keys()]);
       const { designs } = this.#kept;
       return work(points.map((point) => designs[point]));

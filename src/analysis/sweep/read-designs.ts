@@ -4,15 +4,15 @@
  */
 
 import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
-import { asMap, parsePath, pathText } from "../../scenario/paths.ts";
+import { asMap, formatKeyPath, parseKeyPath } from "../../scenario/paths.ts";
 import { type Csv, type CsvRow, lineAndColumnAt, parseCsv } from "../../text/csv.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { DesignPoint } from "./design.ts";
 import { withScenarioSpelling } from "./heading-paths.ts";
-import { canonicalValueKey, type Parameter } from "./parameter.ts";
-import { parsePathText, parseValue } from "./parse-parameters.ts";
+import { canonicalValueKey, type SweepParameter } from "./parameter.ts";
+import { canonicalScenarioPath, parseSweepParameterValue } from "./parse-parameters.ts";
 
 /**
  * Matches a number or range that contains a comma. Such a cell is rejected, because the comma in 1,500 could
@@ -21,7 +21,7 @@ import { parsePathText, parseValue } from "./parse-parameters.ts";
 const DECIMAL_COMMA = /^[+-]?(\d[\w.%]*\.\.)?\d[\d.]*,\d/;
 
 export interface ParsedDesignsFile {
-  readonly parameters: readonly Parameter[];
+  readonly parameters: readonly SweepParameter[];
   readonly points: readonly DesignPoint[];
   /** A warning that rows without values were skipped, in case the user meant such a row as the baseline. */
   readonly note?: string;
@@ -59,8 +59,10 @@ export function readDesigns(text: string, file: string, raw: unknown): ParsedDes
   const names = header.cells.map((cell, i) => {
     if (cell.trim() === "")
       throw refusal(header.offsets[i], "this column has no scenario path; with pandas, pass index=False");
-    const path = at(header.offsets[i], () => parsePathText(cell.trim()));
-    return at(header.offsets[i], () => parsePathText(pathText(withScenarioSpelling(parsePath(path), raw))));
+    const path = at(header.offsets[i], () => canonicalScenarioPath(cell.trim()));
+    return at(header.offsets[i], () =>
+      canonicalScenarioPath(formatKeyPath(withScenarioSpelling(parseKeyPath(path), raw))),
+    );
   });
   const repeated = names.findIndex((name, i) => names.indexOf(name) < i);
   if (repeated >= 0)
@@ -76,7 +78,9 @@ export function readDesigns(text: string, file: string, raw: unknown): ParsedDes
         `${JSON.stringify(cells[withComma].trim().slice(0, 40))} has a decimal comma; write a decimal point, and no thousands separators`,
       );
     const point = names.map((name, i) =>
-      cells[i].trim() === "" ? undefined : at(offsets[i], () => parseValue(name, 1, cells[i].trim())),
+      cells[i].trim() === ""
+        ? undefined
+        : at(offsets[i], () => parseSweepParameterValue(name, 1, cells[i].trim())),
     );
     const key = canonicalValueKey(point.map((value) => value?.raw));
     if (lines.has(key)) throw refusal(offsets[0], `this design repeats line ${lines.get(key)}; remove it`);
@@ -84,7 +88,7 @@ export function readDesigns(text: string, file: string, raw: unknown): ParsedDes
     return point;
   });
   const parameters = names.map((name, i) => {
-    const values = grouped(
+    const values = groupByKey(
       points.flatMap((point) => point[i] ?? []),
       (value) => value.text,
     ).map(([, [first]]) => first);

@@ -1,7 +1,7 @@
 /** Turns a sweep request from the command line, `resume` or the library API into a planned sweep. */
 import type { StoredSweepRequest } from "../../runner/checkpoints/request.ts";
-import type { Sweep } from "./outcome.ts";
-import { parseParameters } from "./parse-parameters.ts";
+import type { PlannedSweep } from "./outcome.ts";
+import { parseSweepParameters } from "./parse-parameters.ts";
 import { planSweep } from "./plan.ts";
 import { readDesigns } from "./read-designs.ts";
 import type { SweptScenario } from "./scenarios.ts";
@@ -15,10 +15,10 @@ export function requestedSweep(
   { set, table, plan, select }: StoredSweepRequest,
   seed: string,
   file: string,
-): { sweep: Sweep; note?: string } {
+): { sweep: PlannedSweep; note?: string } {
   const { note, ...read } =
     table === undefined
-      ? { parameters: parseParameters(set), note: undefined }
+      ? { parameters: parseSweepParameters(set), note: undefined }
       : readDesigns(table, file, scenarios[0].resolved.raw);
   return {
     sweep: planSweep(scenarios, { ...read, table, set, plan, seed, selects: select !== undefined }),

@@ -4,33 +4,33 @@ import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import { ResumableJob, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import { leadingRequestFields, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
-import { prescanIfPlain } from "../../runner/pool/replication-pool.ts";
+import { prescanIfPlainMonteCarlo } from "../../runner/pool/replication-pool.ts";
 import { DEFAULT_REPLICATION_COUNT } from "../../runner/precision.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { YEAR } from "../../text/units.ts";
-import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
-import { type ReportedService, reportedServiceNames, reportedServicesAt } from "./candidates.ts";
-import { DesignChecks } from "./design-checks.ts";
+import { type DesignSimulationJob, simulateDesigns } from "../designs/simulate.ts";
+import { type ReportedService, reportedServiceNames, reportedServicesOfDesign } from "./candidates.ts";
+import { DesignWarningFinder } from "./design-checks.ts";
 import { sweepManifest } from "./manifest.ts";
 import {
   hasSweepResult,
-  type OverloadedPoints,
-  type Sweep,
+  type OverloadsByDesign,
+  type PlannedSweep,
   type SweepOutcome,
   type SweepSetup,
 } from "./outcome.ts";
-import { findOverloadedAmongCheapest, overloadedPoints } from "./overloaded.ts";
+import { findOverloadedAmongCheapest, findOverloadedDesigns } from "./overloaded.ts";
 import { runPilots, type SweepPilots } from "./pilots.ts";
-import { PointRecord, type PointResult } from "./point-record.ts";
+import { DesignAccumulator, type SweepDesignResult } from "./point-record.ts";
 import { type PooledDesign, SweepPools } from "./pools.ts";
 import { sweepRandom } from "./random.ts";
-import { createSelector } from "./selection.ts";
-import type { SelectorInput, SweepChoice } from "./selector.ts";
+import { createDesignSelector } from "./selection.ts";
+import type { DesignSelectorInput, SweepChoice } from "./selector.ts";
 import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
-import { type PointRunnerWrapper, simulatePoints, simulateShard } from "./simulate-points.ts";
-import { stageRuleOf } from "./stages.ts";
-import { scenarioFolders, writeScenarios, writeTables } from "./store.ts";
-import type { SimulatedPoint } from "./tables.ts";
+import { type DesignRunnerWrapper, simulateShard, simulateSweepDesigns } from "./simulate-points.ts";
+import { replicationCountRuleOf } from "./stages.ts";
+import { scenarioFolders, writeScenarios, writeSweepTables } from "./store.ts";
+import type { SimulatedDesign } from "./tables.ts";
 import { undecidedIfUnseenFailuresMatter } from "./unseen-doubts.ts";
 
 /**
@@ -49,19 +49,19 @@ type RequestedOptions = Omit<SweepSetup, "replications"> & { readonly replicatio
  * workers. Rejects with a ResultsError if the folder cannot be used, and with a ReplicationError if a
  * replication fails.
  */
-export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promise<SweepOutcome> {
+export async function runSweep(sweep: PlannedSweep, requested: RequestedOptions): Promise<SweepOutcome> {
   const start = performance.now();
   const job = await openJob(sweep, requested);
   const pools = new SweepPools(sweep, requested);
   try {
-    const excluded: OverloadedPoints = requested.select
-      ? await overloadedPoints(sweep, requested.signal)
+    const excluded: OverloadsByDesign = requested.select
+      ? await findOverloadedDesigns(sweep, requested.signal)
       : new Map();
     const eligible = [...sweep.candidates.keys()].filter((point) => !excluded.has(point));
     const sampling = await tuneSampling(job, sweep, pools, requested, eligible);
     const { options } = sampling;
     const services = reportedServiceNames(sweep.candidates);
-    const watched = sweep.candidates.map((candidate) => reportedServicesAt(candidate, services));
+    const watched = sweep.candidates.map((candidate) => reportedServicesOfDesign(candidate, services));
     const { results, choice } =
       options.select === undefined
         ? { results: await simulateAll(watched, sweep, sampling, job.earlierOfDesigns), choice: undefined }
@@ -71,7 +71,7 @@ export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promi
     await pools.close();
     const overloaded = choice === undefined ? await findOverloadedAmongCheapest(sweep, results) : excluded;
     const points = results.map(
-      (result, number): SimulatedPoint => ({
+      (result, number): SimulatedDesign => ({
         ...result,
         number,
         values: sweep.values[number],
@@ -81,7 +81,9 @@ export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promi
     const sensitivities = choice === undefined ? sensitivitiesOf(points, services, sweep, options) : [];
     const isWritten = hasSweepResult({ points, overloaded });
     const folder = job.stage();
-    const tables = isWritten ? await writeTables(sweep, points, sensitivities, { ...options, folder }) : {};
+    const tables = isWritten
+      ? await writeSweepTables(sweep, points, sensitivities, { ...options, folder })
+      : {};
     const replications = points.reduce((sum, point) => sum + point.replications, 0);
     const outcome: SweepOutcome = {
       sweep,
@@ -119,8 +121,8 @@ export async function runSweep(sweep: Sweep, requested: RequestedOptions): Promi
  * Simulates one shard of a sweep and saves it as checkpoints, skipping replications that are already saved.
  * Returns whether the shard is complete.
  */
-export async function sweepShard(
-  sweep: Sweep,
+export async function runAndSaveSweepShard(
+  sweep: PlannedSweep,
   requested: RequestedOptions & { readonly part: Shard },
 ): Promise<boolean> {
   const points = sweep.candidates.length;
@@ -143,14 +145,14 @@ export async function sweepShard(
   }
 }
 
-function openJob(sweep: Sweep, requested: RequestedOptions): Promise<ResumableJob> {
+function openJob(sweep: PlannedSweep, requested: RequestedOptions): Promise<ResumableJob> {
   return ResumableJob.open(requestOf(sweep, requested), {
     ...requested,
     variants: scenarioFolders(sweep.scenarios),
   });
 }
 
-function requestOf(sweep: Sweep, requested: RequestedOptions): StoredRequest {
+function requestOf(sweep: PlannedSweep, requested: RequestedOptions): StoredRequest {
   const { version, seed, method = "forced", confidence, replications, precision, select } = requested;
   return {
     ...leadingRequestFields(version, "sweep", sweep.scenarios),
@@ -166,7 +168,7 @@ function requestOf(sweep: Sweep, requested: RequestedOptions): StoredRequest {
 interface SweepSampling {
   readonly pilots: SweepPilots;
   readonly pools: SweepPools;
-  readonly runnerOf: PointRunnerWrapper;
+  readonly runnerOf: DesignRunnerWrapper;
   readonly options: SweepSetup;
 }
 
@@ -176,7 +178,7 @@ interface SweepSampling {
  */
 async function tuneSampling(
   job: ResumableJob,
-  sweep: Sweep,
+  sweep: PlannedSweep,
   pools: SweepPools,
   requested: RequestedOptions,
   points: readonly number[] = [...sweep.candidates.keys()],
@@ -207,18 +209,18 @@ async function tuneSampling(
  */
 function simulateAll(
   watched: readonly (readonly ReportedService[])[],
-  sweep: Sweep,
+  sweep: PlannedSweep,
   { pilots, pools, runnerOf, options }: SweepSampling,
   earlier: readonly number[],
-): Promise<PointResult[]> {
-  const rule = stageRuleOf(sweep, options, pilots);
+): Promise<SweepDesignResult[]> {
+  const rule = replicationCountRuleOf(sweep, options, pilots);
   let total = watched.length * options.replications;
   const seconds = pilots.secondsPerReplication();
   if (seconds !== undefined) {
     const expected = (seconds * options.replications) / options.workers;
     options.onProgress?.({ phase: "run", done: 0, of: total, elapsed: 0, expected });
   }
-  return simulatePoints(watched, pools, {
+  return simulateSweepDesigns(watched, pools, {
     ...options,
     runnerOf,
     onProgress: progressReporter(() => total, options),
@@ -231,7 +233,7 @@ function simulateAll(
     onStage: (count) => {
       total += count;
     },
-    checks: new DesignChecks(sweep, options, pilots),
+    checks: new DesignWarningFinder(sweep, options, pilots),
   });
 }
 
@@ -249,27 +251,29 @@ function progressReporter(total: () => number, { onProgress }: SweepSetup): (don
 async function simulateToSelect(
   watched: readonly (readonly ReportedService[])[],
   designs: readonly PooledDesign[],
-  input: Pick<SelectorInput, "services" | "eligible">,
-  sweep: Sweep,
+  input: Pick<DesignSelectorInput, "services" | "eligible">,
+  sweep: PlannedSweep,
   { runnerOf, pilots, options }: SweepSampling,
-): Promise<{ results: PointResult[]; choice: SweepChoice }> {
+): Promise<{ results: SweepDesignResult[]; choice: SweepChoice }> {
   const { seed, signal, confidence, replications } = options;
   const start = performance.now();
   let done = 0;
   const records = await Promise.all(
     designs.map(async ({ model, runner }, point) => {
       const plan = pilots.planOf(point, model);
-      const prescanned = input.eligible.includes(point) ? await prescanIfPlain(runner, plan, signal) : [];
-      return new PointRecord(watched[point], summarizeModel(model, plan, prescanned));
+      const prescanned = input.eligible.includes(point)
+        ? await prescanIfPlainMonteCarlo(runner, plan, signal)
+        : [];
+      return new DesignAccumulator(watched[point], summarizeModel(model, plan, prescanned));
     }),
   );
-  const selector = createSelector(
+  const selector = createDesignSelector(
     { ...input, candidates: sweep.candidates, observations: records },
     { confidence, maximum: replications, indifference: options.select?.indifference },
   );
   for (let wanted = selector.wanted(); wanted.length > 0 && !signal?.aborted; wanted = selector.wanted()) {
     const of = done + wanted.reduce((sum, { count }) => sum + count, 0);
-    const workOf = ({ design, count }: (typeof wanted)[number]): DesignWork => ({
+    const workOf = ({ design, count }: (typeof wanted)[number]): DesignSimulationJob => ({
       runner: runnerOf(designs[design].runner, designs[design].model, design),
       range: { seed, first: records[design].replications, count },
       record: records[design],
@@ -280,7 +284,7 @@ async function simulateToSelect(
     });
     if (!signal?.aborted) selector.update();
   }
-  const checks = new DesignChecks(sweep, options, pilots);
+  const checks = new DesignWarningFinder(sweep, options, pilots);
   const results = records.map((record, point) =>
     checks.checked(point, designs[point], record.result(confidence)),
   );
@@ -288,9 +292,9 @@ async function simulateToSelect(
 }
 
 function sensitivitiesOf(
-  points: readonly SimulatedPoint[],
+  points: readonly SimulatedDesign[],
   services: readonly string[],
-  { design, parameters }: Sweep,
+  { design, parameters }: PlannedSweep,
   { replications, confidence, seed }: SweepSetup,
 ): Sensitivity[] {
   const isComplete = points.map((point) => point.replications >= replications);

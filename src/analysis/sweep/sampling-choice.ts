@@ -1,6 +1,6 @@
 /** Checks the options that choose the designs of a sweep. */
 import { UsageError } from "../../usage-error.ts";
-import type { SweepPlan } from "./design.ts";
+import type { DesignGenerationMethod } from "./design.ts";
 
 /**
  * The options of `sweep` that determine which design points are simulated, and how many replications they
@@ -18,7 +18,10 @@ export interface SweepSamplingOptions {
 }
 
 /** Returns the plan that the options select. Throws a UsageError if they conflict. */
-export function sweepPlanFromOptions(options: SweepSamplingOptions, hasTable: boolean): SweepPlan {
+export function designMethodFromOptions(
+  options: SweepSamplingOptions,
+  hasTable: boolean,
+): DesignGenerationMethod {
   const { latin, morris, sobol, oneAtATime, select, indifference } = options;
   const designs = Object.entries({ latin, morris, sobol, "one-at-a-time": oneAtATime || undefined })
     .filter(([, value]) => value !== undefined)

@@ -1,9 +1,9 @@
 /** Describes some designs of a sweep by the parameter values that set them apart from the others. */
 import { formatCount } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { quantityIn } from "../study/design-inputs.ts";
+import { parseQuantityText } from "../study/design-inputs.ts";
 
-export interface DesignValues {
+export interface DesignParameterValues {
   /** The value of each parameter as written, or undefined if the design does not set it. */
   readonly values: readonly (string | undefined)[];
 }
@@ -40,8 +40,8 @@ const SEARCHED_MAX = 100;
  */
 export function describeDesignSubset(
   names: readonly string[],
-  all: readonly DesignValues[],
-  some: readonly DesignValues[],
+  all: readonly DesignParameterValues[],
+  some: readonly DesignParameterValues[],
 ): DesignSubsetPhrase {
   if (some.length === all.length) return { text: "in every design", isExact: true };
   const space = new DesignSpace(names, all);
@@ -60,23 +60,23 @@ function withText(conditions: readonly Condition[]): string {
 
 class DesignSpace {
   readonly #names: readonly string[];
-  readonly #all: readonly DesignValues[];
+  readonly #all: readonly DesignParameterValues[];
   /** The distinct values of each parameter, in ascending order if all are numeric. */
   readonly #levels: readonly { readonly values: (string | undefined)[]; readonly isNumeric: boolean }[];
 
-  constructor(names: readonly string[], all: readonly DesignValues[]) {
+  constructor(names: readonly string[], all: readonly DesignParameterValues[]) {
     this.#names = names;
     this.#all = all;
     this.#levels = names.map((_, parameter) => {
       const values = [...new Set(all.map((design) => design.values[parameter]))];
-      const numbers = new Map(values.map((value) => [value, quantityIn(value ?? "")?.value]));
+      const numbers = new Map(values.map((value) => [value, parseQuantityText(value ?? "")?.value]));
       const isNumeric = [...numbers.values()].every((number) => number !== undefined);
       if (isNumeric) values.sort((a, b) => numbers.get(a)! - numbers.get(b)!);
       return { values, isNumeric };
     });
   }
 
-  matching(conditions: readonly Condition[]): DesignValues[] {
+  matching(conditions: readonly Condition[]): DesignParameterValues[] {
     return this.#all.filter((design) =>
       conditions.every(({ parameter, values }) => values.has(design.values[parameter])),
     );
@@ -86,7 +86,7 @@ class DesignSpace {
    * Returns the conditions that all of `designs` meet, leaving out any condition that the others make
    * redundant.
    */
-  enclosing(designs: readonly DesignValues[]): Condition[] {
+  enclosing(designs: readonly DesignParameterValues[]): Condition[] {
     const conditions = this.#names.flatMap(
       (_, parameter) =>
         this.#condition(parameter, new Set(designs.map(({ values }) => values[parameter]))) ?? [],
@@ -98,7 +98,7 @@ class DesignSpace {
   /**
    * Returns a few sets of conditions that together match exactly `designs`, if a greedy search finds them.
    */
-  alternatives(designs: readonly DesignValues[]): Condition[][] | undefined {
+  alternatives(designs: readonly DesignParameterValues[]): Condition[][] | undefined {
     if (this.#all.length > SEARCHED_MAX) return undefined;
     const wanted = new Set(designs);
     const fits = (conditions: readonly Condition[]): boolean =>
@@ -129,8 +129,8 @@ class DesignSpace {
    * while `fits` still accepts them.
    */
   #grown(
-    seed: DesignValues,
-    others: readonly DesignValues[],
+    seed: DesignParameterValues,
+    others: readonly DesignParameterValues[],
     fits: (conditions: readonly Condition[]) => boolean,
   ): Condition[] {
     let conditions = withoutNeedless(this.enclosing([seed]), fits);

@@ -3,17 +3,22 @@
  * downtime otherwise.
  */
 import { hasObjective } from "../../model/services.ts";
-import { reportedServicesAt } from "./candidates.ts";
-import { CheapestSelector } from "./cheapest-selector.ts";
+import { reportedServicesOfDesign } from "./candidates.ts";
+import { CheapestDesignSelector } from "./cheapest-selector.ts";
 import { LeastDowntimeSelector } from "./least-downtime-selector.ts";
-import type { Selector, SelectorInput, SelectorOptions } from "./selector.ts";
+import type { DesignSelector, DesignSelectorInput, DesignSelectorOptions } from "./selector.ts";
 
 /** Creates the procedure that selects one design point of a sweep. */
-export function createSelector(input: SelectorInput, options: SelectorOptions): Selector {
+export function createDesignSelector(
+  input: DesignSelectorInput,
+  options: DesignSelectorOptions,
+): DesignSelector {
   const { candidates, services } = input;
-  const hasAll = candidates.every((candidate) => reportedServicesAt(candidate, services).every(hasObjective));
+  const hasAll = candidates.every((candidate) =>
+    reportedServicesOfDesign(candidate, services).every(hasObjective),
+  );
   const isPriced = candidates.every(({ cost }) => cost !== undefined);
   return hasAll && isPriced
-    ? new CheapestSelector(input, options)
+    ? new CheapestDesignSelector(input, options)
     : new LeastDowntimeSelector(input, options);
 }

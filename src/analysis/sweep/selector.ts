@@ -1,7 +1,7 @@
 /** Defines the interface and result of the sequential procedures that select one design point of a sweep. */
 import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import type { ObservationRequest } from "../../statistics/selection.ts";
-import type { SweepCandidate } from "./candidates.ts";
+import type { SweepDesignSummary } from "./candidates.ts";
 
 /**
  * The default for the smallest difference in downtime that a sweep must detect (the indifference zone), as a
@@ -63,7 +63,7 @@ export interface SweepChoice {
 /**
  * The replications simulated so far at one design point. `service` is an index into the reported services.
  */
-export interface PointObservations {
+export interface DesignObservations {
   readonly replications: number;
   unavailabilities(service: number): Float64Array;
   /**
@@ -73,27 +73,27 @@ export interface PointObservations {
   sloValues(service: number, slo: Slo): Float64Array;
 }
 
-export interface SelectorInput {
-  readonly candidates: readonly SweepCandidate[];
+export interface DesignSelectorInput {
+  readonly candidates: readonly SweepDesignSummary[];
   /** The names of the reported services. */
   readonly services: readonly string[];
   /** The numbers of the design points that may be selected. The others are overloaded. */
   readonly eligible: readonly number[];
   /** The replications of each design point, which grow as the caller simulates more. */
-  readonly observations: readonly PointObservations[];
+  readonly observations: readonly DesignObservations[];
 }
 
 /**
  * A sequential procedure that selects a design point of a sweep. The caller asks `wanted` which replications
  * to simulate next, and calls `update` once all of them are complete, until `wanted` returns an empty list.
  */
-export interface Selector {
+export interface DesignSelector {
   wanted(): readonly ObservationRequest[];
   update(): void;
   choice(): SweepChoice;
 }
 
-export interface SelectorOptions {
+export interface DesignSelectorOptions {
   readonly confidence: number;
   /**
    * The largest difference in downtime that counts as a tie, in seconds per year. The default depends on the

@@ -4,17 +4,17 @@
  */
 
 import type { Interval } from "../../statistics/interval.ts";
-import { mainEffects } from "../../statistics/sensitivity/main-effects.ts";
+import { mainEffectVarianceShares } from "../../statistics/sensitivity/main-effects.ts";
 import { morrisMeasures, morrisPointsPerTrajectory } from "../../statistics/sensitivity/morris.ts";
-import type { GroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
-import { pairedChange } from "../../statistics/sensitivity/paired-change.ts";
+import type { ReplicationGroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
+import { pairedOutputChangeInterval } from "../../statistics/sensitivity/paired-change.ts";
 import { sobolIndices, sobolPointsPerSample } from "../../statistics/sensitivity/sobol.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { SENSITIVITY } from "../../tables/tables.ts";
 import type { DesignMatrix } from "./design.ts";
-import { type Parameter, rangeEndsOrListedValues } from "./parameter.ts";
-import type { PointResult } from "./point-record.ts";
+import { rangeEndsOrListedValues, type SweepParameter } from "./parameter.ts";
+import type { SweepDesignResult } from "./point-record.ts";
 import { isScenarioParameter } from "./scenarios.ts";
 
 /**
@@ -49,8 +49,8 @@ export const SENSITIVITY_REPLICATIONS_MIN = 10;
 export function sensitivityOf(
   service: string,
   design: DesignMatrix,
-  parameters: readonly Parameter[],
-  points: readonly PointResult[],
+  parameters: readonly SweepParameter[],
+  points: readonly SweepDesignResult[],
   isComplete: readonly boolean[],
   confidence: number,
   uniform: () => number,
@@ -75,18 +75,29 @@ export function sensitivityOf(
       // scenario's main effect can be estimated.
       const tableRows = rows.length / rangeEndsOrListedValues(parameters[0]).length;
       const levels = rows.map((row) => [Math.floor(row / tableRows)]);
-      return [measureRow(0, "main_effect", mainEffects(levels, outputs, counts, confidence, uniform)[0])];
+      return [
+        measureRow(
+          0,
+          "main_effect",
+          mainEffectVarianceShares(levels, outputs, counts, confidence, uniform)[0],
+        ),
+      ];
     }
     case "grid":
-      return mainEffects(gridLevels(parameters), outputs, counts, confidence, uniform).map((interval, i) =>
-        measureRow(i, "main_effect", interval),
+      return mainEffectVarianceShares(gridLevels(parameters), outputs, counts, confidence, uniform).map(
+        (interval, i) => measureRow(i, "main_effect", interval),
       );
     case "one-at-a-time":
       return oneAtATimeRows(parameters).flatMap(({ parameter, value }, i) => {
         const at = rows.indexOf(i + 1);
         if (at < 0) return [];
         return [
-          measureRow(parameter, "change", pairedChange(outputs[0], outputs[at], counts, confidence), value),
+          measureRow(
+            parameter,
+            "change",
+            pairedOutputChangeInterval(outputs[0], outputs[at], counts, confidence),
+            value,
+          ),
         ];
       });
     case "morris": {
@@ -117,7 +128,7 @@ export function sensitivityRow(
   return normalizeRow(SENSITIVITY, { ...labels, estimate, lower, upper, confidence, method });
 }
 
-function groupMeansOf({ services }: PointResult, name: string): GroupMeans {
+function groupMeansOf({ services }: SweepDesignResult, name: string): ReplicationGroupMeans {
   const service = services.find((candidate) => candidate.name === name);
   if (service === undefined) throw new Error(`${name} is not watched`);
   return service.groupMeans;
@@ -154,7 +165,7 @@ function completeRows(
  * Returns all combinations of the parameters' values, one row per point of the full factorial grid. A row
  * holds the index of the chosen value for each parameter.
  */
-function gridLevels(parameters: readonly Parameter[]): number[][] {
+function gridLevels(parameters: readonly SweepParameter[]): number[][] {
   let levels: number[][] = [[]];
   for (const parameter of parameters) {
     levels = levels.flatMap((row) => rangeEndsOrListedValues(parameter).map((_, level) => [...row, level]));
@@ -166,7 +177,7 @@ function gridLevels(parameters: readonly Parameter[]): number[][] {
  * For a sweep that varies one parameter at a time, returns the parameter and its value for each variation.
  * The baseline, which changes nothing, is omitted.
  */
-function oneAtATimeRows(parameters: readonly Parameter[]): { parameter: number; value: string }[] {
+function oneAtATimeRows(parameters: readonly SweepParameter[]): { parameter: number; value: string }[] {
   return parameters.flatMap((parameter, i) =>
     rangeEndsOrListedValues(parameter).map(({ text }) => ({ parameter: i, value: text })),
   );

@@ -9,23 +9,23 @@ import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import type { Model } from "../../model/model.ts";
 import { type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import type { ReplicationRange } from "../../runner/pool/replicate.ts";
-import { prescanIfPlain } from "../../runner/pool/replication-pool.ts";
-import { type DesignWork, simulateDesigns } from "../designs/simulate.ts";
+import { prescanIfPlainMonteCarlo } from "../../runner/pool/replication-pool.ts";
+import { type DesignSimulationJob, simulateDesigns } from "../designs/simulate.ts";
 import type { ReportedService } from "./candidates.ts";
-import type { DesignChecks } from "./design-checks.ts";
+import type { DesignWarningFinder } from "./design-checks.ts";
 import type { CompiledDesign } from "./outcome.ts";
-import { EMPTY_POINT_RESULT, PointRecord, type PointResult } from "./point-record.ts";
-import { POINTS_PER_POOL, type SweepPools } from "./pools.ts";
-import type { StageRule } from "./stages.ts";
+import { DesignAccumulator, EMPTY_SWEEP_DESIGN_RESULT, type SweepDesignResult } from "./point-record.ts";
+import { DESIGNS_PER_WORKER_POOL, type SweepPools } from "./pools.ts";
+import type { ReplicationCountRule } from "./stages.ts";
 
 /** Wraps the runner of the design with the index `point`, to add importance sampling and checkpoints. */
-export type PointRunnerWrapper = (
+export type DesignRunnerWrapper = (
   runner: ReplicationRunner,
   model: Model,
   point: number,
 ) => ReplicationRunner;
 
-export interface SimulateOptions {
+export interface SweepSimulationOptions {
   readonly seed: string;
   /** The number of replications per design point. */
   readonly replications: number;
@@ -36,12 +36,12 @@ export interface SimulateOptions {
    * The number of replications per task. By default it is tuned from timings. Results do not depend on it.
    */
   readonly batchSize?: number;
-  readonly runnerOf: PointRunnerWrapper;
+  readonly runnerOf: DesignRunnerWrapper;
   /** A signal that stops the simulation. The results that have finished are still returned. */
   readonly signal?: AbortSignal;
   /** Receives the total number of finished replications over all design points. */
   readonly onProgress?: (done: number) => void;
-  readonly stages?: StageRule;
+  readonly stages?: ReplicationCountRule;
   /** Receives the number of replications that a further stage adds. */
   readonly onStage?: (count: number) => void;
 }
@@ -51,21 +51,24 @@ export interface SimulateOptions {
  * `points[i]` lists the services to report for design point i. Only the estimates of a finished point are
  * kept, so that raw results do not accumulate in memory. Rejects if a replication fails.
  */
-export async function simulatePoints(
+export async function simulateSweepDesigns(
   points: readonly (readonly ReportedService[])[],
   pools: SweepPools,
-  options: SimulateOptions & { readonly checks: DesignChecks },
-): Promise<PointResult[]> {
-  const results: PointResult[] = points.map(() => EMPTY_POINT_RESULT);
+  options: SweepSimulationOptions & { readonly checks: DesignWarningFinder },
+): Promise<SweepDesignResult[]> {
+  const results: SweepDesignResult[] = points.map(() => EMPTY_SWEEP_DESIGN_RESULT);
   const range = { seed: options.seed, first: 0, count: options.replications };
   await withEachPoint(
     [...points.keys()],
     pools,
     { ...options, hasPrescans: true },
     (point, design, runner, prescanned) => {
-      const record = new PointRecord(points[point], summarizeModel(design.model, runner.plan, prescanned));
-      let latest = EMPTY_POINT_RESULT;
-      const result = (): PointResult => {
+      const record = new DesignAccumulator(
+        points[point],
+        summarizeModel(design.model, runner.plan, prescanned),
+      );
+      let latest = EMPTY_SWEEP_DESIGN_RESULT;
+      const result = (): SweepDesignResult => {
         if (latest.replications < record.replications)
           latest = record.result(options.confidence, range.count);
         return latest;
@@ -93,7 +96,7 @@ export function simulateShard(
   shard: Shard,
   points: number,
   pools: SweepPools,
-  options: SimulateOptions,
+  options: SweepSimulationOptions,
 ): Promise<void> {
   const { seed, replications } = options;
   const all = shardRange(shard, points * replications);
@@ -118,25 +121,26 @@ export function simulateShard(
 async function withEachPoint(
   points: readonly number[],
   pools: SweepPools,
-  options: SimulateOptions & { readonly hasPrescans?: boolean },
+  options: SweepSimulationOptions & { readonly hasPrescans?: boolean },
   work: (
     point: number,
     design: CompiledDesign,
     runner: ReplicationRunner,
     prescanned?: PrescannedOutage[],
-  ) => DesignWork,
+  ) => DesignSimulationJob,
 ): Promise<void> {
   let done = 0;
-  for (let first = 0; first < points.length && !options.signal?.aborted; first += POINTS_PER_POOL) {
-    const batch = points.slice(first, first + POINTS_PER_POOL);
+  for (let first = 0; first < points.length && !options.signal?.aborted; first += DESIGNS_PER_WORKER_POOL) {
+    const batch = points.slice(first, first + DESIGNS_PER_WORKER_POOL);
     await pools.use(batch, async (designs) => {
       const runners = designs.map(({ runner, model }, i) => options.runnerOf(runner, model, batch[i]));
       const prescanned = await Promise.all(
         designs.map(({ runner }, i) =>
-          options.hasPrescans ? prescanIfPlain(runner, runners[i].plan, options.signal) : undefined,
+          options.hasPrescans ? prescanIfPlainMonteCarlo(runner, runners[i].plan, options.signal) : undefined,
         ),
       );
-      const workOf = (i: number): DesignWork => work(batch[i], designs[i], runners[i], prescanned[i]);
+      const workOf = (i: number): DesignSimulationJob =>
+        work(batch[i], designs[i], runners[i], prescanned[i]);
       await simulateDesigns([...batch.keys()], workOf, options, (count) => {
         done += count;
         options.onProgress?.(done);

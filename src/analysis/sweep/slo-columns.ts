@@ -3,14 +3,14 @@
  * is a plain target for long-run availability.
  */
 import type { SloWithVerdict } from "../../metrics/definitions/service/thresholds.ts";
-import { roundShare } from "../../runner/manifest.ts";
+import { roundOffFloatNoise } from "../../runner/manifest.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
-import { boundColumns } from "../../tables/schemas/columns.ts";
-import type { Column } from "../../tables/table.ts";
+import { intervalBoundColumns } from "../../tables/schemas/columns.ts";
+import type { ColumnDefinition } from "../../tables/table.ts";
 import { isLongRunAvailabilitySlo } from "./candidates.ts";
-import type { PointResult } from "./point-record.ts";
+import type { SweepDesignResult } from "./point-record.ts";
 
 const ESTIMATES = {
   value: "Estimate of the quantity that the SLO limits.",
@@ -27,17 +27,17 @@ export function sloColumnName(index: number): string {
 }
 
 /** Returns the number of SLOs for which the table has columns. */
-export function sloCount(points: readonly PointResult[]): number {
+export function sloCount(points: readonly SweepDesignResult[]): number {
   const lists = points.flatMap(({ services }) => services.map(({ thresholds }) => thresholds));
   return lists.every((slos) => slos.every(isLongRunAvailabilitySlo))
     ? 0
     : lists.reduce((most, { length }) => Math.max(most, length), 0);
 }
 
-export function sloColumns(count: number): Column[] {
-  return Array.from({ length: count }, (_, index): Column[] => {
+export function sloColumns(count: number): ColumnDefinition[] {
+  return Array.from({ length: count }, (_, index): ColumnDefinition[] => {
     const slo = sloColumnName(index);
-    const text = (name: string, description: string): Column => ({
+    const text = (name: string, description: string): ColumnDefinition => ({
       name,
       type: "name",
       dictionary: name,
@@ -54,7 +54,7 @@ export function sloColumns(count: number): Column[] {
       { name: `${slo}_limit`, ...share, description: "The largest share that meets the SLO." },
       ...Object.entries(ESTIMATES).flatMap(([suffix, description]) => [
         { name: `${slo}_${suffix}`, ...share, description },
-        ...boundColumns(`${slo}_${suffix}_`, "its confidence interval").map((bound) => ({
+        ...intervalBoundColumns(`${slo}_${suffix}_`, "its confidence interval").map((bound) => ({
           ...bound,
           unit: "1",
         })),
@@ -76,7 +76,7 @@ export function sloCells(count: number, thresholds: readonly SloWithVerdict[]): 
     return [
       [slo, threshold?.words ?? null],
       [`${slo}_measure`, threshold?.measure ?? null],
-      [`${slo}_limit`, threshold === undefined ? null : roundShare(threshold.limit)],
+      [`${slo}_limit`, threshold === undefined ? null : roundOffFloatNoise(threshold.limit)],
       ...intervalCells(`${slo}_value`, reached && complementInterval(reached)),
       ...intervalCells(`${slo}_window_breach`, estimates?.windowBreach),
       ...intervalCells(`${slo}_year_breach`, estimates?.yearBreach),

@@ -1,20 +1,20 @@
 /** Finds the first of several design points that meets every SLO of every reported service. */
 
-import { unseenOverloadShare } from "../../metrics/definitions/service/degraded.ts";
-import { replicationsToConfirm } from "../../metrics/definitions/service/exceedance-chance.ts";
+import { unseenOverloadTimeShare } from "../../metrics/definitions/service/degraded.ts";
+import { replicationsToConfirmChanceLimit } from "../../metrics/definitions/service/exceedance-chance.ts";
 import { type Slo, slosOf } from "../../metrics/definitions/service/thresholds.ts";
 import { shareOfWeek } from "../../model/hours.ts";
-import { roundShare } from "../../runner/manifest.ts";
-import { unvaryingInterval } from "../../statistics/availability.ts";
-import { CheapestSelection } from "../../statistics/cheapest-selection.ts";
-import { type ObservationRequest, observationsToWaiveNonZeroMin } from "../../statistics/selection.ts";
+import { roundOffFloatNoise } from "../../runner/manifest.ts";
+import { intervalForIdenticalValues } from "../../statistics/availability.ts";
+import { CheapestSelectionProcedure } from "../../statistics/cheapest-selection.ts";
+import { type ObservationRequest, observationsToJudgeMostlyZeros } from "../../statistics/selection.ts";
 import { YEAR } from "../../text/units.ts";
-import { isLongRunAvailabilitySlo, reportedServicesAt } from "./candidates.ts";
+import { isLongRunAvailabilitySlo, reportedServicesOfDesign } from "./candidates.ts";
 import {
   DEFAULT_INDIFFERENCE_SHARE,
+  type DesignSelectorInput,
+  type DesignSelectorOptions,
   type SelectionStatus,
-  type SelectorInput,
-  type SelectorOptions,
 } from "./selector.ts";
 
 /** One SLO of one service, with its limit at each design point. */
@@ -23,7 +23,7 @@ interface Constraint {
   readonly slos: ReadonlyMap<number, Slo>;
 }
 
-export interface SloSearchOptions extends SelectorOptions {
+export interface SequentialSloTesterOptions extends DesignSelectorOptions {
   /**
    * True if downtime was seen at some design point, which shows that it can occur. A long series of
    * replications without downtime then counts as evidence that an SLO is met.
@@ -34,18 +34,18 @@ export interface SloSearchOptions extends SelectorOptions {
 /**
  * Tests design points in a given order, by sequential testing. Observations are the quantity that an SLO
  * limits, divided by the limit, so an SLO is met if their mean is at most 1. The SLOs are tested in turn,
- * each with a `CheapestSelection`. For example, take points A, B and C in that order. If A meets SLO 1 but
- * misses SLO 2, A is eliminated. If B meets SLO 2, B is then tested against SLO 1. Each point is tested at
- * most once per SLO, and each test gets an equal share of the error probability.
+ * each with a `CheapestSelectionProcedure`. For example, take points A, B and C in that order. If A meets SLO
+ * 1 but misses SLO 2, A is eliminated. If B meets SLO 2, B is then tested against SLO 1. Each point is tested
+ * at most once per SLO, and each test gets an equal share of the error probability.
  */
-export class SloSearch {
+export class SequentialSloTester {
   /**
    * The status of each design point being searched, keyed by its number: `meets`, `misses`, `undecided` or
    * `dropped`.
    */
   readonly statuses: Map<number, SelectionStatus>;
-  readonly #input: SelectorInput;
-  readonly #options: SloSearchOptions;
+  readonly #input: DesignSelectorInput;
+  readonly #options: SequentialSloTesterOptions;
   readonly #order: readonly number[];
   readonly #constraints: readonly Constraint[];
   /** The position in `#order` of the first design point that has not been eliminated. */
@@ -54,7 +54,7 @@ export class SloSearch {
   #met = 0;
   /** The index of the constraint under test. */
   #current = 0;
-  #test: CheapestSelection | undefined;
+  #test: CheapestSelectionProcedure | undefined;
   /** The number of observations that `#test` has received, by design point. */
   readonly #received = new Map<number, number>();
 
@@ -62,7 +62,7 @@ export class SloSearch {
    * Starts a search over the design points in `order`. Each service must have an SLO either at all of these
    * points or at none.
    */
-  constructor(input: SelectorInput, order: readonly number[], options: SloSearchOptions) {
+  constructor(input: DesignSelectorInput, order: readonly number[], options: SequentialSloTesterOptions) {
     this.#input = input;
     this.#options = options;
     this.#order = order;
@@ -125,7 +125,7 @@ export class SloSearch {
    * Eliminates the design points that come before the first one to pass `test`, and moves on to the next
    * constraint.
    */
-  #finish(test: CheapestSelection): void {
+  #finish(test: CheapestSelectionProcedure): void {
     const { selected, designs } = test.result();
     const found = selected ?? designs.length;
     for (const [place, { status }] of designs.slice(0, found).entries())
@@ -148,7 +148,7 @@ export class SloSearch {
     }
     const constraint = this.#constraints[this.#current];
     const tests = this.#order.length * this.#constraints.length;
-    this.#test = new CheapestSelection({
+    this.#test = new CheapestSelectionProcedure({
       designs: points.length,
       limit: 1,
       tolerance: this.#tolerance(constraint),
@@ -161,18 +161,21 @@ export class SloSearch {
   /**
    * Returns whether `count` replications that used none of an SLO's budget show that the SLO is met. They do
    * if the upper bound from the rule of three is within the limit. Except for an RTO or RPO,
-   * `observationsToWaiveNonZeroMin` replications also suffice where zeros are plausible: if the SLO is not a
+   * `observationsToJudgeMostlyZeros` replications also suffice where zeros are plausible: if the SLO is not a
    * long-run availability target, all failures are scripted, or `hasSeenDowntime` is set.
    */
   #isMetByZeros(point: number, { slos }: Constraint, count: number, error: number): boolean {
     const slo = slos.get(point) as Slo;
     const { observed, isScripted = false } = this.#input.candidates[point];
     if (slo.recovery !== undefined)
-      return isScripted || count >= replicationsToConfirm(slo.limit, Math.max(1, YEAR / observed), 1 - error);
-    const unseen = slo.measure === "degraded" ? unseenOverloadShare(observed) : 1;
-    if (unvaryingInterval(0, count, 1 - error).upper * unseen <= slo.limit) return true;
+      return (
+        isScripted ||
+        count >= replicationsToConfirmChanceLimit(slo.limit, Math.max(1, YEAR / observed), 1 - error)
+      );
+    const unseen = slo.measure === "degraded" ? unseenOverloadTimeShare(observed) : 1;
+    if (intervalForIdenticalValues(0, count, 1 - error).upper * unseen <= slo.limit) return true;
     return (
-      count >= observationsToWaiveNonZeroMin &&
+      count >= observationsToJudgeMostlyZeros &&
       (!isLongRunAvailabilitySlo(slo) || isScripted || this.#options.hasSeenDowntime === true)
     );
   }
@@ -188,8 +191,11 @@ export class SloSearch {
 }
 
 /** Returns the SLOs to test. A design point with fewer SLOs than another repeats its last one. */
-function constraintsOf({ candidates, services }: SelectorInput, order: readonly number[]): Constraint[] {
-  const byPoint = order.map((point) => reportedServicesAt(candidates[point], services).map(slosOf));
+function constraintsOf(
+  { candidates, services }: DesignSelectorInput,
+  order: readonly number[],
+): Constraint[] {
+  const byPoint = order.map((point) => reportedServicesOfDesign(candidates[point], services).map(slosOf));
   return services.flatMap((_, service) => {
     const lists = byPoint.map((byService) => byService[service]);
     return Array.from({ length: Math.max(0, ...lists.map(({ length }) => length)) }, (_, k) => ({
@@ -201,7 +207,7 @@ function constraintsOf({ candidates, services }: SelectorInput, order: readonly 
 
 /** Returns the limit of an SLO without the floating-point noise that `1 - availability` leaves. */
 function limitOf({ limit }: Slo): number {
-  return roundShare(limit);
+  return roundOffFloatNoise(limit);
 }
 
 /**

@@ -9,7 +9,7 @@ const SECONDS_MIN = 0.03;
 const REPLICATIONS_MAX = 256;
 
 /** Returns the seconds that one replication takes on a worker, or undefined if `signal` interrupts it. */
-export async function timeReplication(
+export async function measureSecondsPerReplication(
   runner: ReplicationRunner,
   seed: string,
   signal: AbortSignal | undefined,

@@ -2,9 +2,9 @@
  * Decides whether a design of a sweep gets more replications than the first stage, which all designs share.
  */
 import { extendForPrecision } from "../../runner/pilot.ts";
-import type { Sweep, SweepSetup } from "./outcome.ts";
+import type { PlannedSweep, SweepSetup } from "./outcome.ts";
 import type { SweepPilots } from "./pilots.ts";
-import type { PointRecord, PointResult } from "./point-record.ts";
+import type { DesignAccumulator, SweepDesignResult } from "./point-record.ts";
 
 /** The second stage multiplies the replications of a design by this factor. */
 const SECOND_STAGE_FACTOR = 4;
@@ -16,17 +16,21 @@ const SECOND_STAGE_FACTOR = 4;
 const FIRST_LOOK_SHARE = 0.1;
 
 /** Returns the total number of replications that a design needs, given its `result` so far. */
-export type StageRule = (point: number, record: PointRecord, result: PointResult) => number;
+export type ReplicationCountRule = (
+  point: number,
+  record: DesignAccumulator,
+  result: SweepDesignResult,
+) => number;
 
 /**
  * Returns the rule that assigns further replications in a sweep without `--select`, or undefined if all
  * designs get only the first stage.
  */
-export function stageRuleOf(
-  { design }: Pick<Sweep, "design">,
+export function replicationCountRuleOf(
+  { design }: Pick<PlannedSweep, "design">,
   { precision, isDefaultSize, replications, confidence }: SweepSetup,
   pilots: SweepPilots,
-): StageRule | undefined {
+): ReplicationCountRule | undefined {
   if (precision !== undefined)
     return (point, record, { services }) => {
       const intervals = services.map(({ metrics }) => metrics.downtime_per_year);
@@ -40,16 +44,16 @@ export function stageRuleOf(
       return Math.max(least, extendForPrecision(soFar, intervals).replications);
     };
   if (!isDefaultSize || (design.plan.kind !== "grid" && design.plan.kind !== "table")) return undefined;
-  return (_, record, result) => secondStageSize(record, result, replications, confidence);
+  return (_, record, result) => twoStageReplicationTotal(record, result, replications, confidence);
 }
 
 /**
  * Returns the total number of replications that a design needs. `first` is the size of the first stage, and a
  * second stage is added only if an SLO verdict is still undecided.
  */
-export function secondStageSize(
-  record: PointRecord,
-  { services }: PointResult,
+export function twoStageReplicationTotal(
+  record: DesignAccumulator,
+  { services }: SweepDesignResult,
   first: number,
   confidence: number,
 ): number {

@@ -1,23 +1,23 @@
 /** Writes the tables and the scenarios of a sweep to its results folder. */
 import { join } from "node:path";
-import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
 import { manifestScenarioOf, type RunScenario } from "../../runner/stored/scenario.ts";
 import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { makeFolders } from "../../storage/folder/entries.ts";
-import { variantFolder } from "../../storage/folder/variant-folder.ts";
+import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import { SENSITIVITY } from "../../tables/tables.ts";
 import { writeStudyTables } from "../study/tables.ts";
-import type { Sweep, SweepSetup } from "./outcome.ts";
+import type { PlannedSweep, SweepSetup } from "./outcome.ts";
 import type { Sensitivity } from "./sensitivity.ts";
 import { studyRows } from "./study-rows.ts";
-import { type SimulatedPoint, sweepRows, sweepTable } from "./tables.ts";
+import { type SimulatedDesign, sweepRows, sweepTableSchema } from "./tables.ts";
 
 /** Writes the tables, and returns the number of rows in each file. */
-export async function writeTables(
-  { parameters, inputs, scenarios: [scenario], horizon, warmUp }: Sweep,
-  points: readonly SimulatedPoint[],
+export async function writeSweepTables(
+  { parameters, inputs, scenarios: [scenario], horizon, warmUp }: PlannedSweep,
+  points: readonly SimulatedDesign[],
   sensitivities: readonly Sensitivity[],
   { folder, seed, version }: SweepSetup,
 ): Promise<Record<string, number>> {
@@ -29,7 +29,7 @@ export async function writeTables(
     horizon_s: String(horizon),
     warm_up_s: String(warmUp),
   };
-  const table = sweepTable(parameters, points);
+  const table = sweepTableSchema(parameters, points);
   const written = await writeRows(join(folder, table.file), table, sweepRows(parameters, points), metadata);
   await writeRows(join(folder, SENSITIVITY.file), SENSITIVITY, sensitivities, metadata);
   const counts = await writeStudyTables(folder, studyRows(parameters, inputs, points), metadata);
@@ -38,7 +38,7 @@ export async function writeTables(
 
 /** Returns the subfolder for the copy of each scenario. A single scenario needs none. */
 export function scenarioFolders(scenarios: readonly { readonly name: string }[]): string[] {
-  return scenarios.length === 1 ? [] : scenarios.map(({ name }) => variantFolder(name));
+  return scenarios.length === 1 ? [] : scenarios.map(({ name }) => variantFolderName(name));
 }
 
 /**
@@ -52,7 +52,7 @@ export function writeScenarios(folder: string, scenarios: readonly RunScenario[]
     makeFolders(own);
     writeScenario(own, scenarios[i]);
     writeManifestAndChecksums(own, {
-      ...manifestHead(version),
+      ...leadingManifestFields(version),
       command: "sweep",
       scenario: manifestScenarioOf(scenarios[i]),
     });

@@ -1,7 +1,7 @@
 /** Identifies the designs of a sweep that have the same structure, and so can share findings. */
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
-import { structureOf } from "../../model/structure/structure.ts";
+import { withUniformFailureRates } from "../../model/structure/structure.ts";
 import { Fingerprinter } from "../../runner/fingerprint.ts";
 
 /**
@@ -9,8 +9,8 @@ import { Fingerprinter } from "../../runner/fingerprint.ts";
  * model has a script, the key includes its failure processes, because the overload check reads the processes
  * that scripted faults refer to.
  */
-export function structureKey(model: Model): string {
-  const structure = structureOf(model);
+export function modelStructureKey(model: Model): string {
+  const structure = withUniformFailureRates(model);
   return new Fingerprinter().of({
     ...structure,
     processes: model.script.length > 0 ? structure.processes : model.processes.length,

@@ -2,20 +2,20 @@
  * Builds the rows that a sweep writes to the designs, metrics and causes tables, which it has in common with
  * batches and comparisons.
  */
-import type { ServiceCause } from "../../metrics/estimates/causes.ts";
+import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import { type MetricRow, metricRows } from "../../metrics/estimates/metric-rows.ts";
 import { DESIGNS } from "../../tables/tables.ts";
 import type { VaryingInput } from "../study/design-inputs.ts";
 import { designsTable } from "../study/designs-table.ts";
 import type { StudyRows } from "../study/tables.ts";
-import type { Parameter } from "./parameter.ts";
+import type { SweepParameter } from "./parameter.ts";
 import { isScenarioParameter } from "./scenarios.ts";
-import { POINT_COLUMN, SCENARIO_COLUMN, type SimulatedPoint } from "./tables.ts";
+import { DESIGN_NUMBER_COLUMN, SCENARIO_COLUMN, type SimulatedDesign } from "./tables.ts";
 
 export function studyRows(
-  parameters: readonly Parameter[],
+  parameters: readonly SweepParameter[],
   inputs: readonly VaryingInput[],
-  points: readonly SimulatedPoint[],
+  points: readonly SimulatedDesign[],
 ): Required<StudyRows> {
   const hasScenarios = parameters.some(isScenarioParameter);
   const keys = points.map((point) => ({
@@ -23,7 +23,7 @@ export function studyRows(
     point: point.number,
     ...(hasScenarios && { [SCENARIO_COLUMN.name]: point.values[0]?.text ?? null }),
   }));
-  const keyColumns = [...DESIGNS.columns, POINT_COLUMN, ...(hasScenarios ? [SCENARIO_COLUMN] : [])];
+  const keyColumns = [...DESIGNS.columns, DESIGN_NUMBER_COLUMN, ...(hasScenarios ? [SCENARIO_COLUMN] : [])];
   return {
     designs: designsTable(keys, inputs, keyColumns, Infinity),
     metrics: metricsOf(points),
@@ -31,7 +31,7 @@ export function studyRows(
   };
 }
 
-export function causeRows(points: readonly SimulatedPoint[]): ServiceCause[] {
+export function causeRows(points: readonly SimulatedDesign[]): ServiceRootCauseRow[] {
   return points.flatMap((point) =>
     (point.causes ?? []).map((row) => ({ ...row, variant: designVariantName(point) })),
   );
@@ -45,7 +45,7 @@ export function designVariantName({ number }: { readonly number: number }): stri
 }
 
 /** Yields the rows one design at a time, because a large sweep has millions. */
-function* metricsOf(points: readonly SimulatedPoint[]): Generator<MetricRow> {
+function* metricsOf(points: readonly SimulatedDesign[]): Generator<MetricRow> {
   for (const point of points)
     yield* metricRows({ services: point.services }, { name: designVariantName(point) });
 }

@@ -7,39 +7,39 @@ import { type LabeledMetric, labeledMetrics } from "../../metrics/definitions/me
 import { DATA_LOSS_METRICS } from "../../metrics/definitions/service/data-loss.ts";
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
-import { hasRecoveryFigures } from "../../metrics/estimates/result.ts";
-import { roundShare } from "../../runner/manifest.ts";
+import { hasDataLossOrRecoverySlo } from "../../metrics/estimates/result.ts";
+import { roundOffFloatNoise } from "../../runner/manifest.ts";
 import { SWEEP_FILE } from "../../storage/run-folder.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
-import { boundColumns, SERVICE } from "../../tables/schemas/columns.ts";
-import type { Column, Table } from "../../tables/table.ts";
-import type { SweepCandidate } from "./candidates.ts";
+import { intervalBoundColumns, SERVICE_COLUMN } from "../../tables/schemas/columns.ts";
+import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
+import type { SweepDesignSummary } from "./candidates.ts";
 import type { DesignPoint } from "./design.ts";
-import type { Parameter, ParameterValue } from "./parameter.ts";
-import type { PointResult } from "./point-record.ts";
-import { isScenarioParameter, SCENARIO_PARAMETER } from "./scenarios.ts";
+import type { ParameterValue, SweepParameter } from "./parameter.ts";
+import type { SweepDesignResult } from "./point-record.ts";
+import { isScenarioParameter, SCENARIO_PARAMETER_NAME } from "./scenarios.ts";
 import { intervalCells, sloCells, sloColumns, sloCount } from "./slo-columns.ts";
 
 /** A design point with its parameter values and simulation results. */
-export interface SimulatedPoint extends PointResult {
+export interface SimulatedDesign extends SweepDesignResult {
   readonly number: number;
   /**
    * The value of each parameter. If the design point does not change a parameter, this is the baseline value,
    * or undefined if the scenario has none.
    */
   readonly values: DesignPoint;
-  readonly candidate: SweepCandidate;
+  readonly candidate: SweepDesignSummary;
 }
 
-export const POINT_COLUMN: Column = {
+export const DESIGN_NUMBER_COLUMN: ColumnDefinition = {
   name: "point",
   type: "uint32",
   description: "Number of the design, starting at 0.",
 };
 
 /** The column that names each design's scenario, in a sweep of several files or variants. */
-export const SCENARIO_COLUMN: Column = {
-  name: SCENARIO_PARAMETER,
+export const SCENARIO_COLUMN: ColumnDefinition = {
+  name: SCENARIO_PARAMETER_NAME,
   type: "name",
   dictionary: "scenarios",
   description: "Name of the scenario file or variant from which the design derives.",
@@ -62,27 +62,30 @@ function withColumn(metric: LabeledMetric<keyof typeof SERVICE_METRICS>): SweepM
   return { ...metric, column: /^s\b/.test(metric.unit) ? `${metric.name}_s` : metric.name };
 }
 
-function recoveryMetricsOf(points: readonly SimulatedPoint[]): readonly SweepMetric[] {
-  return points.some(({ services }) => services.some(hasRecoveryFigures)) ? RECOVERY_METRICS : [];
+function recoveryMetricsOf(points: readonly SimulatedDesign[]): readonly SweepMetric[] {
+  return points.some(({ services }) => services.some(hasDataLossOrRecoverySlo)) ? RECOVERY_METRICS : [];
 }
 
-function metricColumns({ column, unit, description }: SweepMetric): Column[] {
+function metricColumns({ column, unit, description }: SweepMetric): ColumnDefinition[] {
   return [
     { name: column, type: "float64", unit, nullable: true, description },
-    ...boundColumns(`${column}_`, "its confidence interval").map((bound) => ({ ...bound, unit })),
+    ...intervalBoundColumns(`${column}_`, "its confidence interval").map((bound) => ({ ...bound, unit })),
   ];
 }
 
 /** Returns the schema of the sweep table, which has one row per design point and service. */
-export function sweepTable(parameters: readonly Parameter[], points: readonly SimulatedPoint[]): Table {
+export function sweepTableSchema(
+  parameters: readonly SweepParameter[],
+  points: readonly SimulatedDesign[],
+): TableDefinition {
   const currency = points.find(({ candidate }) => candidate.cost !== undefined)?.candidate.cost?.currency;
   return {
     name: "sweep",
     file: SWEEP_FILE,
     description: "One service in one design of a sweep: the parameter values and the estimates.",
     columns: [
-      POINT_COLUMN,
-      SERVICE,
+      DESIGN_NUMBER_COLUMN,
+      SERVICE_COLUMN,
       ...parameters.flatMap((parameter, i) => parameterColumns(parameter, i, unitOf(points, i))),
       ...RESULT_COLUMNS,
       {
@@ -98,10 +101,14 @@ export function sweepTable(parameters: readonly Parameter[], points: readonly Si
   };
 }
 
-function parameterColumns({ name, paths }: Parameter, index: number, unit: string | undefined): Column[] {
+function parameterColumns(
+  { name, paths }: SweepParameter,
+  index: number,
+  unit: string | undefined,
+): ColumnDefinition[] {
   if (isScenarioParameter({ paths })) return [SCENARIO_COLUMN];
   const also = paths.length > 1 ? ` (set together with ${paths.slice(1).join(", ")})` : "";
-  const written: Column = {
+  const written: ColumnDefinition = {
     name: unit === undefined ? name : asWrittenColumnName(name),
     type: "name",
     dictionary: `parameter ${index}`,
@@ -127,7 +134,7 @@ export function asWrittenColumnName(name: string): string {
  * Returns the SI unit shared by all values of a parameter, or undefined if the units differ or a value is not
  * numeric.
  */
-function unitOf(points: readonly SimulatedPoint[], parameter: number): string | undefined {
+function unitOf(points: readonly SimulatedDesign[], parameter: number): string | undefined {
   const values = points.flatMap(({ values: at }) => at[parameter] ?? []);
   const units = new Set(
     values.filter(({ raw: [first] }) => first !== null).map(({ quantity }) => quantity?.unit),
@@ -135,7 +142,7 @@ function unitOf(points: readonly SimulatedPoint[], parameter: number): string | 
   return units.size === 1 ? [...units][0] : undefined;
 }
 
-const RESULT_COLUMNS: readonly Column[] = [
+const RESULT_COLUMNS: readonly ColumnDefinition[] = [
   { name: "replications", type: "uint32", description: "Number of replications simulated for this design." },
   ...METRICS.flatMap(metricColumns),
   {
@@ -162,8 +169,8 @@ const RESULT_COLUMNS: readonly Column[] = [
 
 /** Returns the rows of the sweep table. Design points without replications have no rows. */
 export function sweepRows(
-  parameters: readonly Parameter[],
-  points: readonly SimulatedPoint[],
+  parameters: readonly SweepParameter[],
+  points: readonly SimulatedDesign[],
 ): Record<string, CellValue>[] {
   const units = parameters.map((_, i) => unitOf(points, i));
   const slos = sloCount(points);
@@ -176,7 +183,7 @@ export function sweepRows(
       replications,
       ...Object.fromEntries(included.flatMap(({ name, column }) => intervalCells(column, metrics[name]))),
       confidence: metrics.availability.confidence,
-      objective: objective === undefined ? null : roundShare(objective.availability),
+      objective: objective === undefined ? null : roundOffFloatNoise(objective.availability),
       verdict: overallVerdict(thresholds) ?? null,
       cost_period: candidate.cost?.total ?? null,
       ...Object.fromEntries(sloCells(slos, thresholds)),

@@ -1,12 +1,12 @@
 /** Finds the designs of a sweep that cannot be told apart from the one with the lowest downtime. */
 import { isWidenedForLastingEffects } from "../../metrics/definitions/service/lasting-margins.ts";
-import { DOWNTIME_FLOOR, negligibleDowntime } from "../../statistics/nines.ts";
-import { pairedChange } from "../../statistics/sensitivity/paired-change.ts";
+import { ANNUAL_DOWNTIME_FLOOR, negligibleDowntimeThreshold } from "../../statistics/nines.ts";
+import { pairedOutputChangeInterval } from "../../statistics/sensitivity/paired-change.ts";
 import { YEAR } from "../../text/units.ts";
-import type { PointResult, PointService } from "./point-record.ts";
+import type { DesignServiceEstimates, SweepDesignResult } from "./point-record.ts";
 
 /** The designs whose downtime for one service cannot be told apart from the lowest. */
-export interface Tie {
+export interface LowestDowntimeTie {
   readonly service: string;
   /**
    * The numbers of the tied designs. The first has the lowest estimate, and is the only entry if no other
@@ -24,8 +24,12 @@ export interface Tie {
  * Returns the designs that tie for the lowest downtime of the reported service with the index `service`. At
  * least one design must have replications.
  */
-export function tieOf(points: readonly PointResult[], service: number, confidence: number): Tie {
-  const of = (point: number): PointService => points[point].services[service];
+export function lowestDowntimeTieOf(
+  points: readonly SweepDesignResult[],
+  service: number,
+  confidence: number,
+): LowestDowntimeTie {
+  const of = (point: number): DesignServiceEstimates => points[point].services[service];
   const downtimeOf = (point: number): number => of(point).metrics.downtime_per_year.estimate;
   const simulated = [...points.keys()].filter((point) => points[point].replications > 0);
   const [lowest, ...others] = simulated.sort((a, b) => downtimeOf(a) - downtimeOf(b));
@@ -42,11 +46,11 @@ export function tieOf(points: readonly PointResult[], service: number, confidenc
 
 /**
  * Returns the difference in a service's downtime that is too small to matter. It is zero if the SLO's error
- * budget is below `DOWNTIME_FLOOR`, because even small differences matter then.
+ * budget is below `ANNUAL_DOWNTIME_FLOOR`, because even small differences matter then.
  */
-function negligibleFor({ objective }: PointService): number {
+function negligibleFor({ objective }: DesignServiceEstimates): number {
   const budget = objective && (1 - objective.availability) * YEAR;
-  return budget !== undefined && budget < DOWNTIME_FLOOR ? 0 : negligibleDowntime(budget);
+  return budget !== undefined && budget < ANNUAL_DOWNTIME_FLOOR ? 0 : negligibleDowntimeThreshold(budget);
 }
 
 /**
@@ -55,7 +59,12 @@ function negligibleFor({ objective }: PointService): number {
  * interval of `lowest` was widened for lasting effects, the designs also count as equal unless it lies wholly
  * below the estimate of `other`.
  */
-function mayBeEqual(lowest: PointResult, other: PointResult, service: number, confidence: number): boolean {
+function mayBeEqual(
+  lowest: SweepDesignResult,
+  other: SweepDesignResult,
+  service: number,
+  confidence: number,
+): boolean {
   const [low, high] = [lowest, other].map(({ services }) => services[service]);
   const [own, rival] = [low, high].map(({ metrics }) => metrics.downtime_per_year);
   const isPaired = lowest.groupCounts.length > 1 && String(lowest.groupCounts) === String(other.groupCounts);
@@ -64,5 +73,7 @@ function mayBeEqual(lowest: PointResult, other: PointResult, service: number, co
   if (own.upper < rival.lower) return false;
   if (!isPaired) return true;
   if (isWidenedForLastingEffects(low.metrics.availability) && own.upper >= rival.estimate) return true;
-  return !(pairedChange(low.groupMeans, high.groupMeans, lowest.groupCounts, confidence).lower > 0);
+  return !(
+    pairedOutputChangeInterval(low.groupMeans, high.groupMeans, lowest.groupCounts, confidence).lower > 0
+  );
 }

@@ -2,14 +2,14 @@
  * Marks a sweep's selection as undecided if unseen failures could reverse it. These are failures that the
  * plain Monte Carlo replications have not sampled.
  */
-import { isWidenedForUnseen } from "../../metrics/definitions/service/unseen-failures.ts";
-import type { PointResult } from "./point-record.ts";
+import { isWidenedForUnseenFailures } from "../../metrics/definitions/service/unseen-failures.ts";
+import type { SweepDesignResult } from "./point-record.ts";
 import type { SweepChoice } from "./selector.ts";
 
 /** Returns `choice`, but undecided if unseen failures could make the selected design the wrong one. */
 export function undecidedIfUnseenFailuresMatter(
   choice: SweepChoice,
-  results: readonly PointResult[],
+  results: readonly SweepDesignResult[],
 ): SweepChoice {
   const { selected, goal, statuses } = choice;
   if (selected === undefined) return choice;
@@ -27,17 +27,17 @@ export function undecidedIfUnseenFailuresMatter(
   };
 }
 
-function mayMissSlo({ services }: PointResult): boolean {
+function mayMissSlo({ services }: SweepDesignResult): boolean {
   return services
     .flatMap(({ thresholds }) => thresholds)
     .some(
       ({ verdict, reached }) =>
-        verdict === "undecided" && reached !== undefined && isWidenedForUnseen(reached),
+        verdict === "undecided" && reached !== undefined && isWidenedForUnseenFailures(reached),
     );
 }
 
 /** Returns whether the selected design could lose its lead over `point` once unseen failures count. */
-function mayBeBetter(point: number, choice: SweepChoice, results: readonly PointResult[]): boolean {
+function mayBeBetter(point: number, choice: SweepChoice, results: readonly SweepDesignResult[]): boolean {
   const {
     selected = point,
     services: [service],
@@ -45,7 +45,7 @@ function mayBeBetter(point: number, choice: SweepChoice, results: readonly Point
     statuses,
   } = choice;
   if (statuses[point] !== "eliminated" && statuses[point] !== "alike") return false;
-  const downtimeWithUnseen = ({ services, unseen = [] }: PointResult): number => {
+  const downtimeWithUnseen = ({ services, unseen = [] }: SweepDesignResult): number => {
     const seen =
       services.find(({ name }) => name === service)?.metrics.downtime_per_year.estimate ?? Infinity;
     return seen + (unseen.find((finding) => finding.service === service)?.downtime_per_year_s ?? 0);

@@ -1,21 +1,21 @@
 /** Builds the warnings of a sweep. */
 
 import { hasObjective } from "../../model/services.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
-import { kindOf, toWarning, type Warning, warningGroupKey } from "../../warnings/warning.ts";
-import type { SweepCandidate } from "./candidates.ts";
+import { toWarning, type Warning, warningCategoryOf, warningGroupKey } from "../../warnings/warning.ts";
+import type { SweepDesignSummary } from "./candidates.ts";
 import type { DesignMatrix } from "./design.ts";
 import type { DesignFindings } from "./point-record.ts";
-import { type DesignValues, describeDesignSubset } from "./scope.ts";
+import { type DesignParameterValues, describeDesignSubset } from "./scope.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
-export interface CheckedDesign extends DesignValues, DesignFindings {
+export interface DesignWithFindings extends DesignParameterValues, DesignFindings {
   readonly number: number;
 }
 
 interface Occurrence {
-  readonly design: CheckedDesign;
+  readonly design: DesignWithFindings;
   readonly warning: Warning;
 }
 
@@ -23,13 +23,13 @@ interface Occurrence {
  * Merges the warnings of all designs, so that each appears once. If only some designs have a warning, its
  * message begins with the parameter values that identify them. `names` lists the sweep parameters.
  */
-export function designWarnings(names: readonly string[], designs: readonly CheckedDesign[]): Warning[] {
+export function designWarnings(names: readonly string[], designs: readonly DesignWithFindings[]): Warning[] {
   const unequal = unequalCapacityWarnings(designs.map(({ capacity }) => capacity));
   const all = [
     ...designs.flatMap((design, i) => (unequal[i] === undefined ? [] : { design, warning: unequal[i] })),
     ...designs.flatMap((design) => design.warnings.map((warning) => ({ design, warning }))),
   ];
-  return grouped(all, ({ warning }) => subjectOf(warning))
+  return groupByKey(all, ({ warning }) => subjectOf(warning))
     .flatMap(([, similar]) => byRank(similar))
     .map((found) => merged(names, designs, found));
 }
@@ -50,8 +50,8 @@ function subjectOf(warning: Warning): string {
  * warning goes into the first group, its second into the second group, and so on.
  */
 function byRank(similar: readonly Occurrence[]): Occurrence[][] {
-  const ranked = grouped(similar, ({ design }) => design).flatMap(([, own]) => [...own.entries()]);
-  return grouped(ranked, ([rank]) => rank).map(([, found]) => found.map(([, occurrence]) => occurrence));
+  const ranked = groupByKey(similar, ({ design }) => design).flatMap(([, own]) => [...own.entries()]);
+  return groupByKey(ranked, ([rank]) => rank).map(([, found]) => found.map(([, occurrence]) => occurrence));
 }
 
 /**
@@ -60,7 +60,7 @@ function byRank(similar: readonly Occurrence[]): Occurrence[][] {
  */
 function merged(
   names: readonly string[],
-  all: readonly CheckedDesign[],
+  all: readonly DesignWithFindings[],
   found: readonly Occurrence[],
 ): Warning {
   const scope = (some: readonly Occurrence[]) =>
@@ -70,7 +70,7 @@ function merged(
       some.map(({ design }) => design),
     );
   const needed = ({ warning }: Occurrence): number =>
-    kindOf(warning) === "statistics" ? Number(warning.figures.needed ?? 0) : 0;
+    warningCategoryOf(warning) === "statistics" ? Number(warning.figures.needed ?? 0) : 0;
   const { warning } = found.reduce((most, each) => (needed(each) > needed(most) ? each : most));
   const alike = found.filter((each) => each.warning.message === warning.message);
   const { text } = scope(found);
@@ -84,7 +84,9 @@ function merged(
     ...warning,
     // Root-cause warnings also list their designs in `figures`, because scripts written for release 0.6.0
     // read them there.
-    ...(kindOf(warning) === "root cause" && { figures: { ...warning.figures, designs: designs.join(",") } }),
+    ...(warningCategoryOf(warning) === "root cause" && {
+      figures: { ...warning.figures, designs: designs.join(",") },
+    }),
     message: sentences.join(" "),
     designs,
   };
@@ -96,14 +98,14 @@ function detailsSentence(
   found: readonly Occurrence[],
   alike: readonly Occurrence[],
 ): string {
-  const designsOf = (some: readonly Occurrence[]): CheckedDesign[] => some.map(({ design }) => design);
+  const designsOf = (some: readonly Occurrence[]): DesignWithFindings[] => some.map(({ design }) => design);
   const { text, isExact } = describeDesignSubset(names, designsOf(found), designsOf(alike));
   return `The details are those ${isExact && alike.length > 1 ? text : `of design ${alike[0].design.number}`}.`;
 }
 
 /** Warns about the services with an SLO that are not among the `reported` ones. */
 export function omittedServiceWarnings(
-  candidates: readonly SweepCandidate[],
+  candidates: readonly SweepDesignSummary[],
   reported: readonly string[],
 ): Warning[] {
   const withSlo = candidates.flatMap(({ services }) => services.filter(hasObjective).map(({ name }) => name));

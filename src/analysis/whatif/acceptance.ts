@@ -2,11 +2,11 @@
  * Marks the findings that the user accepts with `--tolerate` or `--ignore`, and suggests values of these
  * options that would accept the rest.
  */
-import type { Part } from "../../model/services.ts";
-import { partsOfTerms } from "../../model/structure/terms.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { directlyNeededComponents } from "../../model/structure/terms.ts";
 import { MINUTE } from "../../text/units.ts";
 import { matchesWildcard } from "../../text/wildcard.ts";
-import { isUnsafe, type WhatIfAcceptance, type WhatIfFinding } from "./answer.ts";
+import { isUnsafeFinding, type WhatIfAcceptance, type WhatIfFinding } from "./answer.ts";
 import type { QuestionOutcome } from "./combine.ts";
 import { workloadNameOf } from "./harms.ts";
 import type { LiveSite, SiteGap, SiteInstance } from "./site.ts";
@@ -43,7 +43,7 @@ function isAcceptable({ kind, checks }: WhatIfFinding): boolean {
 }
 
 /** The harms that the user accepts with `--tolerate` and `--ignore`. */
-export class Acceptance {
+export class HarmAcceptancePolicy {
   /** A warning for each `--ignore` pattern that matches nothing. */
   readonly warnings: readonly string[];
   readonly #site: LiveSite;
@@ -80,9 +80,9 @@ export class Acceptance {
       // pod's name.
       if (isMatched(namesOf(instance).slice(1))) this.#ignored.add(workloadNameOf(instance));
     }
-    const needed = new Map<string, Part>();
+    const needed = new Map<string, ComponentRef>();
     for (const [index, name] of services) {
-      const pods = partsOfTerms(model, { kind: "service", index }).filter(
+      const pods = directlyNeededComponents(model, { kind: "service", index }).filter(
         ({ kind, index: pod }) => kind === "instance" && instances[pod]?.workload,
       );
       const hasOnlyIgnoredPods = pods.length > 0 && pods.every((pod) => this.#dispensable.has(pod.index));
@@ -95,7 +95,7 @@ export class Acceptance {
       const { startNeeds = [] } =
         (part.kind === "instance" && model.groups[model.instances[part.index].group].workload) || {};
       for (const inner of [
-        ...partsOfTerms(model, part),
+        ...directlyNeededComponents(model, part),
         ...startNeeds.filter(({ kind }) => kind === "service"),
       ])
         needed.set(`${inner.kind} ${inner.index}`, inner);
@@ -126,7 +126,9 @@ export class Acceptance {
       ...outcome,
       findings: [
         ...outcome.findings.map((finding) =>
-          isUnsafe(finding) && this.#accepts(finding) ? { ...finding, accepted: true as const } : finding,
+          isUnsafeFinding(finding) && this.#accepts(finding)
+            ? { ...finding, accepted: true as const }
+            : finding,
         ),
         ...possible,
       ],
@@ -136,7 +138,7 @@ export class Acceptance {
 
   isSafe(outcome: QuestionOutcome): boolean {
     const { findings, gaps } = this.apply(outcome);
-    return gaps.length === 0 && !findings.some(isUnsafe);
+    return gaps.length === 0 && !findings.some(isUnsafeFinding);
   }
 
   #accepts(finding: WhatIfFinding): boolean {
@@ -151,12 +153,12 @@ export class Acceptance {
  * Returns the `tolerate` and `ignore` values to add to the `given` options so that all `outcomes` become
  * safe, or undefined if none are found.
  */
-export function sufficientAcceptance(
+export function acceptanceOptionsToMakeSafe(
   site: LiveSite,
   outcomes: readonly QuestionOutcome[],
   given: WhatIfAcceptance,
 ): WhatIfAcceptance | undefined {
-  const current = new Acceptance(site, given);
+  const current = new HarmAcceptancePolicy(site, given);
   const harms = harmsLeftBy(current, outcomes);
   if (!harms.every(isAcceptable)) return undefined;
   const lasting = harms.filter(({ down_max_s }) => typeof down_max_s !== "number");
@@ -169,7 +171,7 @@ export function sufficientAcceptance(
     ...doubted.map(workloadNameOf),
   ]);
   if (ignore.length > SUGGESTED_PATTERNS_MAX) return undefined;
-  const ignored = new Acceptance(site, { ...given, ignore: [...(given.ignore ?? []), ...ignore] });
+  const ignored = new HarmAcceptancePolicy(site, { ...given, ignore: [...(given.ignore ?? []), ...ignore] });
   const longest = harmsLeftBy(ignored, outcomes).reduce(
     (most, { down_max_s }) => Math.max(most, down_max_s ?? 0),
     0,
@@ -178,16 +180,23 @@ export function sufficientAcceptance(
     ...(longest > 0 && { tolerate: roundedUp(longest) }),
     ...(ignore.length > 0 && { ignore }),
   };
-  const all = new Acceptance(site, { ...given, ...added, ignore: [...(given.ignore ?? []), ...ignore] });
+  const all = new HarmAcceptancePolicy(site, {
+    ...given,
+    ...added,
+    ignore: [...(given.ignore ?? []), ...ignore],
+  });
   return outcomes.every((outcome) => all.isSafe(outcome)) ? added : undefined;
 }
 
 /** Returns the certain and the possible harms that `acceptance` does not cover. */
-function harmsLeftBy(acceptance: Acceptance, outcomes: readonly QuestionOutcome[]): WhatIfFinding[] {
+function harmsLeftBy(
+  acceptance: HarmAcceptancePolicy,
+  outcomes: readonly QuestionOutcome[],
+): WhatIfFinding[] {
   return outcomes
     .map((outcome) => acceptance.apply(outcome))
     .flatMap(({ findings, gaps }) => [
-      ...findings.filter(isUnsafe),
+      ...findings.filter(isUnsafeFinding),
       ...gaps.flatMap(({ harm }) => harm ?? []),
     ]);
 }

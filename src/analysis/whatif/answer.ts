@@ -78,7 +78,7 @@ export interface WhatIfCheck {
 }
 
 /** The kinds of finding that make a verdict unsafe, the gravest first. */
-export const UNSAFE_KINDS: readonly WhatIfFinding["kind"][] = [
+export const UNSAFE_FINDING_KINDS: readonly WhatIfFinding["kind"][] = [
   "blocked",
   "erased",
   "interrupted",
@@ -211,12 +211,12 @@ export interface WhatIfTable extends WhatIfContext {
   }[];
 }
 
-export function isUnsafe({ kind, accepted }: WhatIfFinding): boolean {
-  return UNSAFE_KINDS.includes(kind) && !accepted;
+export function isUnsafeFinding({ kind, accepted }: WhatIfFinding): boolean {
+  return UNSAFE_FINDING_KINDS.includes(kind) && !accepted;
 }
 
 /** Creates a finding whose text is `subject` followed by `messageSuffix`. */
-export function finding(
+export function createFinding(
   kind: WhatIfFinding["kind"],
   subject: string,
   messageSuffix: string,

@@ -3,8 +3,8 @@
  * assumes the worse case. If the harm disappears under the better case, it is only possible, and the answer
  * states the condition.
  */
-import { grouped } from "../../text/format/grouped.ts";
-import { isUnsafe, type WhatIfFinding } from "./answer.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { isUnsafeFinding, type WhatIfFinding } from "./answer.ts";
 import { findingKey, type QuestionOutcome } from "./combine.ts";
 import type { LiveSite, SiteAssumption } from "./site.ts";
 
@@ -29,7 +29,7 @@ export function reportAssumedOutagesAsGaps(
 ): QuestionOutcome[] {
   const outcomes = [...cautious];
   let lenient = site;
-  for (const [, same] of grouped(
+  for (const [, same] of groupByKey(
     site.assumptions,
     ({ check, unless, mustUnblock = false }) => `${check} ${unless} ${mustUnblock}`,
   )) {
@@ -57,7 +57,7 @@ export function withPossibleExposures(
   simulate: SimulateQuestions,
 ): QuestionOutcome[] {
   const completed = [...outcomes];
-  for (const [condition, same] of grouped(site.assumptions, ({ exposesIf }) => exposesIf)) {
+  for (const [condition, same] of groupByKey(site.assumptions, ({ exposesIf }) => exposesIf)) {
     if (condition === undefined || failing.length === 0) continue;
     const lenient = same.reduce((each, { lift }) => lift(each), site);
     for (const [i, outcome] of simulate(lenient, failing).entries()) {
@@ -74,7 +74,7 @@ export function withPossibleExposures(
 
 function mayRestOn(finding: WhatIfFinding, { check, mustUnblock }: SiteAssumption): boolean {
   if (mustUnblock && finding.kind !== "blocked") return false;
-  return isUnsafe(finding) && finding.checks?.includes(check) === true;
+  return isUnsafeFinding(finding) && finding.checks?.includes(check) === true;
 }
 
 /** Returns a key that identifies a harm. It distinguishes a VM that restarts from one that stays down. */
@@ -105,7 +105,9 @@ function reconciled(
     ...lenient,
     // Drop the informational findings that arise only when the assumption is lifted, because they would
     // present the better case as a fact.
-    findings: lenient.findings.filter((finding) => isUnsafe(finding) || common.has(findingKey(finding))),
+    findings: lenient.findings.filter(
+      (finding) => isUnsafeFinding(finding) || common.has(findingKey(finding)),
+    ),
     drains: lenient.drains.map((drain, i) =>
       drain.finishes && !cautious.drains[i].finishes
         ? { ...drain, finishes: false, undecided: true, duration_s: null }

@@ -1,11 +1,14 @@
 /** Explains why a drain has not finished. */
-import type { CheckName } from "../../catalog/checks/index.ts";
-import { OBSTACLES, type ObstacleName } from "../../engine/mechanisms/changes/obstacles.ts";
-import { replicaOf } from "../../engine/mechanisms/kubernetes/pod-table.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { finding, type WhatIfFinding } from "./answer.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
+import {
+  MAINTENANCE_OBSTACLES,
+  type MaintenanceObstacleName,
+} from "../../engine/mechanisms/changes/obstacles.ts";
+import { replicaOfPod } from "../../engine/mechanisms/kubernetes/pod-table.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { createFinding, type WhatIfFinding } from "./answer.ts";
 import { podFinding } from "./harms.ts";
-import type { ProbeState } from "./probe-state.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
 import { whyNoHostTakes } from "./reasons.ts";
 import type { SiteInstance } from "./site.ts";
 
@@ -15,18 +18,19 @@ const NAMES_MAX = 3;
  * The obstacles that keep a whole host from draining. Each has a clause to put after "because" in the
  * finding, and the check that it fails.
  */
-const HOST_OBSTACLES: Partial<Record<ObstacleName, { clause: string; check: CheckName }>> = {
-  "no management": { clause: "the management plane is down", check: "quorum" },
-  "replicas needed": { clause: "its datastore needs the copies on it", check: "data-copies" },
-  "migration failed": { clause: "a live migration does not converge", check: "migration" },
-};
+const HOST_OBSTACLES: Partial<Record<MaintenanceObstacleName, { clause: string; check: PlatformCheckName }>> =
+  {
+    "no management": { clause: "the management plane is down", check: "quorum" },
+    "replicas needed": { clause: "its datastore needs the copies on it", check: "data-copies" },
+    "migration failed": { clause: "a live migration does not converge", check: "migration" },
+  };
 
 /**
  * Returns the `known` findings plus the reasons why the drain of `host` is stuck. The result always has a
  * `blocked` finding, even if no cause is found.
  */
-export function blockersOf(
-  probe: ProbeState,
+export function withDrainBlockerFindings(
+  probe: QuestionSimulationState,
   host: number,
   known: readonly WhatIfFinding[],
 ): WhatIfFinding[] {
@@ -38,21 +42,21 @@ export function blockersOf(
   const messageSuffix = `does not finish draining${obstacle ? `, because ${obstacle.clause}` : ""}`;
   return [
     ...known,
-    finding("blocked", probe.site.hosts[host].name, messageSuffix, obstacle && [obstacle.check]),
+    createFinding("blocked", probe.site.hosts[host].name, messageSuffix, obstacle && [obstacle.check]),
   ];
 }
 
 function hostObstacle(
-  { simulation, recorder }: ProbeState,
+  { simulation, recorder }: QuestionSimulationState,
   host: number,
-): (typeof HOST_OBSTACLES)[ObstacleName] {
+): (typeof HOST_OBSTACLES)[MaintenanceObstacleName] {
   const { model, state } = simulation.context;
   if (!state.isManaged(model.hosts[host].cluster)) return HOST_OBSTACLES["no management"];
   const obstacle = recorder.obstacles.get(host);
-  return obstacle === undefined ? undefined : HOST_OBSTACLES[OBSTACLES[obstacle]];
+  return obstacle === undefined ? undefined : HOST_OBSTACLES[MAINTENANCE_OBSTACLES[obstacle]];
 }
 
-function blockingVms(probe: ProbeState, host: number): WhatIfFinding[] {
+function blockingVms(probe: QuestionSimulationState, host: number): WhatIfFinding[] {
   const { model, state } = probe.simulation.context;
   return state.instancesOn(host).flatMap((vm) => {
     const { name = model.instances[vm].name, immovable, stops, isAgent } = probe.site.instances[vm] ?? {};
@@ -60,21 +64,24 @@ function blockingVms(probe: ProbeState, host: number): WhatIfFinding[] {
     const reason = immovable
       ? { ...immovable, checks: [immovable.check] }
       : whyNoHostTakes(probe, vm, "migration");
-    return reason ? finding("blocked", name, reason.messageSuffix, reason.checks) : [];
+    return reason ? createFinding("blocked", name, reason.messageSuffix, reason.checks) : [];
   });
 }
 
 /** The check that reports pods without a controller, which kubectl evicts only with `--force`. */
-export const BARE_PODS_CHECK: CheckName = "controllers";
+export const BARE_PODS_CHECK: PlatformCheckName = "controllers";
 
 /** Returns a `blocked` finding for each pod on `node` that has no controller. */
-export function barePodFindingsOn({ site, simulation }: ProbeState, node: number): WhatIfFinding[] {
+export function barePodFindingsOn(
+  { site, simulation }: QuestionSimulationState,
+  node: number,
+): WhatIfFinding[] {
   return simulation.context.state
     .instancesOn(node)
     .flatMap((pod) => site.instances[pod] ?? [])
     .filter(({ workload }) => workload?.kind === "Pod")
     .map(({ name }) =>
-      finding("blocked", name, "has no controller, so kubectl evicts nothing from its node", [
+      createFinding("blocked", name, "has no controller, so kubectl evicts nothing from its node", [
         BARE_PODS_CHECK,
       ]),
     );
@@ -83,7 +90,10 @@ export function barePodFindingsOn({ site, simulation }: ProbeState, node: number
 /**
  * Returns a finding for each pod on `node` whose eviction is refused before any disruption budget is checked.
  */
-export function refusedEvictionsOn({ site, simulation }: ProbeState, node: number): WhatIfFinding[] {
+export function refusedEvictionFindingsOn(
+  { site, simulation }: QuestionSimulationState,
+  node: number,
+): WhatIfFinding[] {
   return simulation.context.state.instancesOn(node).flatMap((replica) => {
     const pod = site.instances[replica];
     return pod?.noEviction
@@ -92,11 +102,11 @@ export function refusedEvictionsOn({ site, simulation }: ProbeState, node: numbe
   });
 }
 
-function blockingPods(probe: ProbeState, node: number): WhatIfFinding[] {
+function blockingPods(probe: QuestionSimulationState, node: number): WhatIfFinding[] {
   const { site, simulation } = probe;
   const { model, state } = simulation.context;
-  const exported = (pod: number): SiteInstance => site.instances[replicaOf(pod)] as SiteInstance;
-  // A drain leaves the pods of DaemonSets in place, and `refusedEvictionsOn` reports other refusals.
+  const exported = (pod: number): SiteInstance => site.instances[replicaOfPod(pod)] as SiteInstance;
+  // A drain leaves the pods of DaemonSets in place, and `refusedEvictionFindingsOn` reports other refusals.
   const remaining = simulation.mechanisms
     .kubernetes!.pods.podsOn(node)
     .filter((pod) => exported(pod).workload?.kind !== "DaemonSet" && !exported(pod).noEviction);
@@ -105,24 +115,31 @@ function blockingPods(probe: ProbeState, node: number): WhatIfFinding[] {
   return remaining.map((pod) => whyNotEvicted(probe, pod, node));
 }
 
-function whyNotEvicted({ site, simulation }: ProbeState, pod: number, node: number): WhatIfFinding {
+function whyNotEvicted(
+  { site, simulation }: QuestionSimulationState,
+  pod: number,
+  node: number,
+): WhatIfFinding {
   const { pods } = simulation.mechanisms.kubernetes!;
-  const { name, workload, budgets = [] } = site.instances[replicaOf(pod)] as SiteInstance;
+  const { name, workload, budgets = [] } = site.instances[replicaOfPod(pod)] as SiteInstance;
   if (pods.isTerminating[pod] === 1)
-    return finding("blocked", name, `cannot terminate, because ${site.hosts[node].name} is NotReady`);
+    return createFinding("blocked", name, `cannot terminate, because ${site.hosts[node].name} is NotReady`);
   if (budgets.length > 1) {
-    const listed = nameList(
+    const listed = formatAbridgedNameList(
       budgets.map((budget) => budget.name),
       NAMES_MAX,
     );
-    return finding("blocked", name, `has several budgets (${listed}), so Kubernetes refuses to evict it`, [
-      "budgets",
-    ]);
+    return createFinding(
+      "blocked",
+      name,
+      `has several budgets (${listed}), so Kubernetes refuses to evict it`,
+      ["budgets"],
+    );
   }
   // If the exports have no budget for the pod, the import has assumed that the workload's operator creates
   // one.
   const { name: budget = `of ${workload?.name}'s operator`, refusal } = budgets.at(0) ?? {};
-  const required = pods.workloadOf(replicaOf(pod)).budget?.minAvailable;
+  const required = pods.workloadOf(replicaOfPod(pod)).budget?.minAvailable;
   const reason =
     refusal ??
     `it requires ${required} ready after the eviction, and has ${pods.readyInBudget(pod)} before it`;

@@ -2,10 +2,10 @@
  * Reports which of a platform's checks, such as CPU compatibility, a question has passed, failed or left
  * undecided.
  */
-import { CHECK_TABLES } from "../../catalog/checks/index.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { PLATFORM_CHECK_TABLES } from "../../catalog/checks/index.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
-import { UNSAFE_KINDS, type WhatIfCheck } from "./answer.ts";
+import { UNSAFE_FINDING_KINDS, type WhatIfCheck } from "./answer.ts";
 import type { QuestionOutcome } from "./combine.ts";
 import { drainTargetsOf, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite, SiteClusterFacts, SiteGap } from "./site.ts";
@@ -14,15 +14,15 @@ import type { LiveSite, SiteClusterFacts, SiteGap } from "./site.ts";
  * The clusters that a set of questions involves, and whether any of the questions includes a drain. Together
  * they determine which checks apply.
  */
-export interface CheckScope {
+export interface PlatformCheckScope {
   readonly clusters: readonly SiteClusterFacts[];
   readonly hasDrains: boolean;
 }
 
-export function checkScopeOf(
+export function platformCheckScopeOf(
   { model, clusters }: LiveSite,
   questions: readonly WhatIfQuestion[],
-): CheckScope {
+): PlatformCheckScope {
   const targets = questions.flatMap((question) => [...drainTargetsOf(question), ...question.failures]);
   const named = new Set(
     targets.flatMap(({ hosts, datastore }) => [
@@ -41,19 +41,19 @@ export function checkScopeOf(
  * Returns the result of each platform check that applies in a scope, judged from the findings and gaps of
  * `outcomes`.
  */
-export function checksOf(
-  { clusters, hasDrains }: CheckScope,
+export function platformCheckResultsOf(
+  { clusters, hasDrains }: PlatformCheckScope,
   outcomes: readonly QuestionOutcome[],
 ): WhatIfCheck[] {
   const failed = new Set<string>(
     outcomes.flatMap(({ findings }) =>
-      findings.filter(({ kind }) => UNSAFE_KINDS.includes(kind)).flatMap(({ checks = [] }) => checks),
+      findings.filter(({ kind }) => UNSAFE_FINDING_KINDS.includes(kind)).flatMap(({ checks = [] }) => checks),
     ),
   );
   const undecided = new Set<string>(
     outcomes.flatMap(({ gaps }) => gaps.map(({ check = "inventory" }) => check)),
   );
-  return grouped(clusters, ({ table }) => table).flatMap(([{ title, checks }, same]) =>
+  return groupByKey(clusters, ({ table }) => table).flatMap(([{ title, checks }, same]) =>
     Object.entries(checks)
       .filter(([, { isDrainOnly }]) => hasDrains || !isDrainOnly)
       .map(([name, { topic, requires, input }]) => {
@@ -74,7 +74,7 @@ export function checksOf(
  * Returns one sentence per platform, listing its reasons for refusing a migration that quorate cannot check
  * from any export.
  */
-export function uncheckedRefusalSentences({ clusters }: CheckScope): string[] {
+export function uncheckedRefusalSentences({ clusters }: PlatformCheckScope): string[] {
   return [...new Set(clusters.map(({ table }) => table))].map(
     ({ title, unseen }) => `On ${title}, no export that quorate reads shows ${joined(unseen, "or")}.`,
   );
@@ -84,9 +84,11 @@ export function uncheckedRefusalSentences({ clusters }: CheckScope): string[] {
  * Returns a sentence for each check that `gaps` leave undecided, naming the input that it needs. Gaps whose
  * text already gives the remedy are skipped.
  */
-export function nextStepsOf({ clusters }: CheckScope, gaps: readonly SiteGap[]): string[] {
+export function missingInputSentences({ clusters }: PlatformCheckScope, gaps: readonly SiteGap[]): string[] {
   const open = new Set(gaps.flatMap(({ hasRemedy, check = "inventory" }) => (hasRemedy ? [] : check)));
-  const tables = [...new Set([...clusters.map(({ table }) => table), ...Object.values(CHECK_TABLES)])];
+  const tables = [
+    ...new Set([...clusters.map(({ table }) => table), ...Object.values(PLATFORM_CHECK_TABLES)]),
+  ];
   return [...open].flatMap((name) => {
     // The tables of all platforms are searched, because a question about Kubernetes can leave a check of its
     // hypervisors undecided, and the reverse.

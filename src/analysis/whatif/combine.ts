@@ -2,9 +2,9 @@
  * Combines the outcomes of a question under several random seeds. A harm that occurs with any seed counts.
  */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import {
-  isUnsafe,
+  isUnsafeFinding,
   type WhatIfAnswer,
   type WhatIfFinding,
   type WhatIfVerdict,
@@ -39,8 +39,11 @@ export function combinedOutcome(question: WhatIfQuestion, outcomes: readonly See
   };
 }
 
-export function verdictOf(findings: readonly WhatIfFinding[], unknowns: readonly unknown[]): WhatIfVerdict {
-  if (findings.some(isUnsafe)) return "unsafe";
+export function whatIfVerdictOf(
+  findings: readonly WhatIfFinding[],
+  unknowns: readonly unknown[],
+): WhatIfVerdict {
+  if (findings.some(isUnsafeFinding)) return "unsafe";
   return unknowns.length > 0 ? "unknown" : "safe";
 }
 
@@ -85,7 +88,7 @@ function lengthOf({ down_s }: WhatIfFinding): number {
  */
 function combinedGaps(outcomes: readonly SeedOutcome[]): SiteGap[] {
   const harmOf = ({ harm }: SiteGap): number => (harm ? lengthOf(harm) : 0);
-  return grouped(
+  return groupByKey(
     outcomes.flatMap(({ gaps }) => gaps),
     ({ text }) => text,
   ).map(([, same]) => same.reduce((a, b) => (harmOf(a) > harmOf(b) ? a : b)));
@@ -94,9 +97,9 @@ function combinedGaps(outcomes: readonly SeedOutcome[]): SiteGap[] {
 /** Keeps one finding for each kind and subject, or for each kind and workload. */
 function combinedFindings(outcomes: readonly SeedOutcome[]): WhatIfFinding[] {
   const seen = outcomes.flatMap(({ findings }, seed) => findings.map((finding) => ({ finding, seed })));
-  const findings = grouped(seen, ({ finding }) => findingKey(finding)).map(([, same]) => {
+  const findings = groupByKey(seen, ({ finding }) => findingKey(finding)).map(([, same]) => {
     const byLength = same.map(({ finding }) => finding).sort((a, b) => lengthOf(a) - lengthOf(b));
-    const bySeed = grouped(same, ({ seed }) => seed);
+    const bySeed = groupByKey(same, ({ seed }) => seed);
     const { accepted: _, ...median } = medianOf(byLength);
     const isOnePod =
       median.workload === undefined || byLength.every(({ subject }) => subject === median.subject);
@@ -123,7 +126,7 @@ function forWorkload(finding: WhatIfFinding, count: number): WhatIfFinding {
  * longest.
  */
 function causesFirst(findings: readonly WhatIfFinding[]): WhatIfFinding[] {
-  const dependents = new Map(grouped(findings, ({ through }) => through));
+  const dependents = new Map(groupByKey(findings, ({ through }) => through));
   const weightOf = ({ subject, checks }: WhatIfFinding): number =>
     checks?.includes("quorum")
       ? findings.length
@@ -140,7 +143,7 @@ function causesFirst(findings: readonly WhatIfFinding[]): WhatIfFinding[] {
 /** Reports each workload with the fewest ready pods of any seed. */
 function combinedWorkloads(outcomes: readonly SeedOutcome[]): WhatIfWorkload[] {
   const entries = outcomes.flatMap((outcome) => [...outcome.workloads]);
-  return grouped(entries, ([workload]) => workload).map(([, same]) => {
+  return groupByKey(entries, ([workload]) => workload).map(([, same]) => {
     const counts = same.map(([, each]) => each);
     return {
       ...counts[0],

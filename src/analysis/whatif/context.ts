@@ -1,6 +1,6 @@
 /** Builds the fields that every answer has, such as the platform's checks and the assumed reboot times. */
 import type { WhatIfCheck, WhatIfContext } from "./answer.ts";
-import { checkScopeOf, checksOf, uncheckedRefusalSentences } from "./checks.ts";
+import { platformCheckResultsOf, platformCheckScopeOf, uncheckedRefusalSentences } from "./checks.ts";
 import type { QuestionOutcome } from "./combine.ts";
 import { machineKindOf, REBOOT_TIME } from "./operator.ts";
 import type { WhatIfQuestion } from "./probe.ts";
@@ -12,14 +12,14 @@ export function answerContextOf(
   outcomes: readonly QuestionOutcome[],
   warnings: readonly string[],
 ): WhatIfContext {
-  const scope = checkScopeOf(site, questions);
+  const scope = platformCheckScopeOf(site, questions);
   const rebooted = questions.flatMap(({ reboots = [] }) => reboots.flatMap(({ hosts }) => hosts));
   const kinds = new Set(rebooted.map((host) => machineKindOf(site, host)));
   // With several clusters, the answer reports the time of the oldest export.
   const time = Math.min(...site.clusters.flatMap(({ newestTime }) => newestTime ?? []));
   return {
     already: alreadyBroken(site),
-    checks: checksOf(scope, outcomes),
+    checks: platformCheckResultsOf(scope, outcomes),
     limits: uncheckedRefusalSentences(scope),
     ...(warnings.length > 0 && { warnings }),
     ...(time < Infinity && { exported_at: new Date(time).toISOString().replace(".000", "") }),
@@ -36,7 +36,9 @@ export function unknownsOf(
   outcome: QuestionOutcome,
   strict = false,
 ): string[] {
-  const missing = strict ? missingInputsOf(checksOf(checkScopeOf(site, [question]), [outcome])) : [];
+  const missing = strict
+    ? missingInputsOf(platformCheckResultsOf(platformCheckScopeOf(site, [question]), [outcome]))
+    : [];
   return [...new Set(outcome.gaps.map(({ text }) => text)), ...missing];
 }
 

@@ -3,23 +3,23 @@
  * cannot harm them any further, so a question that affects them is at best unknown.
  */
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
-import { availabilityTest, partsOfTerms } from "../../model/structure/terms.ts";
-import { finding } from "./answer.ts";
-import { isUp, type ProbeState } from "./probe-state.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { componentUpPredicate, directlyNeededComponents } from "../../model/structure/terms.ts";
+import { createFinding } from "./answer.ts";
+import { isUp, type QuestionSimulationState } from "./probe-state.ts";
 import type { LiveSite, SiteGap } from "./site.ts";
 
 /**
  * Returns a gap for each service or VM that works according to the exports, but is down in the model. Call
  * this in the live state, before any question.
  */
-export function contradictionGaps(probe: ProbeState): SiteGap[] {
+export function contradictionGaps(probe: QuestionSimulationState): SiteGap[] {
   return [...serviceGaps(probe), ...vmGaps(probe.site)];
 }
 
-function serviceGaps(probe: ProbeState): SiteGap[] {
+function serviceGaps(probe: QuestionSimulationState): SiteGap[] {
   const { site } = probe;
-  const isAvailable = availabilityTest(site.model, (part) => isUp(probe, part));
+  const isAvailable = componentUpPredicate(site.model, (part) => isUp(probe, part));
   return [...site.services].flatMap(([index, name]) => {
     if (isAvailable({ kind: "service", index })) return [];
     const members = membersOf(site, index);
@@ -30,7 +30,11 @@ function serviceGaps(probe: ProbeState): SiteGap[] {
     const evidence = isOfPods ? "it has a ready pod" : "its machines may still run";
     const check = isOfPods ? "services" : "quorum";
     const text = `${name} counts as down already, because too few of its members or their hosts are healthy. Yet ${evidence}, so further harm to it cannot be judged.`;
-    const harm = { ...finding("interrupted", name, "may go down", [check]), down_s: null, down_max_s: null };
+    const harm = {
+      ...createFinding("interrupted", name, "may go down", [check]),
+      down_s: null,
+      down_max_s: null,
+    };
     return gapsOnHosts(site.model, hosts, { text, check, harm });
   });
 }
@@ -39,12 +43,12 @@ function serviceGaps(probe: ProbeState): SiteGap[] {
  * Returns the hosts and instances that a service needs, directly or indirectly. It does not follow
  * dependencies on other reported services.
  */
-function membersOf({ model, services }: LiveSite, service: number): Part[] {
-  const found = new Map<string, Part>([[`service ${service}`, { kind: "service", index: service }]]);
+function membersOf({ model, services }: LiveSite, service: number): ComponentRef[] {
+  const found = new Map<string, ComponentRef>([[`service ${service}`, { kind: "service", index: service }]]);
   // Iterating over a Map also visits the entries that are added meanwhile, so this follows indirect
   // dependencies too.
   for (const outer of found.values())
-    for (const part of partsOfTerms(model, outer))
+    for (const part of directlyNeededComponents(model, outer))
       if (part.kind !== "service" || !services.has(part.index)) found.set(`${part.kind} ${part.index}`, part);
   return [...found.values()].filter(({ kind }) => kind === "host" || kind === "instance");
 }
@@ -53,7 +57,7 @@ function membersOf({ model, services }: LiveSite, service: number): Part[] {
  * Returns the host on which the exports place a service's member, or the member itself if it is a host.
  * Returns undefined for an instance that the exports show as not working.
  */
-function workingHostOf({ model, instances }: LiveSite, { kind, index }: Part): number | undefined {
+function workingHostOf({ model, instances }: LiveSite, { kind, index }: ComponentRef): number | undefined {
   if (kind === "host") return index;
   return instances[index]?.state === undefined ? model.instances[index].beginsOn?.[0] : undefined;
 }
@@ -69,7 +73,7 @@ function vmGaps({ model, hosts, instances }: LiveSite): SiteGap[] {
     const text = `${vm.name} is listed as running on ${hosts[host].name}, which is ${hosts[host].broken}, so it may still go down with that host.`;
     const check = "host-state";
     const harm = {
-      ...finding("interrupted", vm.name, "may go down", [check]),
+      ...createFinding("interrupted", vm.name, "may go down", [check]),
       down_s: null,
       down_max_s: null,
     };

@@ -4,11 +4,11 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import { finding, type WhatIfFinding } from "./answer.ts";
-import type { ProbeState } from "./probe-state.ts";
+import { createFinding, type WhatIfFinding } from "./answer.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
 
 /** Powers off the VMs on `host` that the platform's maintenance mode shuts down rather than migrates. */
-export function powerOffVmsStoppedByDrain({ site, simulation }: ProbeState, host: number): void {
+export function powerOffVmsStoppedByDrain({ site, simulation }: QuestionSimulationState, host: number): void {
   for (const vm of simulation.context.state.instancesOn(host)) {
     const { stops, isAgent } = site.instances[vm] ?? {};
     // A VM that stays off because of its KubeVirt run strategy (the check `automation`) is left to the
@@ -22,7 +22,7 @@ export function powerOffVmsStoppedByDrain({ site, simulation }: ProbeState, host
  * migrate or restart. Six replications cover every order of three VMs.
  */
 export function permuteEvacuationOrder(
-  { site, simulation }: ProbeState,
+  { site, simulation }: QuestionSimulationState,
   host: number,
   replication: number,
 ): void {
@@ -39,8 +39,8 @@ export function permuteEvacuationOrder(
  * default mode. The simulation moves them instantly, so the function returns the seconds that the move would
  * really take.
  */
-export function moveNeededCopies(
-  { site, simulation }: ProbeState,
+export function evacuateEssentialDataCopies(
+  { site, simulation }: QuestionSimulationState,
   host: number,
 ): { seconds: number; findings: WhatIfFinding[] } {
   const { model, state } = simulation.context;
@@ -57,5 +57,8 @@ export function moveNeededCopies(
     replicas.move(replica, target);
   }
   const messageSuffix = `first moves the data that would become inaccessible, which is assumed to take about ${formatDuration(seconds)}`;
-  return { seconds, findings: seconds > 0 ? [finding("noted", site.hosts[host].name, messageSuffix)] : [] };
+  return {
+    seconds,
+    findings: seconds > 0 ? [createFinding("noted", site.hosts[host].name, messageSuffix)] : [],
+  };
 }

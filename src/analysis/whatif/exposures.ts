@@ -2,12 +2,12 @@
  * Lists the quorums and workloads that a question leaves one failure away from an outage. Drained nodes count
  * as powered off, because that is usually the purpose of a drain.
  */
-import type { Part, Term } from "../../model/services.ts";
-import { majority } from "../../model/structure/terms.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { finding, type WhatIfFinding } from "./answer.ts";
-import { isUp, type ProbeState } from "./probe-state.ts";
+import type { ComponentRef, ServiceRequirement } from "../../model/services.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { createFinding, type WhatIfFinding } from "./answer.ts";
+import { isUp, type QuestionSimulationState } from "./probe-state.ts";
 import type { LiveSite } from "./site.ts";
 
 const NAMES_MAX = 3;
@@ -15,7 +15,7 @@ const NAMES_MAX = 3;
 /** A quorum or a workload, which works while `need` of its members are up. */
 interface RedundantSet {
   readonly name: string;
-  readonly members: readonly Part[];
+  readonly members: readonly ComponentRef[];
   readonly need: number;
   readonly noun: "members" | "pods";
 }
@@ -25,11 +25,16 @@ interface RedundantSet {
  * text, to say when the redundancy is missing.
  */
 export function exposureFindings(
-  probe: ProbeState,
+  probe: QuestionSimulationState,
   when: "afterward" | "during the reboot",
 ): WhatIfFinding[] {
   const quorums = probe.simulation.context.model.quorums.map(
-    ({ name, members }): RedundantSet => ({ name, members, need: majority(members.length), noun: "members" }),
+    ({ name, members }): RedundantSet => ({
+      name,
+      members,
+      need: majoritySize(members.length),
+      noun: "members",
+    }),
   );
   // Skip quorums that include a controller host that the import only assumed, because the exports do not show
   // where it runs.
@@ -45,19 +50,19 @@ export function exposureFindings(
 }
 
 /** Returns the workloads with several replicas whose number of ready pods has changed. */
-function replicatedWorkloads({ site, simulation, recorder }: ProbeState): RedundantSet[] {
+function replicatedWorkloads({ site, simulation, recorder }: QuestionSimulationState): RedundantSet[] {
   return [...recorder.fewestReady.keys()].flatMap((group): RedundantSet[] => {
     const replicas = simulation.mechanisms.kubernetes?.pods.replicasOf[group] ?? [];
     const { namespace, name, kind } = site.instances[replicas[0]]?.workload ?? {};
     if (replicas.length < 2 || kind === "DaemonSet") return [];
-    const members = replicas.map((index): Part => ({ kind: "instance", index }));
+    const members = replicas.map((index): ComponentRef => ({ kind: "instance", index }));
     return [{ name: `${namespace}/${name}`, members, need: podsNeeded(site, replicas), noun: "pods" }];
   });
 }
 
 /** Returns how many of a workload's `replicas` its service needs, which for a quorum is the majority. */
 function podsNeeded({ model, services }: LiveSite, replicas: readonly number[]): number {
-  const isOfReplicas = ({ parts }: Term): boolean =>
+  const isOfReplicas = ({ parts }: ServiceRequirement): boolean =>
     parts.length === replicas.length &&
     parts.every(({ kind, index }) => kind === "instance" && replicas.includes(index));
   for (const service of services.keys()) {
@@ -68,7 +73,7 @@ function podsNeeded({ model, services }: LiveSite, replicas: readonly number[]):
 }
 
 function exposureOf(
-  probe: ProbeState,
+  probe: QuestionSimulationState,
   { name, members, need, noun }: RedundantSet,
   when: string,
 ): WhatIfFinding | undefined {
@@ -79,32 +84,35 @@ function exposureOf(
   const remaining = up.filter((member) => !isDrained(probe, member));
   const time = remaining.length < up.length ? "once the drained nodes are off" : when;
   const count = `has ${remaining.length} of ${members.length} ${noun} ${time}`;
-  if (remaining.length < need) return finding("exposed", name, `${count}, which stops it`);
-  const fatalMachines = grouped(remaining, (member) => physicalMachineOf(probe, member))
+  if (remaining.length < need) return createFinding("exposed", name, `${count}, which stops it`);
+  const fatalMachines = groupByKey(remaining, (member) => physicalMachineOf(probe, member))
     .filter(([, together]) => remaining.length - together.length < need)
     .map(([machine]) => machine);
   if (fatalMachines.length === 0) return undefined;
   const link = remaining.length > need ? "but several share a host, so" : "and";
   const any = fatalMachines.length > 2 ? "any of " : "";
-  const loss = `the loss of ${any}${nameList(fatalMachines, NAMES_MAX, " or ")} would stop it`;
-  return finding("exposed", name, `${count}, ${link} ${loss}`);
+  const loss = `the loss of ${any}${formatAbridgedNameList(fatalMachines, NAMES_MAX, " or ")} would stop it`;
+  return createFinding("exposed", name, `${count}, ${link} ${loss}`);
 }
 
 /** Returns whether the question has drained, moved or interrupted `member`. */
-function isAffected(probe: ProbeState, member: Part): boolean {
+function isAffected(probe: QuestionSimulationState, member: ComponentRef): boolean {
   const hasGoneDown = probe.recorder.longestOutage.has(probe.simulation.context.parts.of(member));
   return hasGoneDown || isDrained(probe, member) || hasMoved(probe, member);
 }
 
 /** Returns whether `member` is a drained host or node, or the VM in which a drained node runs. */
-function isDrained({ simulation, recorder }: ProbeState, { kind, index }: Part): boolean {
+function isDrained(
+  { simulation, recorder }: QuestionSimulationState,
+  { kind, index }: ComponentRef,
+): boolean {
   if (kind === "host") return recorder.drained.has(index);
   const { hosts } = simulation.context.model;
   return [...recorder.drained.keys()].some((node) => hosts[node].nestedIn === index);
 }
 
 /** Returns whether `member` has moved, either itself or with the VM of its node. */
-function hasMoved({ simulation, recorder }: ProbeState, { kind, index }: Part): boolean {
+function hasMoved({ simulation, recorder }: QuestionSimulationState, { kind, index }: ComponentRef): boolean {
   if (kind === "domain") return false;
   if (kind === "instance" && recorder.displaced.has(index)) return true;
   const { model, state } = simulation.context;
@@ -114,7 +122,7 @@ function hasMoved({ simulation, recorder }: ProbeState, { kind, index }: Part): 
 }
 
 /** Names the machine that `member` runs on. For a pod on a virtual node, that is the hypervisor. */
-function physicalMachineOf(probe: ProbeState, { kind, index }: Part): string {
+function physicalMachineOf(probe: QuestionSimulationState, { kind, index }: ComponentRef): string {
   const { model, state } = probe.simulation.context;
   if (kind === "domain") return model.domains[index].name;
   const host = kind === "host" ? index : state.hostOf[index];

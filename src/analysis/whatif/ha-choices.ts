@@ -3,11 +3,11 @@
  * verdict unknown rather than unsafe, because no export shows whether HA uses its default scheduler.
  */
 import { NONE } from "../../kernel/none.ts";
-import type { ProbeState } from "./probe-state.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
 import { describeRefusal } from "./reasons.ts";
 import type { SiteGap } from "./site.ts";
 
-export function haChoiceGaps(probe: ProbeState): SiteGap[] {
+export function haChoiceGaps(probe: QuestionSimulationState): SiteGap[] {
   const { site, recorder } = probe;
   return [...recorder.refusedChoices].map(([vm, { host, reason }]): SiteGap => {
     const name = site.instances[vm]?.name;

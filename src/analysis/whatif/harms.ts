@@ -1,13 +1,13 @@
 /** Lists the outages and losses that the steps of a question have caused. */
-import type { CheckName } from "../../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import { POD_RUNNING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
-import { valueAt } from "../../kernel/distributions.ts";
+import { inverseTransformValue } from "../../kernel/distributions.ts";
 import { HARMLESS_OUTAGE_MAX, STORAGE_PAUSE_MAX } from "../../model/injection/brief-outages.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import { finding, type WhatIfFinding } from "./answer.ts";
-import { disturbedInstances, hasOnlyPaused, type ProbeState } from "./probe-state.ts";
+import { createFinding, type WhatIfFinding } from "./answer.ts";
+import { disturbedInstances, hasOnlyPaused, type QuestionSimulationState } from "./probe-state.ts";
 import { whyNoHostTakes, whyNoReplacementPod, whyPodIsDown } from "./reasons.ts";
-import type { InstanceCheckFinding, SiteInstance, SiteTarget } from "./site.ts";
+import type { InstanceCheckFinding, QuestionTarget, SiteInstance } from "./site.ts";
 
 /** A service that pauses for fewer seconds than this is not mentioned. */
 const NOTABLE_PAUSE_MIN = 1;
@@ -16,7 +16,10 @@ const NOTABLE_PAUSE_MIN = 1;
  * Returns the outages of quorums, then of services, and then of single pods and VMs. `residents` are the
  * instances that were on the drained hosts.
  */
-export function outageFindings(probe: ProbeState, residents: ReadonlySet<number>): WhatIfFinding[] {
+export function outageFindings(
+  probe: QuestionSimulationState,
+  residents: ReadonlySet<number>,
+): WhatIfFinding[] {
   const ofInstances = [...disturbedInstances(probe)].flatMap((instance) =>
     probe.site.instances[instance]?.workload
       ? harmsToPod(probe, instance, residents.has(instance))
@@ -25,7 +28,7 @@ export function outageFindings(probe: ProbeState, residents: ReadonlySet<number>
   return [...harmsToQuorums(probe), ...harmsToServices(probe), ...ofInstances];
 }
 
-function harmsToQuorums(probe: ProbeState): WhatIfFinding[] {
+function harmsToQuorums(probe: QuestionSimulationState): WhatIfFinding[] {
   const { model, parts } = probe.simulation.context;
   return model.quorums.flatMap(({ name, members }, index) => {
     const part = parts.of({ kind: "quorum", index });
@@ -40,7 +43,7 @@ function harmsToQuorums(probe: ProbeState): WhatIfFinding[] {
   });
 }
 
-function harmsToServices(probe: ProbeState): WhatIfFinding[] {
+function harmsToServices(probe: QuestionSimulationState): WhatIfFinding[] {
   const { site, simulation, recorder } = probe;
   const findings: WhatIfFinding[] = [];
   for (const [part, seconds] of recorder.longestOutage) {
@@ -56,20 +59,20 @@ function harmsToServices(probe: ProbeState): WhatIfFinding[] {
           ? "its storage or a leader election"
           : "a leader election or a live migration";
       const pause = `pauses for about ${formatDuration(seconds)}, for ${cause}`;
-      findings.push(finding("noted", name, pause));
+      findings.push(createFinding("noted", name, pause));
     }
   }
   return findings;
 }
 
 /** Returns whether `part` is still down, or was down for longer than an election or a storage pause takes. */
-function isInterrupted({ recorder }: ProbeState, part: number): boolean {
+function isInterrupted({ recorder }: QuestionSimulationState, part: number): boolean {
   const harmless = recorder.stalled.size > 0 ? STORAGE_PAUSE_MAX.service : HARMLESS_OUTAGE_MAX;
   return recorder.downSince.has(part) || (recorder.longestOutage.get(part) ?? 0) > harmless;
 }
 
 function interruption(
-  { recorder }: ProbeState,
+  { recorder }: QuestionSimulationState,
   part: number,
   name: string,
   dependency?: string,
@@ -78,7 +81,7 @@ function interruption(
   const length = down_s === null ? "stays down" : `is down for about ${formatDuration(down_s)}`;
   const cause = dependency ? `, through ${dependency}` : "";
   return {
-    ...finding("interrupted", name, length + cause),
+    ...createFinding("interrupted", name, length + cause),
     down_s,
     ...(dependency && { through: dependency }),
   };
@@ -88,7 +91,7 @@ function interruption(
  * Returns the name of the likely root cause: the most distant interrupted service in the chain of
  * dependencies of `service`.
  */
-function interruptedDependency(probe: ProbeState, service: number): string | undefined {
+function interruptedDependency(probe: QuestionSimulationState, service: number): string | undefined {
   const { model, parts } = probe.simulation.context;
   // Iterating over a Set also visits the entries that are added meanwhile, which makes this a breadth-first
   // search.
@@ -112,12 +115,12 @@ export function podFinding(
   kind: WhatIfFinding["kind"],
   pod: SiteInstance,
   messageSuffix: string,
-  check: CheckName,
+  check: PlatformCheckName,
 ): WhatIfFinding {
-  return { ...finding(kind, pod.name, messageSuffix, [check]), workload: workloadNameOf(pod) };
+  return { ...createFinding(kind, pod.name, messageSuffix, [check]), workload: workloadNameOf(pod) };
 }
 
-function harmsToPod(probe: ProbeState, replica: number, wasDrained: boolean): WhatIfFinding[] {
+function harmsToPod(probe: QuestionSimulationState, replica: number, wasDrained: boolean): WhatIfFinding[] {
   const pod = probe.site.instances[replica] as SiteInstance;
   const { workload, emptyDir, erases } = pod;
   // The pod of a DaemonSet serves only its own node, so losing the pod along with the node harms nothing
@@ -144,7 +147,7 @@ function harmsToPod(probe: ProbeState, replica: number, wasDrained: boolean): Wh
 }
 
 /** Returns why `replica` has no running pod in the end, or undefined if it has one. */
-function whyNotRunning(probe: ProbeState, replica: number): InstanceCheckFinding | undefined {
+function whyNotRunning(probe: QuestionSimulationState, replica: number): InstanceCheckFinding | undefined {
   const noSuccessor = whyNoReplacementPod(probe, replica);
   const { pods } = probe.simulation.mechanisms.kubernetes!;
   if (noSuccessor && probe.recorder.displaced.has(replica)) return noSuccessor;
@@ -157,7 +160,7 @@ function whyNotRunning(probe: ProbeState, replica: number): InstanceCheckFinding
   return { check: "scheduling", messageSuffix: whyPodIsDown(probe, replica) };
 }
 
-function hasFailedItsJob({ site, recorder }: ProbeState, replica: number): boolean {
+function hasFailedItsJob({ site, recorder }: QuestionSimulationState, replica: number): boolean {
   const { namespace, name, retries } = site.instances[replica]?.workload ?? {};
   if (retries === undefined) return false;
   let lost = 0;
@@ -172,18 +175,18 @@ function hasFailedItsJob({ site, recorder }: ProbeState, replica: number): boole
  * Returns whether `vm` runs a Kubernetes node. Restarting such a VM is not a harm in itself, because the
  * findings about its pods show any harm.
  */
-function isNode({ simulation }: ProbeState, vm: number): boolean {
+function isNode({ simulation }: QuestionSimulationState, vm: number): boolean {
   return simulation.context.model.hosts.some(({ nestedIn }) => nestedIn === vm);
 }
 
 /** Returns a finding for each VM that has lost one of the failed datastores. */
 export function lostDatastoreFindings(
-  { site }: ProbeState,
-  failures: readonly SiteTarget[],
+  { site }: QuestionSimulationState,
+  failures: readonly QuestionTarget[],
 ): WhatIfFinding[] {
   return failures.flatMap(({ name, datastore }) =>
     (datastore?.instances ?? []).map((vm) => ({
-      ...finding(
+      ...createFinding(
         "interrupted",
         site.instances[vm]?.name ?? "",
         `stays down, because it has files on ${name}`,
@@ -194,7 +197,7 @@ export function lostDatastoreFindings(
   );
 }
 
-function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFinding[] {
+function harmsToVm(probe: QuestionSimulationState, vm: number, wasDrained: boolean): WhatIfFinding[] {
   const { site, simulation, recorder } = probe;
   const { state, parts } = simulation.context;
   const part = parts.firstInstance + vm;
@@ -211,10 +214,12 @@ function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFi
   )
     return [];
   const { name, isAgent } = exported;
-  if (isAgent) return [finding("noted", name, "is an agent VM, and stays off with its host")];
+  if (isAgent) return [createFinding("noted", name, "is an agent VM, and stays off with its host")];
   const { erases, stops, notRestarted } = exported;
   const loss =
-    erases && recorder.lost.has(vm) ? [finding("erased", name, erases.messageSuffix, [erases.check])] : [];
+    erases && recorder.lost.has(vm)
+      ? [createFinding("erased", name, erases.messageSuffix, [erases.check])]
+      : [];
   // If the platform does not restart the VM, it is reported as staying down, even if the simulated responders
   // have started it.
   const isLeftOff = recorder.lost.has(vm) && (wasDrained ? stops : notRestarted) !== undefined;
@@ -237,7 +242,7 @@ function harmsToVm(probe: ProbeState, vm: number, wasDrained: boolean): WhatIfFi
 }
 
 function lastingOutage(
-  probe: ProbeState,
+  probe: QuestionSimulationState,
   vm: number,
   exported: SiteInstance,
   wasDrained: boolean,
@@ -246,22 +251,22 @@ function lastingOutage(
   const { state, parts } = probe.simulation.context;
   const fact = (wasDrained ? stops : undefined) ?? (probe.recorder.lost.has(vm) ? notRestarted : undefined);
   if (fact !== undefined)
-    return { ...finding("interrupted", name, fact.messageSuffix, [fact.check]), down_s: null };
+    return { ...createFinding("interrupted", name, fact.messageSuffix, [fact.check]), down_s: null };
   if (state.volumeDown[vm] === 1) {
     const messageSuffix = "stays down if the lost hosts hold the copies of its data, as is assumed";
-    return { ...finding("interrupted", name, messageSuffix, ["data-copies"]), down_s: null };
+    return { ...createFinding("interrupted", name, messageSuffix, ["data-copies"]), down_s: null };
   }
   if (!state.groupOf(vm).restartsElsewhere)
-    return finding("stranded", name, "has a local disk, and waits for its host", ["datastores"]);
+    return createFinding("stranded", name, "has a local disk, and waits for its host", ["datastores"]);
   const reason = whyNoHostTakes(probe, vm, "restart");
-  if (reason !== undefined) return finding("stranded", name, reason.messageSuffix, reason.checks);
+  if (reason !== undefined) return createFinding("stranded", name, reason.messageSuffix, reason.checks);
   return interruption(probe, parts.firstInstance + vm, name);
 }
 
 function whyPreempted(
-  { site, recorder }: ProbeState,
+  { site, recorder }: QuestionSimulationState,
   vm: number,
-): { sentence: string; check: CheckName } | undefined {
+): { sentence: string; check: PlatformCheckName } | undefined {
   const preemptor = recorder.preemptedBy.get(vm);
   if (preemptor === undefined) return undefined;
   const sentence = `It is preempted by ${site.instances[preemptor]?.name}, which has a higher priority.`;
@@ -270,7 +275,7 @@ function whyPreempted(
 
 /** Says why a VM was restarted by a drain, or why its restart after a failure waited for a person. */
 function whyRestarted(
-  { site, simulation }: ProbeState,
+  { site, simulation }: QuestionSimulationState,
   vm: number,
   { restarts, immovable }: SiteInstance,
   wasDrained: boolean,
@@ -286,7 +291,7 @@ function whyRestarted(
     by === "operator"
       ? site.clusters[cluster].table.manualRestart
       : "It has no HA, so someone must restart it.";
-  const [median, slow] = [0.5, 0.95].map((share) => formatDuration(valueAt(operator, share)));
+  const [median, slow] = [0.5, 0.95].map((share) => formatDuration(inverseTransformValue(operator, share)));
   const response = `The assumed response time is ${median}, or over ${slow} in 1 case of 20.`;
   return { sentence: why === undefined ? response : `${why} ${response}` };
 }

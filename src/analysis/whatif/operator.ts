@@ -3,16 +3,16 @@
  * and returns them to service.
  */
 
-import { STARTING } from "../../engine/state/phases.ts";
+import { INSTANCE_STARTING } from "../../engine/state/phases.ts";
 import { NONE } from "../../kernel/none.ts";
 import { DAY, HOUR, MINUTE } from "../../text/units.ts";
 import type { WhatIfFinding } from "./answer.ts";
-import { barePodFindingsOn, blockersOf, refusedEvictionsOn } from "./blockers.ts";
-import { moveNeededCopies, powerOffVmsStoppedByDrain } from "./evacuation.ts";
-import type { ProbeModel } from "./probe-model.ts";
-import type { ProbeState } from "./probe-state.ts";
-import { hostLossLimitBlockers } from "./reserves.ts";
-import type { LiveSite, SiteTarget } from "./site.ts";
+import { barePodFindingsOn, refusedEvictionFindingsOn, withDrainBlockerFindings } from "./blockers.ts";
+import { evacuateEssentialDataCopies, powerOffVmsStoppedByDrain } from "./evacuation.ts";
+import type { WhatIfModel } from "./probe-model.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
+import { hostLossLimitDrainBlockers } from "./reserves.ts";
+import type { LiveSite, QuestionTarget } from "./site.ts";
 
 /** The drain of one host or node. A blocked drain has the duration Infinity. */
 export interface HostDrain {
@@ -47,13 +47,13 @@ export function machineKindOf({ model, hosts }: LiveSite, host: number): keyof t
 }
 
 /** Acts on the simulated site as an engineer would: it drains, switches off and restores hosts. */
-export class SiteOperator {
-  readonly #probe: ProbeState;
-  readonly #events: ProbeModel;
+export class SimulatedEngineer {
+  readonly #probe: QuestionSimulationState;
+  readonly #events: WhatIfModel;
   /** Whether a drain deletes pods that have no controller. */
   readonly #isForced: boolean;
 
-  constructor(probe: ProbeState, events: ProbeModel, isForced: boolean) {
+  constructor(probe: QuestionSimulationState, events: WhatIfModel, isForced: boolean) {
     this.#probe = probe;
     this.#events = events;
     this.#isForced = isForced;
@@ -78,7 +78,7 @@ export class SiteOperator {
     const isRecovering = (part: number): boolean => {
       const vm = part - parts.firstInstance;
       if (vm < 0 || part >= parts.firstDomain) return false;
-      return mechanisms.restart.awaitsResponders(vm) || state.phase[vm] === STARTING;
+      return mechanisms.restart.awaitsResponders(vm) || state.phase[vm] === INSTANCE_STARTING;
     };
     const end = this.now + RESPONSE_TIME_MAX;
     const isUnsettled = (): boolean =>
@@ -127,13 +127,13 @@ export class SiteOperator {
     return begun.map(({ seconds, findings, isRunning }, i) => {
       const end = isRunning ? recorder.drained.get(hosts[i]) : start;
       return end === undefined
-        ? { seconds: Infinity, findings: blockersOf(this.#probe, hosts[i], findings) }
+        ? { seconds: Infinity, findings: withDrainBlockerFindings(this.#probe, hosts[i], findings) }
         : { seconds: seconds + end - start, findings };
     });
   }
 
   /** Fails all `targets` at the same moment. */
-  fail(targets: readonly SiteTarget[]): void {
+  fail(targets: readonly QuestionTarget[]): void {
     const { ofHost, ofDomain, ofVm } = this.#events;
     const events = targets.flatMap(({ domain, datastore, hosts }) => {
       if (datastore !== undefined) return datastore.instances.map((vm) => ofVm.get(vm) as number);
@@ -190,8 +190,8 @@ export class SiteOperator {
     const bare = this.#isForced ? [] : barePodFindingsOn(this.#probe, node);
     if (bare.length > 0) return { seconds: Infinity, findings: bare };
     const findings = [
-      ...hostLossLimitBlockers(this.#probe.site, node, taken),
-      ...refusedEvictionsOn(this.#probe, node),
+      ...hostLossLimitDrainBlockers(this.#probe.site, node, taken),
+      ...refusedEvictionFindingsOn(this.#probe, node),
     ];
     this.#probe.simulation.runScriptedEvent(this.#events.ofHost[node].drain);
     return { seconds: findings.length > 0 ? Infinity : 0, findings, isRunning: true };
@@ -200,11 +200,11 @@ export class SiteOperator {
   #beginOnHypervisor(host: number, taken: ReadonlySet<number>): BegunDrain {
     const probe = this.#probe;
     const { state } = probe.simulation.context;
-    const refusals = hostLossLimitBlockers(probe.site, host, taken);
+    const refusals = hostLossLimitDrainBlockers(probe.site, host, taken);
     if (refusals.length > 0) return { seconds: Infinity, findings: refusals };
     if (state.instancesOn(host).length === 0 && !state.isServing(host)) return { seconds: 0, findings: [] };
     powerOffVmsStoppedByDrain(probe, host);
-    const copies = moveNeededCopies(probe, host);
+    const copies = evacuateEssentialDataCopies(probe, host);
     // The engine starts maintenance only on a hypervisor that accepts VMs, so the host is enabled again just
     // before its drain starts.
     state.setDisabled(host, false);

@@ -6,7 +6,7 @@ import type { Cluster } from "../../model/clusters.ts";
 import { reportAssumedOutagesAsGaps, type SimulateQuestions, withPossibleExposures } from "./assumptions.ts";
 import { BARE_PODS_CHECK } from "./blockers.ts";
 import { combinedOutcome, findingKey, type QuestionOutcome } from "./combine.ts";
-import { type SeedOutcome, SiteProbe, type WhatIfQuestion } from "./probe.ts";
+import { QuestionSimulator, type SeedOutcome, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite } from "./site.ts";
 
 const SEEDS_MIN = 3;
@@ -18,10 +18,10 @@ const WORK_BUDGET = 50_000;
 
 export const WHATIF_SEED = "whatif";
 
-export type OnProgress = (done: number, of: number) => void;
+export type WhatIfProgressCallback = (done: number, of: number) => void;
 
 /** The options for simulating a list of `whatif` questions. */
-export interface SimulationPlan {
+export interface QuestionSimulationOptions {
   readonly seeds: number;
   /**
    * True if the questions are the steps of a roll. The outcomes then stop at the first step that is blocked
@@ -29,7 +29,7 @@ export interface SimulationPlan {
    */
   readonly isRoll?: boolean;
   readonly force?: boolean;
-  readonly onProgress?: OnProgress;
+  readonly onProgress?: WhatIfProgressCallback;
 }
 
 /**
@@ -50,10 +50,10 @@ export function seedCountFor({ instances }: LiveSite, questions: number): number
  * Simulates `questions` with all seeds. If a pod without a controller blocks a drain, it also simulates a
  * forced drain.
  */
-export function outcomesOf(
+export function simulateQuestionOutcomes(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
-  plan: SimulationPlan,
+  plan: QuestionSimulationOptions,
 ): ActualAndForcedOutcomes {
   const actual = withOlderHa(site, settled(site, questions, plan), (older) =>
     simulated(older, questions, { ...plan, onProgress: undefined }),
@@ -125,7 +125,7 @@ function withOlderHa(
 function settled(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
-  plan: SimulationPlan,
+  plan: QuestionSimulationOptions,
 ): QuestionOutcome[] {
   const quiet = { ...plan, onProgress: undefined };
   const simulate: SimulateQuestions = (lenient, indexes) => {
@@ -146,9 +146,9 @@ function settled(
 function simulated(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
-  { seeds, isRoll, force, onProgress }: SimulationPlan,
+  { seeds, isRoll, force, onProgress }: QuestionSimulationOptions,
 ): QuestionOutcome[] {
-  const probe = new SiteProbe(site, questions, force);
+  const probe = new QuestionSimulator(site, questions, force);
   const outcomes = questions.map((): SeedOutcome[] => []);
   // The seeds are the outer loop, so that the costly `probe.begin` runs once per seed instead of once per
   // question.
@@ -163,6 +163,6 @@ function simulated(
   return outcomes.flatMap((ofSeeds, i) => (ofSeeds.length > 0 ? combinedOutcome(questions[i], ofSeeds) : []));
 }
 
-function* asked(probe: SiteProbe, questions: readonly WhatIfQuestion[]): Iterable<SeedOutcome> {
+function* asked(probe: QuestionSimulator, questions: readonly WhatIfQuestion[]): Iterable<SeedOutcome> {
   for (const question of questions) yield probe.ask(question);
 }

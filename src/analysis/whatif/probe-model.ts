@@ -6,10 +6,10 @@
 import { fixed } from "../../kernel/distributions.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import { withoutFailuresOrChanges } from "../../model/injection/contingency.ts";
-import { InjectionBuilder } from "../../model/injection/injection-builder.ts";
+import { FaultInjectionBuilder } from "../../model/injection/injection-builder.ts";
 import type { LiveState, Model } from "../../model/model.ts";
-import type { Rule } from "../../model/rules.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import type { PlacementRule } from "../../model/rules.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import type { LiveSite } from "./site.ts";
 
@@ -25,7 +25,7 @@ interface HostEvents {
  * The model that `whatif` simulates, together with the script index of the event that performs each possible
  * action.
  */
-export interface ProbeModel {
+export interface WhatIfModel {
   readonly model: Model;
   /** The scripted events that reproduce the failures that the exports already show. */
   readonly existingFaults: readonly number[];
@@ -43,9 +43,9 @@ const MAINTENANCE_TIME = 10 * YEAR;
  * Builds the model that `whatif` simulates for a site. `failingVms` are the VMs on datastores that a question
  * fails.
  */
-export function probeModel(site: LiveSite, failingVms: ReadonlySet<number>): ProbeModel {
+export function buildWhatIfModel(site: LiveSite, failingVms: ReadonlySet<number>): WhatIfModel {
   const base = withoutFailuresOrChanges(site.model);
-  const builder = new InjectionBuilder({ ...base, script: [] }, "whatif");
+  const builder = new FaultInjectionBuilder({ ...base, script: [] }, "whatif");
   const ofHost = base.hosts.map((_, host) => addHostEvents(builder, base, host));
   const podFaults: number[] = [];
   for (const [index, pod] of site.instances.entries())
@@ -89,7 +89,7 @@ export function probeModel(site: LiveSite, failingVms: ReadonlySet<number>): Pro
  */
 function migrationTestOf({ limits }: LiveSite): LiveState["mayMigrate"] {
   const uses = limits.flatMap((limit) => (limit.only ? limit.instances.map((vm) => ({ vm, limit })) : []));
-  const usesOf = new Map(grouped(uses, ({ vm }) => vm));
+  const usesOf = new Map(groupByKey(uses, ({ vm }) => vm));
   return (vm, target) => !usesOf.get(vm)?.some(({ limit }) => limit.excluded.has(target));
 }
 
@@ -97,7 +97,7 @@ function migrationTestOf({ limits }: LiveSite): LiveState["mayMigrate"] {
  * Converts each host restriction that applies to restarts as well as migrations into a mandatory host
  * affinity rule.
  */
-function rulesOfLimits({ model, limits }: LiveSite): Rule[] {
+function rulesOfLimits({ model, limits }: LiveSite): PlacementRule[] {
   const placeOfHost = Int32Array.from(model.hosts.keys());
   const general = limits.filter(({ only }) => only === undefined);
   return general.map(({ check, instances, excluded }, i) => {
@@ -117,7 +117,7 @@ function rulesOfLimits({ model, limits }: LiveSite): Rule[] {
   });
 }
 
-function addHostEvents(builder: InjectionBuilder, { hosts, clusters }: Model, host: number): HostEvents {
+function addHostEvents(builder: FaultInjectionBuilder, { hosts, clusters }: Model, host: number): HostEvents {
   const { cluster, nestedIn } = hosts[host];
   const part = { kind: "host", index: host } as const;
   // For a node that is a VM, the event fails the VM itself, so that the hypervisor can react.

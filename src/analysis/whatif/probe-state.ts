@@ -2,7 +2,7 @@
 
 import type { Simulation } from "../../engine/simulation.ts";
 import { STORAGE_PAUSE_MAX } from "../../model/injection/brief-outages.ts";
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import type { QuestionRecorder } from "./recorder.ts";
 import type { LiveSite } from "./site.ts";
 
@@ -10,14 +10,14 @@ import type { LiveSite } from "./site.ts";
  * The site, its simulation and the record of what happened during a question, from which the findings are
  * derived.
  */
-export interface ProbeState {
+export interface QuestionSimulationState {
   readonly site: LiveSite;
   readonly simulation: Simulation;
   readonly recorder: QuestionRecorder;
 }
 
 /** Returns the instances that the question has disturbed: those that moved, were deleted or went down. */
-export function disturbedInstances(probe: ProbeState): Set<number> {
+export function disturbedInstances(probe: QuestionSimulationState): Set<number> {
   const { simulation, recorder } = probe;
   const { firstInstance, firstDomain } = simulation.context.parts;
   const down = [...recorder.longestOutage.keys()]
@@ -28,7 +28,7 @@ export function disturbedInstances(probe: ProbeState): Set<number> {
 }
 
 /** Returns whether `vm` has kept running, and has only waited briefly for its disks. */
-export function hasOnlyPaused({ simulation, recorder }: ProbeState, vm: number): boolean {
+export function hasOnlyPaused({ simulation, recorder }: QuestionSimulationState, vm: number): boolean {
   const part = simulation.context.parts.firstInstance + vm;
   return (
     recorder.stalled.has(vm) &&
@@ -39,7 +39,7 @@ export function hasOnlyPaused({ simulation, recorder }: ProbeState, vm: number):
 }
 
 /** Returns whether a host, an instance or a domain is up now. */
-export function isUp({ site, simulation }: ProbeState, { kind, index }: Part): boolean {
+export function isUp({ site, simulation }: QuestionSimulationState, { kind, index }: ComponentRef): boolean {
   const { state } = simulation.context;
   // A domain counts as down only if it represents a broken static pod. Any other domain passed here is a
   // witness outside the cluster, which is assumed to be up.

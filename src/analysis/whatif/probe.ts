@@ -3,9 +3,9 @@
  * (a rolling reboot) starts from the state that the previous step left.
  */
 
-import { FailureProbe } from "../../engine/failure-tests/failure-probe.ts";
+import { FailureTestSimulation } from "../../engine/failure-tests/failure-probe.ts";
 import { POD_RUNNING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
 import type { WhatIfFinding, WhatIfWorkload } from "./answer.ts";
 import { mayBlock } from "./blocking.ts";
@@ -14,9 +14,9 @@ import { permuteEvacuationOrder } from "./evacuation.ts";
 import { exposureFindings } from "./exposures.ts";
 import { haChoiceGaps } from "./ha-choices.ts";
 import { lostDatastoreFindings, outageFindings } from "./harms.ts";
-import { type HostDrain, machineKindOf, REBOOT_TIME, SiteOperator } from "./operator.ts";
-import { type ProbeModel, probeModel } from "./probe-model.ts";
-import type { ProbeState } from "./probe-state.ts";
+import { type HostDrain, machineKindOf, REBOOT_TIME, SimulatedEngineer } from "./operator.ts";
+import { buildWhatIfModel, type WhatIfModel } from "./probe-model.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
 import { QuestionRecorder } from "./recorder.ts";
 import {
   datastoreGaps,
@@ -27,8 +27,8 @@ import {
   unreadyPodGaps,
 } from "./relevant-gaps.ts";
 import { brokenHostFindings, informationalFindings, waitingReplicaFindings } from "./remarks.ts";
-import { checkHostLossLimits } from "./reserves.ts";
-import type { LiveSite, SiteGap, SiteTarget, SiteWorkload } from "./site.ts";
+import { findExceededHostLossLimits } from "./reserves.ts";
+import type { LiveSite, QuestionTarget, SiteGap, SiteWorkload } from "./site.ts";
 import { slowStartGaps } from "./slow-starts.ts";
 
 /**
@@ -36,16 +36,16 @@ import { slowStartGaps } from "./slow-starts.ts";
  * `failures` occur next, before the rebooted machines return.
  */
 export interface WhatIfQuestion {
-  readonly drains: readonly SiteTarget[];
-  readonly reboots?: readonly SiteTarget[];
-  readonly failures: readonly SiteTarget[];
+  readonly drains: readonly QuestionTarget[];
+  readonly reboots?: readonly QuestionTarget[];
+  readonly failures: readonly QuestionTarget[];
 }
 
 /**
  * Returns the targets that a question drains, including those that it reboots, in the same order as `drains`
  * in its answer.
  */
-export function drainTargetsOf({ drains, reboots = [] }: WhatIfQuestion): SiteTarget[] {
+export function drainTargetsOf({ drains, reboots = [] }: WhatIfQuestion): QuestionTarget[] {
   return [...drains, ...reboots];
 }
 
@@ -90,14 +90,14 @@ const SETTLING_TIME = 600;
 const RECOVERY_TIME = { afterDrains: HOUR, afterFailures: 6 * HOUR };
 
 /** Simulates questions about one site. Call `begin` for each seed, and then `ask` or `roll`. */
-export class SiteProbe {
+export class QuestionSimulator {
   readonly #site: LiveSite;
-  readonly #events: ProbeModel;
-  readonly #simulation: FailureProbe;
+  readonly #events: WhatIfModel;
+  readonly #simulation: FailureTestSimulation;
   /** The Kubernetes workloads, each as a list of its instance groups. Only a Job can have several. */
   readonly #workloads: readonly (readonly SiteWorkload[])[];
-  readonly #state: ProbeState;
-  readonly #operator: SiteOperator;
+  readonly #state: QuestionSimulationState;
+  readonly #operator: SimulatedEngineer;
   #recorder!: QuestionRecorder;
   #replication = 0;
   #contradictions: readonly SiteGap[] | undefined;
@@ -109,8 +109,8 @@ export class SiteProbe {
     const failing = questions.flatMap(({ failures }) =>
       failures.flatMap(({ datastore }) => datastore?.instances ?? []),
     );
-    this.#events = probeModel(site, new Set(failing));
-    this.#simulation = new FailureProbe(this.#events.model, {
+    this.#events = buildWhatIfModel(site, new Set(failing));
+    this.#simulation = new FailureTestSimulation(this.#events.model, {
       extension: (context, { kubernetes }) => {
         const groups = this.#workloads.map((same) => same.map(({ group }) => group));
         const recorder = new QuestionRecorder(context, kubernetes?.pods, groups);
@@ -119,7 +119,7 @@ export class SiteProbe {
       },
     });
     this.#state = { site, simulation: this.#simulation, recorder: this.#recorder };
-    this.#operator = new SiteOperator(this.#state, this.#events, isForced);
+    this.#operator = new SimulatedEngineer(this.#state, this.#events, isForced);
   }
 
   /**
@@ -207,7 +207,7 @@ export class SiteProbe {
       drained: new Set([...drains].flatMap(([host, { seconds }]) => (seconds < Infinity ? host : []))),
       failed: new Set([...off, ...[...this.#site.hosts.keys()].filter((host) => this.#hasFailed(host))]),
     };
-    const reserves = checkHostLossLimits(this.#site, lost);
+    const reserves = findExceededHostLossLimits(this.#site, lost);
     const touched = { drains: targets, failures: question.failures };
     const relevant = relevantGaps(probe, [...this.#site.gaps, ...doubts], touched, new Set(residents));
     const harms = outageFindings(probe, new Set(residents));
@@ -292,7 +292,7 @@ export class SiteProbe {
    * is rebooted, and one after another otherwise.
    */
   #drainOutcome(
-    { hosts }: SiteTarget,
+    { hosts }: QuestionTarget,
     isRebooted: boolean,
     drains: ActionLog["drains"],
     residentsOf: ReadonlyMap<number, readonly number[]>,
@@ -338,7 +338,7 @@ export class SiteProbe {
  */
 function workloadsOf({ instances, model }: LiveSite): SiteWorkload[][] {
   const groups = new Set(instances.flatMap((pod) => pod?.workload ?? []));
-  return grouped([...groups], ({ kind, namespace, name, group }) =>
+  return groupByKey([...groups], ({ kind, namespace, name, group }) =>
     kind === "Job" ? `${model.groups[group].cluster} ${namespace}/${name}` : group,
   ).map(([, same]) => same);
 }

@@ -2,17 +2,20 @@
  * Explains why a pod or VM has no place. Each explanation is a message suffix that follows the name of the
  * pod or VM, such as "stays Pending: 2 nodes lack memory, 1 is cordoned".
  */
-import type { CheckName } from "../../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import { type HostRefusal, refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
-import { DEFAULT_PLACEMENT, restartOptionsOf } from "../../engine/mechanisms/placement/options.ts";
+import {
+  DEFAULT_PLACEMENT_OPTIONS,
+  restartPlacementOptions,
+} from "../../engine/mechanisms/placement/options.ts";
 import type { RefusedPlacement } from "../../engine/mechanisms/placement/placement.ts";
 import { NONE } from "../../kernel/none.ts";
-import { migratesTogether } from "../../model/policies/placement.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { refusalText } from "../../text/format/refusal.ts";
-import type { ProbeState } from "./probe-state.ts";
+import { canMigrateAffinityGroup } from "../../model/policies/placement.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { placementRefusalPhrase } from "../../text/format/refusal.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
 import { type InstanceCheckFinding, POD_SLOT_RESOURCE, type SiteQuota } from "./site.ts";
 
 const NAMES_MAX = 3;
@@ -20,11 +23,11 @@ const NAMES_MAX = 3;
 /** Why no host can take a VM, with the checks that the candidate hosts fail. */
 export interface PlacementFailureExplanation {
   readonly messageSuffix: string;
-  readonly checks: readonly CheckName[];
+  readonly checks: readonly PlatformCheckName[];
 }
 
 interface CheckedRefusal extends HostRefusal {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
 }
 
 /**
@@ -32,7 +35,7 @@ interface CheckedRefusal extends HostRefusal {
  * Only the first count is followed by `noun`.
  */
 function summaryOf(noun: string, refusals: readonly HostRefusal[]): string {
-  const groups = grouped(refusals, ({ plural }) => plural).map(([, same]) => same);
+  const groups = groupByKey(refusals, ({ plural }) => plural).map(([, same]) => same);
   groups.sort((a, b) => b.length - a.length);
   const clauses = groups.map((same, i) => {
     const isOne = same.length === 1;
@@ -44,7 +47,7 @@ function summaryOf(noun: string, refusals: readonly HostRefusal[]): string {
 
 /** Returns why the deleted pod of `replica` is not replaced, or undefined if a replacement pod is created. */
 export function whyNoReplacementPod(
-  { site, simulation }: ProbeState,
+  { site, simulation }: QuestionSimulationState,
   replica: number,
 ): InstanceCheckFinding | undefined {
   const { pods, scheduler } = simulation.mechanisms.kubernetes!;
@@ -55,7 +58,7 @@ export function whyNoReplacementPod(
 }
 
 /** Returns why `replica` has no running pod. */
-export function whyPodIsDown(probe: ProbeState, replica: number): string {
+export function whyPodIsDown(probe: QuestionSimulationState, replica: number): string {
   const { site, simulation } = probe;
   const { state } = simulation.context;
   const { pods } = simulation.mechanisms.kubernetes!;
@@ -79,7 +82,7 @@ export function whyPodIsDown(probe: ProbeState, replica: number): string {
   return `cannot start, because ${[...names, "a volume"].join(" or ")} is unavailable`;
 }
 
-function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRefusal[] {
+function nodeRefusals({ site, simulation }: QuestionSimulationState, replica: number): HostRefusal[] {
   const { model, state } = simulation.context;
   const { pods, ranking } = simulation.mechanisms.kubernetes!;
   const pod = pods.current[replica];
@@ -92,12 +95,15 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
     const { closed } = site.hosts[node];
     if (refusal === "cordoned" && closed) return refusalForState(closed);
     if (refusal === "not permitted" && site.instances[replica]?.outOfReach?.has(node))
-      return { singular: refusalText("volume", false), plural: refusalText("volume", true) };
+      return {
+        singular: placementRefusalPhrase("volume", false),
+        plural: placementRefusalPhrase("volume", true),
+      };
     const resource = refusal === "resource" ? pods.lackingResource(pod, node) : undefined;
     const text = (isPlural: boolean): string =>
       resource === POD_SLOT_RESOURCE
-        ? refusalText("pod limit", isPlural)
-        : refusalText(refusal, isPlural, resource);
+        ? placementRefusalPhrase("pod limit", isPlural)
+        : placementRefusalPhrase(refusal, isPlural, resource);
     return { singular: text(false), plural: text(true) };
   });
 }
@@ -107,7 +113,7 @@ function nodeRefusals({ site, simulation }: ProbeState, replica: number): HostRe
  * undefined if a host can take it.
  */
 export function whyNoHostTakes(
-  probe: ProbeState,
+  probe: QuestionSimulationState,
   vm: number,
   move: "migration" | "restart",
 ): PlacementFailureExplanation | undefined {
@@ -118,7 +124,7 @@ export function whyNoHostTakes(
   const others = cluster.hosts.filter((host) => host !== source && !site.hosts[host].isAssumed);
   if (others.length === 0)
     return { messageSuffix: "has nowhere to run: its cluster has no other host", checks: ["capacity"] };
-  const options = move === "migration" ? DEFAULT_PLACEMENT : restartOptionsOf(cluster);
+  const options = move === "migration" ? DEFAULT_PLACEMENT_OPTIONS : restartPlacementOptions(cluster);
   const refused = others.flatMap((host) => simulation.mechanisms.placement.refusal(vm, host, options) ?? []);
   if (refused.length < others.length) return undefined;
   if (refused.some(({ reason }) => reason === "affinity rule")) return whyNotTogether(probe, vm, move);
@@ -130,7 +136,7 @@ export function whyNoHostTakes(
 }
 
 function whyNotTogether(
-  { site, simulation }: ProbeState,
+  { site, simulation }: QuestionSimulationState,
   vm: number,
   move: "migration" | "restart",
 ): PlacementFailureExplanation {
@@ -138,8 +144,8 @@ function whyNotTogether(
   const { affinityGroups = [] } = model;
   const [{ name, instances }] = affinityGroups.filter((group) => group.instances.includes(vm));
   const names = instances.flatMap((other) => (other === vm ? [] : (site.instances[other]?.name ?? [])));
-  const partners = `${nameList(names, NAMES_MAX)} under the rule ${name}`;
-  if (move === "migration" && !migratesTogether(model.clusters[state.clusterOf(vm)].placement))
+  const partners = `${formatAbridgedNameList(names, NAMES_MAX)} under the rule ${name}`;
+  if (move === "migration" && !canMigrateAffinityGroup(model.clusters[state.clusterOf(vm)].placement))
     return { messageSuffix: `must stay with ${partners}, and none can move first`, checks: ["rules"] };
   return {
     messageSuffix:
@@ -155,13 +161,13 @@ function whyNotTogether(
  * identifies the platform check that fails.
  */
 export function describeRefusal(
-  { site, simulation }: ProbeState,
+  { site, simulation }: QuestionSimulationState,
   vm: number,
   host: number,
   { reason, rule }: RefusedPlacement,
 ): CheckedRefusal {
   const { model, state } = simulation.context;
-  const is = (condition: string, check: CheckName): CheckedRefusal => ({
+  const is = (condition: string, check: PlatformCheckName): CheckedRefusal => ({
     ...refusalForState(condition),
     check,
   });

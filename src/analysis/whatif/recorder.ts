@@ -1,16 +1,16 @@
 /** Records what happens to pods, VMs and services during one question. */
 
-import type { Obstacle } from "../../engine/mechanisms/changes/obstacles.ts";
-import type { Context } from "../../engine/mechanisms/context.ts";
+import type { MaintenanceObstacle } from "../../engine/mechanisms/changes/obstacles.ts";
+import type { MechanismContext } from "../../engine/mechanisms/context.ts";
 import { Listener } from "../../engine/mechanisms/dispatcher.ts";
-import { type PodTable, replicaOf } from "../../engine/mechanisms/kubernetes/pod-table.ts";
+import { type PodTable, replicaOfPod } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 
 export class QuestionRecorder extends Listener {
   /**
    * The longest finished outage of each component that has gone down, in seconds. It is 0 while the first
-   * outage still lasts. The keys are part numbers, as in `Parts`.
+   * outage still lasts. The keys are part numbers, as in `ComponentNumbering`.
    */
   readonly longestOutage = new Map<number, number>();
   /** The time at which each component that is still down went down. */
@@ -40,18 +40,22 @@ export class QuestionRecorder extends Listener {
   /** The host whose drain is being waited for, or `NONE`. The simulation stops when that drain finishes. */
   awaited = NONE;
   /** The latest reason why the drain of each host had to wait. */
-  readonly obstacles = new Map<number, Obstacle>();
+  readonly obstacles = new Map<number, MaintenanceObstacle>();
   /** For each guest, the first node that HA would choose although the node refuses the guest. */
   readonly refusedChoices = new Map<number, { host: number; reason: PlacementRefusal | undefined }>();
   /** Maps each preempted VM to the VM that preempted it. */
   readonly preemptedBy = new Map<number, number>();
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly pods: PodTable | undefined;
   /** For each group of pods, all groups of its workload. Only a Job has more than one. */
   private readonly siblings: ReadonlyMap<number, readonly number[]>;
 
   /** `workloads` lists the groups of each workload. */
-  constructor(context: Context, pods: PodTable | undefined, workloads: readonly (readonly number[])[]) {
+  constructor(
+    context: MechanismContext,
+    pods: PodTable | undefined,
+    workloads: readonly (readonly number[])[],
+  ) {
     super();
     this.siblings = new Map(workloads.flatMap((groups) => groups.map((group) => [group, groups])));
     this.context = context;
@@ -107,7 +111,7 @@ export class QuestionRecorder extends Listener {
   }
 
   override podDeleted(pod: number): void {
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     this.displaced.add(replica);
     this.deletions.set(replica, 1 + (this.deletions.get(replica) ?? 0));
   }
@@ -140,7 +144,7 @@ export class QuestionRecorder extends Listener {
     if (!this.refusedChoices.has(instance)) this.refusedChoices.set(instance, { host, reason });
   }
 
-  override drainBlocked(host: number, obstacle: Obstacle): void {
+  override drainBlocked(host: number, obstacle: MaintenanceObstacle): void {
     this.obstacles.set(host, obstacle);
   }
 }

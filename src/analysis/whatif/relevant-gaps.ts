@@ -1,12 +1,15 @@
 /** Selects the gaps (facts that the exports or the model lack) that can change the answer to one question. */
-import { disturbedInstances, type ProbeState } from "./probe-state.ts";
-import type { SiteGap, SiteTarget } from "./site.ts";
+import { disturbedInstances, type QuestionSimulationState } from "./probe-state.ts";
+import type { QuestionTarget, SiteGap } from "./site.ts";
 
 /**
  * Returns a gap for each pod that is Pending although it seems to fit a node, because the unknown cause may
  * affect new pods too. `unfitting` lists the Pending pods that fit no node.
  */
-export function pendingPodGaps({ site, simulation }: ProbeState): { gaps: SiteGap[]; unfitting: number[] } {
+export function pendingPodGaps({ site, simulation }: QuestionSimulationState): {
+  gaps: SiteGap[];
+  unfitting: number[];
+} {
   const [gaps, unfitting]: [SiteGap[], number[]] = [[], []];
   for (const [replica, pod] of site.instances.entries()) {
     if (pod?.state !== "pending" || pod.workload === undefined || pod.workload.kind === "DaemonSet") continue;
@@ -24,7 +27,10 @@ export function pendingPodGaps({ site, simulation }: ProbeState): { gaps: SiteGa
  * pod's replacement becomes ready. If a healthy pod is lost too, a disruption budget or a service may depend
  * on that assumption.
  */
-export function unreadyPodGaps({ site, simulation }: ProbeState, residents: readonly number[]): SiteGap[] {
+export function unreadyPodGaps(
+  { site, simulation }: QuestionSimulationState,
+  residents: readonly number[],
+): SiteGap[] {
   return residents.flatMap((replica): SiteGap | [] => {
     const pod = site.instances[replica];
     if (pod?.workload === undefined || pod.workload.kind === "DaemonSet") return [];
@@ -44,9 +50,9 @@ export function unreadyPodGaps({ site, simulation }: ProbeState, residents: read
  * are the instances that were on the drained hosts.
  */
 export function relevantGaps(
-  probe: ProbeState,
+  probe: QuestionSimulationState,
   gaps: readonly SiteGap[],
-  { drains, failures }: Record<"drains" | "failures", readonly SiteTarget[]>,
+  { drains, failures }: Record<"drains" | "failures", readonly QuestionTarget[]>,
   residents: ReadonlySet<number>,
 ): SiteGap[] {
   const { recorder } = probe;
@@ -73,7 +79,7 @@ export function relevantGaps(
 }
 
 /** Returns a gap for each failed datastore for which the exports do not say which guests use it. */
-export function datastoreGaps(failures: readonly SiteTarget[]): SiteGap[] {
+export function datastoreGaps(failures: readonly QuestionTarget[]): SiteGap[] {
   return failures
     .filter(({ datastore }) => datastore?.areUsersUnknown)
     .map(({ name }) => ({
@@ -90,7 +96,10 @@ type FreeCapacity = readonly [cores: number, memory: number];
  * Returns the free capacity, by host index, of each machine that is both a KubeVirt hypervisor and a
  * Kubernetes node. The model has one host for each of the two roles, so such a machine has two entries.
  */
-export function freeCapacityOfKubeVirtNodes({ site, simulation }: ProbeState): Map<number, FreeCapacity> {
+export function freeCapacityOfKubeVirtNodes({
+  site,
+  simulation,
+}: QuestionSimulationState): Map<number, FreeCapacity> {
   const { model, state } = simulation.context;
   const hosts = site.hosts.flatMap(({ node }, host) => (node === undefined ? [] : [host, node]));
   return new Map(
@@ -105,7 +114,10 @@ export function freeCapacityOfKubeVirtNodes({ site, simulation }: ProbeState): M
  * Returns a gap for each KubeVirt node that is overbooked because the simulation has given the same free
  * capacity to both VMs and pods.
  */
-export function sharedCapacityGaps(probe: ProbeState, before: ReadonlyMap<number, FreeCapacity>): SiteGap[] {
+export function sharedCapacityGaps(
+  probe: QuestionSimulationState,
+  before: ReadonlyMap<number, FreeCapacity>,
+): SiteGap[] {
   if (before.size === 0) return [];
   const after = freeCapacityOfKubeVirtNodes(probe);
   return probe.site.hosts.flatMap(({ name, node }, host): SiteGap | [] => {

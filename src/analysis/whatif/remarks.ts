@@ -3,12 +3,12 @@
  */
 
 import { POD_PENDING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
-import { formatDuration, pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { finding, type WhatIfFinding } from "./answer.ts";
+import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { createFinding, type WhatIfFinding } from "./answer.ts";
 import { podFinding } from "./harms.ts";
-import { hasOnlyPaused, type ProbeState } from "./probe-state.ts";
+import { hasOnlyPaused, type QuestionSimulationState } from "./probe-state.ts";
 import { whyNoReplacementPod } from "./reasons.ts";
 import type { SiteGap, SiteInstance } from "./site.ts";
 
@@ -19,7 +19,7 @@ const NAMES_MAX = 3;
  * hosts, and `gaps` are the gaps relevant to the question.
  */
 export function informationalFindings(
-  probe: ProbeState,
+  probe: QuestionSimulationState,
   residents: readonly number[],
   gaps: readonly SiteGap[],
 ): WhatIfFinding[] {
@@ -36,7 +36,10 @@ export function informationalFindings(
  * Returns a finding for each of `replicas`, which had no running pod while their node was off but have since
  * recovered.
  */
-export function waitingReplicaFindings({ site }: ProbeState, replicas: readonly number[]): WhatIfFinding[] {
+export function waitingReplicaFindings(
+  { site }: QuestionSimulationState,
+  replicas: readonly number[],
+): WhatIfFinding[] {
   return replicas.map((replica) =>
     podFinding(
       "noted",
@@ -51,11 +54,14 @@ export function waitingReplicaFindings({ site }: ProbeState, replicas: readonly 
  * Returns a remark for each of the `rebooted` hosts that was already down, saying that the reboot is assumed
  * not to repair it.
  */
-export function brokenHostFindings({ site }: ProbeState, rebooted: readonly number[]): WhatIfFinding[] {
+export function brokenHostFindings(
+  { site }: QuestionSimulationState,
+  rebooted: readonly number[],
+): WhatIfFinding[] {
   return rebooted
     .map((host) => site.hosts[host])
     .flatMap(({ name, broken }) =>
-      broken ? finding("noted", name, `is ${broken}, and the reboot is assumed not to repair it`) : [],
+      broken ? createFinding("noted", name, `is ${broken}, and the reboot is assumed not to repair it`) : [],
     );
 }
 
@@ -63,7 +69,7 @@ export function brokenHostFindings({ site }: ProbeState, rebooted: readonly numb
  * Returns a remark that the autoscaler may add a node, for each cluster that has an autoscaler and a
  * replacement pod that stays Pending.
  */
-function autoscalers(probe: ProbeState): WhatIfFinding[] {
+function autoscalers(probe: QuestionSimulationState): WhatIfFinding[] {
   const { site, simulation, recorder } = probe;
   const pods = simulation.mechanisms.kubernetes?.pods;
   const pending = [...recorder.displaced].filter(
@@ -76,29 +82,29 @@ function autoscalers(probe: ProbeState): WhatIfFinding[] {
     pending.flatMap((replica) => site.clusters[simulation.context.state.clusterOf(replica)].autoscaler ?? []),
   );
   return [...names].map((name) =>
-    finding("noted", name, "may add a node for the Pending pods, which is not simulated"),
+    createFinding("noted", name, "may add a node for the Pending pods, which is not simulated"),
   );
 }
 
-function remarkOf({ site }: ProbeState, gap: SiteGap): WhatIfFinding {
+function remarkOf({ site }: QuestionSimulationState, gap: SiteGap): WhatIfFinding {
   const { text, hosts = [], check = "inventory", subject = site.hosts[hosts[0]]?.name ?? "" } = gap;
   return { kind: "noted", subject, text, checks: [check] };
 }
 
-function manualMoves({ site }: ProbeState, residents: readonly number[]): WhatIfFinding[] {
+function manualMoves({ site }: QuestionSimulationState, residents: readonly number[]): WhatIfFinding[] {
   const vms = residents.flatMap((vm) => site.instances[vm] ?? []).filter(({ whyManual }) => whyManual);
-  return grouped(vms, ({ whyManual }) => whyManual).map(([clause, same]) => {
+  return groupByKey(vms, ({ whyManual }) => whyManual).map(([clause, same]) => {
     const names = same.map(({ name }) => name).sort();
     return {
       kind: "noted",
       subject: names[0],
-      text: `${clause}, so the drain waits until someone migrates ${nameList(names, NAMES_MAX, " and ")}.`,
+      text: `${clause}, so the drain waits until someone migrates ${formatAbridgedNameList(names, NAMES_MAX, " and ")}.`,
       checks: ["automation"],
     };
   });
 }
 
-function storagePauses(probe: ProbeState): WhatIfFinding[] {
+function storagePauses(probe: QuestionSimulationState): WhatIfFinding[] {
   const { site, simulation, recorder } = probe;
   const vms = [...recorder.stalled].filter(
     (vm) => site.instances[vm]?.workload === undefined && hasOnlyPaused(probe, vm),
@@ -109,26 +115,26 @@ function storagePauses(probe: ProbeState): WhatIfFinding[] {
       Math.max(longest, recorder.longestOutage.get(simulation.context.parts.firstInstance + vm) ?? 0),
     0,
   );
-  const messageSuffix = `pauses the disks of ${vms.length > 1 ? "about " : ""}${pluralize(vms.length, "other VM")} for up to ${formatDuration(seconds)}`;
-  return [finding("noted", "The datastore", messageSuffix)];
+  const messageSuffix = `pauses the disks of ${vms.length > 1 ? "about " : ""}${formatCountWithNoun(vms.length, "other VM")} for up to ${formatDuration(seconds)}`;
+  return [createFinding("noted", "The datastore", messageSuffix)];
 }
 
 /** Returns a remark for each soft anti-affinity rule that a moved VM now violates. */
-function brokenRules({ site, simulation, recorder }: ProbeState): WhatIfFinding[] {
+function brokenRules({ site, simulation, recorder }: QuestionSimulationState): WhatIfFinding[] {
   const { model, state } = simulation.context;
   return model.rules.flatMap(({ name, kind, must, instances, placeOfHost }) => {
     if (kind !== "separate" || must || site.instances[instances[0]]?.workload) return [];
     const running = instances.filter((vm) => state.available[vm] === 1);
     const [, crowded] =
-      grouped(running, (vm) => placeOfHost[state.hostOf[vm]]).find(
+      groupByKey(running, (vm) => placeOfHost[state.hostOf[vm]]).find(
         ([, same]) => same.length > 1 && same.some((vm) => recorder.displaced.has(vm)),
       ) ?? [];
     if (crowded === undefined) return [];
-    const names = nameList(
+    const names = formatAbridgedNameList(
       crowded.map((vm) => site.instances[vm]?.name ?? ""),
       NAMES_MAX,
       " and ",
     );
-    return finding("noted", `The rule ${name}`, `no longer keeps ${names} apart`);
+    return createFinding("noted", `The rule ${name}`, `no longer keeps ${names} apart`);
   });
 }

@@ -2,16 +2,16 @@
  * Checks that a question does not take too many hosts out of a set that must partly stay up, such as the
  * hosts with the replicas of one volume.
  */
-import { finding, type WhatIfFinding } from "./answer.ts";
+import { createFinding, type WhatIfFinding } from "./answer.ts";
 import type { HostLossLimit, LiveSite, SiteGap } from "./site.ts";
 
 /** The hosts that a question takes out of service. */
-export interface LostHosts {
+export interface OutOfServiceHosts {
   readonly drained: ReadonlySet<number>;
   readonly failed: ReadonlySet<number>;
 }
 
-function isExceeded(site: LiveSite, { hosts, spare, step }: HostLossLimit, lost: LostHosts): boolean {
+function isExceeded(site: LiveSite, { hosts, spare, step }: HostLossLimit, lost: OutOfServiceHosts): boolean {
   const [drained, failed] = [lost.drained, lost.failed].map((set) => hosts.filter((host) => set.has(host)));
   const taken = new Set(step === "drain" ? drained : [...drained, ...failed]);
   if (taken.size === 0 || (step === "failure" && failed.length === 0)) return false;
@@ -22,7 +22,7 @@ function isExceeded(site: LiveSite, { hosts, spare, step }: HostLossLimit, lost:
  * Returns a `blocked` finding for each host reserve that would be exceeded by draining `host` in addition to
  * the `earlier` hosts.
  */
-export function hostLossLimitBlockers(
+export function hostLossLimitDrainBlockers(
   site: LiveSite,
   host: number,
   earlier: ReadonlySet<number>,
@@ -31,16 +31,16 @@ export function hostLossLimitBlockers(
   return site.reserves
     .filter((reserve) => reserve.outcome === "blocked" && reserve.hosts.includes(host))
     .filter((reserve) => isExceeded(site, reserve, lost))
-    .map(({ subject, messageSuffix, check }) => finding("blocked", subject, messageSuffix, [check]));
+    .map(({ subject, messageSuffix, check }) => createFinding("blocked", subject, messageSuffix, [check]));
 }
 
 /**
  * Returns an outage finding or a gap for each set of hosts that has more members out of service than it
  * tolerates. Call it after all drains, reboots and failures of a question.
  */
-export function checkHostLossLimits(
+export function findExceededHostLossLimits(
   site: LiveSite,
-  lost: LostHosts,
+  lost: OutOfServiceHosts,
 ): { findings: WhatIfFinding[]; gaps: SiteGap[] } {
   const exceeded = site.reserves.filter((reserve) => isExceeded(site, reserve, lost));
   const having = (outcome: HostLossLimit["outcome"]): HostLossLimit[] =>
@@ -48,7 +48,7 @@ export function checkHostLossLimits(
   const stopped = new Set(having("interrupted").map(({ subject }) => subject));
   return {
     findings: having("interrupted").map(({ subject, messageSuffix, check }) => ({
-      ...finding("interrupted", subject, messageSuffix, [check]),
+      ...createFinding("interrupted", subject, messageSuffix, [check]),
       down_s: null,
     })),
     gaps: having("unknown")

@@ -2,15 +2,20 @@
  * Answers `whatif --roll`, which reboots machines in steps. Each step starts from the state that the previous
  * one left.
  */
-import { grouped } from "../../text/format/grouped.ts";
-import { Acceptance } from "./acceptance.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { HarmAcceptancePolicy } from "./acceptance.ts";
 import type { WhatIfAnswer, WhatIfRoll, WhatIfStep, WhatIfWorkload } from "./answer.ts";
 import { combinedOutcome } from "./combine.ts";
 import { answerContextOf, unknownsOf } from "./context.ts";
-import { outcomesOf, seedCountFor, WHATIF_SEED } from "./outcomes.ts";
-import { SiteProbe, type WhatIfQuestion } from "./probe.ts";
-import type { LiveSite, SiteTarget } from "./site.ts";
-import { type AnswerOptions, answerOf, suggestionsFor, VERDICT_SEVERITY } from "./whatif.ts";
+import { seedCountFor, simulateQuestionOutcomes, WHATIF_SEED } from "./outcomes.ts";
+import { QuestionSimulator, type WhatIfQuestion } from "./probe.ts";
+import type { LiveSite, QuestionTarget } from "./site.ts";
+import {
+  type AnswerOptions,
+  answerFromOutcome,
+  safeOptionsAndNextSteps,
+  VERDICT_SEVERITY,
+} from "./whatif.ts";
 
 /**
  * Every step size up to this number of machines is tested. Above it, each tested size is 25 % larger than the
@@ -23,7 +28,7 @@ type ParallelSearch = Pick<WhatIfRoll, "largest_parallel" | "tested_parallel" | 
 /** The answer for a roll, without the fields that the search for the largest safe step size adds. */
 type RolledAnswer = Omit<WhatIfAnswer, "roll"> & { readonly roll: Omit<WhatIfRoll, keyof ParallelSearch> };
 
-function stepsOf(targets: readonly SiteTarget[], parallel: number): WhatIfQuestion[] {
+function stepsOf(targets: readonly QuestionTarget[], parallel: number): WhatIfQuestion[] {
   return Array.from({ length: Math.ceil(targets.length / parallel) }, (_, i) => ({
     drains: [],
     failures: [],
@@ -35,9 +40,9 @@ function stepsOf(targets: readonly SiteTarget[], parallel: number): WhatIfQuesti
  * Simulates a roll, and then searches for the largest number of machines that one step can safely reboot.
  * Each of the two phases accounts for half of the reported progress.
  */
-export function answerRoll(
+export function answerRollingReboot(
   site: LiveSite,
-  targets: readonly SiteTarget[],
+  targets: readonly QuestionTarget[],
   parallel: number,
   options: AnswerOptions,
 ): WhatIfAnswer {
@@ -46,7 +51,7 @@ export function answerRoll(
     ...options,
     onProgress: (done, of) => options.onProgress?.(start + Math.floor((targets.length * done) / of), total),
   });
-  const answer = simulateRoll(site, targets, Math.min(parallel, targets.length), progressFrom(0));
+  const answer = simulateRollingReboot(site, targets, Math.min(parallel, targets.length), progressFrom(0));
   const search = largestParallel(site, targets, answer, progressFrom(targets.length));
   return { ...answer, roll: { ...answer.roll, ...search } };
 }
@@ -55,18 +60,18 @@ export function answerRoll(
  * Simulates a roll that reboots `parallel` targets in each step, without searching for the largest safe step
  * size.
  */
-export function simulateRoll(
+export function simulateRollingReboot(
   site: LiveSite,
-  targets: readonly SiteTarget[],
+  targets: readonly QuestionTarget[],
   parallel: number,
   options: AnswerOptions,
 ): RolledAnswer {
   const questions = stepsOf(targets, parallel);
-  const acceptance = new Acceptance(site, options);
+  const acceptance = new HarmAcceptancePolicy(site, options);
   const seeds = seedCountFor(site, targets.length);
-  const raw = outcomesOf(site, questions, { ...options, seeds, isRoll: true });
+  const raw = simulateQuestionOutcomes(site, questions, { ...options, seeds, isRoll: true });
   const outcomes = raw.actual.map((outcome) => acceptance.apply(outcome));
-  const answers = outcomes.map((outcome, i) => answerOf(site, questions[i], outcome, options));
+  const answers = outcomes.map((outcome, i) => answerFromOutcome(site, questions[i], outcome, options));
   const steps = answers.map(
     ({ reboots = [], verdict, drains, findings, workloads, unknowns }, i): WhatIfStep => ({
       names: reboots,
@@ -99,12 +104,12 @@ export function simulateRoll(
       duration_s: total < Infinity ? total : null,
     },
     ...answerContextOf(site, questions, outcomes, acceptance.warnings),
-    ...(verdict !== "safe" && suggestionsFor(site, questions, raw, options)),
+    ...(verdict !== "safe" && safeOptionsAndNextSteps(site, questions, raw, options)),
   };
 }
 
 function overAllSteps(workloads: readonly WhatIfWorkload[]): WhatIfWorkload[] {
-  return grouped(workloads, ({ namespace, name }) => `${namespace}/${name}`).map(([, same]) => ({
+  return groupByKey(workloads, ({ namespace, name }) => `${namespace}/${name}`).map(([, same]) => ({
     ...same[0],
     ready_min: Math.min(...same.map(({ ready_min }) => ready_min)),
     ready_end: same[same.length - 1].ready_end,
@@ -118,15 +123,15 @@ function overAllSteps(workloads: readonly WhatIfWorkload[]): WhatIfWorkload[] {
  */
 function largestParallel(
   site: LiveSite,
-  targets: readonly SiteTarget[],
+  targets: readonly QuestionTarget[],
   given: RolledAnswer,
   options: AnswerOptions,
 ): ParallelSearch {
   const sizes = new Set([given.roll.parallel, targets.length]);
   for (let size = 1; size < targets.length; size = size < EVERY_SIZE_MAX ? size + 1 : Math.round(1.25 * size))
     sizes.add(size);
-  const probe = new SiteProbe(site, [], options.force);
-  const acceptance = new Acceptance(site, options);
+  const probe = new QuestionSimulator(site, [], options.force);
+  const acceptance = new HarmAcceptancePolicy(site, options);
   const isSafe = (size: number): boolean => {
     if (size === given.roll.parallel) return given.verdict === "safe";
     const steps = stepsOf(targets, size);

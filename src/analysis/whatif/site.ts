@@ -3,15 +3,15 @@
  * referred to by their indexes in the site's model.
  */
 
-import type { CheckTable } from "../../catalog/checks/definition.ts";
-import type { CheckName } from "../../catalog/checks/index.ts";
+import type { PlatformCheckTable } from "../../catalog/checks/definition.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import type { HostRefusal } from "../../catalog/checks/refusal.ts";
 import type { PodQuota } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import type { WhatIfFinding } from "./answer.ts";
 
 /** A node, host, failure domain or datastore that a question can name. */
-export interface SiteTarget {
+export interface QuestionTarget {
   readonly name: string;
   /** Other names by which a question can refer to it. The first is unique within the site. */
   readonly aliases: readonly string[];
@@ -35,7 +35,7 @@ export interface SiteTarget {
  * as in "has a local disk".
  */
 export interface InstanceCheckFinding {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   readonly messageSuffix: string;
 }
 
@@ -144,7 +144,7 @@ export interface SiteHost {
 
 /** What `whatif` knows about a cluster beyond its model. */
 export interface SiteClusterFacts {
-  readonly table: CheckTable;
+  readonly table: PlatformCheckTable;
   /** The cluster's name in the exports. It is set only for a cluster of hypervisors. */
   readonly name?: string;
   /** The names of the checks whose input data is missing from the exports. */
@@ -173,7 +173,7 @@ export interface SiteClusterFacts {
 
 /** A restriction that keeps some VMs off some hosts, such as a missing datastore. */
 export interface SiteHostExclusion {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   readonly refusal: HostRefusal;
   readonly instances: readonly number[];
   readonly excluded: ReadonlySet<number>;
@@ -189,7 +189,7 @@ export interface SiteHostExclusion {
  * that hold a volume's replicas.
  */
 export interface HostLossLimit<Host = number> {
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   readonly hosts: readonly Host[];
   /** The number of `hosts` that may be out of service. */
   readonly spare: number;
@@ -210,7 +210,7 @@ export interface HostLossLimit<Host = number> {
 /** A worst-case assumption that `whatif` makes where the exports leave a fact open. */
 export interface SiteAssumption {
   /** The platform check whose findings may be due only to this assumption. */
-  readonly check: CheckName;
+  readonly check: PlatformCheckName;
   /** The condition under which the assumption is false, worded as the clause that follows "unless". */
   readonly unless: string;
   /** True if the text of `unless` already tells the user how to confirm or rule out the assumption. */
@@ -255,7 +255,7 @@ export interface SiteGap extends GapComponents {
   /** The gap matters if a question drains or fails one of these failure domains by name. */
   readonly domains?: readonly number[];
   /** The name of the check that this gap leaves undecided. The default is `inventory`. */
-  readonly check?: CheckName;
+  readonly check?: PlatformCheckName;
   /**
    * Whether the gap could hide something that blocks a drain of its components. If it is absent, `mayBlock`
    * in `blocking.ts` decides.
@@ -287,7 +287,7 @@ export interface BrokenStaticPod {
 /** A site in the state that its exports show: its model, the real names, and what the exports leave open. */
 export interface LiveSite {
   readonly model: Model;
-  readonly targets: readonly SiteTarget[];
+  readonly targets: readonly QuestionTarget[];
   readonly hosts: readonly SiteHost[];
   /**
    * The exported facts about each instance, by its index in the model. An entry is undefined if the model

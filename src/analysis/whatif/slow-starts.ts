@@ -2,24 +2,28 @@
  * Flags outages that may last longer than simulated, because a live pod took longer to start than the model
  * assumes. The observed time is no proof, because it can include an image pull or the setup of a node.
  */
-import { valueAt } from "../../kernel/distributions.ts";
+import { inverseTransformValue } from "../../kernel/distributions.ts";
 import { transitiveDependencies } from "../../model/structure/terms.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import type { WhatIfFinding } from "./answer.ts";
 import { workloadNameOf } from "./harms.ts";
-import type { ProbeState } from "./probe-state.ts";
+import type { QuestionSimulationState } from "./probe-state.ts";
 import type { SiteGap } from "./site.ts";
 
 /**
  * Returns a gap for each interrupted service in `harms` that waited for a pod whose real start was slower
  * than the simulated one.
  */
-export function slowStartGaps({ site, recorder }: ProbeState, harms: readonly WhatIfFinding[]): SiteGap[] {
+export function slowStartGaps(
+  { site, recorder }: QuestionSimulationState,
+  harms: readonly WhatIfFinding[],
+): SiteGap[] {
   const { model, instances } = site;
   const slow = [...recorder.displaced].flatMap((replica) => {
     const pod = instances[replica];
     if (pod?.observedStart === undefined) return [];
-    const excess = pod.observedStart - valueAt(model.groups[model.instances[replica].group].start, 0.5);
+    const excess =
+      pod.observedStart - inverseTransformValue(model.groups[model.instances[replica].group].start, 0.5);
     return excess > 0 ? { replica, pod, seconds: pod.observedStart, excess } : [];
   });
   if (slow.length === 0) return [];

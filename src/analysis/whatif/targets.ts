@@ -1,17 +1,17 @@
 /** Looks up the nodes, hosts, domains and datastores that a question names. */
 import { expectedOneOfText, mostSimilarName } from "../../text/nearest.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { LiveSite, SiteTarget } from "./site.ts";
+import type { LiveSite, QuestionTarget } from "./site.ts";
 
 const NEAREST_MAX = 3;
 /** Matches what `kubectl get nodes -o name` puts before a name. */
 export const NODE_PREFIX = /^(nodes?|no)\//;
 
 /** Returns the targets that are called `given`, which may be written like `node/NAME`. */
-export function targetsMatchingName({ targets }: LiveSite, given: string): SiteTarget[] {
+export function targetsMatchingName({ targets }: LiveSite, given: string): QuestionTarget[] {
   const name = given.replace(NODE_PREFIX, "");
   const isSame = (other: string): boolean => other.toLowerCase() === name.toLowerCase();
-  const matching = (among: readonly SiteTarget[]): SiteTarget[] => {
+  const matching = (among: readonly QuestionTarget[]): QuestionTarget[] => {
     const exact = among.filter((target) => isSame(target.name));
     return exact.length > 0 ? exact : among.filter(({ aliases }) => aliases.some(isSame));
   };
@@ -25,7 +25,7 @@ export function targetsMatchingName({ targets }: LiveSite, given: string): SiteT
  * Returns the one target with this name or alias. Throws a UsageError with suggestions if there is none or
  * several.
  */
-export function targetNamed(site: LiveSite, name: string): SiteTarget {
+export function targetNamed(site: LiveSite, name: string): QuestionTarget {
   const { targets } = site;
   const found = targetsMatchingName(site, name);
   if (found.length === 1) return found[0];

@@ -1,16 +1,21 @@
 /** Answers one question about a live site, or gives the table of all drains, failures and reboots. */
-import { Acceptance, sufficientAcceptance } from "./acceptance.ts";
+import { acceptanceOptionsToMakeSafe, HarmAcceptancePolicy } from "./acceptance.ts";
 import {
-  isUnsafe,
+  isUnsafeFinding,
   type WhatIfAcceptance,
   type WhatIfAnswer,
   type WhatIfTable,
   type WhatIfVerdict,
 } from "./answer.ts";
-import { checkScopeOf, nextStepsOf } from "./checks.ts";
-import { type QuestionOutcome, verdictOf } from "./combine.ts";
+import { missingInputSentences, platformCheckScopeOf } from "./checks.ts";
+import { type QuestionOutcome, whatIfVerdictOf } from "./combine.ts";
 import { answerContextOf, unknownsOf } from "./context.ts";
-import { type ActualAndForcedOutcomes, type OnProgress, outcomesOf, seedCountFor } from "./outcomes.ts";
+import {
+  type ActualAndForcedOutcomes,
+  seedCountFor,
+  simulateQuestionOutcomes,
+  type WhatIfProgressCallback,
+} from "./outcomes.ts";
 import type { WhatIfQuestion } from "./probe.ts";
 import type { LiveSite } from "./site.ts";
 
@@ -19,7 +24,7 @@ export const VERDICT_SEVERITY: Readonly<Record<WhatIfVerdict, number>> = { safe:
 export interface AnswerOptions extends WhatIfAcceptance {
   /** If true, the verdict is unknown when the exports lack the input data of a check. */
   readonly strict?: boolean;
-  readonly onProgress?: OnProgress;
+  readonly onProgress?: WhatIfProgressCallback;
 }
 
 type TableRow = WhatIfTable["rows"][number];
@@ -29,14 +34,14 @@ export function answerQuestion(
   question: WhatIfQuestion,
   options: AnswerOptions = {},
 ): WhatIfAnswer {
-  const acceptance = new Acceptance(site, options);
-  const outcomes = outcomesOf(site, [question], { ...options, seeds: seedCountFor(site, 1) });
+  const acceptance = new HarmAcceptancePolicy(site, options);
+  const outcomes = simulateQuestionOutcomes(site, [question], { ...options, seeds: seedCountFor(site, 1) });
   const outcome = acceptance.apply(outcomes.actual[0]);
-  const answer = answerOf(site, question, outcome, options);
+  const answer = answerFromOutcome(site, question, outcome, options);
   return {
     ...answer,
     ...answerContextOf(site, [question], [outcome], acceptance.warnings),
-    ...(answer.verdict !== "safe" && suggestionsFor(site, [question], outcomes, options)),
+    ...(answer.verdict !== "safe" && safeOptionsAndNextSteps(site, [question], outcomes, options)),
   };
 }
 
@@ -44,22 +49,22 @@ export function answerQuestion(
  * Returns a table with the answers for a drain, a failure and a reboot of each node, host and location, worst
  * rows first.
  */
-export function answerTable(site: LiveSite, options: AnswerOptions = {}): WhatIfTable {
+export function buildWhatIfTable(site: LiveSite, options: AnswerOptions = {}): WhatIfTable {
   const targets = site.targets.filter(({ hosts }) => hosts.length > 0);
   const questions = targets.flatMap((target) => [
     { drains: [target], failures: [] },
     { drains: [], failures: [target] },
     { drains: [], failures: [], reboots: [target] },
   ]);
-  const acceptance = new Acceptance(site, options);
+  const acceptance = new HarmAcceptancePolicy(site, options);
   // A reboot begins like a drain, so it is not counted as a third question when the number of seeds is
   // chosen.
-  const { actual } = outcomesOf(site, questions, {
+  const { actual } = simulateQuestionOutcomes(site, questions, {
     ...options,
     seeds: seedCountFor(site, 2 * targets.length),
   });
   const outcomes = actual.map((outcome) => acceptance.apply(outcome));
-  const answers = questions.map((question, i) => answerOf(site, question, outcomes[i], options));
+  const answers = questions.map((question, i) => answerFromOutcome(site, question, outcomes[i], options));
   const rows = targets.map(({ name, kind }, i) => {
     const [drain, failure, reboot] = answers.slice(3 * i, 3 * i + 3);
     return { name, kind, drain, failure, reboot };
@@ -69,7 +74,7 @@ export function answerTable(site: LiveSite, options: AnswerOptions = {}): WhatIf
 
 /** Orders rows worst first: by their verdicts, and then by their numbers of unsafe findings. */
 function worstFirst(a: Required<TableRow>, b: Required<TableRow>): number {
-  const unsafeCount = ({ findings }: WhatIfAnswer): number => findings.filter(isUnsafe).length;
+  const unsafeCount = ({ findings }: WhatIfAnswer): number => findings.filter(isUnsafeFinding).length;
   return (
     VERDICT_SEVERITY[b.drain.verdict] - VERDICT_SEVERITY[a.drain.verdict] ||
     VERDICT_SEVERITY[b.reboot.verdict] - VERDICT_SEVERITY[a.reboot.verdict] ||
@@ -83,7 +88,7 @@ function worstFirst(a: Required<TableRow>, b: Required<TableRow>): number {
  * Builds the answer to one question from its outcome. The fields `already`, `checks` and `limits` are left
  * empty; `answerContextOf` supplies them.
  */
-export function answerOf(
+export function answerFromOutcome(
   site: LiveSite,
   question: WhatIfQuestion,
   outcome: QuestionOutcome,
@@ -92,7 +97,7 @@ export function answerOf(
   const { drains, findings, workloads, seeds } = outcome;
   const unknowns = unknownsOf(site, question, outcome, strict);
   return {
-    verdict: verdictOf(findings, unknowns),
+    verdict: whatIfVerdictOf(findings, unknowns),
     drains,
     failures: question.failures.map(({ name }) => name),
     ...(question.reboots && { reboots: question.reboots.map(({ name }) => name) }),
@@ -110,7 +115,7 @@ export function answerOf(
  * Returns `safe_with` if further options would make all `questions` safe. Otherwise returns `next_steps`, if
  * there are any.
  */
-export function suggestionsFor(
+export function safeOptionsAndNextSteps(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
   outcomes: ActualAndForcedOutcomes,
@@ -118,9 +123,9 @@ export function suggestionsFor(
 ): Pick<WhatIfAnswer, "safe_with" | "next_steps"> {
   const flags = safeWithSuggestionFor(site, questions, outcomes, options);
   if (flags.safe_with) return flags;
-  const acceptance = new Acceptance(site, options);
+  const acceptance = new HarmAcceptancePolicy(site, options);
   const gaps = outcomes.actual.flatMap((outcome) => acceptance.apply(outcome).gaps);
-  const next_steps = nextStepsOf(checkScopeOf(site, questions), gaps);
+  const next_steps = missingInputSentences(platformCheckScopeOf(site, questions), gaps);
   return next_steps.length > 0 ? { next_steps } : {};
 }
 
@@ -136,6 +141,6 @@ function safeWithSuggestionFor(
   const lacksInput = outcomes.some(
     (outcome, i) => unknownsOf(site, questions[i], { ...outcome, gaps: [] }, options.strict).length > 0,
   );
-  const added = lacksInput ? undefined : sufficientAcceptance(site, outcomes, options);
+  const added = lacksInput ? undefined : acceptanceOptionsToMakeSafe(site, outcomes, options);
   return added ? { safe_with: { ...added, ...(force && { force }) } } : {};
 }

@@ -1,7 +1,7 @@
-import { type CheckDefinition, WHATIF_ONLY_TREATMENT } from "./definition.ts";
+import { type PlatformCheckDefinition, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 /** The check shared by all platforms whose hosts can also run Ceph. */
-export const CEPH_CHECK: CheckDefinition = {
+export const CEPH_CHECK: PlatformCheckDefinition = {
   topic: "Ceph",
   requires: "If Ceph runs on these hosts, it keeps two copies of all data and a majority of its monitors.",
   input: "ceph osd tree",

@@ -11,15 +11,15 @@
  * - `{ gap }`: the simulation ignores it, and the import reports the gap with that public name.
  * - "gaps": the import reports each kind of fault as a gap of its own.
  */
-export type CheckTreatment = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
+export type PlatformCheckTreatment = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
 
 /**
  * The treatment of a check that only `whatif` applies. The import lists the affected VMs under the gap
  * "unsimulated-checks".
  */
-export const WHATIF_ONLY_TREATMENT: CheckTreatment = { gap: "unsimulated-checks" };
+export const WHATIF_ONLY_TREATMENT: PlatformCheckTreatment = { gap: "unsimulated-checks" };
 
-export interface CheckDefinition {
+export interface PlatformCheckDefinition {
   /** What the check is about, as a short noun phrase such as "CD drives". */
   readonly topic: string;
   /** The condition that must hold for the check to pass, as a sentence. */
@@ -29,16 +29,16 @@ export interface CheckDefinition {
   /** The vendor's name for the refusal, or where the vendor describes it. */
   readonly source: string;
   /** How the yearly simulation treats the check. It is set for every check of a hypervisor platform. */
-  readonly simulation?: CheckTreatment;
+  readonly simulation?: PlatformCheckTreatment;
   /** True if the check applies only to drains, and cannot change the outcome of a failure. */
   readonly isDrainOnly?: boolean;
 }
 
-export interface CheckTable {
+export interface PlatformCheckTable {
   /** The name of the platform in messages. */
   readonly title: string;
   /** The checks by their public names, which must never change. Every table has `inventory`. */
-  readonly checks: Readonly<Record<string, CheckDefinition>>;
+  readonly checks: Readonly<Record<string, PlatformCheckDefinition>>;
   /**
    * The vendor's other reasons to refuse, as noun phrases. They cannot be checked, because no supported
    * export has the data.

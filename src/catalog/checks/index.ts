@@ -1,5 +1,5 @@
 /** Collects the tables of checks. docs/reference/checks.md is generated from them. */
-import type { CheckTable } from "./definition.ts";
+import type { PlatformCheckTable } from "./definition.ts";
 import { KUBERNETES_CHECKS } from "./kubernetes.ts";
 import { HARVESTER_CHECKS, KUBEVIRT_CHECKS } from "./kubevirt.ts";
 import { NUTANIX_CHECKS } from "./nutanix.ts";
@@ -20,9 +20,9 @@ const TABLES = {
 };
 
 /** The table of checks for each platform that an import can detect. */
-export const CHECK_TABLES: Readonly<Record<string, CheckTable>> = TABLES;
+export const PLATFORM_CHECK_TABLES: Readonly<Record<string, PlatformCheckTable>> = TABLES;
 
 type NamesIn<Table> = Table extends { checks: infer Checks } ? keyof Checks : never;
 
 /** The name of a check on any platform. Equivalent checks have the same name on all platforms. */
-export type CheckName = NamesIn<(typeof TABLES)[keyof typeof TABLES]>;
+export type PlatformCheckName = NamesIn<(typeof TABLES)[keyof typeof TABLES]>;

@@ -1,7 +1,7 @@
 /**
  * The checks of a Kubernetes node. Each `source` names a component or admission plugin of Kubernetes 1.34.
  */
-import type { CheckTable } from "./definition.ts";
+import type { PlatformCheckTable } from "./definition.ts";
 
 const POLICIES = "kubectl get quota,limits";
 
@@ -121,4 +121,4 @@ export const KUBERNETES_CHECKS = {
     },
   },
   unseen: ["missing images, Secrets and service accounts", "what admission webhooks would refuse"],
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;

@@ -1,6 +1,6 @@
 /** The checks of KubeVirt and Harvester. Each input is the `kubectl get` command that supplies the data. */
 import { CEPH_CHECK } from "./ceph.ts";
-import { type CheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
+import { type PlatformCheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const MIGRATION = "kubevirt, watch/migration/migration.go";
 const NODE_DRAIN = "harvester, nodedrain_controller.go";
@@ -110,7 +110,7 @@ export const KUBEVIRT_CHECKS = {
   },
   unseen: ["the bridges of secondary networks", "migration policies"],
   manualRestart: "The exports do not show fencing, so someone is assumed to mark its node out of service.",
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;
 
 export const HARVESTER_CHECKS = {
   ...KUBEVIRT_CHECKS,
@@ -142,4 +142,4 @@ export const HARVESTER_CHECKS = {
       isDrainOnly: true,
     },
   },
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;

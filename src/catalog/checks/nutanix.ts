@@ -1,5 +1,5 @@
 /** The checks of Nutanix AHV. Sources in camel case are fields of the v4 API. */
-import { type CheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
+import { type PlatformCheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const VMS = "/ahv/config/vms";
 const HOSTS = "/config/hosts";
@@ -66,4 +66,4 @@ export const NUTANIX_CHECKS = {
     },
   },
   unseen: ["VM-host affinity without categories", "the replication factor", "the data resiliency status"],
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;

@@ -1,6 +1,6 @@
 /** The checks of OpenStack. Sources are paths in openstack/nova, and inputs are `openstack` commands. */
 import { CEPH_CHECK } from "./ceph.ts";
-import type { CheckTable } from "./definition.ts";
+import type { PlatformCheckTable } from "./definition.ts";
 
 export const OPENSTACK_CHECKS = {
   title: "OpenStack",
@@ -80,4 +80,4 @@ export const OPENSTACK_CHECKS = {
     "SR-IOV ports",
   ],
   manualRestart: "The exports do not show Masakari, so someone is assumed to evacuate it.",
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;

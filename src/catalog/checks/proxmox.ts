@@ -1,6 +1,6 @@
 /** The checks of Proxmox VE. Inputs are paths for `pvesh get`. */
 import { CEPH_CHECK } from "./ceph.ts";
-import type { CheckTable } from "./definition.ts";
+import type { PlatformCheckTable } from "./definition.ts";
 
 const RESOURCES = "/cluster/resources";
 
@@ -86,4 +86,4 @@ export const PROXMOX_CHECKS = {
     "the scheduler of HA",
     "a QDevice",
   ],
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;

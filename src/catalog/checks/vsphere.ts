@@ -1,5 +1,5 @@
 /** The checks of vSphere. Sources in camel case are faults and properties of the vSphere API. */
-import { type CheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
+import { type PlatformCheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const RESOURCE_MANAGEMENT = "vSphere Resource Management 8.0, GUID-8F705E83";
 
@@ -164,4 +164,4 @@ export const VSPHERE_CHECKS = {
     "vSAN's policies and health",
   ],
   manualRestart: "HA is off in its cluster, so someone must restart it.",
-} satisfies CheckTable;
+} satisfies PlatformCheckTable;

@@ -1,7 +1,7 @@
 /** The format of a field data set: published failure data, expressed as failure modes in scenario syntax. */
 import type { DefaultTree } from "../sourced-default.ts";
 
-export interface FieldData {
+export interface FailureDataSet {
   /** The name that selects the data set in a scenario: `failures: NAME`. */
   readonly name: string;
   readonly title: string;

@@ -3,11 +3,11 @@
  * scenario gives it twelve.
  */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME, RANGE_OF_RATE_MEASURED_ELSEWHERE } from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
-export const diskDriveStats: FieldData = {
+export const diskDriveStats: FailureDataSet = {
   name: "disk-drive-stats",
   title: "Hard disk drives at Backblaze",
   citation:
@@ -24,11 +24,11 @@ export const diskDriveStats: FieldData = {
   kinds: {
     host: {
       disk: {
-        afr: sourced("1.57%", "AFR of all drives in 2024", RATE_MEASURED_ELSEWHERE),
+        afr: sourced("1.57%", "AFR of all drives in 2024", RANGE_OF_RATE_MEASURED_ELSEWHERE),
         repair: assumed(
           { mean: "24h", p95: "3d" },
           "the statistics give no replacement times; the value is from hypervisor-host-default",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
         effect: assumed("destroyed", "the data on a failed drive is lost"),
       },

@@ -6,13 +6,17 @@
  * years.
  */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED, TIME_MEASURED_ELSEWHERE } from "../plausible-ranges.ts";
+import {
+  RANGE_OF_GUESSED_TIME,
+  RANGE_OF_RATE_MEASURED_ELSEWHERE,
+  RANGE_OF_TIME_MEASURED_ELSEWHERE,
+} from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
 const RACK_RETURN = "1h..6h";
 
-export const googleClusterYear: FieldData = {
+export const googleClusterYear: FailureDataSet = {
   name: "google-cluster-year",
   title: "First year of a new cluster of about 2,000 machines at Google",
   citation:
@@ -38,11 +42,15 @@ export const googleClusterYear: FieldData = {
   kinds: {
     host: {
       machine: {
-        mtbf: sourced("2y", "1,000 machine failures per year among 2,000 machines", RATE_MEASURED_ELSEWHERE),
+        mtbf: sourced(
+          "2y",
+          "1,000 machine failures per year among 2,000 machines",
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
+        ),
         repair: assumed(
           { median: "63m", p95: "22.4h" },
           "the talk gives no repair time; the value is from lanl-2005",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
     },
@@ -51,9 +59,9 @@ export const googleClusterYear: FieldData = {
         mtbf: sourced(
           "2.5y",
           "20 rack failures per year among 50 racks of 40 machines",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
-        repair: sourced(RACK_RETURN, "recovery takes 1 to 6 hours", TIME_MEASURED_ELSEWHERE),
+        repair: sourced(RACK_RETURN, "recovery takes 1 to 6 hours", RANGE_OF_TIME_MEASURED_ELSEWHERE),
       },
     },
     switch: {
@@ -61,12 +69,12 @@ export const googleClusterYear: FieldData = {
         mtbf: sourced(
           "10y",
           "5 of 50 racks per year have packet loss, with one switch per rack",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
         repair: assumed(
           RACK_RETURN,
           "the talk gives no repair time; the value is that of a rack failure",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
     },
@@ -75,9 +83,9 @@ export const googleClusterYear: FieldData = {
         mtbf: sourced(
           "3y",
           "1 failure per year among 3 power feeds of about 670 machines each",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
-        repair: sourced("6h", "recovery takes about 6 hours", TIME_MEASURED_ELSEWHERE),
+        repair: sourced("6h", "recovery takes about 6 hours", RANGE_OF_TIME_MEASURED_ELSEWHERE),
       },
     },
     row: {
@@ -85,15 +93,19 @@ export const googleClusterYear: FieldData = {
         mtbf: sourced(
           "3y",
           "1 move of 500 to 1,000 machines per year, among 3 rows of about 670 machines each",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
-        repair: sourced("6h", "machines are powered down for about 6 hours", TIME_MEASURED_ELSEWHERE),
+        repair: sourced(
+          "6h",
+          "machines are powered down for about 6 hours",
+          RANGE_OF_TIME_MEASURED_ELSEWHERE,
+        ),
       },
     },
     cooling: {
       overheating: {
-        mtbf: sourced("2y", "0.5 overheating events per year", RATE_MEASURED_ELSEWHERE),
-        repair: sourced("24h..48h", "recovery takes 1 to 2 days", TIME_MEASURED_ELSEWHERE),
+        mtbf: sourced("2y", "0.5 overheating events per year", RANGE_OF_RATE_MEASURED_ELSEWHERE),
+        repair: sourced("24h..48h", "recovery takes 1 to 2 days", RANGE_OF_TIME_MEASURED_ELSEWHERE),
       },
     },
     network: {
@@ -101,19 +113,23 @@ export const googleClusterYear: FieldData = {
         mtbf: sourced(
           "0.25y",
           "4 of 8 maintenances per year cause connectivity losses",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
-        repair: sourced("30m", "about 30 minutes of random connectivity losses", TIME_MEASURED_ELSEWHERE),
+        repair: sourced(
+          "30m",
+          "about 30 minutes of random connectivity losses",
+          RANGE_OF_TIME_MEASURED_ELSEWHERE,
+        ),
       },
     },
     router: {
       reload: {
-        mtbf: sourced("730h", "12 router reloads per year", RATE_MEASURED_ELSEWHERE),
-        repair: sourced("2m", "a reload takes a couple of minutes", TIME_MEASURED_ELSEWHERE),
+        mtbf: sourced("730h", "12 router reloads per year", RANGE_OF_RATE_MEASURED_ELSEWHERE),
+        repair: sourced("2m", "a reload takes a couple of minutes", RANGE_OF_TIME_MEASURED_ELSEWHERE),
       },
       failure: {
-        mtbf: sourced("2920h", "3 router failures per year", RATE_MEASURED_ELSEWHERE),
-        repair: sourced("1h", "traffic is diverted for an hour", TIME_MEASURED_ELSEWHERE),
+        mtbf: sourced("2920h", "3 router failures per year", RANGE_OF_RATE_MEASURED_ELSEWHERE),
+        repair: sourced("1h", "traffic is diverted for an hour", RANGE_OF_TIME_MEASURED_ELSEWHERE),
       },
     },
   },

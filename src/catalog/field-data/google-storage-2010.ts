@@ -1,12 +1,12 @@
 /** Field data on storage nodes at Google, with outages as the distributed file system observed them. */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME, RANGE_OF_RATE_MEASURED_ELSEWHERE } from "../plausible-ranges.ts";
 import { assumed } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
 const PAPER = "cited from the paper, but not verified against its text";
 
-export const googleStorage2010: FieldData = {
+export const googleStorage2010: FailureDataSet = {
   name: "google-storage-2010",
   title: "Storage nodes at Google, with many short outages",
   citation:
@@ -23,21 +23,21 @@ export const googleStorage2010: FieldData = {
   kinds: {
     host: {
       node: {
-        mtbf: assumed("3139h", `4.3 months of 730 h each; ${PAPER}`, RATE_MEASURED_ELSEWHERE),
+        mtbf: assumed("3139h", `4.3 months of 730 h each; ${PAPER}`, RANGE_OF_RATE_MEASURED_ELSEWHERE),
         repair: assumed(
           { median: "5m", p90: "14m" },
           `the median is assumed, and 9 % of outages exceed 15 min; "less than 10 %" is ${PAPER}`,
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
     },
     rack: {
       outage: {
-        mtbf: assumed("10.2y", PAPER, RATE_MEASURED_ELSEWHERE),
+        mtbf: assumed("10.2y", PAPER, RANGE_OF_RATE_MEASURED_ELSEWHERE),
         repair: assumed(
           "1h..6h",
           "the paper gives no repair time; the value is from google-cluster-year",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
     },

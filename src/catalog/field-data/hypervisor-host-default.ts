@@ -1,10 +1,14 @@
 /** The default failure modes of a host on every platform with a hypervisor. */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED, TIME_OF_AUTOMATIC_STEP } from "../plausible-ranges.ts";
+import {
+  RANGE_OF_AUTOMATIC_STEP_TIME,
+  RANGE_OF_GUESSED_TIME,
+  RANGE_OF_RATE_MEASURED_ELSEWHERE,
+} from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
-export const hypervisorHostDefault: FieldData = {
+export const hypervisorHostDefault: FailureDataSet = {
   name: "hypervisor-host-default",
   title: "Default host failures (assumed rates)",
   citation:
@@ -22,12 +26,12 @@ export const hypervisorHostDefault: FieldData = {
         mtbf: sourced(
           "10y",
           "0.085 system software crashes per machine-year (lanl-2005); 0.26 failures from all causes (Birke et al., DSN 2014)",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
         repair: assumed(
           "10m..15m",
           "duration of a reboot; large servers take 5 to 15 min",
-          TIME_OF_AUTOMATIC_STEP,
+          RANGE_OF_AUTOMATIC_STEP_TIME,
         ),
         by: sourced("nobody", "a reboot needs no operator"),
       },
@@ -35,12 +39,12 @@ export const hypervisorHostDefault: FieldData = {
         afr: assumed(
           "8%",
           "8 % of servers need a repair each year (Vishwanath and Nagappan)",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
         repair: assumed(
           { mean: "24h", p95: "3d" },
           "repair times are lognormal, with means from under an hour to over a day (Schroeder and Gibson); a mean of one day is assumed",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
     },

@@ -1,5 +1,5 @@
 /** The field data sets that a scenario can name. To add one, create its file and list it here. */
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 import { diskDriveStats } from "./disk-drive-stats.ts";
 import { googleClusterYear } from "./google-cluster-year.ts";
 import { googleStorage2010 } from "./google-storage-2010.ts";
@@ -11,9 +11,9 @@ import { network2011 } from "./network-2011.ts";
 import { softwareDefault } from "./software-default.ts";
 import { uptimeSurvey2024 } from "./uptime-survey-2024.ts";
 
-export type { FieldData } from "./data-set.ts";
+export type { FailureDataSet } from "./data-set.ts";
 
-export const FIELD_DATA: readonly FieldData[] = [
+export const FIELD_DATA: readonly FailureDataSet[] = [
   googleClusterYear,
   lanl2005,
   microsoftServers2010,

@@ -1,9 +1,9 @@
 /** Field data on nine years of node failures in the clusters of Los Alamos National Laboratory. */
 
 import { sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
-export const lanl2005: FieldData = {
+export const lanl2005: FailureDataSet = {
   name: "lanl-2005",
   title: "Supercomputer nodes at Los Alamos, 1996 to 2005",
   citation:

@@ -3,11 +3,11 @@
  * hosts x 54 days / 419 interruptions = 264 days.
  */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME, RANGE_OF_RATE_MEASURED_ELSEWHERE } from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
-export const metaGpu2024: FieldData = {
+export const metaGpu2024: FailureDataSet = {
   name: "meta-gpu-2024",
   title: "Hosts with 8 GPUs each, training Llama 3 at Meta",
   citation: 'Llama team at Meta, "The Llama 3 herd of models", arXiv:2407.21783, 2024, section 3.3.4',
@@ -22,11 +22,11 @@ export const metaGpu2024: FieldData = {
   kinds: {
     host: {
       interruption: {
-        mtbf: sourced("264d", "2,048 hosts x 54 d / 419 interruptions", RATE_MEASURED_ELSEWHERE),
+        mtbf: sourced("264d", "2,048 hosts x 54 d / 419 interruptions", RANGE_OF_RATE_MEASURED_ELSEWHERE),
         repair: assumed(
           { mean: "24h", p95: "3d" },
           "the report gives no repair time; the value is from hypervisor-host-default",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
     },

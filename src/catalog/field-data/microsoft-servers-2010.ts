@@ -4,18 +4,18 @@
  * 1.82%.
  */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME, RANGE_OF_RATE_MEASURED_ELSEWHERE } from "../plausible-ranges.ts";
 import { assumed } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
 const PAPER = "cited from the paper, but not verified against its text";
 const REPAIR = assumed(
   { mean: "24h", p95: "3d" },
   "the paper gives no repair time; the value is from hypervisor-host-default",
-  TIME_GUESSED,
+  RANGE_OF_GUESSED_TIME,
 );
 
-export const microsoftServers2010: FieldData = {
+export const microsoftServers2010: FailureDataSet = {
   name: "microsoft-servers-2010",
   title: "Server hardware repairs at Microsoft",
   citation:
@@ -35,7 +35,7 @@ export const microsoftServers2010: FieldData = {
         afr: assumed(
           "6.3%",
           `78 % of the failure rate at an AFR of 8 %: 1 - (1 - 0.08)^0.78; ${PAPER}`,
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
         repair: REPAIR,
         effect: assumed("destroyed", "the failed disk holds the host's data"),
@@ -44,7 +44,7 @@ export const microsoftServers2010: FieldData = {
         afr: assumed(
           "1.82%",
           `22 % of the failure rate at an AFR of 8 %: 1 - (1 - 0.08)^0.22; ${PAPER}`,
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
         repair: REPAIR,
       },

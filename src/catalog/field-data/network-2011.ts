@@ -1,16 +1,16 @@
 /** Field data on network devices in Microsoft's data centers. */
 
-import { RATE_MEASURED_ELSEWHERE, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME, RANGE_OF_RATE_MEASURED_ELSEWHERE } from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
 const REPAIR = assumed(
   { median: "5m", p95: "6h" },
   "heavy-tailed, with a median of minutes and a mean of hours (2.4 h here); cited from the paper, but not verified against its text",
-  TIME_GUESSED,
+  RANGE_OF_GUESSED_TIME,
 );
 
-export const network2011: FieldData = {
+export const network2011: FailureDataSet = {
   name: "network-2011",
   title: "Switches and load balancers in data centers at Microsoft",
   citation:
@@ -27,19 +27,27 @@ export const network2011: FieldData = {
   kinds: {
     switch: {
       outage: {
-        afr: sourced("5%", "about 5 % of top-of-rack switches fail each year", RATE_MEASURED_ELSEWHERE),
+        afr: sourced(
+          "5%",
+          "about 5 % of top-of-rack switches fail each year",
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
+        ),
         repair: REPAIR,
       },
     },
     network: {
       outage: {
-        afr: sourced("10%", "about 10 % of aggregation switches fail each year", RATE_MEASURED_ELSEWHERE),
+        afr: sourced(
+          "10%",
+          "about 10 % of aggregation switches fail each year",
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
+        ),
         repair: REPAIR,
       },
     },
     "load-balancer": {
       outage: {
-        afr: sourced("20%", "1 in 5 load balancers fails each year", RATE_MEASURED_ELSEWHERE),
+        afr: sourced("20%", "1 in 5 load balancers fails each year", RANGE_OF_RATE_MEASURED_ELSEWHERE),
         repair: REPAIR,
       },
     },

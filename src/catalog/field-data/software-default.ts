@@ -4,21 +4,21 @@
  */
 
 import {
-  RATE_FROM_SURVEYS,
-  RATE_MEASURED_ELSEWHERE,
-  TIME_GUESSED,
-  TIME_MEASURED_ELSEWHERE,
+  RANGE_OF_GUESSED_TIME,
+  RANGE_OF_RATE_MEASURED_ELSEWHERE,
+  RANGE_OF_SURVEYED_RATE,
+  RANGE_OF_TIME_MEASURED_ELSEWHERE,
 } from "../plausible-ranges.ts";
 import { assumed } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
 const NOTICED = assumed(
   { median: "4m", p95: "25m" },
   "detection took 1 to 25 min in eight public post-mortems of monitored services",
-  TIME_MEASURED_ELSEWHERE,
+  RANGE_OF_TIME_MEASURED_ELSEWHERE,
 );
 
-export const softwareDefault: FieldData = {
+export const softwareDefault: FailureDataSet = {
   name: "software-default",
   title:
     "Guest crashes, service faults and bad changes (assumed rates, accurate to a factor of three at best)",
@@ -42,7 +42,7 @@ export const softwareDefault: FieldData = {
         mtbf: assumed(
           "10y",
           "between the rates measured at Los Alamos and by Birke et al.",
-          RATE_MEASURED_ELSEWHERE,
+          RANGE_OF_RATE_MEASURED_ELSEWHERE,
         ),
         noticed: NOTICED,
       },
@@ -52,41 +52,45 @@ export const softwareDefault: FieldData = {
         mtbf: assumed(
           "16 months",
           "faults triggered by load, data or a full quota; 51 / 88 x 1.3 bad changes per year",
-          RATE_FROM_SURVEYS,
+          RANGE_OF_SURVEYED_RATE,
         ),
         noticed: NOTICED,
         repair: assumed(
           { median: "74m", p95: "7.6h" },
           "durations of 770 GitHub incidents",
-          TIME_MEASURED_ELSEWHERE,
+          RANGE_OF_TIME_MEASURED_ELSEWHERE,
         ),
       },
       certificate: {
-        mtbf: assumed("6y", "7 % of about 2.4 outages per year", RATE_FROM_SURVEYS),
+        mtbf: assumed("6y", "7 % of about 2.4 outages per year", RANGE_OF_SURVEYED_RATE),
         noticed: NOTICED,
         repair: assumed(
           { median: "3h", p95: "17h" },
           "diagnosis and repair take 5.3 h on average in a vendor survey (Keyfactor)",
-          TIME_GUESSED,
+          RANGE_OF_GUESSED_TIME,
         ),
       },
       mistake: {
         mtbf: assumed(
           "6y",
           "40 % of surveyed organizations had a major outage caused by human error within three years (Uptime)",
-          RATE_FROM_SURVEYS,
+          RANGE_OF_SURVEYED_RATE,
         ),
         noticed: NOTICED,
         repair: assumed(
           { median: "44m", p95: "10h" },
           "repair after operator error at Los Alamos: median 44 min, mean 163 min",
-          TIME_MEASURED_ELSEWHERE,
+          RANGE_OF_TIME_MEASURED_ELSEWHERE,
         ),
       },
     },
     change: {
       "gone-bad": {
-        chance: assumed("2.6%", "12 % of changes fail, and 22 % of these cause an outage", RATE_FROM_SURVEYS),
+        chance: assumed(
+          "2.6%",
+          "12 % of changes fail, and 22 % of these cause an outage",
+          RANGE_OF_SURVEYED_RATE,
+        ),
         dormant: assumed(
           { "80%": "0s", "20%": { median: "4h", p95: "3d" } },
           "at Azure, some defects appear hours or days after a rollout (Li et al., Gandalf, NSDI 2020); no share is published",
@@ -95,7 +99,7 @@ export const softwareDefault: FieldData = {
         repair: assumed(
           { median: "76m", p95: "7.9h" },
           "durations of 132 GitHub incidents attributed to a change",
-          TIME_MEASURED_ELSEWHERE,
+          RANGE_OF_TIME_MEASURED_ELSEWHERE,
         ),
       },
     },
@@ -109,5 +113,5 @@ export const softwareDefault: FieldData = {
 export const DEPLOYMENT_ROLLBACK_TIME = assumed(
   { median: "10m", p95: "1h" },
   "software-default: a responder finds the bad release of a Deployment, and runs kubectl rollout undo",
-  TIME_GUESSED,
+  RANGE_OF_GUESSED_TIME,
 );

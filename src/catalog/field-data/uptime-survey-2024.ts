@@ -3,17 +3,17 @@
  * rate of -ln(1 - 0.53) / 3 = 0.2517 per year. Power causes 54% of the outages.
  */
 
-import { RATE_FROM_SURVEYS, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_TIME, RANGE_OF_SURVEYED_RATE } from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import type { FieldData } from "./data-set.ts";
+import type { FailureDataSet } from "./data-set.ts";
 
 const REPAIR = assumed(
   { median: "2h", p95: "12h" },
   "the survey gives no durations; reported major site outages last hours",
-  TIME_GUESSED,
+  RANGE_OF_GUESSED_TIME,
 );
 
-export const uptimeSurvey2024: FieldData = {
+export const uptimeSurvey2024: FailureDataSet = {
   name: "uptime-survey-2024",
   title: "Site outages reported by data center operators",
   citation: "Uptime Institute, Annual outage analysis 2025 (survey of 2024)",
@@ -31,7 +31,7 @@ export const uptimeSurvey2024: FieldData = {
         afr: sourced(
           "12.7%",
           "53 % had an outage in three years, and power causes 54 % of outages: 1 - (1 - 0.53)^(0.54 / 3)",
-          RATE_FROM_SURVEYS,
+          RANGE_OF_SURVEYED_RATE,
         ),
         repair: REPAIR,
       },
@@ -39,7 +39,7 @@ export const uptimeSurvey2024: FieldData = {
         afr: sourced(
           "10.9%",
           "53 % had an outage in three years, and 46 % of outages have causes other than power: 1 - (1 - 0.53)^(0.46 / 3)",
-          RATE_FROM_SURVEYS,
+          RANGE_OF_SURVEYED_RATE,
         ),
         repair: REPAIR,
       },

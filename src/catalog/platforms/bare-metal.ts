@@ -12,11 +12,11 @@ import type { Platform } from "./platform.ts";
 import {
   DEFAULT_CPU_DEMAND,
   GUEST_DEFAULTS,
+  HOST_GROUP_DEFAULTS,
   HOST_PATCHING_DEFAULTS,
   NO_BALANCING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
-  SERVER_DEFAULTS,
   WAIT_FOR_HOST_RECOVERY,
 } from "./server.ts";
 
@@ -38,7 +38,7 @@ export const bareMetal: Platform = {
     storage: sourced("empty", "nodes use local disks, so a replacement node starts empty"),
     overcommit: { cpu: sourced(1, "one node per host"), memory: sourced(1, "one node per host") },
   },
-  hosts: SERVER_DEFAULTS,
+  hosts: HOST_GROUP_DEFAULTS,
   // On bare metal, an instance stands for the node that runs directly on a host. Its failures are modeled on
   // the host, so the instance has no failure modes.
   instances: {

@@ -3,7 +3,7 @@ import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import type { PlatformDatastore } from "./platform.ts";
 import { BACKUP_RESTORE_TIME } from "./server.ts";
 import { DATASTORE_SALVAGE, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
-import { CEPH_STRETCH } from "./stretched.ts";
+import { CEPH_STRETCHED_VOTING_RULES } from "./stretched.ts";
 
 const OUT = "ceph src/common/options/mon.yaml.in mon_osd_down_out_interval";
 
@@ -21,7 +21,7 @@ export const cephDatastore = (
   // This is Ceph's default min_size, size - floor(size / 2) (src/common/options, osd_pool_default_min_size).
   need: (copies) => copies - Math.floor(copies / 2),
   hasMonitors: true,
-  stretch: CEPH_STRETCH,
+  stretch: CEPH_STRETCHED_VOTING_RULES,
   recovery: { resumedWithin: sourced("0s", "RBD requests block without an error, so no guest is paused") },
   store: {
     layout: sourced("spread", "CRUSH spreads the placement groups of each volume over all hosts"),

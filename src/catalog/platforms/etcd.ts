@@ -4,7 +4,7 @@ import { type DefaultTree, sourced } from "../sourced-default.ts";
 const K3S = "k3s pkg/etcd/etcd.go, which RKE2 and Harvester use";
 
 /** The etcd election timeout and heartbeat interval of k3s, RKE2 and Harvester. */
-export const RKE2_TIMEOUTS: DefaultTree = {
+export const RKE2_ETCD_TIMEOUTS: DefaultTree = {
   "election-timeout": sourced("5s", `${K3S}: ElectionTimeout 5000`),
   "heartbeat-interval": sourced("500ms", `${K3S}: HeartbeatInterval 500`),
 };

@@ -7,16 +7,16 @@
  * Sources are paths in harvester/harvester and longhorn/longhorn-manager unless stated otherwise.
  */
 import { assumed, sourced } from "../sourced-default.ts";
-import { RKE2_TIMEOUTS } from "./etcd.ts";
+import { RKE2_ETCD_TIMEOUTS } from "./etcd.ts";
 import {
   AUTOMATIC_RECOVERY_METHODS,
   ETCD_MANAGEMENT_PLANE,
   kubevirt,
   MANUAL_RECOVERY,
   maxPodsOption,
-  memoryOverhead,
-  NO_RESTART,
+  NO_RESTART_RECOVERY,
   notReadyTimeoutOption,
+  vmPodMemoryOverheadDefaults,
 } from "./kubevirt.ts";
 import { longhornDatastore } from "./longhorn.ts";
 import type { Platform } from "./platform.ts";
@@ -62,7 +62,7 @@ export const harvester: Platform = {
     ...kubevirt.policies,
     placement: {
       ...kubevirt.policies.placement,
-      ...memoryOverhead(
+      ...vmPodMemoryOverheadDefaults(
         1.5,
         "pkg/settings, additional-guest-memory-overhead-ratio: 1.5 times KubeVirt's overhead, which includes 1/512 of the memory request",
         true,
@@ -87,10 +87,10 @@ export const harvester: Platform = {
         ),
       },
     },
-    none: NO_RESTART,
+    none: NO_RESTART_RECOVERY,
     ...AUTOMATIC_RECOVERY_METHODS,
     people: MANUAL_RECOVERY,
   },
   storage: { longhorn: LONGHORN },
-  management: { ...ETCD_MANAGEMENT_PLANE, controllers: "among", settings: RKE2_TIMEOUTS },
+  management: { ...ETCD_MANAGEMENT_PLANE, controllers: "among", settings: RKE2_ETCD_TIMEOUTS },
 };

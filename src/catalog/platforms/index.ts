@@ -13,7 +13,12 @@ import type { Platform } from "./platform.ts";
 import { proxmox } from "./proxmox.ts";
 import { vsphere } from "./vsphere.ts";
 
-export type { Platform, PlatformMethod, PlatformMethods, PlatformOptions } from "./platform.ts";
+export type {
+  Platform,
+  PlatformOptions,
+  RecoveryOrRebalancingMethod,
+  RecoveryOrRebalancingMethods,
+} from "./platform.ts";
 
 /**
  * The platforms whose instances are VMs or physical machines rather than pods. A scenario can switch between

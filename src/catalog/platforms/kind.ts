@@ -2,7 +2,7 @@
  * Kind: a Kubernetes cluster of containers on one development machine. All nodes fail and return with that
  * machine. With only one host, nothing migrates or restarts elsewhere.
  */
-import { RATE_EXTRAPOLATED, TIME_OF_AUTOMATIC_STEP } from "../plausible-ranges.ts";
+import { RANGE_OF_AUTOMATIC_STEP_TIME, RANGE_OF_EXTRAPOLATED_RATE } from "../plausible-ranges.ts";
 import { assumed, sourced } from "../sourced-default.ts";
 import { bareMetal } from "./bare-metal.ts";
 import type { Platform } from "./platform.ts";
@@ -25,8 +25,8 @@ export const kind: Platform = {
     start: assumed("2m", MACHINE),
     failures: {
       reboot: {
-        mtbf: assumed("14d", "a developer machine reboots for updates", RATE_EXTRAPOLATED),
-        repair: assumed("3m..10m", "a developer machine reboots for updates", TIME_OF_AUTOMATIC_STEP),
+        mtbf: assumed("14d", "a developer machine reboots for updates", RANGE_OF_EXTRAPOLATED_RATE),
+        repair: assumed("3m..10m", "a developer machine reboots for updates", RANGE_OF_AUTOMATIC_STEP_TIME),
         by: sourced("nobody", "a reboot needs no operator"),
       },
     },

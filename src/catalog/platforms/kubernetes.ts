@@ -8,13 +8,13 @@ import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import { ROOK } from "./ceph.ts";
 import { maxPodsOption, NODE_CONTROLLER_DEFAULTS, NODE_GRACE_PERIOD_OPTION } from "./kubevirt.ts";
 import { LONGHORN } from "./longhorn.ts";
-import { option, type Platform, type PlatformOption } from "./platform.ts";
+import { type Platform, type PlatformOption, platformOption } from "./platform.ts";
 import {
+  HOST_GROUP_DEFAULTS,
   HOST_PATCHING_DEFAULTS,
   NO_BALANCING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
-  SERVER_DEFAULTS,
 } from "./server.ts";
 
 const HEALTH_CHECK = "Cluster API book, MachineHealthCheck";
@@ -23,13 +23,13 @@ const VOLUME_STEP = "a fast CSI driver; measure yours from the events of a pod t
 
 /** Returns an option that sets no policy, because the scenario compiler reads it directly by name. */
 const plainOption = (otherwise: SourcedDefault, meaning: string): PlatformOption =>
-  option(otherwise, meaning, () => ({}));
+  platformOption(otherwise, meaning, () => ({}));
 
 export const kubernetes: Platform = {
   name: "kubernetes",
   title: "Kubernetes workloads (pods)",
   cluster: { storage: sourced("empty", "a pod has no persistent volume unless it claims one") },
-  hosts: SERVER_DEFAULTS,
+  hosts: HOST_GROUP_DEFAULTS,
   instances: {
     cpu: assumed(0.1, SMALL_POD),
     memory: assumed("128MiB", SMALL_POD),
@@ -114,7 +114,7 @@ export const kubernetes: Platform = {
       sourced("90s", "Longhorn manual, ReadWriteMany (RWX) Volume, Failure Handling"),
       "time for which a new share manager of Longhorn waits for a lost client",
     ),
-    "node-down-pod-deletion-policy": option(
+    "node-down-pod-deletion-policy": platformOption(
       sourced("do-nothing", "Longhorn settings reference, Pod Deletion Policy When Node is Down"),
       "which terminating pods with a Longhorn volume are deleted by force from a NotReady node",
       () => ({}),

@@ -14,15 +14,15 @@ import { DISK_TIMEOUT } from "./disk-timeout.ts";
 import { LONGHORN } from "./longhorn.ts";
 import {
   type ManagementPlaneDefaults,
-  option,
   type Platform,
-  type PlatformMethod,
-  type PlatformMethods,
   type PlatformOption,
   type PlatformOptions,
   type PolicyDefaults,
+  platformOption,
+  type RecoveryOrRebalancingMethod,
+  type RecoveryOrRebalancingMethods,
 } from "./platform.ts";
-import { LIBVIRT_MIGRATION, timeoutPerGib } from "./qemu.ts";
+import { LIBVIRT_MIGRATION, migrationTimeoutPerGibText } from "./qemu.ts";
 import {
   guestHealthCheckOption,
   HOST_PATCHING_DEFAULTS,
@@ -64,7 +64,7 @@ const BACKOFF =
 const notReady = (grace: number, later = 0) => `${grace - 10 + later}s..${grace + 5 + later}s`;
 
 /** The option `node-monitor-grace-period` of the Kubernetes controller manager. */
-export const NODE_GRACE_PERIOD_OPTION = option(
+export const NODE_GRACE_PERIOD_OPTION = platformOption(
   sourced("50s", "kubernetes issues 121793, 127352; node-monitor-period 5 s"),
   "time without a lease renewal after which a node is NotReady",
   (grace: number) => ({ recovery: { deadAfter: notReady(grace), nodeGrace: `${grace}s` } }),
@@ -75,7 +75,7 @@ export const NODE_GRACE_PERIOD_OPTION = option(
  * default, and `meaning` is its description.
  */
 export const notReadyTimeoutOption = (otherwise: SourcedDefault, meaning: string) =>
-  option(otherwise, meaning, (seconds: number, tuned) => ({
+  platformOption(otherwise, meaning, (seconds: number, tuned) => ({
     recovery: { deadAfter: notReady(tuned[GRACE], seconds) },
   }));
 
@@ -89,7 +89,7 @@ export const nodeHealthCheckOptions = (
   minHealthy: SourcedDefault,
 ): PlatformOptions => ({
   after: notReadyTimeoutOption(after, `how long a node must be NotReady before it is ${action}`),
-  minHealthy: option(
+  minHealthy: platformOption(
     minHealthy,
     `minimum percentage of healthy worker nodes; below it, no node is ${action}`,
     (share: number) => ({ recovery: { minHealthy: `${share * 100}%` } }),
@@ -122,26 +122,26 @@ const CONSOLE_MIB = 35e6 / 2 ** 20;
  * The page-table overhead that KubeVirt adds to a VM's pod, as a fraction of the VM's memory request. It
  * applies only if the VM has such a request.
  */
-export const PAGE_TABLE_SHARE = 1 / 512;
+export const PAGE_TABLE_OVERHEAD_SHARE = 1 / 512;
 
 /**
  * Returns the placement defaults for the memory overhead of a VM's pod. `ratio` scales the hypervisor's
  * overhead, and `source` is the citation for that factor. `hasRequest` is true if the platform gives each VM
  * a memory request.
  */
-export const memoryOverhead = (
+export const vmPodMemoryOverheadDefaults = (
   ratio: number,
   source: string,
   hasRequest = false,
 ): PolicyDefaults["placement"] => ({
   overhead: sourced(`${ratio && (260 * ratio + CONSOLE_MIB).toFixed(1)}MiB`, source),
   overheadPerCpu: sourced(`${8 * ratio}MiB`, source),
-  overheadShare: sourced(`${hasRequest ? 100 * ratio * PAGE_TABLE_SHARE : 0}%`, source),
+  overheadShare: sourced(`${hasRequest ? 100 * ratio * PAGE_TABLE_OVERHEAD_SHARE : 0}%`, source),
 });
 
 /** Returns the option for the kubelet's limit on pods, with the default `otherwise`. */
 export const maxPodsOption = (otherwise: SourcedDefault): PlatformOption =>
-  option(
+  platformOption(
     otherwise,
     "maximum number of instances on a node; subtract the system pods",
     (maxPerHost: number) => ({
@@ -153,7 +153,7 @@ export const maxPodsOption = (otherwise: SourcedDefault): PlatformOption =>
  * The automatic recovery methods of KubeVirt: self-remediation, fence agents, and the rescheduling of
  * stateless pods without fencing.
  */
-export const AUTOMATIC_RECOVERY_METHODS: PlatformMethods = {
+export const AUTOMATIC_RECOVERY_METHODS: RecoveryOrRebalancingMethods = {
   "self-remediation": {
     does: "A failed or unreachable node reboots itself, and its VMs restart on other nodes after about 9 min.",
     recovery: {
@@ -199,7 +199,7 @@ export const AUTOMATIC_RECOVERY_METHODS: PlatformMethods = {
         "the detection time already includes tolerationSeconds; a NotReady node loses its pods even if it is still running",
       ),
     },
-    placement: memoryOverhead(0, "a pod without a VM has no hypervisor overhead"),
+    placement: vmPodMemoryOverheadDefaults(0, "a pod without a VM has no hypervisor overhead"),
     settings: {
       tolerationSeconds: notReadyTimeoutOption(
         TOLERATION,
@@ -213,7 +213,7 @@ export const AUTOMATIC_RECOVERY_METHODS: PlatformMethods = {
  * The recovery method `none`, in which the VMs of a failed node stay down until the node returns. By default,
  * they then start automatically.
  */
-export const NO_RESTART = noRecovery(
+export const NO_RESTART_RECOVERY = noRecovery(
   "kubevirt user guide: the run strategy Always restarts a VM, whereas Manual does not",
   true,
 );
@@ -233,8 +233,8 @@ const NODE_DELETION = { preparation: "0s", podRemoval: "40s..80s", forcedDetach:
 export const MANUAL_RECOVERY = {
   ...RECOVERY_BY_RESPONDERS,
   settings: {
-    ...NO_RESTART.settings,
-    "delete-node": option(
+    ...NO_RESTART_RECOVERY.settings,
+    "delete-node": platformOption(
       assumed(
         false,
         "responders follow the Kubernetes docs on non-graceful node shutdown, which use the taint",
@@ -249,7 +249,7 @@ export const MANUAL_RECOVERY = {
 const RUN_STRATEGIES = "kubevirt, pkg/virt-controller/watch/vm/vm.go syncRunStrategy";
 
 /** The recovery of a VM whose run strategy is Manual or Once. */
-const MANUAL_RUN_STRATEGY: PlatformMethod = {
+const MANUAL_RUN_STRATEGY: RecoveryOrRebalancingMethod = {
   does: "Responders start the VM after every stop, as with the run strategies Manual and Once.",
   recovery: { ...RECOVERY_BY_RESPONDERS.recovery, restartsShutDown: sourced(false, RUN_STRATEGIES) },
   settings: noRecovery(RUN_STRATEGIES).settings,
@@ -324,7 +324,7 @@ export const kubevirt: Platform = {
         "kube-scheduler, InterPodAffinity: a new pod must join the others, unless it is the first of its kind",
       ),
       preempts: sourced(true, "kube-scheduler, DefaultPreemption: a VM's pod has its priority class"),
-      ...memoryOverhead(1, OVERHEAD),
+      ...vmPodMemoryOverheadDefaults(1, OVERHEAD),
     },
     migration: {
       ...LIBVIRT_MIGRATION,
@@ -369,7 +369,7 @@ export const kubevirt: Platform = {
   },
   recovery: {
     people: MANUAL_RECOVERY,
-    none: NO_RESTART,
+    none: NO_RESTART_RECOVERY,
     ...AUTOMATIC_RECOVERY_METHODS,
   },
   manualGroupRecovery: MANUAL_RUN_STRATEGY,
@@ -392,17 +392,17 @@ export const kubevirt: Platform = {
         ),
       },
       settings: {
-        above: option(
+        above: platformOption(
           sourced("50%", "descheduler README, example of LowNodeUtilization: targetThresholds"),
           "utilization above which instances are moved off a host",
           (share: number) => ({ rebalancing: { above: `${share * 100}%` } }),
         ),
-        below: option(
+        below: platformOption(
           sourced("20%", "descheduler README, example of LowNodeUtilization: thresholds"),
           "utilization that some host must be below for instances to be evicted",
           (share: number) => ({ rebalancing: { below: `${share * 100}%` } }),
         ),
-        topologySpread: option(
+        topologySpread: platformOption(
           sourced(false, "descheduler README: only DoNotSchedule spreads are restored by default"),
           "whether the descheduler also restores preferred topology spread",
           (isRestored: boolean) => ({ rebalancing: { skipsSoftRules: !isRestored } }),
@@ -414,27 +414,27 @@ export const kubevirt: Platform = {
   options: {
     [GRACE]: NODE_GRACE_PERIOD_OPTION,
     maxPods: maxPodsOption(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),
-    parallelMigrationsPerCluster: option(
+    parallelMigrationsPerCluster: platformOption(
       sourced(5, `${VIRT_CONFIG} ParallelMigrationsPerClusterDefault`),
       "maximum number of concurrent migrations in the cluster",
       (perCluster: number) => ({ migration: { perCluster } }),
     ),
-    parallelOutboundMigrationsPerNode: option(
+    parallelOutboundMigrationsPerNode: platformOption(
       sourced(2, `${VIRT_CONFIG} ParallelOutboundMigrationsPerNodeDefault`),
       "maximum number of concurrent outbound migrations per host",
       (outboundPerHost: number) => ({ migration: { outboundPerHost } }),
     ),
-    completionTimeoutPerGiB: option(
+    completionTimeoutPerGiB: platformOption(
       sourced("150s", `${VIRT_CONFIG} MigrationCompletionTimeoutPerGiB (800 in older versions)`),
       "migration timeout per started gigabyte of memory",
-      (seconds: number) => ({ migration: { timeoutPerByte: timeoutPerGib(seconds) } }),
+      (seconds: number) => ({ migration: { timeoutPerByte: migrationTimeoutPerGibText(seconds) } }),
     ),
-    allowPostCopy: option(
+    allowPostCopy: platformOption(
       sourced(false, `${VIRT_CONFIG} MigrationAllowPostCopy`),
       "whether a migration that times out switches to post-copy instead of aborting",
       (isAllowed: boolean) => ({ migration: { timeoutAction: isAllowed ? "post-copy" : "abort" } }),
     ),
-    allowWorkloadDisruption: option(
+    allowWorkloadDisruption: platformOption(
       sourced(false, `${VIRT_CONFIG}: unless it is set, it follows allowPostCopy`),
       "whether a migration that times out may be forced to complete, by post-copy if allowed and otherwise by a pause",
       (isAllowed: boolean, { allowPostCopy }, isWritten) => {
@@ -443,13 +443,13 @@ export const kubevirt: Platform = {
         return { migration: { timeoutAction: allowPostCopy ? "post-copy" : "pause" } };
       },
     ),
-    allowAutoConverge: option(
+    allowAutoConverge: platformOption(
       sourced(false, `${VIRT_CONFIG} MigrationAllowAutoConverge`),
       "whether QEMU throttles a guest whose migration does not converge",
       (isAllowed: boolean) => (isAllowed ? { migration: { whenNotConverging: "throttle" } } : {}),
     ),
     bandwidthPerMigration: {
-      ...option(
+      ...platformOption(
         sourced("0B/s", `${VIRT_CONFIG} BandwidthPerMigrationDefault (formerly 64Mi)`),
         "bytes per second that one migration may send, such as 64Mi, or 0 for no limit",
         (bytes: number) => (bytes === 0 ? {} : { migration: { streamBandwidth: `${bytes}B/s` } }),

@@ -5,7 +5,7 @@
  */
 import { assumed, sourced } from "../sourced-default.ts";
 import { EVICTION_LOOP_TIME_LIMIT, kubevirt, maxPodsOption, NODE_GRACE_PERIOD_OPTION } from "./kubevirt.ts";
-import { option, type Platform } from "./platform.ts";
+import { type Platform, platformOption } from "./platform.ts";
 import { MIGRATION_CPU_CORES } from "./server.ts";
 
 const OPERATOR = "kubevirt/hyperconverged-cluster-operator, api/v1beta1/hyperconverged_types.go";
@@ -61,7 +61,7 @@ export const openshift: Platform = {
         ),
       },
       settings: {
-        topologySpread: option(
+        topologySpread: platformOption(
           sourced(
             false,
             "the scheduler never violates a required rule, and violations of preferred rules are not corrected",

@@ -11,8 +11,8 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { cephDatastore, NOOUT_REBUILD_DELAY } from "./ceph.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { option, type Platform, type PlatformMethods } from "./platform.ts";
-import { LIBVIRT_MIGRATION, timeoutPerGib } from "./qemu.ts";
+import { type Platform, platformOption, type RecoveryOrRebalancingMethods } from "./platform.ts";
+import { LIBVIRT_MIGRATION, migrationTimeoutPerGibText } from "./qemu.ts";
 import {
   HOST_PATCHING_DEFAULTS,
   HYPERVISOR_DEFAULTS,
@@ -35,7 +35,7 @@ const WATCHER = "watcher/decision_engine/strategy/strategies";
 /** Masakari as kolla-ansible deploys it: nothing is fenced, and only the controllers vote in Pacemaker. */
 const UNFENCED = { fencingNeedsPower: false, fencing: "0s", whenSilent: "evacuate", minHealthy: "0%" };
 
-const RECOVERY: PlatformMethods = {
+const RECOVERY: RecoveryOrRebalancingMethods = {
   // Manual evacuation is the default, because OpenStack does not evacuate a failed host by itself, and real
   // operators would not wait a day for its repair.
   people: {
@@ -96,12 +96,12 @@ const RECOVERY: PlatformMethods = {
       ),
     },
     settings: {
-      atOnce: option(
+      atOnce: platformOption(
         sourced(3, `${ENGINE} host_failure_recovery_threads`),
         "maximum number of concurrent evacuations per failed host",
         (concurrencyPerLostHost: number) => ({ recovery: { concurrencyPerLostHost } }),
       ),
-      disable_ipmi_check: option(
+      disable_ipmi_check: platformOption(
         sourced(false, `${MONITOR}; kolla-ansible sets it, and turns off STONITH`),
         "whether hosts are evacuated without fencing, as with kolla-ansible, so that a host without power is evacuated too",
         (isDisabled: boolean) => (isDisabled ? { recovery: UNFENCED } : {}),
@@ -210,7 +210,7 @@ export const openstack: Platform = {
         migrationCpu: MIGRATION_CPU_CORES,
       },
       settings: {
-        strategy: option(
+        strategy: platformOption(
           assumed(
             "workload_stabilization",
             "a plan contains several migrations, which run two at a time (watcher/decision_engine/planner/weight.py)",
@@ -237,35 +237,35 @@ export const openstack: Platform = {
     ),
   },
   options: {
-    service_down_time: option(
+    service_down_time: platformOption(
       sourced("60s", "nova/conf/service.py: service_down_time 60 s, report_interval 10 s"),
       "time without a report after which a compute service is considered down",
       (seconds: number) => ({
         recovery: { deadAfter: `${seconds - 10}s..${seconds}s`, managementGrace: `${seconds}s` },
       }),
     ),
-    max_concurrent_live_migrations: option(
+    max_concurrent_live_migrations: platformOption(
       sourced(1, COMPUTE),
       "maximum number of concurrent outbound migrations per host",
       (outboundPerHost: number) => ({ migration: { outboundPerHost } }),
     ),
-    live_migration_completion_timeout: option(
+    live_migration_completion_timeout: platformOption(
       sourced("800s", LIBVIRT),
       "migration timeout per GiB of memory",
-      (seconds: number) => ({ migration: { timeoutPerByte: timeoutPerGib(seconds) } }),
+      (seconds: number) => ({ migration: { timeoutPerByte: migrationTimeoutPerGibText(seconds) } }),
     ),
-    live_migration_timeout_action: option(
+    live_migration_timeout_action: platformOption(
       sourced("abort", LIBVIRT),
       "whether a migration that times out aborts, or is forced to complete by post-copy if permitted, and otherwise by a pause",
       (action: string) => ({ migration: { timeoutAction: action === "abort" ? "abort" : "pause" } }),
       ["abort", "force_complete"],
     ),
-    live_migration_permit_auto_converge: option(
+    live_migration_permit_auto_converge: platformOption(
       sourced(false, LIBVIRT),
       "whether QEMU throttles a guest whose migration does not converge; post-copy overrides this",
       (isPermitted: boolean) => (isPermitted ? { migration: { whenNotConverging: "throttle" } } : {}),
     ),
-    live_migration_permit_post_copy: option(
+    live_migration_permit_post_copy: platformOption(
       sourced(false, LIBVIRT),
       "whether force_complete switches to post-copy instead of pausing the instance",
       (isPermitted: boolean, tuned) => {
@@ -275,24 +275,24 @@ export const openstack: Platform = {
       },
     ),
     live_migration_downtime: {
-      ...option(
+      ...platformOption(
         sourced("500ms", LIBVIRT),
         "longest switchover pause, to which the downtime limit rises in steps",
         (seconds: number) => ({ migration: { downtimeTarget: `${seconds}s` } }),
       ),
       usualUnit: "ms",
     },
-    live_migration_downtime_steps: option(
+    live_migration_downtime_steps: platformOption(
       sourced(10, LIBVIRT),
       "number of steps of the downtime limit; with ten, it starts at a tenth of the longest pause",
       (downtimeSteps: number) => ({ migration: { downtimeSteps } }),
     ),
-    live_migration_downtime_delay: option(
+    live_migration_downtime_delay: platformOption(
       sourced("75s", LIBVIRT),
       "time between the steps of the downtime limit, per GiB of memory",
       (seconds: number) => ({ migration: { downtimeStepPerByte: `${seconds}s/GiB` } }),
     ),
-    hw_watchdog_action: option(
+    hw_watchdog_action: platformOption(
       sourced(
         "disabled",
         "glance, metadefs/compute-watchdog.json: disabled by default; the Linux i6300esb driver has a 30 s timeout",

@@ -10,7 +10,7 @@ import type { AdmissionPolicy } from "../../model/policies/admission.ts";
 import type { MaintenancePolicy } from "../../model/policies/maintenance.ts";
 import type { MigrationPolicy } from "../../model/policies/migration.ts";
 import type { PlacementPolicy } from "../../model/policies/placement.ts";
-import type { ProactivePolicy } from "../../model/policies/proactive.ts";
+import type { FailureWarningReactionPolicy } from "../../model/policies/proactive.ts";
 import type { RebalancingPolicy } from "../../model/policies/rebalancing.ts";
 import type { RecoveryPolicy } from "../../model/policies/recovery.ts";
 import type { DefaultTree, DefaultValue, SourcedDefault } from "../sourced-default.ts";
@@ -23,7 +23,7 @@ export interface EnginePolicies {
   readonly migration: MigrationPolicy;
   readonly rebalancing: RebalancingPolicy;
   readonly maintenance: MaintenancePolicy;
-  readonly proactive: ProactivePolicy;
+  readonly proactive: FailureWarningReactionPolicy;
   readonly store: Omit<
     ReplicatedDatastore,
     | "name"
@@ -81,7 +81,7 @@ export interface PlatformOption {
 export type PlatformOptions = Readonly<Record<string, PlatformOption>>;
 
 /** A recovery or rebalancing method that a scenario can select, with the engine policies that it implies. */
-export interface PlatformMethod extends PolicyDefaults {
+export interface RecoveryOrRebalancingMethod extends PolicyDefaults {
   /** One sentence that describes what this recovery or rebalancing method does. */
   readonly does: string;
   readonly settings?: PlatformOptions;
@@ -91,12 +91,13 @@ export interface PlatformMethod extends PolicyDefaults {
  * The available recovery or rebalancing methods, keyed by their names in a scenario. The first is the
  * default.
  */
-export type PlatformMethods = Readonly<Record<string, PlatformMethod>>;
+export type RecoveryOrRebalancingMethods = Readonly<Record<string, RecoveryOrRebalancingMethod>>;
 
 /**
- * How the quorum votes of a stretched datastore change after one of its two sites is lost. See `Arbitration`.
+ * How the quorum votes of a stretched datastore change after one of its two sites is lost. See
+ * `DatastoreArbitration`.
  */
-export interface StretchRules {
+export interface StretchedDatastoreVotingRules {
   readonly ownerAfter: SourcedDefault;
   readonly ownerHasMajority: boolean;
   /**
@@ -119,7 +120,7 @@ export interface PlatformDatastore extends Pick<PolicyDefaults, "store" | "recov
   /** Returns how many replicas and witnesses of a volume must be reachable. */
   readonly need: (copies: number, witnesses: number) => number;
   /** How the quorum votes change after the loss of a site. If this is absent, the votes never change. */
-  readonly stretch?: StretchRules;
+  readonly stretch?: StretchedDatastoreVotingRules;
   /**
    * Set if the quorum is formed by separate monitors, as in Ceph, rather than by the replicas of each volume.
    */
@@ -173,13 +174,13 @@ export interface Platform {
    * Gb/s.
    */
   readonly onSlowNetwork?: PolicyDefaults;
-  readonly recovery: PlatformMethods;
+  readonly recovery: RecoveryOrRebalancingMethods;
   /**
    * The manual recovery method (`people`) to use when a single instance group selects it. By default, the
    * group uses the cluster's `recovery.people`.
    */
-  readonly manualGroupRecovery?: PlatformMethod;
-  readonly rebalancing: PlatformMethods;
+  readonly manualGroupRecovery?: RecoveryOrRebalancingMethod;
+  readonly rebalancing: RecoveryOrRebalancingMethods;
   readonly storage: Readonly<Record<string, PlatformDatastore>>;
   /** The platform-wide options that administrators tune, under the names that the product uses. */
   readonly options: PlatformOptions;
@@ -187,7 +188,7 @@ export interface Platform {
 }
 
 /** Creates a configurable option for a platform or for one of its recovery or rebalancing methods. */
-export function option<T extends number | string | boolean>(
+export function platformOption<T extends number | string | boolean>(
   otherwise: SourcedDefault,
   meaning: string,
   sets: (

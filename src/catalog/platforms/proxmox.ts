@@ -11,7 +11,7 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { cephDatastore, NOOUT_REBUILD_DELAY } from "./ceph.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { option, type Platform } from "./platform.ts";
+import { type Platform, platformOption } from "./platform.ts";
 import { QEMU_MIGRATION } from "./qemu.ts";
 import {
   guestHealthCheckOption,
@@ -117,7 +117,7 @@ export const proxmox: Platform = {
         selfFenceAfter: sourced("60s", `${DOCS}: the watchdog fires after 60 s without quorum`),
       },
       settings: {
-        crs: option(
+        crs: platformOption(
           sourced("basic", `${DOCS}, Cluster Resource Scheduling; since 5.1.2, guests without HA count too`),
           "HA's scheduler: basic takes the node with the fewest guests, and static the one with the most free capacity",
           (mode: string) => ({
@@ -152,7 +152,7 @@ export const proxmox: Platform = {
         movesPerRun: sourced(1, `${MANAGER}: load is evaluated again after each migration`),
       },
       settings: {
-        threshold: option(
+        threshold: platformOption(
           sourced("30%", `${MANAGER}: ha-auto-rebalance-threshold 0.3`),
           "standard deviation of host loads, relative to their mean, above which guests are migrated",
           (share: number) => ({ rebalancing: { deviation: `${share * 100}%` } }),
@@ -170,7 +170,7 @@ export const proxmox: Platform = {
     ),
   },
   options: {
-    max_workers: option(
+    max_workers: platformOption(
       sourced(4, "pve-ha-manager/src/PVE/HA/Env/PVE2.pm get_max_workers: max_workers of datacenter.cfg"),
       "maximum number of concurrent starts and outbound migrations per host",
       (workers: number) => ({

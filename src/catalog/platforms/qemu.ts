@@ -20,6 +20,6 @@ export const LIBVIRT_MIGRATION: PolicyDefaults["migration"] = {
  * Formats a migration timeout of `seconds` per GiB in scenario syntax. A value of 0 becomes "never", because
  * it turns the timeout off in Nova and KubeVirt.
  */
-export function timeoutPerGib(seconds: number): string {
+export function migrationTimeoutPerGibText(seconds: number): string {
   return seconds === 0 ? "never" : `${seconds}s/GiB`;
 }

@@ -4,13 +4,18 @@
  */
 
 import { hypervisorHostDefault } from "../field-data/hypervisor-host-default.ts";
-import { RATE_GUESSED, TIME_GUESSED } from "../plausible-ranges.ts";
-import { DAMAGED_FILES } from "../recovery-tails.ts";
+import { RANGE_OF_GUESSED_RATE, RANGE_OF_GUESSED_TIME } from "../plausible-ranges.ts";
+import { DAMAGED_FILES_FAILURE_MODE } from "../recovery-tails.ts";
 import { assumed, type DefaultTree, sourced } from "../sourced-default.ts";
-import { option, type PlatformMethod, type PlatformMethods, type PolicyDefaults } from "./platform.ts";
+import {
+  type PolicyDefaults,
+  platformOption,
+  type RecoveryOrRebalancingMethod,
+  type RecoveryOrRebalancingMethods,
+} from "./platform.ts";
 
 /** The defaults for a host group. */
-export const SERVER_DEFAULTS: DefaultTree = {
+export const HOST_GROUP_DEFAULTS: DefaultTree = {
   cpu: assumed(32, "typical server size"),
   memory: assumed("512GiB", "typical server size"),
   network: assumed("10Gbps", "typical bandwidth of a migration network"),
@@ -24,12 +29,12 @@ export const SERVER_DEFAULTS: DefaultTree = {
       chance: assumed(
         "1%",
         "after a power outage, a few hosts stay down for hours (GitHub 2016, Linode 2015)",
-        RATE_GUESSED,
+        RANGE_OF_GUESSED_RATE,
       ),
       repair: assumed(
         { median: "4h", p95: "24h" },
         "requires on-site work and sometimes a spare part",
-        TIME_GUESSED,
+        RANGE_OF_GUESSED_TIME,
       ),
     },
   },
@@ -47,15 +52,15 @@ export const GUEST_DEFAULTS: DefaultTree = {
       chance: assumed(
         "1%",
         "most guests boot normally after a crash, but some need manual repair; after one power outage, checking them took 3.5 h (myshophosting, January 2011)",
-        RATE_GUESSED,
+        RANGE_OF_GUESSED_RATE,
       ),
       repair: assumed(
         { median: "10m", p95: "1h" },
         "an operator usually checks a file system or starts a service, but a few guests take hours",
-        TIME_GUESSED,
+        RANGE_OF_GUESSED_TIME,
       ),
     },
-    "damaged-files": DAMAGED_FILES,
+    "damaged-files": DAMAGED_FILES_FAILURE_MODE,
   },
 };
 
@@ -68,7 +73,7 @@ export const DEFAULT_CPU_DEMAND = assumed(
 /** The defaults that all platforms with a hypervisor share. */
 export const HYPERVISOR_DEFAULTS = {
   cluster: { demand: DEFAULT_CPU_DEMAND },
-  hosts: SERVER_DEFAULTS,
+  hosts: HOST_GROUP_DEFAULTS,
   instances: GUEST_DEFAULTS,
 };
 
@@ -80,7 +85,7 @@ export const RESPONDER_TIMES = {
   operator: assumed(
     { median: "1h", p95: "8h" },
     "a responder is paged and starts the instance manually",
-    TIME_GUESSED,
+    RANGE_OF_GUESSED_TIME,
   ),
   reset: assumed(
     "30s..90s",
@@ -91,13 +96,13 @@ export const RESPONDER_TIMES = {
 };
 
 /** The recovery method `people`, in which responders restart the instances of a failed host by hand. */
-export const RECOVERY_BY_RESPONDERS: PlatformMethod = {
+export const RECOVERY_BY_RESPONDERS: RecoveryOrRebalancingMethod = {
   does: "Responders are paged and restart the instances of a failed host on other hosts.",
   recovery: { by: sourced("operator", "recovery is manual"), ...RESPONDER_TIMES },
 };
 
 /** The recovery method `none`, in which instances stay down until their host is back. */
-export const WAIT_FOR_HOST_RECOVERY: PlatformMethod = {
+export const WAIT_FOR_HOST_RECOVERY: RecoveryOrRebalancingMethod = {
   does: "Instances stay down until their host is back.",
 };
 
@@ -106,13 +111,13 @@ export const WAIT_FOR_HOST_RECOVERY: PlatformMethod = {
  * instances only if the option `autostart` is set. `source` justifies that option's default, and `basis`
  * marks the default as sourced or assumed.
  */
-export function noRecovery(source: string, autostart = false, basis = sourced): PlatformMethod {
+export function noRecovery(source: string, autostart = false, basis = sourced): RecoveryOrRebalancingMethod {
   return {
     does: autostart
       ? WAIT_FOR_HOST_RECOVERY.does
       : "Instances stay down until their host is back and a responder starts them.",
     settings: {
-      autostart: option(
+      autostart: platformOption(
         basis(autostart, source),
         "whether a host starts its instances automatically when it boots",
         (restartOnReturn: boolean) => ({ recovery: { restartOnReturn } }),
@@ -122,7 +127,7 @@ export function noRecovery(source: string, autostart = false, basis = sourced): 
 }
 
 /** The rebalancing choices of a platform that has no automatic load balancing. */
-export const NO_BALANCING: PlatformMethods = {
+export const NO_BALANCING: RecoveryOrRebalancingMethods = {
   none: { does: "Instances are not rebalanced automatically." },
 };
 
@@ -145,7 +150,7 @@ export const HOST_PATCHING_DEFAULTS: NonNullable<PolicyDefaults["maintenance"]> 
 export const BACKUP_RESTORE_TIME = assumed(
   { median: "4h", p95: "24h" },
   "typical time to restore a volume from backup",
-  TIME_GUESSED,
+  RANGE_OF_GUESSED_TIME,
 );
 
 /**
@@ -153,7 +158,7 @@ export const BACKUP_RESTORE_TIME = assumed(
  * is the citation for the check being off by default.
  */
 export function guestHealthCheckOption(source: string, after: string) {
-  return option(
+  return platformOption(
     sourced(false, source),
     `whether a crashed guest is reset automatically after ${after} instead of by a responder`,
     (isOn: boolean) => ({

@@ -1,5 +1,5 @@
 /** The defaults that replicated datastores share for gray failures and for the loss of all replicas. */
-import { RATE_GUESSED, TIME_GUESSED } from "../plausible-ranges.ts";
+import { RANGE_OF_GUESSED_RATE, RANGE_OF_GUESSED_TIME } from "../plausible-ranges.ts";
 import { assumed } from "../sourced-default.ts";
 
 /** How a datastore and its operators react to a host that is flapping or very slow. */
@@ -21,9 +21,13 @@ export const VOLUME_SALVAGE = {
   salvageChance: assumed(
     "1%",
     "a few volumes stay faulted or inaccessible; no published figure found",
-    RATE_GUESSED,
+    RANGE_OF_GUESSED_RATE,
   ),
-  salvage: assumed("10m..1h", "an operator selects a replica and reattaches the volume", TIME_GUESSED),
+  salvage: assumed(
+    "10m..1h",
+    "an operator selects a replica and reattaches the volume",
+    RANGE_OF_GUESSED_TIME,
+  ),
 };
 
 /**
@@ -34,11 +38,11 @@ export const DATASTORE_SALVAGE = {
   salvageChance: assumed(
     "5%",
     "some data stays inactive after a cold start; no published figure found",
-    RATE_GUESSED,
+    RANGE_OF_GUESSED_RATE,
   ),
   salvage: assumed(
     "30m..4h",
     "an operator restarts storage services and repairs the inactive data",
-    TIME_GUESSED,
+    RANGE_OF_GUESSED_TIME,
   ),
 };

@@ -1,13 +1,13 @@
 /** The defaults of mirrored arrays, and the voting rules of datastores that are stretched over two sites. */
 import { assumed, sourced } from "../sourced-default.ts";
-import type { StretchRules } from "./platform.ts";
+import type { StretchedDatastoreVotingRules } from "./platform.ts";
 import { BACKUP_RESTORE_TIME } from "./server.ts";
 
-/** The text that describes `StretchRules.ownerAfter` to the user. */
-export const OWNER_AFTER_DESCRIPTION =
+/** The text that describes `StretchedDatastoreVotingRules.ownerAfter` to the user. */
+export const STRETCH_OWNER_DELAY_DESCRIPTION =
   "time until a site that continues alone owns the data (not a scenario key)";
 
-export const VSAN_STRETCH: StretchRules = {
+export const VSAN_STRETCHED_VOTING_RULES: StretchedDatastoreVotingRules = {
   ownerAfter: assumed(
     "30s..5m",
     "since 7.0 U3, the surviving site gets the majority (vSAN 7.0 GUID-1BDC7194); tests report under a minute for a small cluster and up to five",
@@ -17,7 +17,7 @@ export const VSAN_STRETCH: StretchRules = {
 
 const STRETCH_MODE = "ceph doc/rados/operations/stretch-mode.rst";
 
-export const CEPH_STRETCH: StretchRules = {
+export const CEPH_STRETCHED_VOTING_RULES: StretchedDatastoreVotingRules = {
   ownerAfter: sourced("0s", `${STRETCH_MODE}: degraded stretch mode lowers min_size to 1`),
   ownerHasMajority: false,
   copies: sourced(4, `${STRETCH_MODE}: two copies in each site`),

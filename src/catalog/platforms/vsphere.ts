@@ -8,10 +8,15 @@
  * vim25/types in vmware/govmomi.
  */
 
-import { majority } from "../../model/structure/terms.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
 import { assumed, sourced } from "../sourced-default.ts";
 import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { option, type Platform, type PlatformDatastore, type PlatformMethods } from "./platform.ts";
+import {
+  type Platform,
+  type PlatformDatastore,
+  platformOption,
+  type RecoveryOrRebalancingMethods,
+} from "./platform.ts";
 import {
   BACKUP_RESTORE_TIME,
   HOST_PATCHING_DEFAULTS,
@@ -22,7 +27,7 @@ import {
   RESPONDER_TIMES,
 } from "./server.ts";
 import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE } from "./storage-faults.ts";
-import { VSAN_STRETCH } from "./stretched.ts";
+import { VSAN_STRETCHED_VOTING_RULES } from "./stretched.ts";
 
 const BOOK = "vSphere HA deep dive";
 const RESTARTING = `${BOOK}, restarting_virtual_machines.md`;
@@ -35,7 +40,7 @@ const LIMITS = "vCenter and host management 6.7, GUID-25EA5833 (limits on simult
 
 const DETECTION = sourced("primary", CONCEPTS);
 
-const RECOVERY: PlatformMethods = {
+const RECOVERY: RecoveryOrRebalancingMethods = {
   ha: {
     does: "vSphere HA restarts the VMs of a failed host on other hosts after about 30 s. It does not depend on vCenter.",
     recovery: {
@@ -77,13 +82,13 @@ const RECOVERY: PlatformMethods = {
       ),
     },
     settings: {
-      isolation: option(
+      isolation: platformOption(
         sourced("leave", `${TERRAFORM}, ha_host_isolation_response none`),
         "what a host does with its VMs when it is isolated from the management network",
         (isolationResponse: string) => ({ recovery: { isolationResponse } }),
         ["leave", "power-off", "shut-down"],
       ),
-      storageLoss: option(
+      storageLoss: platformOption(
         sourced(
           "wait",
           "vSphere API, ClusterDasConfigInfo.vmComponentProtecting: responses are disabled by default",
@@ -92,7 +97,7 @@ const RECOVERY: PlatformMethods = {
         (storageLoss: string) => ({ recovery: { storageLoss } }),
         ["wait", "restart"],
       ),
-      monitoring: option(
+      monitoring: platformOption(
         sourced(false, "vSphere API, ClusterDasConfigInfo.vmMonitoring: vmMonitoringDisabled"),
         "VM Monitoring: whether HA resets a hung VM instead of a responder",
         // HA resets a VM that sends no heartbeat and does no I/O for 120 s (das.iostatsInterval), checked
@@ -101,7 +106,7 @@ const RECOVERY: PlatformMethods = {
           recovery: { monitorsGuests, resetsAfter: monitorsGuests ? "120s..140s" : "never" },
         }),
       ),
-      keepApart: option(
+      keepApart: platformOption(
         assumed(
           false,
           `das.respectVmVmAntiAffinityRules is false in 6.0 (${SETTINGS}), but third parties report true for 7 and 8; this can decide whether a VM restarts at all, so check your cluster`,
@@ -128,8 +133,8 @@ const VSAN_STORE: PlatformDatastore = {
   witnesses: (copies) => copies - 1,
   // A vSAN object, such as a virtual disk, stays available while more than half of its votes and one full
   // replica are accessible (vSAN 7.0 GUID-F4E7760E).
-  need: (copies, witnesses) => majority(copies + witnesses),
-  stretch: VSAN_STRETCH,
+  need: (copies, witnesses) => majoritySize(copies + witnesses),
+  stretch: VSAN_STRETCHED_VOTING_RULES,
   recovery: {
     locksExpire: sourced(
       true,
@@ -264,7 +269,7 @@ export const vsphere: Platform = {
         movesPerRun: assumed(8, "equal to the limit on concurrent migrations per host"),
       },
       settings: {
-        threshold: option(
+        threshold: platformOption(
           sourced(3, `${TERRAFORM}, drs_migration_threshold`),
           "DRS migration threshold, from 1 (only for rules and maintenance) to 5 (for any improvement)",
           (threshold: number) => ({ rebalancing: { threshold } }),
@@ -275,17 +280,17 @@ export const vsphere: Platform = {
   },
   storage: { vsan: VSAN_STORE },
   options: {
-    "das.perHostConcurrentFailoversLimit": option(
+    "das.perHostConcurrentFailoversLimit": platformOption(
       sourced(32, SETTINGS),
       "maximum number of concurrent HA restarts on one host",
       (concurrencyPerHost: number) => ({ recovery: { concurrencyPerHost } }),
     ),
-    "das.config.fdm.isolationPolicyDelaySec": option(
+    "das.config.fdm.isolationPolicyDelaySec": platformOption(
       sourced("30s", SETTINGS),
       "delay between a host declaring itself isolated and its isolation response",
       (seconds: number) => ({ recovery: { isolationDelay: `${seconds}s` } }),
     ),
-    "vmotion.maxSwitchoverSeconds": option(
+    "vmotion.maxSwitchoverSeconds": platformOption(
       sourced("100s", "KB 314376"),
       "maximum switchover pause; above it, the migration fails and the VM stays on the source host",
       (seconds: number) => ({ migration: { switchoverLimit: `${seconds}s` } }),

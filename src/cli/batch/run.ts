@@ -1,25 +1,25 @@
 /** Runs or resumes a batch, and prints its results. */
 
 import { join } from "node:path";
-import type { GridEffects } from "../../analysis/batch/grid-effects.ts";
+import type { GridParameterEffects } from "../../analysis/batch/grid-effects.ts";
 import type { BatchMember } from "../../analysis/batch/members.ts";
 import { jsonText } from "../../report/json/text.ts";
 import type { PrintableRun } from "../../report/views/run/output.ts";
 import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
-import type { SkippedEntry } from "../input/scenario-files.ts";
+import type { SkippedFolderEntry } from "../input/scenario-files.ts";
 import { EXIT_OBJECTIVE_MISSED, missesObjective, type ResumableArguments } from "../options/run.ts";
 import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "../running/interrupt.ts";
 import { writeHtmlReports, writeMissingHtmlReports } from "../running/pages.ts";
 import { printNote } from "../running/print-error.ts";
 import { withProgress } from "../running/progress.ts";
-import { render } from "../running/render.ts";
+import { renderForStdout } from "../running/render.ts";
 
 /** Simulates `members` into the batch folder `folder`, prints the results and sets the exit code. */
 export async function runBatchAndReport(
   members: readonly BatchMember[],
   folder: string,
   options: ResumableArguments & { readonly resumes?: boolean },
-  skipped: readonly SkippedEntry[] = [],
+  skipped: readonly SkippedFolderEntry[] = [],
 ): Promise<void> {
   const { executeBatch } = await import("../../analysis/batch/run-batch.ts");
   const { omittedInputsWarning } = await import("../../analysis/study/designs-table.ts");
@@ -63,8 +63,8 @@ async function formatBatch(
   batch: {
     readonly folder: string;
     readonly isPublished: boolean;
-    readonly skipped: readonly SkippedEntry[];
-    readonly grid?: GridEffects;
+    readonly skipped: readonly SkippedFolderEntry[];
+    readonly grid?: GridParameterEffects;
   },
   options: ResumableArguments,
 ): Promise<string> {
@@ -88,7 +88,7 @@ async function formatBatch(
     ...(isPublished ? [`Combined tables (designs, metrics, causes, verdicts): ${folder}`] : []),
   ];
   const several = { title, finished: runs, differences: [], notRun, folder, grid };
-  return render(severalRunsOutput(several, hints, options), options);
+  return renderForStdout(severalRunsOutput(several, hints, options), options);
 }
 
 /**

@@ -1,13 +1,13 @@
 /** Starts a batch, which is `quorate run` with a folder or with several files. */
 import { basename, resolve } from "node:path";
 import type { BatchMember } from "../../analysis/batch/members.ts";
-import { whyNoBatchIn } from "../../storage/folder/batch-files.ts";
-import { variantFolder } from "../../storage/folder/variant-folder.ts";
+import { whyFolderCannotHoldBatch } from "../../storage/folder/batch-files.ts";
+import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import type { ScenarioFiles } from "../input/scenario-files.ts";
 import { type CompiledInputScenario, checkUniqueScenarioNames } from "../input/scenarios.ts";
 import { type RunArguments, runOptionsOf } from "../options/run.ts";
 import { claimDefaultFolder } from "../running/default-folder.ts";
-import { executeShard, shardedReplications } from "../running/shard.ts";
+import { executeShard, totalReplicationsToShard } from "../running/shard.ts";
 import { progressLabel, runBatchAndReport } from "./run.ts";
 
 /**
@@ -25,12 +25,12 @@ export async function startBatch(
   const members = scenarios.map(
     (scenario): BatchMember => ({
       ...scenario,
-      folder: variantFolder(scenario.model.name),
+      folder: variantFolderName(scenario.model.name),
       options: runOptionsOf(options, [scenario.model]),
     }),
   );
   if (shard !== undefined) {
-    for (const member of members) shardedReplications(member.options);
+    for (const member of members) totalReplicationsToShard(member.options);
     const { executeBatchShard } = await import("../../analysis/batch/run-batch.ts");
     return executeShard(shard, options, (folder, signal, show) =>
       executeBatchShard(members, shard, {
@@ -51,7 +51,7 @@ export async function startBatch(
           return { ...member, folder: `../${basename(own)}` };
         });
   const name = (paths.length === 1 && basename(resolve(paths[0]))) || "batch";
-  const isUsable = (folder: string): boolean => whyNoBatchIn(folder) === undefined;
+  const isUsable = (folder: string): boolean => whyFolderCannotHoldBatch(folder) === undefined;
   const folder = out ?? claimDefaultFolder(`${name}-${seed}`, paths, variant, [], isUsable);
   return runBatchAndReport(placed, folder, options, found.skipped);
 }

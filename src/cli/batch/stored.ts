@@ -1,9 +1,9 @@
 /** Inspects a stored batch for the commands that read it. */
 import { join } from "node:path";
 import { entryExists } from "../../storage/folder/entries.ts";
-import { storedCommand } from "../../storage/folder/stored-command.ts";
+import { commandOfStoredResult } from "../../storage/folder/stored-command.ts";
 import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import { printNote } from "../running/print-error.ts";
 
@@ -12,13 +12,13 @@ import { printNote } from "../running/print-error.ts";
  * a warning if the combined tables are incomplete or older than the scenarios' results.
  */
 export async function checkedBatchMemberFolders(folder: string): Promise<string[]> {
-  if (storedCommand(folder) !== "batch") return [];
+  if (commandOfStoredResult(folder) !== "batch") return [];
   const { readManifest } = await import("../../metrics/estimates/read-manifest.ts");
-  const { changedScenarios } = await import("../../analysis/batch/tables.ts");
+  const { scenariosWithAlteredResults } = await import("../../analysis/batch/tables.ts");
   const manifest = readManifest(folder);
   if (manifest.kind !== "batch") return [];
-  const changed = changedScenarios(folder, manifest.batch);
-  const command = `quorate resume ${shellWord(folder)}`;
+  const changed = scenariosWithAlteredResults(folder, manifest.batch);
+  const command = `quorate resume ${quoteForShell(folder)}`;
   if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
     printNote(`The batch is unfinished, so its results are incomplete. To finish it: ${command}`);
   else if (changed.length > 0)
@@ -32,8 +32,8 @@ export async function checkedBatchMemberFolders(folder: string): Promise<string[
  * Throws a UsageError if `path` holds a batch, even an unfinished one. The message suggests the folder of one
  * of its scenarios instead.
  */
-export async function refuseBatch(path: string): Promise<void> {
-  if (storedCommand(path) !== "batch") return;
+export async function refuseBatchFolder(path: string): Promise<void> {
+  if (commandOfStoredResult(path) !== "batch") return;
   const { resumableBatchIn } = await import("../../analysis/batch/request.ts");
   const [first] = resumableBatchIn(path)?.runs ?? [];
   throw new UsageError(`${path} contains several runs; specify one, such as ${join(path, first.folder)}`);

@@ -16,7 +16,7 @@ export type CompletionResult = readonly CompletionCandidate[] | "files" | "folde
  * Returns the commands, options or values that can complete the last word of `line`, which holds the words
  * after the program name. The last word may be empty. The shell filters the result by what has been typed.
  */
-export async function candidatesFor(program: Command, line: readonly string[]): Promise<CompletionResult> {
+export async function completionsFor(program: Command, line: readonly string[]): Promise<CompletionResult> {
   // Bash splits words at = and : and passes those characters as separate words, so join them again.
   const whole = line
     .join("\0")
@@ -101,8 +101,8 @@ async function valuesOf(
       return FIELD_DATA.map(({ name, title }) => ({ text: name, description: title }));
     }
     case "example": {
-      const { examples } = await import("../starters/examples.ts");
-      return examples().map(({ name, title }) => ({ text: name, description: title }));
+      const { bundledExamples } = await import("../starters/examples.ts");
+      return bundledExamples().map(({ name, title }) => ({ text: name, description: title }));
     }
     case "service":
       return namesIn("services", given);
@@ -123,11 +123,11 @@ async function namesIn(section: string, given: readonly string[]): Promise<Compl
   if (file === undefined) return [];
   const { parseRawWithInclude } = await import("../../scenario/load/files.ts");
   const { parseYaml } = await import("../../scenario/load/yaml.ts");
-  const { scenarioText } = await import("../../scenario/input-files.ts");
+  const { readScenarioText } = await import("../../scenario/input-files.ts");
   const halfTyped = (text: string) => parseYaml(text, file).document.toJS();
   for (const read of [parseRawWithInclude, halfTyped]) {
     try {
-      const names = Object.keys(read(scenarioText(file), file)[section] ?? {});
+      const names = Object.keys(read(readScenarioText(file), file)[section] ?? {});
       return names.filter((name) => /^[\w.-]+$/.test(name)).map((text) => ({ text }));
     } catch {
       // Completion stays silent about an invalid file. The command reports the error when it runs.

@@ -3,19 +3,22 @@
  * scenario with both inventories under common random numbers.
  */
 
-import { describeDowntimeRegressions, expectedChanges } from "../../analysis/compare/expected-changes.ts";
 import {
-  changesBetween,
+  describeDowntimeRegressions,
+  withSimultaneousIntervals,
+} from "../../analysis/compare/expected-changes.ts";
+import {
+  changesBetweenImports,
   type ImportSnapshot,
+  isOnlyChangeKnownStartingHosts,
   newSinglePointMessages,
-  onlyRevealStartingHosts,
 } from "../../import/changes.ts";
 import { describeLostMembers } from "../../import/lost-members.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
 import type { SamplingMethod } from "../../runner/method.ts";
-import { defaultWorkers } from "../../runner/pool/default-workers.ts";
+import { defaultWorkerCount } from "../../runner/pool/default-workers.ts";
 import { version } from "../../version.ts";
-import { simulateVersions } from "../running/versions.ts";
+import { simulateScenarioVersions } from "../running/versions.ts";
 
 export interface ImportComparisonArguments {
   /** The allowed increase in a service's expected downtime, in seconds per year. */
@@ -40,21 +43,21 @@ export async function compareImports(
   options: ImportComparisonArguments,
   exempt: ReadonlySet<string> = new Set(),
 ): Promise<ImportComparison | undefined> {
-  const { seed, method, replications, workers = defaultWorkers(), tolerate } = options;
+  const { seed, method, replications, workers = defaultWorkerCount(), tolerate } = options;
   const lost = describeLostMembers(before, now, estate);
-  const changes = changesBetween(
+  const changes = changesBetweenImports(
     before,
     now,
     lost.map((clause) => `The service ${clause}.`),
   );
   if (changes.length === 0) return { changes: [], differences: [], failures: [] };
-  const outcome = await simulateVersions(
+  const outcome = await simulateScenarioVersions(
     [before, now],
     { seed, method, replications, workers, confidence: CONFIDENCE, migrations: false, version: version() },
     options,
   );
   if (outcome.interrupted) return undefined;
-  const differences = expectedChanges(
+  const differences = withSimultaneousIntervals(
     outcome.differences.filter(({ metric }) => metric === "downtime_per_year"),
     [before.model, now.model],
   );
@@ -67,7 +70,7 @@ export async function compareImports(
     differences,
     // An estate from an earlier release does not record which host each VM runs on. If that information is
     // the only difference, the site has not changed, so report no failures.
-    failures: onlyRevealStartingHosts(changes, before.model, now.model)
+    failures: isOnlyChangeKnownStartingHosts(changes, before.model, now.model)
       ? []
       : [...lost, ...newSinglePointMessages(before.model, now.model, exempt), ...losses],
   };

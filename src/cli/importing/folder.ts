@@ -7,12 +7,12 @@ import { basename, dirname, join } from "node:path";
 import type { ImportSnapshot } from "../../import/changes.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
 import { compile, parseScenario, parseYamlMap, ScenarioError } from "../../scenario/index.ts";
-import { readInputFile, scenarioText } from "../../scenario/input-files.ts";
+import { readInputFile, readScenarioText } from "../../scenario/input-files.ts";
 import {
-  ESTATE_MARK,
+  IMPORTED_FILE_MARKER,
   isRealNamesFileText,
-  NAMES_FILE,
-  NAMES_MAX_BYTES,
+  REAL_NAMES_FILE,
+  REAL_NAMES_FILE_BYTES_MAX,
   realNamesFileText,
 } from "../../scenario/real-names.ts";
 import { makeFolders } from "../../storage/folder/entries.ts";
@@ -46,17 +46,18 @@ export class ImportFolder {
     this.scenarioFile = out;
     this.estateFile = join(dirname(out), ESTATE_FILE);
     [this.scenario, this.estate] = [out, this.estateFile].map((file) =>
-      existsSync(file) ? scenarioText(file) : undefined,
+      existsSync(file) ? readScenarioText(file) : undefined,
     );
-    this.#namesFile = join(dirname(out), NAMES_FILE);
+    this.#namesFile = join(dirname(out), REAL_NAMES_FILE);
     const foreign = (file: string): UsageError =>
       new UsageError(
         `${file} was not written by quorate import and would be overwritten; move it, or choose another folder with --out`,
       );
-    if (this.estate !== undefined && !this.estate.includes(ESTATE_MARK)) throw foreign(this.estateFile);
+    if (this.estate !== undefined && !this.estate.includes(IMPORTED_FILE_MARKER))
+      throw foreign(this.estateFile);
     if (
       existsSync(this.#namesFile) &&
-      !isRealNamesFileText(readInputFile(this.#namesFile, NAMES_MAX_BYTES).toString())
+      !isRealNamesFileText(readInputFile(this.#namesFile, REAL_NAMES_FILE_BYTES_MAX).toString())
     )
       throw foreign(this.#namesFile);
     if (this.scenario !== undefined && this.#includedBy(this.scenario) === undefined)

@@ -5,14 +5,14 @@ import { importEstate } from "../../import/import.ts";
 import { dependentsOfChangedSettings, dependentsOfPods } from "../../import/reinterpreted.ts";
 import { ESTATE_FILE, type Estate } from "../../import/write/estate.ts";
 import { initialScenarioText } from "../../import/write/scenario.ts";
-import { renderBlocks } from "../../report/document/terminal.ts";
-import { appearanceOf } from "../../report/terminal/appearance.ts";
+import { renderBlocksForTerminal } from "../../report/document/terminal.ts";
+import { terminalAppearanceOf } from "../../report/terminal/appearance.ts";
 import { importView } from "../../report/views/import.ts";
 import { ScenarioError } from "../../scenario/index.ts";
 import { joined } from "../../text/format/joined.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { singlePointWarnings } from "../../warnings/single-points/single-point-warnings.ts";
-import { warningLine } from "../../warnings/warning.ts";
+import { formatWarningLine } from "../../warnings/warning.ts";
 import { scenarioWarnings } from "../../warnings/warnings.ts";
 import { EXIT_OBJECTIVE_MISSED } from "../options/run.ts";
 import type { ImportComparisonArguments } from "./compare-imports.ts";
@@ -60,7 +60,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   const { resolved, model } = now instanceof ScenarioError ? estateOnly : now;
   const remarks = [
     ...(folder.scenario === undefined ? [firstRemark(options.out, estate)] : []),
-    ...(comparison === undefined ? singlePointWarnings(model).slice(0, 1).map(warningLine) : []),
+    ...(comparison === undefined ? singlePointWarnings(model).slice(0, 1).map(formatWarningLine) : []),
     ...(folder.estate !== undefined && pair === undefined
       ? [`The previous ${ESTATE_FILE} is not a valid scenario, so the comparison was skipped.`]
       : []),
@@ -81,8 +81,8 @@ export async function importFiles(files: readonly string[], options: ImportArgum
   // Omit the warning about missing failure domains, which the generated files already point out.
   const warnings = scenarioWarnings(resolved, model)
     .filter(({ code }) => code !== "no-failure-domains")
-    .map(warningLine);
-  const next = `quorate ${now instanceof ScenarioError ? "validate" : "run"} ${shellWord(options.out)}`;
+    .map(formatWarningLine);
+  const next = `quorate ${now instanceof ScenarioError ? "validate" : "run"} ${quoteForShell(options.out)}`;
   const view = importView({
     estate,
     estateFile: folder.estateFile,
@@ -91,7 +91,7 @@ export async function importFiles(files: readonly string[], options: ImportArgum
     comparison: comparison,
     next,
   });
-  process.stdout.write(renderBlocks(view, appearanceOf(process.stdout)));
+  process.stdout.write(renderBlocksForTerminal(view, terminalAppearanceOf(process.stdout)));
   if (now instanceof ScenarioError) throw now;
   if (comparison !== undefined && comparison.failures.length > 0) process.exitCode = EXIT_OBJECTIVE_MISSED;
 }

@@ -6,12 +6,12 @@ import { parseYamlMap, ScenarioError } from "../../scenario/index.ts";
 import { readInputFile, SCENARIO_BYTES_MAX } from "../../scenario/input-files.ts";
 import { parseYaml } from "../../scenario/load/yaml.ts";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
-import { scenario } from "../../scenario/schema/scenario.ts";
+import { scenarioSchemaType } from "../../scenario/schema/scenario.ts";
 
-const SCENARIO_KEYS = Object.keys(scenario.settings ?? {});
+const SCENARIO_KEYS = Object.keys(scenarioSchemaType.settings ?? {});
 const SCENARIO_KEY_LINE = new RegExp(`^\uFEFF?["']?(${SCENARIO_KEYS.join("|")})["']? *:`, "m");
 
-export interface YamlFileKind {
+export interface YamlFileClassification {
   readonly isScenario: boolean;
   /** The path in the file's `include` key, exactly as written. */
   readonly include?: string;
@@ -21,7 +21,7 @@ export interface YamlFileKind {
  * Classifies `file` without validating it. An unreadable file counts as a scenario, so that loading it later
  * reports the error.
  */
-export function kindOfYamlFile(file: string): YamlFileKind {
+export function classifyYamlFile(file: string): YamlFileClassification {
   const text = unlessInvalid(() => readInputFile(file, SCENARIO_BYTES_MAX).toString());
   if (text === undefined) return { isScenario: true };
   // Kubernetes objects are ruled out before parsing. They could pass for a broken scenario, because a

@@ -10,7 +10,7 @@ import { UsageError } from "../../usage-error.ts";
  */
 const LOCATION = /^GIT_(DIR|WORK_TREE|COMMON_DIR|INDEX_FILE|PREFIX)$/;
 
-export class Repository {
+export class GitRepository {
   readonly root: string;
   readonly #env: NodeJS.ProcessEnv;
 
@@ -25,18 +25,18 @@ export class Repository {
    * Returns the repository that contains `folder`. If that is a submodule of the repository of the current
    * working directory, it returns the outer repository, because the user's revision refers to that one.
    */
-  static around(folder: string): Repository | undefined {
+  static around(folder: string): GitRepository | undefined {
     const rootOf = (path: string, inherits = false): string | undefined =>
-      new Repository(path, inherits).text("rev-parse", "--show-toplevel");
+      new GitRepository(path, inherits).text("rev-parse", "--show-toplevel");
     const [own, working] = [rootOf(folder), rootOf(".")];
     for (
       let root = own;
       root;
-      root = new Repository(root).text("rev-parse", "--show-superproject-working-tree")
+      root = new GitRepository(root).text("rev-parse", "--show-superproject-working-tree")
     )
-      if (root === working) return new Repository(root);
+      if (root === working) return new GitRepository(root);
     const root = own ?? rootOf(folder, true);
-    return root === undefined ? undefined : new Repository(root, own === undefined);
+    return root === undefined ? undefined : new GitRepository(root, own === undefined);
   }
 
   /** Returns the output of a git command, or undefined if it fails. */

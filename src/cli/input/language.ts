@@ -9,7 +9,7 @@ import { readScenario } from "../../scenario/load/load.ts";
  * Returns the functions with which the converter of 0.1.0 scenarios parses and compiles scenario text. They
  * treat the text as if it were stored in `file`.
  */
-export function converterFunctionsFor(file: string): ConversionTools {
+export function legacyConversionToolsFor(file: string): ConversionTools {
   const ownName = scenarioNameOf(file);
   return {
     ownName,

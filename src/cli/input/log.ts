@@ -11,17 +11,17 @@ interface LogFile {
 }
 
 /**
- * Decodes the file or folder `path` and returns the result of `read` on its text. Rethrows a LogError as a
- * UsageError that gives the file, line and column of each problem.
+ * Decodes the file or folder `path` and returns the result of `read` on its text. Rethrows a OutageLogError
+ * as a UsageError that gives the file, line and column of each problem.
  */
-export async function parseLogFile<T>(path: string, read: (text: string) => T): Promise<T> {
-  const { LogError } = await import("../../scenario/logs/problems.ts");
+export async function parseOutageLogFile<T>(path: string, read: (text: string) => T): Promise<T> {
+  const { OutageLogError } = await import("../../scenario/logs/problems.ts");
   const { readInputFile } = await import("../../scenario/input-files.ts");
   const files = isFolder(path) ? await pagesIn(path) : [{ path, text: decodeText(readInputFile(path)) }];
   try {
     return read(files.map(({ text }) => text).join(""));
   } catch (error) {
-    if (!(error instanceof LogError)) throw error;
+    if (!(error instanceof OutageLogError)) throw error;
     const lines = error.problems.map(
       ({ line, column, message }) => `${lineIn(files, line)}:${column} ${message}`,
     );

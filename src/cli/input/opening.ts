@@ -3,13 +3,17 @@
 import { basename } from "node:path";
 import { fidelityWarning, matchesStoredOutages } from "../../analysis/replay/fidelity.ts";
 import { firstReplicationWithOutage } from "../../analysis/replay/first-with-outage.ts";
-import { replaySource } from "../../analysis/replay/source.ts";
+import { readReplaySource } from "../../analysis/replay/source.ts";
 import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import type { Model } from "../../model/model.ts";
 import type { InitialView } from "../../playground/contents.ts";
 import { SLOWDOWN_LEAD_SECONDS } from "../../report/timeline/time-scale.ts";
-import { overviewOf } from "../../runner/replay/replay.ts";
-import { featuredService, type WorstSamplePath, worstSamplePath } from "../../runner/replay/worst-case.ts";
+import { simulateReplayOverview } from "../../runner/replay/replay.ts";
+import {
+  type WorstSamplePath,
+  worstCaseServiceName,
+  worstSamplePath,
+} from "../../runner/replay/worst-case.ts";
 import { readResult } from "../../runner/stored/read-result.ts";
 import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { compile, scenarioNameOf } from "../../scenario/index.ts";
@@ -37,7 +41,7 @@ export async function readPlayStart(
   path: string,
   options: PlayStartOptions,
 ): Promise<{ model: Model; opening: InitialView; gaps: Warning[] }> {
-  const { scenario, seed, run } = replaySource(path, options.seed);
+  const { scenario, seed, run } = readReplaySource(path, options.seed);
   if (run !== undefined && options.variant !== undefined)
     throw new UsageError(
       `--variant requires a scenario file, but ${path} is a results folder; omit --variant`,
@@ -81,14 +85,14 @@ async function selectFromRun(
   const worst = service === undefined ? undefined : await worstSamplePath(run, service);
   if (service !== undefined && worst === undefined) return { warning: fidelityWarning(run, false) };
   const samplePath = worst ?? { seed: run.seed, replication: replication ?? 0 };
-  const { outages } = worst?.overview ?? overviewOf(run.model, samplePath);
+  const { outages } = worst?.overview ?? simulateReplayOverview(run.model, samplePath);
   return { worst, warning: fidelityWarning(run, await matchesStoredOutages(run, samplePath, outages)) };
 }
 
 async function watchedIn(folder: string): Promise<string | undefined> {
   const manifest = readManifest(folder);
   return manifest.kind === "run"
-    ? featuredService((await readResult(folder, manifest.run)).result)
+    ? worstCaseServiceName((await readResult(folder, manifest.run)).result)
     : undefined;
 }
 

@@ -2,7 +2,7 @@
 
 import { realpathSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import type { WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
+import type { ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import { SCENARIO_BYTES_MAX } from "../../scenario/input-files.ts";
 import { readReferencedText } from "../../scenario/load/files.ts";
 import { type ResolvedScenario, readScenario } from "../../scenario/load/load.ts";
@@ -13,17 +13,17 @@ import {
   requireAllowedPath,
   UnreadableFileError,
 } from "../../scenario/load/read-file.ts";
-import { quoted } from "../../scenario/logs/problems.ts";
+import { quoteForTerminal } from "../../scenario/logs/problems.ts";
 import { decodeText } from "../../text/decode.ts";
 import { UsageError } from "../../usage-error.ts";
-import { Repository } from "./git.ts";
+import { GitRepository } from "./git.ts";
 
 const LINKS_MAX = 40;
 const LINK_MODE = "120000";
 
 /** The files of a repository at one revision. `id` names a Git tree or commit. */
 interface RevisionTree {
-  readonly repository: Repository;
+  readonly repository: GitRepository;
   readonly id: string;
 }
 
@@ -34,11 +34,11 @@ interface RevisionTree {
  */
 export function scenarioAtRevision(
   revision: string,
-  written: WrittenScenario,
+  written: ReloadableScenario,
 ): { readonly old?: ResolvedScenario; readonly isAhead: boolean } {
   const { fileName: file } = written;
   const current = join(realpathSync(dirname(file)), basename(file));
-  const repository = Repository.around(dirname(current));
+  const repository = GitRepository.around(dirname(current));
   if (repository === undefined)
     throw new UsageError(`${file} is not in a Git repository that git can read; compare two files instead`);
   const id = revision.startsWith("-")
@@ -46,7 +46,7 @@ export function scenarioAtRevision(
     : repository.text("rev-parse", "--verify", `${revision}^{tree}`);
   if (id === undefined)
     throw new UsageError(
-      `--against: there is no revision ${quoted(revision)}; in a shallow clone, fetch it first`,
+      `--against: there is no revision ${quoteForTerminal(revision)}; in a shallow clone, fetch it first`,
     );
   const tree = { repository, id };
   const isAhead = Boolean(repository.text("rev-list", "-1", `HEAD..${revision}^{commit}`));
@@ -116,7 +116,7 @@ function entryAt(
     const reached = join(repository.root, ...steps.slice(0, depth));
     if (type === "tree") continue;
     if (type === "commit")
-      return entryAt({ repository: new Repository(reached), id: object }, path, maxBytes);
+      return entryAt({ repository: new GitRepository(reached), id: object }, path, maxBytes);
     if (type !== "blob") break;
     if (Number(size) > maxBytes)
       throw new UnreadableFileError(`the file is too large; the maximum is ${maxBytes / MB} MB`);

@@ -2,7 +2,7 @@ import type { Model } from "../../model/model.ts";
 import { UsageError } from "../../usage-error.ts";
 
 /** Throws a UsageError unless all scenarios with costs use the same currency and cost period. */
-export function checkSameCosts(
+export function checkSameCurrencyAndCostPeriod(
   scenarios: readonly { readonly label: string; readonly model: Pick<Model, "cost"> }[],
 ): void {
   const [first, ...others] = scenarios.flatMap(({ label, model: { cost } }) =>

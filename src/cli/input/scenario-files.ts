@@ -5,11 +5,11 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
-import { storedCommand } from "../../storage/folder/stored-command.ts";
+import { commandOfStoredResult } from "../../storage/folder/stored-command.ts";
 import { withFileErrorContext } from "../../storage/results-error.ts";
-import { ADVISED_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { ADVISED_SCENARIO_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import { printNote } from "../running/print-error.ts";
 
@@ -22,7 +22,7 @@ const SKIP_REASONS = {
   subfolder: "subfolders are not searched",
 };
 
-export interface SkippedEntry {
+export interface SkippedFolderEntry {
   readonly path: string;
   readonly reason: keyof typeof SKIP_REASONS;
 }
@@ -30,7 +30,7 @@ export interface SkippedEntry {
 export interface ScenarioFiles {
   /** The scenario files in the order of the arguments. Those of one folder are sorted by name. */
   readonly files: readonly string[];
-  readonly skipped: readonly SkippedEntry[];
+  readonly skipped: readonly SkippedFolderEntry[];
   readonly hasFolder: boolean;
 }
 
@@ -44,7 +44,7 @@ export async function scenarioFilesIn(paths: readonly string[]): Promise<Scenari
   const hasFolder = paths.some(isFolderOrLink);
   if (!hasFolder) return { files: paths, skipped: [], hasFolder };
   const files: string[] = [];
-  const skipped: SkippedEntry[] = [];
+  const skipped: SkippedFolderEntry[] = [];
   const seen = new Set(paths.map((path) => resolve(path)));
   for (const path of paths) {
     if (!isFolderOrLink(path)) {
@@ -62,11 +62,11 @@ export async function scenarioFilesIn(paths: readonly string[]): Promise<Scenari
   return { files, skipped, hasFolder };
 }
 
-type FolderEntry = Pick<SkippedEntry, "path"> & Partial<SkippedEntry>;
+type FolderEntry = Pick<SkippedFolderEntry, "path"> & Partial<SkippedFolderEntry>;
 
 /** Lists `folder` in sorted order. Entries that are scenarios have no `reason`. */
 async function entriesOf(folder: string): Promise<FolderEntry[]> {
-  const { kindOfYamlFile } = await import("./folder-entry.ts");
+  const { classifyYamlFile } = await import("./folder-entry.ts");
   const names = withFileErrorContext(folder, "read", () => readdirSync(folder)).sort();
   refuseResults(folder, names);
   const included = new Set<string>();
@@ -75,7 +75,7 @@ async function entriesOf(folder: string): Promise<FolderEntry[]> {
     if (name.startsWith(".")) return YAML_FILE.test(name) ? { path, reason: "hidden" } : [];
     if (isFolderOrLink(path)) return { path, reason: "subfolder" };
     if (!YAML_FILE.test(name)) return { path, reason: "not_yaml" };
-    const { isScenario, include } = kindOfYamlFile(path);
+    const { isScenario, include } = classifyYamlFile(path);
     const target = include === undefined ? undefined : identityOf(resolve(dirname(path), include));
     if (target !== undefined && target !== identityOf(path)) included.add(target);
     return isScenario ? { path } : { path, reason: "not_a_scenario" };
@@ -84,11 +84,11 @@ async function entriesOf(folder: string): Promise<FolderEntry[]> {
     // Skip a file that another scenario includes, but only if it includes no file itself. Files whose
     // includes form a cycle are thus loaded, which reports the error.
     const isFragment =
-      included.has(identityOf(entry.path)) && kindOfYamlFile(entry.path).include === undefined;
+      included.has(identityOf(entry.path)) && classifyYamlFile(entry.path).include === undefined;
     return isFragment ? { ...entry, reason: "included" } : entry;
   });
   if (classified.some(({ reason }) => reason === undefined)) return classified;
-  printSkipped(classified as SkippedEntry[]);
+  printSkipped(classified as SkippedFolderEntry[]);
   throw new UsageError(
     `${folder} contains no scenarios; specify a folder with .yaml or .yml scenario files, or create one with quorate init`,
   );
@@ -97,14 +97,14 @@ async function entriesOf(folder: string): Promise<FolderEntry[]> {
 /** Throws a UsageError if `folder`, whose entries are `names`, holds results instead of scenarios. */
 function refuseResults(folder: string, names: readonly string[]): void {
   const scenarios = names.filter((name) => YAML_FILE.test(name));
-  const command = storedCommand(folder);
+  const command = commandOfStoredResult(folder);
   const isResults =
     command === undefined || command === "batch"
       ? scenarios.length === 0 && (command === "batch" || singleRunSubfolders(folder).length > 0)
-      : scenarios.every((name) => name === SCENARIO_FILE || name === ADVISED_FILE);
+      : scenarios.every((name) => name === SCENARIO_FILE || name === ADVISED_SCENARIO_FILE);
   if (isResults)
     throw new UsageError(
-      `${folder} contains results, not scenarios; specify scenario files or their folder, or continue the results with quorate resume ${shellWord(folder)}`,
+      `${folder} contains results, not scenarios; specify scenario files or their folder, or continue the results with quorate resume ${quoteForShell(folder)}`,
     );
 }
 
@@ -114,8 +114,8 @@ function refuseResults(folder: string, names: readonly string[]): void {
  */
 const OTHERS_MAX = 10;
 
-function printSkipped(skipped: readonly SkippedEntry[]): void {
-  for (const [reason, entries] of grouped(skipped, (entry) => entry.reason)) {
+function printSkipped(skipped: readonly SkippedFolderEntry[]): void {
+  for (const [reason, entries] of groupByKey(skipped, (entry) => entry.reason)) {
     const shown = reason === "not_yaml" || reason === "subfolder" ? entries.slice(0, OTHERS_MAX) : entries;
     const more = shown.length < entries.length ? ` and ${entries.length - shown.length} more` : "";
     printNote(`Skipped (${SKIP_REASONS[reason]}): ${shown.map(({ path }) => path).join(", ")}${more}`);

@@ -8,8 +8,8 @@ import type { Model } from "../../model/model.ts";
 import type { RunScenario } from "../../runner/stored/scenario.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
 import { textOfFile } from "../../storage/folder/entries.ts";
-import { variantFolder } from "../../storage/folder/variant-folder.ts";
-import { RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
+import { variantFolderName } from "../../storage/folder/variant-folder.ts";
+import { RUN_MANIFEST_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
 import { refuseMultiValueSettings } from "../options/scenario.ts";
 
@@ -41,14 +41,14 @@ export async function readScenarios(
   choice: VariantSelection,
   set?: readonly string[],
 ): Promise<CompiledInputScenario[]> {
-  const { parseVariants, problemsText, ScenarioError } = await import("../../scenario/index.ts");
-  const { scenarioText } = await import("../../scenario/input-files.ts");
+  const { parseVariants, formatScenarioProblems, ScenarioError } = await import("../../scenario/index.ts");
+  const { readScenarioText } = await import("../../scenario/input-files.ts");
   const { parseVariant } = await import("../../scenario/load/single-variant.ts");
   const read: CompiledInputScenario[] = [];
   const errors: InstanceType<typeof ScenarioError>[] = [];
   for (const file of files) {
     try {
-      const text = scenarioText(file);
+      const text = readScenarioText(file);
       const changes = { ...nameInRun(file), ...overrides };
       const selected =
         choice === "all"
@@ -64,8 +64,8 @@ export async function readScenarios(
   const problems = errors.flatMap((error) => error.problems);
   await refuseMultiValueSettings(set, problems);
   // Remove duplicate problems, because several files can include the same invalid file.
-  const distinct = new Map(problems.map((problem) => [problemsText([problem]), problem]));
-  throw new UsageError(problemsText([...distinct.values()]));
+  const distinct = new Map(problems.map((problem) => [formatScenarioProblems([problem]), problem]));
+  throw new UsageError(formatScenarioProblems([...distinct.values()]));
 }
 
 /**
@@ -88,13 +88,13 @@ export async function compileForRun(
 /** Throws a UsageError if two scenarios have the same name, or names that map to the same results folder. */
 export function checkUniqueScenarioNames(scenarios: readonly CompiledInputScenario[]): void {
   for (const [i, { model, label }] of scenarios.entries()) {
-    const isSame = (name: string) => variantFolder(name) === variantFolder(model.name);
+    const isSame = (name: string) => variantFolderName(name) === variantFolderName(model.name);
     const other = scenarios.slice(0, i).find((before) => isSame(before.model.name));
     if (other === undefined) continue;
     throw new UsageError(
       other.model.name === model.name
         ? `${other.label} and ${label} are both named ${JSON.stringify(model.name)}; rename one of them`
-        : `${other.label} and ${label} would both be written to the folder ${variantFolder(model.name)}; rename one of them`,
+        : `${other.label} and ${label} would both be written to the folder ${variantFolderName(model.name)}; rename one of them`,
     );
   }
 }
@@ -106,7 +106,7 @@ export function checkUniqueScenarioNames(scenarios: readonly CompiledInputScenar
 function nameInRun(file: string): { readonly name?: string } {
   if (basename(file) !== SCENARIO_FILE) return {};
   try {
-    const { name } = JSON.parse(textOfFile(join(dirname(file), RUN_FILE))).scenario;
+    const { name } = JSON.parse(textOfFile(join(dirname(file), RUN_MANIFEST_FILE))).scenario;
     return typeof name === "string" ? { name } : {};
   } catch {
     return {};

@@ -1,26 +1,37 @@
 /** The options for reading an outage log, which `fit`, `backtest` and `calibrate` share. */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Period, RowCondition } from "../../scenario/logs/log.ts";
-import type { LogTableOptions } from "../../scenario/logs/table.ts";
-import { DATE_ORDERS, impliedDateOrder, type LogTime, parseTime } from "../../scenario/logs/times.ts";
-import { UTC, ZONE_EXAMPLES, type Zone, zoneCalled, zonedTimeToEpoch } from "../../scenario/logs/zones.ts";
+import type { OutageLogTableOptions } from "../../scenario/logs/table.ts";
+import {
+  DATE_ORDERS,
+  impliedDateOrder,
+  type OutageLogTimestamp,
+  parseLoggedTimestamp,
+} from "../../scenario/logs/times.ts";
+import {
+  TIME_ZONE_EXAMPLES,
+  type TimeZone,
+  timeZoneNamed,
+  UTC,
+  zonedTimeToEpoch,
+} from "../../scenario/logs/zones.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseDuration, parseUnitOfTime } from "./values.ts";
 
-export interface LogArguments
+export interface OutageLogArguments
   extends Pick<
-    LogTableOptions,
+    OutageLogTableOptions,
     "start" | "end" | "duration" | "unit" | "part" | "zone" | "dates" | "step" | "where" | "missingEnd"
   > {
-  readonly from?: LogTime;
-  readonly until?: LogTime;
+  readonly from?: OutageLogTimestamp;
+  readonly until?: OutageLogTimestamp;
 }
 
 /**
  * Adds the log options to `command`. `fromHelp` is the help text of `--from`, whose meaning varies by
  * command, and `missingEnd` is the default of `--missing-end`.
  */
-export function addLogOptions(command: Command, fromHelp: string, missingEnd = "ongoing"): Command {
+export function addOutageLogOptions(command: Command, fromHelp: string, missingEnd = "ongoing"): Command {
   return command
     .option("--from <time>", fromHelp, parseMoment)
     .option("--until <time>", "end of the observation period (default: last time in the log)", parseMoment)
@@ -59,14 +70,14 @@ export function addLogOptions(command: Command, fromHelp: string, missingEnd = "
  * The options that say which components and services an outage log covers, how it names them, and the
  * shortest outage that counts.
  */
-export interface LogCoverageArguments {
+export interface OutageLogCoverageArguments {
   readonly of?: readonly string[];
   readonly name?: Readonly<Record<string, string>>;
   readonly shortest: number;
 }
 
 /** Adds the options that relate a log to a scenario. */
-export function addCoverageOptions(command: Command, ofHelp: string): Command {
+export function addOutageLogCoverageOptions(command: Command, ofHelp: string): Command {
   return command
     .option("--of <names>", ofHelp, parseNames)
     .option("--name <theirs=ours>", "map a name in the log to a name in the scenario (repeatable)", addName)
@@ -77,7 +88,7 @@ export function addCoverageOptions(command: Command, ofHelp: string): Command {
     );
 }
 
-export function logOptionsOf(options: LogArguments): LogTableOptions {
+export function outageLogOptionsOf(options: OutageLogArguments): OutageLogTableOptions {
   const { start, end, duration, unit, part, zone, dates, step, where, missingEnd } = options;
   return {
     namedBy: "command",
@@ -91,30 +102,30 @@ export function logOptionsOf(options: LogArguments): LogTableOptions {
     step,
     where,
     missingEnd,
-    period: periodOf(options),
+    period: outageLogPeriodOf(options),
   };
 }
 
 /** Returns the times of `--from` and `--until`, where they were given, in seconds since the Unix epoch. */
-export function periodOf({ zone = UTC, ...bounds }: LogArguments): Partial<Period> {
+export function outageLogPeriodOf({ zone = UTC, ...bounds }: OutageLogArguments): Partial<Period> {
   const [from, until] = [bounds.from, bounds.until].map((time) => time && zonedTimeToEpoch(time, zone));
   if (from !== undefined && until !== undefined && until <= from)
     throw new UsageError("--until must be later than --from");
   return { from, until };
 }
 
-function parseMoment(text: string): LogTime {
+function parseMoment(text: string): OutageLogTimestamp {
   const order = impliedDateOrder(text) ?? "us";
   // Reject a bare year such as 2026, which would be read as a Unix timestamp.
-  const time = order === "either" || /^\d{4}$/.test(text) ? undefined : parseTime(text, order);
+  const time = order === "either" || /^\d{4}$/.test(text) ? undefined : parseLoggedTimestamp(text, order);
   if (time === undefined)
     throw new InvalidArgumentError("Use a date or time such as 2026-03-01 or 2026-03-01T12:00Z.");
   return time;
 }
 
-function parseZone(text: string): Zone {
-  const zone = zoneCalled(text);
-  if (zone === undefined) throw new InvalidArgumentError(`Use a time zone such as ${ZONE_EXAMPLES}.`);
+function parseZone(text: string): TimeZone {
+  const zone = timeZoneNamed(text);
+  if (zone === undefined) throw new InvalidArgumentError(`Use a time zone such as ${TIME_ZONE_EXAMPLES}.`);
   return zone;
 }
 

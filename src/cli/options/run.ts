@@ -1,13 +1,13 @@
 /** The options shared by the commands that simulate replications. */
 
 import { type Command, Option } from "commander";
-import { withLegacyDefaults } from "../../compat/cli/index.ts";
+import { withLegacyRunDefaults } from "../../compat/cli/index.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import type { Shard } from "../../runner/checkpoints/job.ts";
 import type { SamplingMethod } from "../../runner/method.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
-import { defaultWorkers } from "../../runner/pool/default-workers.ts";
+import { defaultWorkerCount } from "../../runner/pool/default-workers.ts";
 import {
   DEFAULT_PRECISION_GOAL,
   DEFAULT_REPLICATION_COUNT,
@@ -20,9 +20,9 @@ import {
   parseDurationText,
   parsePercentage,
   parseReplications,
+  parseResultTableNames,
   parseSeed,
   parseShard,
-  parseTables,
   parseWorkers,
 } from "./values.ts";
 
@@ -45,7 +45,7 @@ function methodOption(note = ""): Option {
 }
 
 /** The option `--method`, with importance sampling as its default. */
-export const METHOD_OPTION = methodOption().default("forced");
+export const SAMPLING_METHOD_OPTION = methodOption().default("forced");
 
 /**
  * The options that may change when a run is resumed: its size, the number of workers and the output format.
@@ -90,7 +90,7 @@ export function withRunOptions(command: Command, outHelp: string): Command {
     .option(
       "--tables <names>",
       "write optional tables: migrations (also keeps routine incidents that had no impact)",
-      parseTables,
+      parseResultTableNames,
     )
     .addOption(
       new Option(
@@ -196,7 +196,7 @@ export function checkRunOptions(options: RunSizeArguments, groups: readonly (rea
   if (replications !== undefined && precision !== undefined) {
     throw new UsageError("--replications and --precision are mutually exclusive; specify only one of them");
   }
-  const effectiveOptions = [options, ...groups.map((models) => withLegacyDefaults(options, models))];
+  const effectiveOptions = [options, ...groups.map((models) => withLegacyRunDefaults(options, models))];
   if (maxReplications !== undefined && effectiveOptions.every((each) => each.precision === undefined)) {
     throw new UsageError(
       "--max-replications requires --precision; for a fixed number of replications, use --replications",
@@ -209,13 +209,13 @@ export function runOptionsOf(
   given: RunArguments,
   models: readonly Model[],
 ): Omit<RunnerOptions, "folder" | "signal" | "onProgress"> {
-  const options = withLegacyDefaults(given, models);
+  const options = withLegacyRunDefaults(given, models);
   return {
     seed: options.seed,
     replications: precisionGoalOf(options) ?? options.replications,
     method: options.method,
     confidence: options.confidence,
-    workers: options.workers ?? defaultWorkers(),
+    workers: options.workers ?? defaultWorkerCount(),
     migrations: options.tables?.includes("migrations") ?? false,
     version: version(),
     resumes: options.resumes,
@@ -236,7 +236,7 @@ export function precisionGoalOf({
 }
 
 /** Returns the scenario keys that the command-line options override. */
-export function overridesOf({ horizon }: Pick<RunArguments, "horizon">): Record<string, unknown> {
+export function scenarioOverridesOf({ horizon }: Pick<RunArguments, "horizon">): Record<string, unknown> {
   return horizon === undefined ? {} : { horizon };
 }
 

@@ -3,21 +3,21 @@
 import { statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { allowFolders } from "../../scenario/load/read-file.ts";
+import { setReadableFolders } from "../../scenario/load/read-file.ts";
 import { printNote } from "../running/print-error.ts";
 
 const READERS =
   "run compare advise size sweep validate explain contingency replay play backtest calibrate fit".split(" ");
 
 /** Adds `--allow-folder` to the commands that read scenarios. */
-export function addAllowFolder(program: Command): void {
+export function addAllowFolderOption(program: Command): void {
   for (const command of program.commands.filter((each) => READERS.includes(each.name())))
     command.option(
       "--allow-folder <dir>",
       "let scenarios include files from this folder (repeatable)",
       addFolder,
     );
-  program.hook("preAction", (_, command) => allowFolders(command.opts().allowFolder ?? []));
+  program.hook("preAction", (_, command) => setReadableFolders(command.opts().allowFolder ?? []));
 }
 
 function addFolder(folder: string, folders: readonly string[] = []): string[] {
@@ -30,7 +30,7 @@ function addFolder(folder: string, folders: readonly string[] = []): string[] {
 }
 
 /** Returns the repeatable option `--set`, which overrides values of a scenario. */
-export function createSetOption(): Option {
+export function createScenarioOverrideOption(): Option {
   return new Option(
     "--set <path=value>",
     "override a value of the scenario, in YAML; null removes it (repeatable)",
@@ -45,7 +45,7 @@ export async function parseSetOverrides({
 }): Promise<Record<string, unknown>> {
   return set === undefined
     ? {}
-    : (await import("../../analysis/sweep/parse-parameters.ts")).parseSettings(set);
+    : (await import("../../analysis/sweep/parse-parameters.ts")).parseSingleDesignOverrides(set);
 }
 
 /**
@@ -57,8 +57,8 @@ export async function refuseMultiValueSettings(
   problems: readonly { readonly path: string }[],
 ): Promise<void> {
   if (set === undefined) return;
-  const { refuseSeveralValues } = await import("../../analysis/sweep/parse-parameters.ts");
-  refuseSeveralValues(
+  const { refuseMultiValueSetArgument } = await import("../../analysis/sweep/parse-parameters.ts");
+  refuseMultiValueSetArgument(
     set,
     problems.map(({ path }) => path),
   );
@@ -71,7 +71,7 @@ export async function refuseMultiValueSettings(
 export async function warnOfMisspelledSettings(resolved: ResolvedScenario): Promise<void> {
   if (Object.keys(resolved.overrides).length === 0) return;
   const { suspectOverrides } = await import("../../warnings/override-paths.ts");
-  const { settingEffectText } = await import("../../warnings/setting-effects.ts");
+  const { suspectSettingEffectText } = await import("../../warnings/setting-effects.ts");
   for (const override of suspectOverrides(resolved))
-    printNote(`Warning: --set ${override.path} ${settingEffectText(override)}`);
+    printNote(`Warning: --set ${override.path} ${suspectSettingEffectText(override)}`);
 }

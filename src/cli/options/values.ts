@@ -5,7 +5,7 @@
 import { InvalidArgumentError } from "commander";
 import type { Shard } from "../../runner/checkpoints/job.ts";
 import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 
 const REPLICATIONS_MAX = 999_999_999;
 const WORKERS_MAX = 1024;
@@ -67,7 +67,7 @@ export function parseBacktestReplications(text: string): number {
 
 /** Validates a unit of time, such as `h`, and returns it as text. */
 export function parseUnitOfTime(text: string): string {
-  const parsed = parseUnit(`1${text}`, "duration");
+  const parsed = parseNumberWithUnit(`1${text}`, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError("It must be one of us, ms, s, min, h, d, w, y.");
   return text;
 }
@@ -88,7 +88,7 @@ export function parseFailureSetSize(text: string): number {
 
 /** Parses a percentage strictly between 0 and 100, and returns it as a fraction. */
 export function parsePercentage(text: string): number {
-  const parsed = parseUnit(text, "percentage");
+  const parsed = parseNumberWithUnit(text, "percentage");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
   if (!(parsed.value > 0 && parsed.value < 1)) {
     throw new InvalidArgumentError("It must be more than 0% and less than 100%.");
@@ -98,14 +98,14 @@ export function parsePercentage(text: string): number {
 
 /** Parses a positive duration and returns it in seconds. */
 export function parseDuration(text: string): number {
-  const parsed = parseUnit(text, "duration");
+  const parsed = parseNumberWithUnit(text, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
   if (!(parsed.value > 0)) throw new InvalidArgumentError("It must be longer than 0.");
   return parsed.value;
 }
 
 /** Parses a duration that may be 0, and returns it in seconds. */
-export function parseTolerance(text: string): number {
+export function parseNonNegativeDuration(text: string): number {
   return /^0+s?$/.test(text) ? 0 : parseDuration(text);
 }
 
@@ -116,7 +116,7 @@ export function parseRollStepSize(text: string): number {
 
 /** Validates a positive duration and returns it as text, for use as an override of a scenario key. */
 export function parseDurationText(text: string): string {
-  const parsed = parseUnit(text, "duration");
+  const parsed = parseNumberWithUnit(text, "duration");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
   if (!(parsed.value > 0)) throw new InvalidArgumentError("It must be longer than 0.");
   return text;
@@ -137,7 +137,7 @@ export function parseSeed(text: string): string {
 const OPTIONAL_TABLES = ["migrations"];
 
 /** Parses the comma-separated names of optional result tables for `--tables`. */
-export function parseTables(text: string): string[] {
+export function parseResultTableNames(text: string): string[] {
   const names = text.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !OPTIONAL_TABLES.includes(name));
   if (unknown !== undefined) {
@@ -160,7 +160,7 @@ export function parseSimulatedTime(text: string): number {
     const [day, hours, minutes, seconds] = written.slice(1).map((part) => Number(part ?? 0));
     if (hours < 24 && minutes < 60 && seconds < 60) return ((day * 24 + hours) * 60 + minutes) * 60 + seconds;
   }
-  const parsed = parseUnit(text, "duration");
+  const parsed = parseNumberWithUnit(text, "duration");
   // Require a digit, because "day" alone parses as a duration but is not a point in time.
   if ("problem" in parsed || !(parsed.value >= 0) || !/\d/.test(text)) {
     throw new InvalidArgumentError(
@@ -176,7 +176,7 @@ export function parseCores(text: string): number {
 
 /** Checks a size such as 512GiB, and returns it as written. */
 export function parseSizeText(text: string): string {
-  const parsed = parseUnit(text, "size");
+  const parsed = parseNumberWithUnit(text, "size");
   if ("problem" in parsed) throw new InvalidArgumentError(sentence(parsed.problem));
   if (!(parsed.value >= 1e9 && parsed.value <= 1e16))
     throw new InvalidArgumentError("It must be from 1GB to 10000TB.");
@@ -184,8 +184,8 @@ export function parseSizeText(text: string): string {
 }
 
 /** Parses a percentage from 0 to `most` percent, and returns it as a fraction. */
-export function parseShareUpTo(text: string, most: number): number {
-  const parsed = parseUnit(text, "percentage");
+export function parsePercentageUpTo(text: string, most: number): number {
+  const parsed = parseNumberWithUnit(text, "percentage");
   if ("problem" in parsed || !(parsed.value >= 0 && parsed.value <= most / 100))
     throw new InvalidArgumentError(`It must be a percentage from 0% to ${most}%.`);
   return parsed.value;

@@ -7,16 +7,16 @@ import { ADVICE_MANIFEST, type Advice } from "../../analysis/advise/advice.ts";
 import { jsonText } from "../../report/json/text.ts";
 import { readSearchManifest } from "../../report/read/search.ts";
 import { adviceOutput } from "../../report/views/advise/output.ts";
-import { allChanges } from "../../report/views/advise/phrases.ts";
+import { allAdvisedChanges } from "../../report/views/advise/phrases.ts";
 import type { StoredRequest } from "../../runner/checkpoints/request.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
-import { NAMES_FILE, type RealNames, readRealNames } from "../../scenario/real-names.ts";
+import { REAL_NAMES_FILE, type RealObjectsByCluster, readRealNames } from "../../scenario/real-names.ts";
 import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
-import { RUN_FILE, SCENARIO_FILE, SCENARIO_PATHS_FILE } from "../../storage/run-folder.ts";
+import { RUN_MANIFEST_FILE, SCENARIO_FILE, SCENARIO_PATHS_FILE } from "../../storage/run-folder.ts";
 import { adviseAndReport } from "../advise.ts";
 import type { RunArguments } from "../options/run.ts";
 import { printNote } from "../running/print-error.ts";
-import { render } from "../running/render.ts";
+import { renderForStdout } from "../running/render.ts";
 
 export async function resumeAdvice(
   folder: string,
@@ -29,7 +29,7 @@ export async function resumeAdvice(
   const stored = areLost ? adviceWithNames(folder) : undefined;
   if (areLost)
     printNote(
-      `${folder} lacks the real names of its estate. To use them, run quorate resume in the folder of the original scenario and its ${NAMES_FILE}.`,
+      `${folder} lacks the real names of its estate. To use them, run quorate resume in the folder of the original scenario and its ${REAL_NAMES_FILE}.`,
     );
   if (stored === undefined) return adviseAndReport(resolved, () => folder, options, names);
   if (stored.interrupted) {
@@ -39,7 +39,9 @@ export async function resumeAdvice(
   }
   printNote("The stored advice is complete, and is kept instead of being recomputed.");
   process.stdout.write(
-    options.json ? jsonText({ ...stored, folder }) : render(adviceOutput(stored, folder, options), options),
+    options.json
+      ? jsonText({ ...stored, folder })
+      : renderForStdout(adviceOutput(stored, folder, options), options),
   );
 }
 
@@ -47,7 +49,7 @@ export async function resumeAdvice(
  * Searches for the estate's real names in the folders where the original scenario is likely to be. A names
  * file is accepted only if it has the hash of this estate.
  */
-function namesNear(folder: string, resolved: ResolvedScenario): RealNames | undefined {
+function namesNear(folder: string, resolved: ResolvedScenario): RealObjectsByCluster | undefined {
   const source = join(folder, SCENARIO_PATHS_FILE);
   const scenarios = [
     ...[folder, ".", join(folder, ".."), join(folder, "../..")].map((each) => join(each, SCENARIO_FILE)),
@@ -60,7 +62,7 @@ function namesNear(folder: string, resolved: ResolvedScenario): RealNames | unde
   return {};
 }
 
-function isEmpty(names: RealNames): boolean {
+function isEmpty(names: RealObjectsByCluster): boolean {
   return Object.keys(names).length === 0;
 }
 
@@ -69,7 +71,7 @@ function isEmpty(names: RealNames): boolean {
  * undefined.
  */
 function adviceWithNames(folder: string): Advice | undefined {
-  if (!entryExists(join(folder, RUN_FILE))) return undefined;
+  if (!entryExists(join(folder, RUN_MANIFEST_FILE))) return undefined;
   const advice = readSearchManifest(folder, ADVICE_MANIFEST);
-  return allChanges(advice).some(({ setting }) => setting.source !== null) ? advice : undefined;
+  return allAdvisedChanges(advice).some(({ setting }) => setting.source !== null) ? advice : undefined;
 }

@@ -1,9 +1,9 @@
 /** Restores the inputs of a command from its stored request. */
 import { join } from "node:path";
-import type { GateRequest, StoredRequest } from "../../runner/checkpoints/request.ts";
+import type { RegressionGateRequest, StoredRequest } from "../../runner/checkpoints/request.ts";
 import { parseScenario, type ResolvedScenario } from "../../scenario/index.ts";
 import { SCENARIO_FILE } from "../../storage/run-folder.ts";
-import { GATE_TOLERANCE } from "../gate.ts";
+import { DEFAULT_GATE_DOWNTIME_TOLERANCE } from "../gate.ts";
 import { type CompiledInputScenario, compileForRun, withMetricsOnly } from "../input/scenarios.ts";
 import { type ResumableArguments, type RunArguments, specifiesRunSize } from "../options/run.ts";
 import { printNote } from "../running/print-error.ts";
@@ -20,7 +20,7 @@ export interface RestoredCommand {
    * long as its designs are valid.
    */
   readonly compiled: () => Promise<CompiledInputScenario[]>;
-  readonly gate: GateRequest | undefined;
+  readonly gate: RegressionGateRequest | undefined;
 }
 
 /**
@@ -67,10 +67,10 @@ export function restoreCommand(
 function unmarkedGate({
   quorate,
   scenarios: [before, after, third],
-}: StoredRequest): GateRequest | undefined {
+}: StoredRequest): RegressionGateRequest | undefined {
   const { file = SCENARIO_FILE, variant } = before;
   if (quorate !== "0.4.0" || before.name !== "before" || after?.name !== "after" || third) return undefined;
   if (after.file !== file || after.variant !== variant) return undefined;
   printNote("quorate 0.4.0 did not store the options of this gate, so the default tolerance applies.");
-  return { file, against: "its earlier version", tolerate_s: GATE_TOLERANCE };
+  return { file, against: "its earlier version", tolerate_s: DEFAULT_GATE_DOWNTIME_TOLERANCE };
 }

@@ -4,12 +4,12 @@
  */
 import { realpathSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { mayReplaceResults, sourceFileText } from "../../compat/cli/index.ts";
+import { mayReplaceResults, resultsOriginMarkerText } from "../../compat/cli/index.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
 import { defaultResultsFolder } from "../../storage/file-name.ts";
 import { isFolder, makeFolders, textOfFile } from "../../storage/folder/entries.ts";
-import { storedCommand } from "../../storage/folder/stored-command.ts";
+import { commandOfStoredResult } from "../../storage/folder/stored-command.ts";
 import { systemErrorCode, withFileErrorContext } from "../../storage/results-error.ts";
 import { SCENARIO_PATHS_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
@@ -24,12 +24,12 @@ export function claimDefaultFolder(
   files: readonly string[],
   variant?: string,
   models: readonly Model[] = [],
-  isUsable: (folder: string) => boolean = (folder) => storedCommand(folder) !== "batch",
+  isUsable: (folder: string) => boolean = (folder) => commandOfStoredResult(folder) !== "batch",
 ): string {
   // Input from a pipe, such as /dev/stdin, has no real path.
   const paths = files.map((file) => (file.startsWith("/dev/") ? file : relative(".", realpathSync(file))));
   const source = `${[...paths, ...(variant === undefined ? [] : [`--variant ${variant}`])].join("\n")}\n`;
-  const text = sourceFileText(source, models);
+  const text = resultsOriginMarkerText(source, models);
   for (let number = 1; ; number++) {
     const folder = `${defaultResultsFolder(name)}${number === 1 ? "" : `.${number}`}`;
     const mark = join(folder, SCENARIO_PATHS_FILE);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { CLEAR_BELOW, CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 
 /** The exit code for each signal, which by shell convention is 128 plus the signal's number. */
 const EXIT_CODES = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 };
@@ -21,7 +21,7 @@ const DUPLICATE_SIGNAL_MS = 500;
  * The interruption state of a command. `signal` is aborted by Ctrl-C, another termination signal or the time
  * limit.
  */
-export interface Interrupt {
+export interface InterruptState {
   readonly signal: AbortSignal;
   /** Cancels the time limit. Call it once the result is complete. */
   readonly finish: () => void;
@@ -36,7 +36,7 @@ export interface Interrupt {
 export function installInterruptHandlers(
   { timeLimit }: { readonly timeLimit?: number } = {},
   notify: (notice: string) => void = printStopping,
-): Interrupt {
+): InterruptState {
   const controller = new AbortController();
   let exitCode: number | undefined;
   let mayForceQuit = false;
@@ -76,16 +76,16 @@ export function installInterruptHandlers(
  * which leaves no new result.
  */
 export function shouldPrintResult(
-  { signal }: Interrupt,
+  { signal }: InterruptState,
   { resumes }: { readonly resumes?: boolean },
 ): boolean {
   return !(signal.aborted && resumes);
 }
 
 /** Prints the command for resuming, if the run was interrupted and left unfinished work in `folder`. */
-export function printResumeHint({ signal }: Interrupt, folder: string): void {
+export function printResumeHint({ signal }: InterruptState, folder: string): void {
   if (signal.aborted && entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
-    process.stderr.write(`To resume: quorate resume ${shellWord(folder)}\n`);
+    process.stderr.write(`To resume: quorate resume ${quoteForShell(folder)}\n`);
 }
 
 /** Prints the notice that the command is stopping, in place of the progress line if there is one. */

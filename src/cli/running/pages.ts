@@ -1,10 +1,10 @@
 /** Writes the HTML reports of finished results. */
 import { join } from "node:path";
-import { quiet, text } from "../../report/document/document.ts";
-import { renderBlocks } from "../../report/document/terminal.ts";
-import { appearanceOf } from "../../report/terminal/appearance.ts";
+import { quietLine, text } from "../../report/document/document.ts";
+import { renderBlocksForTerminal } from "../../report/document/terminal.ts";
+import { terminalAppearanceOf } from "../../report/terminal/appearance.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
-import { REPORT_FILE, RUN_FILE } from "../../storage/run-folder.ts";
+import { REPORT_FILE, RUN_MANIFEST_FILE } from "../../storage/run-folder.ts";
 
 /**
  * Writes the HTML report of each results folder and, unless `isQuiet`, prints the report's path. Errors
@@ -15,13 +15,18 @@ export async function writeHtmlReports(folders: readonly string[], isQuiet: bool
   for (const folder of folders) {
     const { file } = await writeReport(folder);
     if (!isQuiet)
-      process.stdout.write(renderBlocks(text(quiet(`HTML report: ${file}`)), appearanceOf(process.stdout)));
+      process.stdout.write(
+        renderBlocksForTerminal(
+          text(quietLine(`HTML report: ${file}`)),
+          terminalAppearanceOf(process.stdout),
+        ),
+      );
   }
 }
 
 /** Silently writes the HTML report of each folder that has a result but no report. */
 export function writeMissingHtmlReports(folders: readonly string[]): Promise<void> {
   const lacksReport = (folder: string): boolean =>
-    entryExists(join(folder, RUN_FILE)) && !entryExists(join(folder, REPORT_FILE));
+    entryExists(join(folder, RUN_MANIFEST_FILE)) && !entryExists(join(folder, REPORT_FILE));
   return writeHtmlReports(folders.filter(lacksReport), true);
 }

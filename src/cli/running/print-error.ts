@@ -1,5 +1,5 @@
 import { escapeUnsafeCharacters, utf8ByteLength } from "../../text/visible.ts";
-import { wrap } from "../../text/wrap.ts";
+import { wrapText } from "../../text/wrap.ts";
 
 /**
  * The maximum size of an error message in bytes, however much of an input file it quotes. With the line
@@ -22,14 +22,14 @@ export function printError({ message }: Pick<Error, "message">): void {
   const lines = truncateMiddle(escapeUnsafeCharacters(message))
     .split("\n")
     .map((line) =>
-      line.length <= width || line.startsWith(" ") ? line : wrap(line, width - 2).join("\n  "),
+      line.length <= width || line.startsWith(" ") ? line : wrapText(line, width - 2).join("\n  "),
     );
   process.stderr.write(`${lines.join("\n")}\n`);
 }
 
 /** Prints a note on stderr, wrapped between words to 80 columns. */
 export function printNote(note: string): void {
-  process.stderr.write(`${wrap(escapeUnsafeCharacters(note), 78).join("\n  ")}\n`);
+  process.stderr.write(`${wrapText(escapeUnsafeCharacters(note), 78).join("\n  ")}\n`);
 }
 
 /**

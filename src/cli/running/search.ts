@@ -3,13 +3,13 @@
 import type { SearchMetadata, SearchRequest } from "../../analysis/designs/store.ts";
 import type { Document } from "../../report/document/document.ts";
 import { jsonText } from "../../report/json/text.ts";
-import { defaultWorkers } from "../../runner/pool/default-workers.ts";
+import { defaultWorkerCount } from "../../runner/pool/default-workers.ts";
 import { version } from "../../version.ts";
 import type { SearchArguments } from "../options/search.ts";
 import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./interrupt.ts";
 import { writeHtmlReports } from "./pages.ts";
 import { withProgress } from "./progress.ts";
-import { render } from "./render.ts";
+import { renderForStdout } from "./render.ts";
 
 /**
  * Runs the `search` of `advise` or `size`, and prints its result. `view` builds the output, and receives the
@@ -21,7 +21,7 @@ export async function searchAndReport<T extends SearchMetadata>(
   search: (request: SearchRequest) => Promise<T>,
   view: (result: T, written: string | undefined) => Document,
 ): Promise<void> {
-  const { seed, confidence, workers = defaultWorkers() } = options;
+  const { seed, confidence, workers = defaultWorkerCount() } = options;
   const interrupt = installInterruptHandlers(options);
   const result = await withProgress(options.quiet, (show) =>
     search({
@@ -40,7 +40,7 @@ export async function searchAndReport<T extends SearchMetadata>(
     process.stdout.write(
       options.json
         ? jsonText({ ...result, folder: written ?? null })
-        : render(view(result, written), options),
+        : renderForStdout(view(result, written), options),
     );
     if (options.report && written !== undefined)
       await writeHtmlReports([folder], options.json ?? options.markdown ?? false);

@@ -4,7 +4,7 @@
 
 import type { Shard } from "../../runner/checkpoints/job.ts";
 import type { RunnerOptions } from "../../runner/options.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { CompiledInputScenario } from "../input/scenarios.ts";
 import { type RunArguments, runOptionsOf } from "../options/run.ts";
@@ -31,7 +31,7 @@ export async function executeShard(
   const isComplete = await withProgress(quiet, (show) => work(folder, interrupt.signal, show));
   process.stdout.write(
     isComplete
-      ? `Shard ${number} of ${of} is complete. After the last shard, run: quorate resume ${shellWord(folder)}\n`
+      ? `Shard ${number} of ${of} is complete. After the last shard, run: quorate resume ${quoteForShell(folder)}\n`
       : `Shard ${number} of ${of} was interrupted. Run the same command again to resume it.\n`,
   );
   process.exitCode = isComplete ? 0 : interrupt.exitCode;
@@ -41,7 +41,7 @@ export async function executeShard(
  * Returns the total number of replications to divide among the shards. Throws a UsageError if the run has no
  * fixed number of replications.
  */
-export function shardedReplications({ replications }: Pick<RunnerOptions, "replications">): number {
+export function totalReplicationsToShard({ replications }: Pick<RunnerOptions, "replications">): number {
   if (typeof replications === "number") return replications;
   throw new UsageError(
     "--shard requires --replications; specify the total for all shards. To reach a target precision, run quorate resume --precision afterward",
@@ -58,7 +58,7 @@ export async function executeRunShard(
     options,
     designs.map(({ model }) => model),
   );
-  const replications = shardedReplications(runOptions);
+  const replications = totalReplicationsToShard(runOptions);
   const { runShard } = await import("../../runner/run-shard.ts");
   return executeShard(part, options, (folder, signal, show) =>
     runShard(designs.length === 1 ? "run" : "compare", designs, {

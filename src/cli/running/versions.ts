@@ -16,7 +16,7 @@ import { withProgress } from "./progress.ts";
  * Simulates the versions of a scenario with common random numbers. Sets the exit code if the simulation is
  * interrupted.
  */
-export async function simulateVersions(
+export async function simulateScenarioVersions(
   versions: readonly (ImportSnapshot & { readonly scenario?: RunScenario })[],
   options: ComparisonSetup,
   controls: { readonly quiet?: boolean; readonly timeLimit?: number },

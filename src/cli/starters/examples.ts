@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { parse } from "yaml";
 import { packagePath } from "../../package-path.ts";
 
-export interface Example {
+export interface BundledExample {
   readonly name: string;
   readonly title: string;
   readonly text: string;
@@ -19,7 +19,7 @@ export interface Example {
 const DOCUMENTED = { gate: "examples/gate/site.yaml", tutorial: "examples/tutorial/rooms.yaml" };
 
 /** Returns all bundled examples, sorted by name. */
-export function examples(): Example[] {
+export function bundledExamples(): BundledExample[] {
   const scenarios = readdirSync(packagePath("scenarios"))
     .filter((file) => file.endsWith(".yaml"))
     .map((file) => [basename(file, ".yaml"), `scenarios/${file}`]);
@@ -28,7 +28,7 @@ export function examples(): Example[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function readExample(name: string, path: string): Example | undefined {
+function readExample(name: string, path: string): BundledExample | undefined {
   const text = readFileSync(path, "utf8");
   // A top-level `name` marks a file in the version 0.1.0 format, which ships only so that old paths keep
   // working.

@@ -1,6 +1,6 @@
 /** The body of the starter scenario for Kubernetes workloads: pods on nodes that are vSphere VMs. */
 
-export const KUBERNETES_SITE = `# Failure domains and shared components.
+export const KUBERNETES_STARTER_BODY = `# Failure domains and shared components.
 domains: {site: {failures: uptime-survey-2024}, uplink: {failures: network-2011},
   rack: {count: 3, in: site, needs: switch}, switch: {count: 3, in: rack}, array: {in: site}}
 clusters:

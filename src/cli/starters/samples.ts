@@ -2,7 +2,7 @@
  * The files that `quorate init --sample` copies, keyed by the command or page that uses them. Paths are
  * relative to examples/.
  */
-export const SAMPLES = {
+export const SAMPLE_INPUT_FILES = {
   import: [
     "importing/rvtools.xlsx",
     "importing/rvtools-later.xlsx",
@@ -18,4 +18,4 @@ export const SAMPLES = {
   ],
 } as const;
 
-export type SampleName = keyof typeof SAMPLES;
+export type SampleInputName = keyof typeof SAMPLE_INPUT_FILES;

@@ -1,6 +1,6 @@
 /** The starter scenarios that `quorate init --platform` writes. Each one runs without changes. */
 import type { Platform } from "../../catalog/platforms/index.ts";
-import { KUBERNETES_SITE } from "./kubernetes-site.ts";
+import { KUBERNETES_STARTER_BODY } from "./kubernetes-site.ts";
 
 interface StarterSite {
   /**
@@ -93,7 +93,7 @@ const SOFTWARE_NOTE = `# \`failures: software-default\` adds software failures a
 # exclude them, add \`only: infrastructure\` at the top level.`;
 
 /** Returns the starter scenario for a platform. `file` is the file name, quoted for a shell. */
-export function starterText(platform: Platform, file: string): string {
+export function starterScenarioYaml(platform: Platform, file: string): string {
   const { name, title } = platform;
   const commands = [
     [`run ${file}`, "estimate availability and downtime"],
@@ -102,7 +102,7 @@ export function starterText(platform: Platform, file: string): string {
     [`platforms ${name}`, "print the platform's options"],
   ];
   const width = Math.max(...commands.map(([command]) => command.length));
-  const site = name === "kubernetes" ? KUBERNETES_SITE : siteText(platform);
+  const site = name === "kubernetes" ? KUBERNETES_STARTER_BODY : siteText(platform);
   const lines = [
     `# ${title}`,
     "#",

@@ -5,7 +5,7 @@
  */
 import {
   type Difference as DifferenceRow,
-  differingReplications,
+  differingReplicationCount,
 } from "../../analysis/compare/comparison.ts";
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result as CurrentResult } from "../../metrics/estimates/result.ts";
@@ -41,7 +41,7 @@ export function withLegacyComparisonFields(
       value: { estimate, lower, upper, confidence, observations: replications, method },
       varianceSaved: row.variance_saved,
       replicationsNeeded: Number.isNaN(row.replications_needed) ? undefined : row.replications_needed,
-      differing: differingReplications(row),
+      differing: differingReplicationCount(row),
     };
     return addFields(row, fields, enumerable);
   });

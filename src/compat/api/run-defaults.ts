@@ -2,12 +2,16 @@
 
 import type { Model } from "../../model/model.ts";
 import type { SamplingMethod } from "../../runner/method.ts";
-import { forServicesWithSlo, isDefaultGoal, type PrecisionGoal } from "../../runner/precision.ts";
+import {
+  isDefaultPrecisionGoal,
+  type PrecisionGoal,
+  restrictGoalToServicesWithSlo,
+} from "../../runner/precision.ts";
 
 type Settings = Pick<Model, "legacy">;
 
 /** The number of replications of a 0.1.0 scenario that does not set `replications`. */
-export const DEFAULT_REPLICATIONS = 200;
+export const LEGACY_DEFAULT_REPLICATIONS = 200;
 
 /**
  * A sentinel precision that means "use the precision that the scenario file states for each service". As an
@@ -21,7 +25,7 @@ export const PRECISION_FROM_SCENARIO = Number.MAX_VALUE;
  * Otherwise it returns no options, so that the current defaults apply. Scenarios that run together must share
  * one sampling method and number of replications, and only the current defaults suit both formats.
  */
-export function legacyDefaults(models: readonly Settings[]): {
+export function legacyDefaultRunOptions(models: readonly Settings[]): {
   method?: SamplingMethod;
   replications?: number;
 } {
@@ -46,11 +50,11 @@ export function hasLegacyPrecisionTargets(models: readonly Settings[]): boolean 
  * none has one.
  */
 export function legacyPrecisionGoal(goal: PrecisionGoal, { legacy, services }: Model): PrecisionGoal {
-  if (legacy === undefined || isDefaultGoal(goal)) return goal;
+  if (legacy === undefined || isDefaultPrecisionGoal(goal)) return goal;
   if (goal.precision === PRECISION_FROM_SCENARIO) {
     const stated = new Map(Object.entries(legacy.precision));
     const precision = Math.min(1, ...stated.values());
     return { ...goal, precision, byService: services.map(({ name }) => stated.get(name)) };
   }
-  return forServicesWithSlo(goal, services);
+  return restrictGoalToServicesWithSlo(goal, services);
 }

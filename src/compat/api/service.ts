@@ -1,7 +1,7 @@
 /** Derives the API fields that release 0.1.0 had for a service and its SLO from the current metrics. */
 
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
-import type { FamilyValue } from "../../metrics/definitions/metric.ts";
+import type { MetricFamilyValue } from "../../metrics/definitions/metric.ts";
 import type { ServiceResult } from "../../metrics/estimates/result.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
@@ -41,7 +41,7 @@ export function legacyServiceFieldsOf(
   };
 }
 
-function shareOf({ of, value }: FamilyValue): DowntimeShare {
+function shareOf({ of, value }: MetricFamilyValue): DowntimeShare {
   return { name: of, share: value };
 }
 

@@ -1,10 +1,10 @@
 /** The API types of release 0.1.0, and the exported types that combine its fields with the current ones. */
 import type { Difference as DifferenceRow } from "../../analysis/compare/comparison.ts";
-import type { Objective as CurrentObjective } from "../../metrics/definitions/service/objective.ts";
+import type { AvailabilitySloWithVerdict as CurrentObjective } from "../../metrics/definitions/service/objective.ts";
 import type {
   Result as CurrentResult,
   ServiceResult as CurrentService,
-  SetResult as CurrentSet,
+  ServiceSetResult as CurrentSet,
 } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 

@@ -32,7 +32,8 @@ export async function withLegacyCommands(program: Command, parse: () => Promise<
   }
   let stopNotes: (() => void) | undefined;
   program.hook("preAction", async (_, command) => {
-    if (!WITHOUT_NOTE.includes(command.name())) stopNotes = (await import("./note.ts")).noteLegacyFiles();
+    if (!WITHOUT_NOTE.includes(command.name()))
+      stopNotes = (await import("./note.ts")).printNoticeOnFirstLegacyFile();
   });
   try {
     await parse();

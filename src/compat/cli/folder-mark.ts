@@ -13,7 +13,7 @@ const LEGACY = "(in the language of 0.1.0)\n";
  * `source` is the text that names those files. A marker line is appended if any of them is in the 0.1.0
  * format.
  */
-export function sourceFileText(source: string, models: readonly Model[]): string {
+export function resultsOriginMarkerText(source: string, models: readonly Model[]): string {
   return models.some(({ legacy }) => legacy !== undefined) ? source + LEGACY : source;
 }
 

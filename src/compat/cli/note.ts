@@ -1,21 +1,21 @@
 /** Prints a notice when a command reads scenario files in the 0.1.0 format. */
 import { resolve } from "node:path";
-import { onScenarioText } from "../../scenario/input-files.ts";
+import { onScenarioTextRead } from "../../scenario/input-files.ts";
 import { parseYamlMap } from "../../scenario/load/load.ts";
 import { ScenarioError } from "../../scenario/load/problems.ts";
-import { shellWord } from "../../text/shell-word.ts";
-import { wrap } from "../../text/wrap.ts";
-import { isLegacy } from "../scenario/detect.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
+import { wrapText } from "../../text/wrap.ts";
+import { isLegacyScenario } from "../scenario/detect.ts";
 
 /**
  * Starts watching the scenario files that are read, and prints a notice on standard error for the first one
  * in the 0.1.0 format. The returned function stops watching and prints a single notice for all later such
  * files, so that a batch does not repeat it.
  */
-export function noteLegacyFiles(): () => void {
+export function printNoticeOnFirstLegacyFile(): () => void {
   const seen = new Set<string>();
   const legacy: string[] = [];
-  const stop = onScenarioText((file, text) => {
+  const stop = onScenarioTextRead((file, text) => {
     if (seen.has(resolve(file))) return;
     seen.add(resolve(file));
     if (!isLegacyText(text, file)) return;
@@ -28,12 +28,12 @@ export function noteLegacyFiles(): () => void {
     if (others.length === 1) noteFile(others[0]);
     if (others.length < 2) return;
     const note = `note: ${others.length} more files use the 0.1.0 format: ${others.join(", ")}`;
-    process.stderr.write(`${wrap(note, 78).join("\n  ")}\n`);
+    process.stderr.write(`${wrapText(note, 78).join("\n  ")}\n`);
   };
 }
 
 function noteFile(file: string): void {
-  const update = `quorate convert ${shellWord(file)}`;
+  const update = `quorate convert ${quoteForShell(file)}`;
   process.stderr.write(
     `note: ${file} is in the scenario language of 0.1.0; "${update}" prints an updated version.\n`,
   );
@@ -43,7 +43,7 @@ function isLegacyText(text: string, file: string): boolean {
   // Every 0.1.0 file has a `name` key, so this check avoids parsing most other files a second time.
   if (!/\bname["']?\s*:/.test(text)) return false;
   try {
-    return isLegacy(parseYamlMap(text, file).data);
+    return isLegacyScenario(parseYamlMap(text, file).data);
   } catch (error) {
     // Print no notice for an invalid file, because the command itself reports the error.
     if (error instanceof ScenarioError) return false;

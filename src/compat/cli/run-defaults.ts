@@ -2,7 +2,11 @@
 
 import type { Model } from "../../model/model.ts";
 import type { SamplingMethod } from "../../runner/method.ts";
-import { hasLegacyPrecisionTargets, legacyDefaults, PRECISION_FROM_SCENARIO } from "../api/run-defaults.ts";
+import {
+  hasLegacyPrecisionTargets,
+  legacyDefaultRunOptions,
+  PRECISION_FROM_SCENARIO,
+} from "../api/run-defaults.ts";
 
 interface SizeOptions {
   readonly method?: SamplingMethod;
@@ -17,11 +21,11 @@ interface SizeOptions {
  * 2. the precision targets of the scenarios' services
  * 3. the largest `replications` in the scenario files
  */
-export function withLegacyDefaults<Options extends SizeOptions>(
+export function withLegacyRunDefaults<Options extends SizeOptions>(
   options: Options,
   models: readonly Model[],
 ): Options {
-  const { method, replications } = legacyDefaults(models);
+  const { method, replications } = legacyDefaultRunOptions(models);
   const hasSize = options.replications !== undefined || options.precision !== undefined;
   const size = hasLegacyPrecisionTargets(models) ? { precision: PRECISION_FROM_SCENARIO } : { replications };
   return { ...options, method: options.method ?? method, ...(!hasSize && size) };
@@ -38,7 +42,7 @@ export function withLegacySweepDefaults<
     readonly precision?: unknown;
   },
 >(options: Options, models: readonly Model[]): Options {
-  const { method, replications } = legacyDefaults(models);
+  const { method, replications } = legacyDefaultRunOptions(models);
   return {
     ...options,
     method: options.method ?? method,

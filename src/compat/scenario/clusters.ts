@@ -13,16 +13,16 @@ import {
   translateTimeDistribution,
 } from "./failures.ts";
 import {
-  amountOf,
-  entriesOf,
+  asMapOrEmpty,
+  entriesOfNestedMaps,
   hertzOf,
   hostGroupsOf,
   isMap,
-  mapOf,
   type OldYamlMap,
-  oneOrList,
-  percent,
-  rounded,
+  percentageText,
+  siValueOf,
+  unwrapSingleElement,
+  withoutFloatNoise,
   withoutUndefinedValues,
 } from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
@@ -37,25 +37,25 @@ export function translateCluster(cluster: OldYamlMap, context: TranslationContex
   const { platform, evc, pools, management, rebalancing, admission, placement, proactive, migration } =
     cluster;
   const { hosts, array } = hostsOf(cluster, context);
-  const clock = lowestClockRate(mapOf(cluster.hosts));
+  const clock = lowestClockRate(asMapOrEmpty(cluster.hosts));
   const disks = translateStorage(cluster, context.places);
   const instances = instancesOf(cluster, clock, disks, context);
-  const { cpuOvercommit: cpu, memoryOvercommit: memory } = mapOf(placement);
+  const { cpuOvercommit: cpu, memoryOvercommit: memory } = asMapOrEmpty(placement);
   return withoutUndefinedValues({
     platform,
     management: management ?? "none",
     storage: array ?? disks.ofCluster,
     evc,
     pools: isMap(pools)
-      ? Object.fromEntries(entriesOf(pools).map(([pool, spec]) => [pool, poolOf(spec, clock)]))
+      ? Object.fromEntries(entriesOfNestedMaps(pools).map(([pool, spec]) => [pool, poolOf(spec, clock)]))
       : undefined,
     recovery: recoveryOf(cluster),
-    rebalancing: rebalancingOf(String(platform), mapOf(rebalancing)),
-    spare: spareOf(String(platform), mapOf(admission)),
+    rebalancing: rebalancingOf(String(platform), asMapOrEmpty(rebalancing)),
+    spare: spareOf(String(platform), asMapOrEmpty(admission)),
     overcommit:
       cpu === undefined && memory === undefined ? undefined : withoutUndefinedValues({ cpu, memory }),
-    migration: mapOf(migration).enabled === false ? "none" : undefined,
-    proactive: mapOf(proactive).mode === "off" ? "none" : mapOf(proactive).mode,
+    migration: asMapOrEmpty(migration).enabled === false ? "none" : undefined,
+    proactive: asMapOrEmpty(proactive).mode === "off" ? "none" : asMapOrEmpty(proactive).mode,
     hosts,
     instances: Object.keys(instances).length === 0 ? undefined : instances,
   });
@@ -75,8 +75,8 @@ function hostsOf(
   const { places } = context;
   // In 0.1.0, the failure mode that a bad patch triggers is defined on the hosts. The current format defines
   // it on the maintenance rollout, so it is removed from the hosts.
-  const bad = String(mapOf(mapOf(maintenance).badPatch).failure);
-  const groups = hostGroupsOf(mapOf(written));
+  const bad = String(asMapOrEmpty(asMapOrEmpty(maintenance).badPatch).failure);
+  const groups = hostGroupsOf(asMapOrEmpty(written));
   const dependencies = groups.map(([, spec]) => places.of(spec.in));
   // If all hosts use the same storage array, it becomes the cluster's storage, unless the instances' disks
   // are stored elsewhere.
@@ -103,7 +103,7 @@ function hostsOf(
       cpuClass: generation,
     } = spec;
     const needs = [...dependencies[i].needs, ...(isShared ? [] : dependencies[i].arrays)];
-    const { cores: kept, memory: held } = mapOf(reserved);
+    const { cores: kept, memory: held } = asMapOrEmpty(reserved);
     const of = (value: unknown) => (value === "instance" && instances !== undefined ? undefined : value);
     return [
       name,
@@ -114,8 +114,8 @@ function hostsOf(
         memory: of(memory),
         network: netBandwidth(network, otherTraffic, platform),
         reserved: reserved === undefined ? undefined : withoutUndefinedValues({ cpu: kept, memory: held }),
-        in: oneOrList(dependencies[i].in),
-        needs: oneOrList(needs),
+        in: unwrapSingleElement(dependencies[i].in),
+        needs: unwrapSingleElement(needs),
         start: of(translateTimeDistribution(boot)),
         joins,
         age: hasAgeDependentFailures(spec.failures) ? age : undefined,
@@ -132,8 +132,8 @@ function hostsOf(
 /** Returns the bandwidth of `network` that remains after other traffic takes its `share`. */
 function netBandwidth(network: unknown, share: unknown, platform: unknown): unknown {
   if (share === undefined) return network;
-  const whole = amountOf(network ?? (platform === "kind" ? "1Gbps" : "10Gbps"), "bandwidth");
-  return `${rounded((whole * (1 - amountOf(share, "percentage"))) / 1.25e8)}Gbps`;
+  const whole = siValueOf(network ?? (platform === "kind" ? "1Gbps" : "10Gbps"), "bandwidth");
+  return `${withoutFloatNoise((whole * (1 - siValueOf(share, "percentage"))) / 1.25e8)}Gbps`;
 }
 
 /**
@@ -144,7 +144,7 @@ function without(failures: unknown, name: string): unknown {
   return isMap(failures)
     ? Object.fromEntries(
         Object.entries(failures).filter(
-          ([key, failure]) => key !== name || mapOf(failure).lifetime !== "never",
+          ([key, failure]) => key !== name || asMapOrEmpty(failure).lifetime !== "never",
         ),
       )
     : failures;
@@ -155,7 +155,10 @@ function resourcesOf(spec: unknown, clock: number): OldYamlMap | undefined {
   if (!isMap(spec)) return undefined;
   const { cpu, memory } = spec;
   const hertz = hertzOf(cpu);
-  return withoutUndefinedValues({ cpu: hertz === undefined ? cpu : rounded(hertz / clock), memory });
+  return withoutUndefinedValues({
+    cpu: hertz === undefined ? cpu : withoutFloatNoise(hertz / clock),
+    memory,
+  });
 }
 
 function poolOf({ shares, reservation }: OldYamlMap, clock: number): OldYamlMap {
@@ -172,9 +175,9 @@ function instancesOf(
   { places }: TranslationContext,
 ): Record<string, Record<string, unknown>> {
   const result = Object.fromEntries(
-    entriesOf(instances).map(([name, spec]) => [name, groupOf(spec, platform, clock, disks)]),
+    entriesOfNestedMaps(instances).map(([name, spec]) => [name, groupOf(spec, platform, clock, disks)]),
   );
-  for (const [, rule] of entriesOf(rules)) {
+  for (const [, rule] of entriesOfNestedMaps(rules)) {
     const { separate, spread, pin, to, strength = "must", maxSkew } = rule;
     const over = places.called(rule.over ?? "host");
     const members = [separate ?? spread ?? pin ?? []].flat().map(String);
@@ -184,7 +187,7 @@ function instancesOf(
     if (!hasKey || members.some((member) => !Object.hasOwn(result, member))) continue;
     for (const member of members) {
       const group = result[member];
-      if (pin !== undefined) group.in = oneOrList([to].flat());
+      if (pin !== undefined) group.in = unwrapSingleElement([to].flat());
       else if (spread !== undefined)
         group.spread = withoutUndefinedValues({
           over,
@@ -246,9 +249,11 @@ function groupOf(
 
 function demandOf(demand: unknown, platform: unknown): unknown {
   if (!isMap(demand)) return undefined;
-  const mean = amountOf(demand.mean ?? "30%", "percentage");
-  const swing = mean * amountOf(demand.daily ?? (platform === "plain" ? "0%" : "40%"), "percentage");
-  return swing === 0 ? percent(mean) : `${percent(mean - swing)}..${percent(Math.min(1, mean + swing))}`;
+  const mean = siValueOf(demand.mean ?? "30%", "percentage");
+  const swing = mean * siValueOf(demand.daily ?? (platform === "plain" ? "0%" : "40%"), "percentage");
+  return swing === 0
+    ? percentageText(mean)
+    : `${percentageText(mean - swing)}..${percentageText(Math.min(1, mean + swing))}`;
 }
 
 /**
@@ -262,7 +267,7 @@ const HA: OldYamlMap = {
 };
 
 function recoveryOf({ platform, recovery }: OldYamlMap): unknown {
-  const { method, by, ...settings } = mapOf(recovery);
+  const { method, by, ...settings } = asMapOrEmpty(recovery);
   const choices = CURRENT.find(({ name }) => name === platform)?.recovery ?? {};
   // Automatic recovery without a method means that pods are rescheduled on other hosts.
   if (method === undefined && by === "automatic" && Object.hasOwn(choices, "reschedule")) return "reschedule";

@@ -1,14 +1,14 @@
 /** Rewrites a scenario from the 0.1.0 format in the current scenario format. */
 import type { Model } from "../../model/model.ts";
-import { type KeyPath, pathText, valueAt } from "../../scenario/paths.ts";
-import { isLegacy } from "./detect.ts";
+import { formatKeyPath, type KeyPath, valueAt } from "../../scenario/paths.ts";
+import { isLegacyScenario } from "./detect.ts";
 import { leafPathsOf } from "./explained.ts";
 import { formatConvertedScenario } from "./layout.ts";
 import { settingsChangedByConversion } from "./losses.ts";
-import { hasSameJson, isMap, mapOf, type OldYamlMap } from "./old.ts";
+import { asMapOrEmpty, hasSameJson, isMap, type OldYamlMap } from "./old.ts";
 import type { LegacyScenario } from "./open.ts";
-import { simplify } from "./simplify.ts";
-import { translate } from "./translate.ts";
+import { withoutRedundantValues } from "./simplify.ts";
+import { translateOldScenario } from "./translate.ts";
 import { overridesBetween } from "./variants.ts";
 
 /** The functions of the scenario loader and compiler that `quorate convert` needs. */
@@ -41,22 +41,22 @@ interface Converted {
  * equal their defaults. A comment at the top names every key that was not carried over. `written` is the
  * parsed `text`. A text that is already in the current format is returned unchanged.
  */
-export function convert(text: string, written: OldYamlMap, language: ConversionTools): string {
-  if (!isLegacy(written)) return text;
+export function convertLegacyScenario(text: string, written: OldYamlMap, language: ConversionTools): string {
+  if (!isLegacyScenario(written)) return text;
   const convertSingle = (variant?: string, base?: OldYamlMap) =>
     converted(language.open(text, variant), language, base);
   const base = convertSingle();
-  const scenario = simplify(base.scenario, language.meaningOf);
+  const scenario = withoutRedundantValues(base.scenario, language.meaningOf);
   const lost = [...(written.name === language.ownName ? [] : ["name"]), ...base.lost.keys()];
   const invalid = base.isValid ? [] : ["the scenario"];
-  const variants = Object.keys(mapOf(written.variants)).map((name) => {
+  const variants = Object.keys(asMapOrEmpty(written.variants)).map((name) => {
     const variant = convertSingle(name, base.scenario);
     for (const [path, value] of variant.lost)
       if (!base.lost.has(path) || !hasSameJson(value, base.lost.get(path)))
         lost.push(`${path} in variants.${name}`);
     if (base.isValid && !variant.isValid) invalid.push(`variants.${name}`);
     const [before, after] = variant.isValid
-      ? [scenario, simplify(variant.scenario, language.meaningOf, scenario)]
+      ? [scenario, withoutRedundantValues(variant.scenario, language.meaningOf, scenario)]
       : [base.scenario, variant.scenario];
     return [name, overridesBetween(before, after, base.scenario)];
   });
@@ -78,7 +78,7 @@ function converted(
   base?: OldYamlMap,
 ): Converted {
   const { written, settings, expansion, recordings } = legacy;
-  const scenario = translate(written, { base, recordings });
+  const scenario = translateOldScenario(written, { base, recordings });
   // Drop `only: script`, which disables random failures, so that the comparison of the original and converted
   // models covers random failures too.
   const whole = language.modelOf({ ...scenario, only: undefined });
@@ -99,7 +99,7 @@ function converted(
   ].map(expansion.writtenAt);
   return {
     scenario,
-    lost: new Map(paths.map((path) => [pathText(path), valueAt(written, path)])),
+    lost: new Map(paths.map((path) => [formatKeyPath(path), valueAt(written, path)])),
     isValid: whole !== undefined,
   };
 }

@@ -2,8 +2,8 @@
  * The 0.1.0 defaults that determine which components a file describes and how they are connected. All other
  * defaults, such as failure rates and timeouts, are the current ones.
  */
-import type { Effect } from "../../model/effects.ts";
-import { entriesOf, hertzOf, hostGroupsOf, mapOf, type OldYamlMap } from "./old.ts";
+import type { FailureEffect } from "../../model/effects.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, hertzOf, hostGroupsOf, type OldYamlMap } from "./old.ts";
 
 interface OldPlatform {
   /** The values that the 0.1.0 scenario key `recovery.method` accepts on this platform. */
@@ -40,7 +40,7 @@ export const OLD_PLATFORM_DEFAULTS: Readonly<Record<string, OldPlatform>> = {
 };
 
 /** Returns the datastores of a 0.1.0 cluster, adding the Longhorn datastore that is implicit on Harvester. */
-export function storesOf<T extends object>(
+export function legacyDatastoresOf<T extends object>(
   platform: unknown,
   written: Readonly<Record<string, T>> = {},
 ): Readonly<Record<string, T>> {
@@ -75,8 +75,8 @@ export const BUILT_IN_DOMAIN_LEVELS: readonly string[] = [
 ];
 
 /** Returns the effect that the loss of a 0.1.0 domain has on the hosts in it. */
-export function effectOfDomain({ level, effect }: OldYamlMap): Effect {
-  if (effect !== undefined) return effect as Effect;
+export function effectOfDomainLossOnHosts({ level, effect }: OldYamlMap): FailureEffect {
+  if (effect !== undefined) return effect as FailureEffect;
   if (CUT_OFF.includes(String(level))) return "cut-off";
   return level === "management" ? "isolate" : level === "storage-backend" ? "stall" : "down";
 }
@@ -94,5 +94,7 @@ export function lowestClockRate(hosts: OldYamlMap): number {
 
 /** Returns the names of the `domains` that have the given `level`. */
 export function domainsOfLevel(domains: unknown, level: unknown): string[] {
-  return entriesOf(mapOf(domains)).flatMap(([name, domain]) => (domain.level === level ? [name] : []));
+  return entriesOfNestedMaps(asMapOrEmpty(domains)).flatMap(([name, domain]) =>
+    domain.level === level ? [name] : [],
+  );
 }

@@ -1,5 +1,5 @@
 /** Distinguishes a scenario of release 0.1.0 from a current scenario that has a stray `name` key. */
-import { entriesOf, isMap, mapOf, type OldYamlMap } from "./old.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, isMap, type OldYamlMap } from "./old.ts";
 
 /**
  * The keys that identify the 0.1.0 scenario format at the top level, in `hosts`, in a domain and in a
@@ -22,11 +22,11 @@ const CURRENT_KEYS = {
  * mixes keys of the old and current formats is assigned to the format with more keys, so that errors point at
  * the few keys of the other format.
  */
-export function isLegacy(data: OldYamlMap): boolean {
+export function isLegacyScenario(data: OldYamlMap): boolean {
   if (data.name === undefined) return false;
-  const hosts = entriesOf(data.clusters).map(([, cluster]) => cluster.hosts);
-  const domains = Object.values(mapOf(data.domains));
-  const services = Object.values(mapOf(data.services));
+  const hosts = entriesOfNestedMaps(data.clusters).map(([, cluster]) => cluster.hosts);
+  const domains = Object.values(asMapOrEmpty(data.domains));
+  const services = Object.values(asMapOrEmpty(data.services));
   const old =
     countWith([data], OLD_KEYS.top) +
     countWith(hosts, OLD_KEYS.hosts) +

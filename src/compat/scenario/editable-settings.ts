@@ -2,7 +2,7 @@
  * Adapts the settings that `quorate play` offers for editing to a scenario in the 0.1.0 format, whose keys
  * have different paths.
  */
-import { parsePath, pathText, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, parseKeyPath, valueAt } from "../../scenario/paths.ts";
 import { OLD_PLATFORM_DEFAULTS } from "./defaults.ts";
 import type { LegacyScenario } from "./open.ts";
 import { oldPathOf } from "./positions.ts";
@@ -19,21 +19,21 @@ interface Field {
  * string or number. The recovery method is kept even if the file omits it, because it is picked from a list
  * of the platform's methods.
  */
-export function withOldPaths<T extends Field>(
+export function withLegacySettingPaths<T extends Field>(
   fields: readonly T[],
   { written, expansion, translation, settings }: LegacyScenario,
 ): T[] {
   const found = fields.flatMap((field): T[] => {
-    const path = expansion.writtenAt(oldPathOf(parsePath(field.path), expansion.expanded, translation));
+    const path = expansion.writtenAt(oldPathOf(parseKeyPath(field.path), expansion.expanded, translation));
     const value = valueAt(written, path);
     if (path.at(-1) === "method") {
       const { methods } = OLD_PLATFORM_DEFAULTS[settings.clusters[path[1]].platform];
       return methods.length === 1
         ? []
-        : [{ ...field, path: pathText(path), value: String(value ?? ""), choices: ["", ...methods] }];
+        : [{ ...field, path: formatKeyPath(path), value: String(value ?? ""), choices: ["", ...methods] }];
     }
     const isSingle = field.choices === undefined && (typeof value === "string" || typeof value === "number");
-    return isSingle ? [{ ...field, path: pathText(path), value: String(value) }] : [];
+    return isSingle ? [{ ...field, path: formatKeyPath(path), value: String(value) }] : [];
   });
   // Remove duplicate paths: host groups that inherit a value share its path, and so do the tenants of a
   // hosted control plane.

@@ -5,16 +5,16 @@
  */
 import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { PlatformOptions } from "../../catalog/platforms/platform.ts";
-import { type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { formatKeyPath, type KeyPath, parseKeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { ExplainedValue } from "../../scenario/schema/config-node.ts";
 import { POLICY_SETTINGS } from "../../scenario/schema/policies.ts";
 import type { Scenario } from "../../scenario/schema/scenario.ts";
 import { formatValueForDisplay, type Settings } from "../../scenario/schema/type.ts";
-import { policyValuesOf } from "./apply/policies.ts";
+import { directlyCopyablePolicyValues } from "./apply/policies.ts";
 import { datastoreMaintenancePolicy } from "./apply/stores.ts";
-import { storesOf } from "./defaults.ts";
-import { type ExplainedDefaults, quorumDefaults, storeDefaults } from "./inherited.ts";
-import { isMap, mapOf, percent } from "./old.ts";
+import { legacyDatastoresOf } from "./defaults.ts";
+import { type ExplainedDefaults, quorumDefaults, replicatedDatastoreDefaults } from "./inherited.ts";
+import { asMapOrEmpty, isMap, percentageText } from "./old.ts";
 import type { LegacyScenario } from "./open.ts";
 import { oldPathOf } from "./positions.ts";
 
@@ -36,18 +36,22 @@ const FAMILIES = [
  * settings are listed under their 0.1.0 paths, except that cluster policies go under
  * `clusters.NAME.policies`.
  */
-export function effectiveValues(
+export function legacyEffectiveValues(
   legacy: LegacyScenario,
   scenario: Scenario,
   translated: readonly ExplainedValue[],
 ): ExplainedValue[] {
   const { expanded, isRepeated } = legacy.expansion;
   const rows = new Map(
-    translated.filter(({ path }) => !isPlaceholder(parsePath(path))).map((row) => [row.path, row]),
+    translated.filter(({ path }) => !isPlaceholder(parseKeyPath(path))).map((row) => [row.path, row]),
   );
   const put = (path: KeyPath, row: Omit<ExplainedValue, "path" | "section">) => {
     const depth = Math.min(path[0] === "clusters" && path.length > 4 ? 4 : 2, path.length - 1);
-    rows.set(pathText(path), { ...row, section: pathText(path.slice(0, depth)), path: pathText(path) });
+    rows.set(formatKeyPath(path), {
+      ...row,
+      section: formatKeyPath(path.slice(0, depth)),
+      path: formatKeyPath(path),
+    });
   };
   const putDefaults = (path: KeyPath, { explained }: ExplainedDefaults<unknown>) => {
     for (const [key, row] of explained) put([...path, key], row);
@@ -55,27 +59,27 @@ export function effectiveValues(
   const policies = new Set<string>();
   for (const [name, spec] of Object.entries(legacy.settings.clusters)) {
     const path = ["clusters", name];
-    const set = policyValuesOf(spec);
+    const set = directlyCopyablePolicyValues(spec);
     for (const { policy, key, value } of set) {
       const written = valueAt(expanded, [...path, policy, key]);
       const { meaning } = (POLICY_SETTINGS[policy] as Settings)[key];
-      const byDefault = key === "threshold" ? String(value) : percent(Number(value));
+      const byDefault = key === "threshold" ? String(value) : percentageText(Number(value));
       put(
         [...path, "policies", policy, key],
         written === undefined
           ? { value: byDefault, origin: "default", source: "the default of version 0.1.0", meaning }
           : { value: formatValueForDisplay(written), origin: "set by you", meaning },
       );
-      policies.add(pathText([...path, policy, key]));
+      policies.add(formatKeyPath([...path, policy, key]));
     }
     for (const option of optionsFor(scenario.clusters[name], set))
-      rows.delete(pathText([...path, ...option]));
+      rows.delete(formatKeyPath([...path, ...option]));
     for (const [group, { storage }] of Object.entries(spec.instances ?? {}))
       if (storage !== undefined)
         put([...path, "instances", group, "storage"], { value: storage, origin: "set by you" });
-    for (const [store, storeSettings] of Object.entries(storesOf(spec.platform, spec.storage))) {
+    for (const [store, storeSettings] of Object.entries(legacyDatastoresOf(spec.platform, spec.storage))) {
       if (storeSettings.domain !== undefined) continue;
-      const defaults = storeDefaults(spec.platform, store, storeSettings);
+      const defaults = replicatedDatastoreDefaults(spec.platform, store, storeSettings);
       putDefaults([...path, "storage", store], defaults);
       const value = datastoreMaintenancePolicy(defaults.values.maintenance, spec.maintenance?.keepsVolumes);
       if (value !== defaults.values.maintenance)
@@ -88,9 +92,9 @@ export function effectiveValues(
   }
   for (const name of Object.keys(legacy.settings.quorums ?? {}))
     putDefaults(["quorums", name], quorumDefaults(name));
-  for (const applied of legacy.applied.filter((path) => !policies.has(pathText(path))))
+  for (const applied of legacy.applied.filter((path) => !policies.has(formatKeyPath(path))))
     for (const path of leafPathsOf(valueAt(expanded, applied), applied)) {
-      const { meaning } = rows.get(pathText(path)) ?? {};
+      const { meaning } = rows.get(formatKeyPath(path)) ?? {};
       put(path, {
         value: formatValueForDisplay(valueAt(expanded, path)),
         origin: "set by you",
@@ -99,7 +103,7 @@ export function effectiveValues(
     }
   if (legacy.settings.demandStep !== undefined)
     put(["demandStep"], { value: "1h", origin: "default", source: "demand always changes hourly" });
-  return [...rows.values()].filter(({ path }) => !isRepeated(parsePath(path)));
+  return [...rows.values()].filter(({ path }) => !isRepeated(parseKeyPath(path)));
 }
 
 /**
@@ -140,7 +144,7 @@ function optionsFor(
 
 /** Returns the paths of all scalars, lists and distributions within `value`, which is at `path`. */
 export function leafPathsOf(value: unknown, path: KeyPath): KeyPath[] {
-  const keys = Object.keys(mapOf(value));
+  const keys = Object.keys(asMapOrEmpty(value));
   if (!isMap(value) || (keys.length === 1 && FAMILIES.includes(keys[0]))) return [path];
   return keys.flatMap((key) => leafPathsOf(value[key], [...path, key]));
 }
@@ -175,16 +179,16 @@ export function oldScenarioWithDefaults(
     }
     if (isMap(parent)) (parent as RawMap)[path[path.length - 1]] ??= value;
   };
-  for (const [name, cluster] of Object.entries(mapOf(written.clusters))) {
+  for (const [name, cluster] of Object.entries(asMapOrEmpty(written.clusters))) {
     for (const section of SECTIONS) fill(["clusters", name, section], {});
     fill(["clusters", name, "hosts", "reserved"], {});
-    for (const group of Object.keys(mapOf(mapOf(cluster).instances)))
+    for (const group of Object.keys(asMapOrEmpty(asMapOrEmpty(cluster).instances)))
       fill(["clusters", name, "instances", group, "demand"], {});
   }
-  for (const name of Object.keys(mapOf(written.hostedControlPlanes)))
+  for (const name of Object.keys(asMapOrEmpty(written.hostedControlPlanes)))
     for (const section of ["etcd", "api", "spread"]) fill(["hostedControlPlanes", name, section], {});
   for (const { path, value, origin } of values) {
-    const keys = parsePath(path);
+    const keys = parseKeyPath(path);
     const isOld = keys[0] === "quorums" || keys[2] === "storage";
     const old = isOld ? keys : oldPathOf(keys, expansion.expanded, translation);
     // Fill in only simple defaults. Skip values that the user set, and also ranges, maps, lists and recovery

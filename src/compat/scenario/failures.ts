@@ -2,13 +2,13 @@
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
 import { exp, log1p } from "../../statistics/numerics/elementary.ts";
 import {
-  amountOf,
+  asMapOrEmpty,
   hasSameJson,
   isMap,
-  mapOf,
   type OldYamlMap,
-  percent,
-  rounded,
+  percentageText,
+  siValueOf,
+  withoutFloatNoise,
   withoutUndefinedValues,
 } from "./old.ts";
 
@@ -18,14 +18,14 @@ const Z_95 = 1.6448536269514722;
 /** Translates a time distribution: for example, `{uniform: {min: 1h, max: 6h}}` becomes `1h..6h`. */
 export function translateTimeDistribution(value: unknown): unknown {
   if (!isMap(value)) return value;
-  const [[family, parameters]] = Object.entries(withoutDuplicateParameters(value));
+  const [[family, parameters]] = Object.entries(dedupeLognormalParameters(value));
   if (family === "fixed") return parameters;
   if (family === "uniform" && isMap(parameters)) return `${parameters.min}..${parameters.max}`;
-  if (family === "lognormal") return lognormalOf(mapOf(parameters));
+  if (family === "lognormal") return lognormalOf(asMapOrEmpty(parameters));
   if (family === "exponential" && isMap(parameters)) return { exponential: parameters.mean };
   if (family === "empirical" && isMap(parameters)) return { empirical: parameters.values };
   if (family === "hazard" && isMap(parameters)) return hazardOf(parameters.steps);
-  if (family === "mixture" && Array.isArray(parameters)) return mixtureOf(parameters.map(mapOf));
+  if (family === "mixture" && Array.isArray(parameters)) return mixtureOf(parameters.map(asMapOrEmpty));
   return value;
 }
 
@@ -34,7 +34,7 @@ export function translateTimeDistribution(value: unknown): unknown {
  * prints them both at the top level and under the key `lognormal`. Only the key `lognormal` is kept, because
  * that is the 0.1.0 form.
  */
-export function withoutDuplicateParameters(distribution: OldYamlMap): OldYamlMap {
+export function dedupeLognormalParameters(distribution: OldYamlMap): OldYamlMap {
   const { lognormal, ...parameters } = distribution;
   return hasSameJson(lognormal, parameters) ? { lognormal } : distribution;
 }
@@ -42,11 +42,11 @@ export function withoutDuplicateParameters(distribution: OldYamlMap): OldYamlMap
 /** Converts a lognormal's mean and coefficient of variation to its median and 95th percentile. */
 function lognormalOf(parameters: OldYamlMap): OldYamlMap {
   if (parameters.cv === undefined) return parameters;
-  const cv = amountOf(parameters.cv, "percentage");
-  const median = amountOf(parameters.mean, "duration") / Math.sqrt(1 + cv * cv);
+  const cv = siValueOf(parameters.cv, "percentage");
+  const median = siValueOf(parameters.mean, "duration") / Math.sqrt(1 + cv * cv);
   return {
-    median: `${rounded(median)}s`,
-    p95: `${rounded(median * exp(Z_95 * Math.sqrt(log1p(cv * cv))))}s`,
+    median: `${withoutFloatNoise(median)}s`,
+    p95: `${withoutFloatNoise(median * exp(Z_95 * Math.sqrt(log1p(cv * cv))))}s`,
   };
 }
 
@@ -57,10 +57,10 @@ function lognormalOf(parameters: OldYamlMap): OldYamlMap {
 function hazardOf(steps: unknown, units = 1): OldYamlMap {
   const hazard = [steps]
     .flat()
-    .map(mapOf)
+    .map(asMapOrEmpty)
     .map(({ until, rate, mtbf }) => {
-      const perSecond = rate === undefined ? 1 / amountOf(mtbf, "duration") : amountOf(rate, "eventRate");
-      const asWritten = units === 1 ? (rate ?? mtbf) : `${rounded(1 / perSecond / units)}s`;
+      const perSecond = rate === undefined ? 1 / siValueOf(mtbf, "duration") : siValueOf(rate, "eventRate");
+      const asWritten = units === 1 ? (rate ?? mtbf) : `${withoutFloatNoise(1 / perSecond / units)}s`;
       return withoutUndefinedValues({ until, mtbf: perSecond === 0 ? "1e30y" : asWritten });
     });
   return { hazard };
@@ -80,7 +80,7 @@ function mixtureOf(parts: readonly OldYamlMap[]): OldYamlMap {
 export function mapByPercentage(parts: readonly (readonly [number, unknown])[]): OldYamlMap {
   const result: Record<string, unknown> = {};
   for (const [share, value] of parts) {
-    let key = percent(share);
+    let key = percentageText(share);
     while (Object.hasOwn(result, key)) key = key.replace(/(?=e|%)/, key.includes(".") ? "0" : ".0");
     result[key] = value;
   }
@@ -94,7 +94,7 @@ export function translateFailureEffect({ effect, slow, diskLoss }: OldYamlMap): 
   if (effect === "slow") return { slow };
   if (typeof effect === "string" && effect !== "down") return EFFECTS[effect] ?? effect;
   if (diskLoss === undefined) return effect;
-  const lost = amountOf(diskLoss, "percentage");
+  const lost = siValueOf(diskLoss, "percentage");
   if (lost === 0 || lost === 1) return lost === 0 ? "down" : "destroyed";
   return mapByPercentage([
     [1 - lost, "down"],
@@ -117,8 +117,8 @@ export interface FailureOwner {
   readonly levelCalled: (level: unknown) => unknown;
   /**
    * The effect that losing the failure domain has on its hosts. It is set only if it differs from the default
-   * for that kind of domain. `translateFailures` copies it into each failure mode that it converts to the current
-   * format.
+   * for that kind of domain. `translateFailures` copies it into each failure mode that it converts to the
+   * current format.
    */
   readonly effect?: unknown;
 }
@@ -129,10 +129,10 @@ export interface FailureOwner {
  */
 export function translateFailures(failures: unknown, owner: FailureOwner): unknown {
   if (failures === undefined && owner.kind === "host") return undefined;
-  const { from, ...modes } = typeof failures === "string" ? { from: failures } : mapOf(failures);
+  const { from, ...modes } = typeof failures === "string" ? { from: failures } : asMapOrEmpty(failures);
   const inherited = FIELD_DATA.find(({ name }) => name === from)?.kinds[owner.kind] ?? {};
   const translated = Object.keys({ ...inherited, ...modes })
-    .map((name) => [name, failureOf(mapOf(mapOf(modes)[name]), owner)] as const)
+    .map((name) => [name, failureOf(asMapOrEmpty(asMapOrEmpty(modes)[name]), owner)] as const)
     .filter(([, failure]) => Object.keys(failure).length > 0);
   if (translated.length > 0) return { from: from ?? "none", ...Object.fromEntries(translated) };
   if (from !== undefined || owner.effect === undefined) return from ?? "none";
@@ -144,14 +144,14 @@ export function translateFailures(failures: unknown, owner: FailureOwner): unkno
  * annual failure rate under `ageing.afr`.
  */
 export function hasAgeDependentFailures(failures: unknown): boolean {
-  return Object.values(mapOf(failures)).some(
-    (failure) => [mapOf(mapOf(failure).ageing).afr].flat().length > 1,
+  return Object.values(asMapOrEmpty(failures)).some(
+    (failure) => [asMapOrEmpty(asMapOrEmpty(failure).ageing).afr].flat().length > 1,
   );
 }
 
 function failureOf(failure: OldYamlMap, { kind, crews, levelCalled, effect }: FailureOwner): OldYamlMap {
   const { mtbf, afr, fit, lifetime, units, mttr, repair, crew, commonCause, warning } = failure;
-  const { afr: byYear, steps } = mapOf(failure.ageing);
+  const { afr: byYear, steps } = asMapOrEmpty(failure.ageing);
   const first = kind === "host" ? crews[0] : undefined;
   const hasLifetime = steps !== undefined || (lifetime !== undefined && lifetime !== "never");
   return withoutUndefinedValues({
@@ -164,7 +164,7 @@ function failureOf(failure: OldYamlMap, { kind, crews, levelCalled, effect }: Fa
     mttr,
     repair: translateTimeDistribution(repair),
     by: crew === first ? undefined : (crew ?? "nobody"),
-    hits: commonCause === undefined ? undefined : hitsOf(mapOf(commonCause), levelCalled),
+    hits: commonCause === undefined ? undefined : hitsOf(asMapOrEmpty(commonCause), levelCalled),
     effect: effect ?? translateFailureEffect(failure),
     warning: isMap(warning) ? { ...warning, ahead: translateTimeDistribution(warning.ahead) } : undefined,
   });
@@ -174,9 +174,9 @@ function hitsOf(
   { shocks, among, ...model }: OldYamlMap,
   levelCalled: FailureOwner["levelCalled"],
 ): OldYamlMap {
-  const { mtbf, probability: chance, lethal } = mapOf(shocks);
+  const { mtbf, probability: chance, lethal } = asMapOrEmpty(shocks);
   return withoutUndefinedValues({
-    shocks: shocks && withoutUndefinedValues({ mtbf, chance, lethal: mapOf(lethal).mtbf }),
+    shocks: shocks && withoutUndefinedValues({ mtbf, chance, lethal: asMapOrEmpty(lethal).mtbf }),
     ...model,
     among: among === undefined || among === "all" ? among : levelCalled(among),
   });

@@ -1,16 +1,16 @@
 /** Expands the hosted control planes of 0.1.0 into instances, rules, quorums and services. */
 
-import { majority } from "../../model/structure/terms.ts";
-import { type KeyPath, pathText, type RawMap, valueAt } from "../../scenario/paths.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
+import { formatKeyPath, type KeyPath, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
-import { entriesOf, mapOf, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
 
 /**
  * A 0.1.0 scenario whose hosted control planes have been expanded into instances, rules, quorums and
  * services.
  */
-export interface HostedPlaneExpansion {
+export interface HostedControlPlaneExpansion {
   readonly expanded: OldYamlMap;
   readonly errors: readonly Diagnostic[];
   /** Maps a key path in `expanded` to the path in the user's file from which that key was generated. */
@@ -28,7 +28,7 @@ export interface HostedPlaneExpansion {
 }
 
 /** Expands the `hostedControlPlanes` of `old`, which must have passed the grammar check. */
-export function expandHostedControlPlanes(old: OldYamlMap): HostedPlaneExpansion {
+export function expandHostedControlPlanes(old: OldYamlMap): HostedControlPlaneExpansion {
   const { hostedControlPlanes, ...rest } = old;
   const expanded: RawMap = hostedControlPlanes === undefined ? rest : structuredClone(rest);
   const errors: Diagnostic[] = [];
@@ -39,7 +39,7 @@ export function expandHostedControlPlanes(old: OldYamlMap): HostedPlaneExpansion
     if (valueAt(expanded, path) !== undefined)
       errors.push({
         path: from.slice(0, 2),
-        message: `${pathText(path)} already exists; rename one of them`,
+        message: `${formatKeyPath(path)} already exists; rename one of them`,
         atKey: true,
       });
     let parent = expanded;
@@ -48,21 +48,21 @@ export function expandHostedControlPlanes(old: OldYamlMap): HostedPlaneExpansion
       parent = parent[key] as RawMap;
     }
     parent[path[path.length - 1]] = structuredClone(value);
-    added.set(pathText(path), { from, depth: path.length, isRepeated });
+    added.set(formatKeyPath(path), { from, depth: path.length, isRepeated });
   }
 
-  for (const [name, spec] of entriesOf(hostedControlPlanes)) {
+  for (const [name, spec] of entriesOfNestedMaps(hostedControlPlanes)) {
     const from = ["hostedControlPlanes", name];
     const cluster = String(spec.cluster);
-    const clusters = Object.keys(mapOf(old.clusters));
+    const clusters = Object.keys(asMapOrEmpty(old.clusters));
     if (!clusters.includes(cluster)) {
       const message = `there is no cluster "${cluster}"; ${spellingSuggestionText(cluster, clusters)}`;
       errors.push({ path: [...from, "cluster"], message });
       continue;
     }
-    const { members = 3, ...member } = mapOf(spec.etcd);
-    const roles = { etcd: { count: members, ...member }, api: { count: 3, ...mapOf(spec.api) } };
-    const spread = mapOf(spec.spread);
+    const { members = 3, ...member } = asMapOrEmpty(spec.etcd);
+    const roles = { etcd: { count: members, ...member }, api: { count: 3, ...asMapOrEmpty(spec.api) } };
+    const spread = asMapOrEmpty(spec.spread);
     const names = Array.from({ length: Number(spec.count) }, (_, i) => `${name}-${i + 1}`);
     for (const [i, tenant] of names.entries()) {
       for (const [role, instances] of Object.entries(roles)) {
@@ -81,13 +81,13 @@ export function expandHostedControlPlanes(old: OldYamlMap): HostedPlaneExpansion
     if (spec.to !== undefined)
       add(["clusters", cluster, "rules", `${name}-hosts`], { pin, to: spec.to }, from);
     if (names.length === 1) continue;
-    const atLeast = majority(names.length);
+    const atLeast = majoritySize(names.length);
     add(["services", `${name}-all`], { requires: [{ services: names }] }, from);
     add(["services", `${name}-most`], { requires: [{ services: names, atLeast }] }, from);
   }
 
   const partAt = (path: KeyPath) =>
-    added.get(pathText(path.slice(0, 4))) ?? added.get(pathText(path.slice(0, 2)));
+    added.get(formatKeyPath(path.slice(0, 4))) ?? added.get(formatKeyPath(path.slice(0, 2)));
   return {
     expanded,
     errors,

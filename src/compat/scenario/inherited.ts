@@ -3,12 +3,12 @@
 import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
 import type { EnginePolicies } from "../../catalog/platforms/platform.ts";
 import type { Quorum } from "../../model/quorums.ts";
-import { parsePath } from "../../scenario/paths.ts";
+import { parseKeyPath } from "../../scenario/paths.ts";
 import { ConfigNode, type ExplainedValue, ReadContext } from "../../scenario/schema/config-node.ts";
-import { service } from "../../scenario/schema/services.ts";
+import { serviceType } from "../../scenario/schema/services.ts";
 import { storageTypeFor } from "../../scenario/schema/storage.ts";
 import { OLD_PLATFORM_DEFAULTS } from "./defaults.ts";
-import type { OldStore } from "./grammar/clusters.ts";
+import type { OldDatastore } from "./grammar/clusters.ts";
 import { withoutUndefinedValues } from "./old.ts";
 import { storageProductOf } from "./stores.ts";
 
@@ -22,10 +22,10 @@ export interface ExplainedDefaults<T> {
  * Returns the default settings of a replicated datastore. The default for `need`, the number of replicas that
  * must be available, depends on the replica count in `spec`.
  */
-export function storeDefaults(
+export function replicatedDatastoreDefaults(
   platform: string,
   name: string,
-  spec: OldStore,
+  spec: OldDatastore,
 ): ExplainedDefaults<EnginePolicies["store"]> {
   const { kind, hasWitnesses } = storageProductOf(platform, name);
   const { replicas, hasPlainStores } = OLD_PLATFORM_DEFAULTS[platform];
@@ -67,9 +67,9 @@ export function storeDefaults(
  */
 export function quorumDefaults(name: string): ExplainedDefaults<Omit<Quorum, "name" | "members">> {
   const reading = new ReadContext();
-  const { quorum = {} } = new ConfigNode(reading, [], { quorum: { [name]: "voters" } }).read(service);
+  const { quorum = {} } = new ConfigNode(reading, [], { quorum: { [name]: "voters" } }).read(serviceType);
   if (reading.diagnostics.length > 0 && name !== "etcd") return quorumDefaults("etcd");
-  const rows = reading.values.filter(({ path }) => parsePath(path).length === 3);
+  const rows = reading.values.filter(({ path }) => parseKeyPath(path).length === 3);
   return { values: quorum[name].times, explained: byKey(rows, 2) };
 }
 
@@ -78,5 +78,5 @@ export function quorumDefaults(name: string): ExplainedDefaults<Omit<Quorum, "na
  * the key `c`.
  */
 function byKey(rows: readonly ExplainedValue[], depth: number): Map<string, ExplainedValue> {
-  return new Map(rows.map((row) => [parsePath(row.path)[depth], row]));
+  return new Map(rows.map((row) => [parseKeyPath(row.path)[depth], row]));
 }

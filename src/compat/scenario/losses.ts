@@ -4,20 +4,20 @@
  * only approximates.
  */
 import { mean } from "../../kernel/distributions.ts";
-import type { BadChange } from "../../model/changes.ts";
+import type { RolloutDefect } from "../../model/changes.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
-import type { Requirement } from "../../model/domains.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
-import type { Rule } from "../../model/rules.ts";
-import type { Part } from "../../model/services.ts";
-import { ancestorsOf } from "../../scenario/compile/domains/domain-graph.ts";
+import type { PlacementRule } from "../../model/rules.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { ancestorDomainsOf } from "../../scenario/compile/domains/domain-graph.ts";
 import { type KeyPath, valueAt } from "../../scenario/paths.ts";
 import { indexComponentsByName } from "./apply/context.ts";
-import { policyValuesOf } from "./apply/policies.ts";
-import { storesOf } from "./defaults.ts";
+import { directlyCopyablePolicyValues } from "./apply/policies.ts";
+import { legacyDatastoresOf } from "./defaults.ts";
 import type { OldCluster } from "./grammar/clusters.ts";
 import type { OldScenario } from "./grammar/scenario.ts";
-import { hostGroupsOf, mapOf } from "./old.ts";
+import { asMapOrEmpty, hostGroupsOf } from "./old.ts";
 
 /**
  * A setting to compare before and after conversion: its key path, and a function that extracts the setting's
@@ -61,10 +61,10 @@ function setOf(values: readonly unknown[]): string[] {
  * be compared. The component inherits the dependencies of each failure domain in `direct` and of the domains
  * that enclose it.
  */
-function needsOf({ domains }: Model, direct: readonly Requirement[]): string[] {
+function needsOf({ domains }: Model, direct: readonly DomainRequirement[]): string[] {
   const outer = direct
     .flatMap((requirement) => requirement.domains)
-    .flatMap((domain) => [domain, ...ancestorsOf(domains, domain)]);
+    .flatMap((domain) => [domain, ...ancestorDomainsOf(domains, domain)]);
   return setOf(
     [...direct, ...outer.flatMap((domain) => domains[domain].requirements)].map(
       ({ effect, need, domains: of, after, slow, recharge }) => {
@@ -155,7 +155,7 @@ function clusterAspects(
   const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);
-  const policies = policyValuesOf(spec).map(
+  const policies = directlyCopyablePolicyValues(spec).map(
     ({ policy, key }): Aspect => [
       [...path, policy, key],
       (model) => {
@@ -167,7 +167,7 @@ function clusterAspects(
       },
     ],
   );
-  const badChangeOf = (model: Model, { probability, after, noticed, processes }: BadChange) => [
+  const badChangeOf = (model: Model, { probability, after, noticed, processes }: RolloutDefect) => [
     probability,
     after,
     noticed,
@@ -255,7 +255,7 @@ function instanceAspects(
 }
 
 /** Returns whether `rules` contain a placement constraint that is equivalent to `rule`. */
-function isKept(rule: Rule, rules: readonly Rule[]): boolean {
+function isKept(rule: PlacementRule, rules: readonly PlacementRule[]): boolean {
   const related = rules.filter(
     ({ must, instances }) =>
       must === rule.must && instances.some((instance) => rule.instances.includes(instance)),
@@ -270,7 +270,7 @@ function isKept(rule: Rule, rules: readonly Rule[]): boolean {
   }
   // In the current scenario format, a soft anti-affinity rule becomes an even spread if it has more instances
   // than there are hosts or domains. Treat the two kinds of rule as equivalent.
-  const meaning = ({ kind, must, instances, placeOfHost, maxSkew }: Rule) =>
+  const meaning = ({ kind, must, instances, placeOfHost, maxSkew }: PlacementRule) =>
     textOf([kind === "pin", instances, placeOfHost, maxSkew ?? (must ? 0 : 1)]);
   return related.some((other) => meaning(other) === meaning(rule));
 }
@@ -280,7 +280,7 @@ function storeAspects(
   { platform, storage, maintenance }: OldCluster,
   original: Model,
 ): Aspect[] {
-  return Object.entries(storesOf(platform, storage)).flatMap(([name, spec]): Aspect[] => {
+  return Object.entries(legacyDatastoresOf(platform, storage)).flatMap(([name, spec]): Aspect[] => {
     const path = ["clusters", cluster, "storage", name];
     const index = original.stores.findIndex((store) => store.name === `${cluster}/${name}`);
     const user = original.groups.findIndex(({ store }) => store === index);
@@ -374,7 +374,7 @@ function serviceAspects({ quorums = {}, services = {}, cost }: OldScenario, orig
     (name, i): Aspect => [["services", name, "requires"], (model) => termsOf(model, i)],
   );
   if (cost === undefined) return [...quorumAspects, ...required];
-  const downtime = Object.keys(mapOf(cost.downtime)).map(
+  const downtime = Object.keys(asMapOrEmpty(cost.downtime)).map(
     (name): Aspect => [
       ["cost", "downtime", name],
       (model) => model.cost?.downtime.find(({ service }) => model.services[service].name === name)?.perSecond,
@@ -389,7 +389,8 @@ function serviceAspects({ quorums = {}, services = {}, cost }: OldScenario, orig
  */
 function termsOf({ services, quorums }: Model, service: number): string[] {
   const { terms } = services[service];
-  const membersOf = ({ kind, index }: Part) => (kind === "quorum" ? quorums[index].members : undefined);
+  const membersOf = ({ kind, index }: ComponentRef) =>
+    kind === "quorum" ? quorums[index].members : undefined;
   const members = new Set(
     terms.flatMap(({ parts }) => parts.flatMap((part) => membersOf(part) ?? [])).map(textOf),
   );

@@ -2,7 +2,7 @@
  * Translates component references from the 0.1.0 scenario format to the current one. A 0.1.0 reference states
  * the kind of component. A current reference is just a name, which must be qualified if it is ambiguous.
  */
-import { entriesOf, mapOf, type OldYamlMap } from "./old.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, type OldYamlMap } from "./old.ts";
 
 export class NameTranslator {
   /** For each name, the number of groups, clusters and domains that use it. */
@@ -11,14 +11,14 @@ export class NameTranslator {
   readonly #clusters: readonly [string, OldYamlMap][];
 
   constructor({ clusters, services, domains }: OldYamlMap) {
-    this.#clusters = entriesOf(clusters);
-    this.#services = mapOf(services);
+    this.#clusters = entriesOfNestedMaps(clusters);
+    this.#services = asMapOrEmpty(services);
     const names = [
-      ...Object.keys(mapOf(domains)),
+      ...Object.keys(asMapOrEmpty(domains)),
       ...this.#clusters.flatMap(([name, cluster]) => [
         name,
-        ...Object.keys(mapOf(cluster.instances)),
-        ...Object.keys(mapOf(mapOf(cluster.hosts).groups)),
+        ...Object.keys(asMapOrEmpty(cluster.instances)),
+        ...Object.keys(asMapOrEmpty(asMapOrEmpty(cluster.hosts).groups)),
       ]),
     ];
     for (const name of names) this.#uses.set(name, (this.#uses.get(name) ?? 0) + 1);
@@ -32,7 +32,7 @@ export class NameTranslator {
   instances(name: string, isCounted: boolean): string {
     const short = name.slice(name.indexOf("/") + 1);
     if (this.#isUnique(short, isCounted)) return short;
-    const owner = this.#clusters.find(([, cluster]) => mapOf(cluster.instances)[name] !== undefined);
+    const owner = this.#clusters.find(([, cluster]) => asMapOrEmpty(cluster.instances)[name] !== undefined);
     return owner === undefined ? name : `${owner[0]}/${name}`;
   }
 
@@ -47,7 +47,9 @@ export class NameTranslator {
     if (this.#isUnique(group ?? cluster, isCounted)) return [group ?? cluster];
     if (group !== undefined) return [name];
     const [, { hosts }] = this.#clusters.find(([key]) => key === cluster) ?? [cluster, {}];
-    return Object.keys(mapOf(mapOf(hosts).groups ?? { host: {} })).map((key) => `${cluster}/${key}`);
+    return Object.keys(asMapOrEmpty(asMapOrEmpty(hosts).groups ?? { host: {} })).map(
+      (key) => `${cluster}/${key}`,
+    );
   }
 
   #isUnique(name: string, isCounted: boolean): boolean {

@@ -1,5 +1,5 @@
 /** Helpers for reading a 0.1.0 scenario as untyped YAML data. */
-import { type Dimension, parseUnit } from "../../text/units.ts";
+import { type Dimension, parseNumberWithUnit } from "../../text/units.ts";
 
 /** A map from a 0.1.0 scenario file, as untyped YAML data. */
 export type OldYamlMap = { readonly [key: string]: unknown };
@@ -9,15 +9,15 @@ export function isMap(value: unknown): value is OldYamlMap {
 }
 
 /** Returns `value` if it is a map, and otherwise an empty map. */
-export function mapOf(value: unknown): OldYamlMap {
+export function asMapOrEmpty(value: unknown): OldYamlMap {
   return isMap(value) ? value : {};
 }
 
 /**
  * Returns the entries of a map of maps. Anything that is not a map, at either level, counts as an empty map.
  */
-export function entriesOf(value: unknown): [string, OldYamlMap][] {
-  return Object.entries(mapOf(value)).map(([name, child]) => [name, mapOf(child)]);
+export function entriesOfNestedMaps(value: unknown): [string, OldYamlMap][] {
+  return Object.entries(asMapOrEmpty(value)).map(([name, child]) => [name, asMapOrEmpty(child)]);
 }
 
 /** Returns a copy of `value` without its undefined properties. */
@@ -26,13 +26,13 @@ export function withoutUndefinedValues(value: Record<string, unknown>): Record<s
 }
 
 /** Returns undefined if `values` is empty, its only element if it has one, and otherwise the whole list. */
-export function oneOrList<T>(values: readonly T[]): T | readonly T[] | undefined {
+export function unwrapSingleElement<T>(values: readonly T[]): T | readonly T[] | undefined {
   return values.length === 0 ? undefined : values.length === 1 ? values[0] : values;
 }
 
 /** Returns the union of the keys of two maps. */
 export function unionOfKeys(first: unknown, second: unknown): string[] {
-  return Object.keys({ ...mapOf(first), ...mapOf(second) });
+  return Object.keys({ ...asMapOrEmpty(first), ...asMapOrEmpty(second) });
 }
 
 /** Returns whether two values have the same JSON text. The order of keys therefore matters. */
@@ -50,19 +50,19 @@ export function hertzOf(written: unknown): number | undefined {
 }
 
 /** Returns the SI value of a quantity that the grammar has already accepted. */
-export function amountOf(written: unknown, dimension: Dimension): number {
-  const parsed = parseUnit(String(written), dimension);
+export function siValueOf(written: unknown, dimension: Dimension): number {
+  const parsed = parseNumberWithUnit(String(written), dimension);
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 
 /** Rounds `value` to 12 significant digits to remove floating-point noise. */
-export function rounded(value: number): number {
+export function withoutFloatNoise(value: number): number {
   return Number(value.toPrecision(12));
 }
 
 /** Formats a fraction as a percentage in scenario syntax, such as `12.5%`. */
-export function percent(share: number): string {
-  return `${rounded(100 * share)}%`;
+export function percentageText(share: number): string {
+  return `${withoutFloatNoise(100 * share)}%`;
 }
 
 /**
@@ -74,6 +74,6 @@ export function hostGroupsOf<T extends { readonly groups?: unknown }>(
 ): [string, Omit<T, "groups">][] {
   const { groups, ...common } = hosts;
   return isMap(groups)
-    ? entriesOf(groups).map(([name, group]) => [name, { ...common, ...group }])
+    ? entriesOfNestedMaps(groups).map(([name, group]) => [name, { ...common, ...group }])
     : [["host", common]];
 }

@@ -4,25 +4,25 @@
  * compilation (apply/apply.ts).
  */
 
-import { ScenarioError, type ScenarioSource, scenarioError } from "../../scenario/load/problems.ts";
+import { errorFromDiagnostics, ScenarioError, type ScenarioSource } from "../../scenario/load/problems.ts";
 import { type KeyPath, mapValues, type RawMap, valueAt } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
-import { OLD_PLATFORM_DEFAULTS, storesOf } from "./defaults.ts";
-import { GrammarFindings } from "./grammar/rules.ts";
-import { scenario as grammar, type OldScenario } from "./grammar/scenario.ts";
-import { expandHostedControlPlanes, type HostedPlaneExpansion } from "./hosted.ts";
-import { entriesOf, hostGroupsOf, mapOf, type OldYamlMap } from "./old.ts";
+import { legacyDatastoresOf, OLD_PLATFORM_DEFAULTS } from "./defaults.ts";
+import { GrammarFindingsCollector } from "./grammar/rules.ts";
+import { legacyScenarioGrammar as grammar, type OldScenario } from "./grammar/scenario.ts";
+import { expandHostedControlPlanes, type HostedControlPlaneExpansion } from "./hosted.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, hostGroupsOf, type OldYamlMap } from "./old.ts";
 import { currentDomainKindOf } from "./places.ts";
 import { markAsOldPath, oldPathOf } from "./positions.ts";
 import { ignoredDemandStepWarnings, unsupportedCombinationErrors } from "./refusals.ts";
 import {
-  type RecordedOutages,
+  type OutageLogContents,
   type ReferencedFileReader,
-  readTrace,
+  readOldOutageLog,
   withEmpiricalValuesFromCsv,
 } from "./tables.ts";
-import { translate } from "./translate.ts";
+import { translateOldScenario } from "./translate.ts";
 
 /**
  * A loaded scenario in the 0.1.0 format. Its key paths, such as `services.NAME`, refer to the scenario after
@@ -34,7 +34,7 @@ export interface LegacyScenario {
    * empirical distributions.
    */
   readonly written: OldYamlMap;
-  readonly expansion: HostedPlaneExpansion;
+  readonly expansion: HostedControlPlaneExpansion;
   readonly settings: OldScenario;
   readonly applied: readonly KeyPath[];
   /**
@@ -43,11 +43,11 @@ export interface LegacyScenario {
    */
   readonly refused: readonly Diagnostic[];
   /**
-   * The warnings about a scenario file in the 0.1.0 format. Each has a key path, which `OpenedLegacyScenario.source`
-   * converts to a position in the file.
+   * The warnings about a scenario file in the 0.1.0 format. Each has a key path, which
+   * `OpenedLegacyScenario.source` converts to a position in the file.
    */
   readonly warnings: readonly Diagnostic[];
-  readonly recordings: ReadonlyMap<string, RecordedOutages>;
+  readonly recordings: ReadonlyMap<string, OutageLogContents>;
   /**
    * The 0.1.0 scenario translated into the current format, ready for the loader. It omits whatever the
    * current format cannot express.
@@ -62,7 +62,7 @@ export interface OpenedLegacyScenario {
   readonly source: ScenarioSource;
 }
 
-export interface OpenOptions {
+export interface OpenLegacyScenarioOptions {
   readonly textOf: (name: string, source: ScenarioSource, path: KeyPath) => string;
   /** Whether to tolerate settings that are no longer simulated, and trace files that cannot be read. */
   readonly forConversion: boolean;
@@ -72,13 +72,13 @@ export interface OpenOptions {
  * Checks the 0.1.0 scenario `data` and translates it to the current format. `source` maps its paths to file
  * positions. Throws a ScenarioError if the scenario is invalid or unsupported.
  */
-export function openLegacy(
+export function openLegacyScenario(
   data: OldYamlMap,
   source: ScenarioSource,
-  { textOf, forConversion }: OpenOptions,
+  { textOf, forConversion }: OpenLegacyScenarioOptions,
 ): OpenedLegacyScenario {
   const stopAt = (errors: readonly Diagnostic[], at = source) => {
-    if (errors.length > 0) throw scenarioError(at, errors);
+    if (errors.length > 0) throw errorFromDiagnostics(at, errors);
   };
   const inFile = (toWritten: (path: KeyPath) => KeyPath): ScenarioSource => ({
     ...source,
@@ -88,21 +88,21 @@ export function openLegacy(
   const errors: Diagnostic[] = [];
   const written = withEmpiricalValuesFromCsv(data, textAt, errors);
   stopAt(errors);
-  let checked = new GrammarFindings();
+  let checked = new GrammarFindingsCollector();
   let settings = grammar(written, [], checked);
   stopAt(checked.errors);
   const expansion = expandHostedControlPlanes(written);
   stopAt([...expansion.errors, ...invalidMethods(settings)]);
   if (expansion.tenants.size > 0) {
-    checked = new GrammarFindings();
+    checked = new GrammarFindingsCollector();
     settings = grammar(expansion.expanded, [], checked);
   }
   const refused = [...checked.removed, ...unsupportedCombinationErrors(settings)];
   stopAt([...checked.errors, ...(forConversion ? [] : refused)], inFile(expansion.writtenAt));
-  const recordings = new Map<string, RecordedOutages>();
+  const recordings = new Map<string, OutageLogContents>();
   for (const [name, trace] of Object.entries(settings.traces ?? {})) {
     try {
-      recordings.set(name, readTrace(trace, ["traces", name], textAt, errors));
+      recordings.set(name, readOldOutageLog(trace, ["traces", name], textAt, errors));
     } catch (error) {
       if (!(forConversion && error instanceof ScenarioError)) throw error;
     }
@@ -135,35 +135,39 @@ function invalidMethods({ clusters }: OldScenario): Diagnostic[] {
  * inserted.
  */
 function translateForRun(
-  { expanded: old, tenants }: HostedPlaneExpansion,
+  { expanded: old, tenants }: HostedControlPlaneExpansion,
   applied: readonly KeyPath[],
 ): RawMap {
   const rest = structuredClone(old);
   for (const path of applied)
     delete (valueAt(rest, path.slice(0, -1)) as RawMap | undefined)?.[path[path.length - 1]];
-  const clusters = entriesOf(old.clusters);
+  const clusters = entriesOfNestedMaps(old.clusters);
   // Give each datastore a placeholder in the translated scenario, because some cluster policies depend on
   // whether a datastore is replicated or external.
   for (const [name, { platform, storage }] of clusters)
     (valueAt(rest, ["clusters", name]) as RawMap).storage = mapValues(
-      storesOf(platform, mapOf(storage) as Readonly<Record<string, OldYamlMap>>),
+      legacyDatastoresOf(platform, asMapOrEmpty(storage) as Readonly<Record<string, OldYamlMap>>),
       ({ domain }) => (domain === undefined ? { replicas: 1, witnesses: 0 } : { domain }),
     );
-  const scenario = translate(rest, { isForRun: true });
-  for (const [name, domain] of entriesOf(old.domains))
+  const scenario = translateOldScenario(rest, { isForRun: true });
+  for (const [name, domain] of entriesOfNestedMaps(old.domains))
     (valueAt(scenario, ["domains", name]) as RawMap).kind = currentDomainKindOf(domain);
   const [anyHosts] = clusters.flatMap(([name, { hosts }]) =>
-    hostGroupsOf(mapOf(hosts)).map(([group]) => `${name}/${group}`),
+    hostGroupsOf(asMapOrEmpty(hosts)).map(([group]) => `${name}/${group}`),
   );
   // A hosted control plane was expanded into one service per tenant. Merge these into a single service with a
   // `count`, which compiles to the same service names in the same order.
   const services: RawMap = {};
-  for (const [name, service] of entriesOf(scenario.services)) {
+  for (const [name, service] of entriesOfNestedMaps(scenario.services)) {
     const plane = tenants.get(name);
     if (plane === undefined || valueAt(old, ["services", plane]) !== undefined)
       services[name] = { ...service, needs: anyHosts };
     else
-      services[plane] = { ...service, count: Number(mapOf(services[plane]).count ?? 0) + 1, needs: anyHosts };
+      services[plane] = {
+        ...service,
+        count: Number(asMapOrEmpty(services[plane]).count ?? 0) + 1,
+        needs: anyHosts,
+      };
   }
   if (scenario.services !== undefined) scenario.services = services;
   return scenario;

@@ -4,7 +4,7 @@
  * hosts need, and a cluster names its storage array.
  */
 import { DOMAIN_KINDS as CURRENT } from "../../scenario/schema/kinds.ts";
-import { domainsOfLevel, effectOfDomain } from "./defaults.ts";
+import { domainsOfLevel, effectOfDomainLossOnHosts } from "./defaults.ts";
 import {
   type FailureOwner,
   hasAgeDependentFailures,
@@ -12,7 +12,13 @@ import {
   translateFailures,
   translateTimeDistribution,
 } from "./failures.ts";
-import { entriesOf, mapOf, type OldYamlMap, oneOrList, withoutUndefinedValues } from "./old.ts";
+import {
+  asMapOrEmpty,
+  entriesOfNestedMaps,
+  type OldYamlMap,
+  unwrapSingleElement,
+  withoutUndefinedValues,
+} from "./old.ts";
 
 /**
  * Maps the kinds of failure domain that were renamed after release 0.1.0 to their current names, such as
@@ -85,7 +91,7 @@ export class DomainTranslator {
 
   /** `memberships` holds the failure domains of each host group, as listed by the 0.1.0 scenario key `in`. */
   constructor(domains: unknown, memberships: readonly unknown[]) {
-    this.#domains = mapOf(domains);
+    this.#domains = asMapOrEmpty(domains);
     const dependencies = memberships.map((membership) => this.#classify(membership));
     for (const place of new Set(dependencies.map((group) => group.place))) {
       if (this.#domains[place] === undefined) continue;
@@ -97,7 +103,7 @@ export class DomainTranslator {
   #declared(name: string): OldYamlMap | undefined {
     const base = name.replace(/-\d+$/, "");
     const domain = this.#domains[name] ?? this.#domains[base];
-    return domain === undefined ? undefined : mapOf(domain);
+    return domain === undefined ? undefined : asMapOrEmpty(domain);
   }
 
   #classify(membership: unknown): HostDependencies {
@@ -111,12 +117,12 @@ export class DomainTranslator {
     // hosts over those domains.
     const isNear = (name: string) =>
       this.#declared(name)?.count === undefined ||
-      [mapOf(this.#declared(name)).in]
+      [asMapOrEmpty(this.#declared(name)).in]
         .flat()
         .some((outer) => places.some((place) => place.replace(/-\d+$/, "") === outer));
     const distributed = inside.filter((name) => places.includes(name) || !isNear(name));
     const needs = entries.flatMap((entry) => {
-      if (typeof entry !== "string") return [redundancyOf(mapOf(entry))];
+      if (typeof entry !== "string") return [redundancyOf(asMapOrEmpty(entry))];
       return distributed.includes(entry) || kinds.get(entry) === "array" ? [] : [entry];
     });
     return {
@@ -135,8 +141,8 @@ export class DomainTranslator {
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);
     if (names.length === 0) return level;
-    const kind = currentDomainKindOf(mapOf(this.#domains[names[0]]));
-    const isShared = entriesOf(this.#domains).some(
+    const kind = currentDomainKindOf(asMapOrEmpty(this.#domains[names[0]]));
+    const isShared = entriesOfNestedMaps(this.#domains).some(
       ([name, other]) => !names.includes(name) && currentDomainKindOf(other) === kind,
     );
     return isShared && names.length === 1 ? names[0] : kind;
@@ -154,15 +160,17 @@ export class DomainTranslator {
 
   translated(owner: Omit<FailureOwner, "kind">, isForRun: boolean): OldYamlMap {
     return Object.fromEntries(
-      entriesOf(this.#domains).map(([name, domain]) => {
+      entriesOfNestedMaps(this.#domains).map(([name, domain]) => {
         const { in: membership, after, age, count, slow, failures } = domain;
         const entries = Array.isArray(membership) ? membership : [];
         const needs = [
           ...(this.#needs.get(name) ?? []),
-          ...entries.flatMap((entry) => (typeof entry === "string" ? [] : [redundancyOf(mapOf(entry))])),
+          ...entries.flatMap((entry) =>
+            typeof entry === "string" ? [] : [redundancyOf(asMapOrEmpty(entry))],
+          ),
         ];
         const kind = currentDomainKindOf(domain);
-        const loss = effectOfDomain(domain);
+        const loss = effectOfDomainLossOnHosts(domain);
         const effect =
           isForRun || loss === CURRENT[kind].effect
             ? undefined
@@ -183,7 +191,7 @@ export class DomainTranslator {
               entries.filter((entry) => typeof entry === "string"),
               count,
             ),
-            needs: oneOrList(needs),
+            needs: unwrapSingleElement(needs),
             lasts,
             recharge: after === undefined ? undefined : 0,
             age: hasAgeDependentFailures(failures) ? age : undefined,
@@ -200,8 +208,8 @@ export class DomainTranslator {
    * in 4 racks give `{rack-1: 1, rack-3: 1}`.
    */
   #placesOf(places: readonly string[], count: unknown): unknown {
-    const available = places.length === 1 ? Number(mapOf(this.#domains[places[0]]).count) : 0;
-    if (typeof count !== "number" || !(available > count)) return oneOrList(places);
+    const available = places.length === 1 ? Number(asMapOrEmpty(this.#domains[places[0]]).count) : 0;
+    if (typeof count !== "number" || !(available > count)) return unwrapSingleElement(places);
     const numbers = Array.from({ length: count }, (_, i) => Math.floor((i * available) / count) + 1);
     return Object.fromEntries(numbers.map((number) => [`${places[0]}-${number}`, 1]));
   }

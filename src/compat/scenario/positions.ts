@@ -3,7 +3,7 @@
  * messages point into that file.
  */
 import { type KeyPath, valueAt } from "../../scenario/paths.ts";
-import { entriesOf, mapOf, type OldYamlMap } from "./old.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, type OldYamlMap } from "./old.ts";
 
 const OLD = "0.1.0";
 
@@ -53,7 +53,7 @@ export function oldPathOf(path: KeyPath, old: OldYamlMap, translation: OldYamlMa
   if (section === "domains") return [section, name, ...inFailures(renamed(DOMAIN, rest))];
   if (section === "services") return [section, name, ...renamed({ needs: ["requires"] }, rest.slice(0, 1))];
   if (section === "clusters")
-    return [section, name, ...inCluster(rest, mapOf(valueAt(old, [section, name])))];
+    return [section, name, ...inCluster(rest, asMapOrEmpty(valueAt(old, [section, name])))];
   if (section !== "changes") return path;
   const cluster = String(valueAt(translation, [section, name, "to"]));
   return ["clusters", cluster, "maintenance", ...renamed({ atOnce: ["concurrent"], to: [] }, rest)];
@@ -72,7 +72,7 @@ function inCluster(path: KeyPath, cluster: OldYamlMap): KeyPath {
     rest[0] === "reserved"
       ? ["reserved", ...renamed(HOSTS, rest.slice(1))]
       : inFailures(renamed(HOSTS, rest));
-  const { groups, ...common } = mapOf(cluster.hosts);
+  const { groups, ...common } = asMapOrEmpty(cluster.hosts);
   const isInherited =
     inside.length > 0 && valueAt(groups, [name, inside[0]]) === undefined && inside[0] in common;
   return groups === undefined || isInherited ? [key, ...inside] : [key, "groups", name, ...inside];
@@ -88,7 +88,7 @@ function ruleAt(
   { rules }: OldYamlMap,
 ): KeyPath | undefined {
   if (key !== "apart" && key !== "spread") return undefined;
-  const found = entriesOf(rules).find(([, { separate, spread }]) =>
+  const found = entriesOfNestedMaps(rules).find(([, { separate, spread }]) =>
     [separate ?? spread].flat().includes(group),
   );
   return found === undefined ? ["rules"] : ["rules", found[0]];

@@ -3,16 +3,16 @@
  * defined on the first service that needs it.
  */
 
-import { majority } from "../../model/structure/terms.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
 import { translateTimeDistribution } from "./failures.ts";
 import { NameTranslator } from "./names.ts";
 import {
-  entriesOf,
+  asMapOrEmpty,
+  entriesOfNestedMaps,
   hasSameJson,
   isMap,
-  mapOf,
   type OldYamlMap,
-  oneOrList,
+  unwrapSingleElement,
   withoutUndefinedValues,
 } from "./old.ts";
 
@@ -22,13 +22,13 @@ import {
 export function translateServices(old: OldYamlMap): OldYamlMap {
   const { services, quorums, cost } = old;
   const names = new NameTranslator(old);
-  const definitions = mapOf(quorums);
-  const membersIn = (quorum: unknown) => membersOf(mapOf(definitions[String(quorum)]).members, names);
+  const definitions = asMapOrEmpty(quorums);
+  const membersIn = (quorum: unknown) => membersOf(asMapOrEmpty(definitions[String(quorum)]).members, names);
   const defined = new Set<string>();
-  const downtimes = mapOf(mapOf(cost).downtime);
+  const downtimes = asMapOrEmpty(asMapOrEmpty(cost).downtime);
   return Object.fromEntries(
-    entriesOf(services).map(([name, { requires, objective }]) => {
-      const terms = [requires ?? []].flat().map(mapOf);
+    entriesOfNestedMaps(services).map(([name, { requires, objective }]) => {
+      const terms = [requires ?? []].flat().map(asMapOrEmpty);
       const needed = terms.flatMap(({ quorum }) => (quorum === undefined ? [] : [String(quorum)]));
       // The first service that needs a quorum defines its members, and later services refer to it by name.
       const introduced = needed.filter((quorum) => !defined.has(quorum));
@@ -39,13 +39,13 @@ export function translateServices(old: OldYamlMap): OldYamlMap {
       );
       const needs = [...needed.filter((quorum) => !introduced.includes(quorum)), ...others];
       const rebuild = introduced
-        .map((quorum) => translateTimeDistribution(mapOf(definitions[quorum]).restore))
+        .map((quorum) => translateTimeDistribution(asMapOrEmpty(definitions[quorum]).restore))
         .find((time) => time !== undefined);
-      const quorum = Object.fromEntries(introduced.map((key) => [key, oneOrList(membersIn(key))]));
+      const quorum = Object.fromEntries(introduced.map((key) => [key, unwrapSingleElement(membersIn(key))]));
       return [
         name,
         withoutUndefinedValues({
-          needs: oneOrList(needs),
+          needs: unwrapSingleElement(needs),
           quorum: introduced.length === 0 ? undefined : quorum,
           rebuild,
           objective,
@@ -93,16 +93,18 @@ export function mergeTenantServices(
   name: string,
   { count, cluster }: OldYamlMap,
 ): void {
-  const instances = mapOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).instances) as Record<
-    string,
-    unknown
-  >;
-  const services = mapOf(scenario.services) as Record<string, unknown>;
+  const instances = asMapOrEmpty(
+    asMapOrEmpty(asMapOrEmpty(scenario.clusters)[String(cluster)]).instances,
+  ) as Record<string, unknown>;
+  const services = asMapOrEmpty(scenario.services) as Record<string, unknown>;
   const tenants = Array.from({ length: Number(count) }, (_, i) => `${name}-${i + 1}`);
   const [first] = tenants;
   const areEqual = (entries: OldYamlMap, suffix: string, of: (entry: OldYamlMap) => unknown) =>
     tenants.every((tenant) =>
-      hasSameJson(of(mapOf(entries[`${tenant}${suffix}`])), of(mapOf(entries[`${first}${suffix}`]))),
+      hasSameJson(
+        of(asMapOrEmpty(entries[`${tenant}${suffix}`])),
+        of(asMapOrEmpty(entries[`${first}${suffix}`])),
+      ),
     );
   const canFold =
     tenants.length > 1 &&
@@ -112,12 +114,12 @@ export function mergeTenantServices(
       (role) => !Object.hasOwn(instances, role) && areEqual(instances, `-${role}`, (group) => group),
     ) &&
     areEqual(services, "", ({ quorum, downtime }) => [quorum === undefined, downtime]) &&
-    mapOf(services[first]).quorum !== undefined;
+    asMapOrEmpty(services[first]).quorum !== undefined;
   if (!canFold) return;
-  for (const role of ROLES) instances[role] = { per: name, ...mapOf(instances[`${first}-${role}`]) };
-  const { objective, downtime } = mapOf(services[first]);
+  for (const role of ROLES) instances[role] = { per: name, ...asMapOrEmpty(instances[`${first}-${role}`]) };
+  const { objective, downtime } = asMapOrEmpty(services[first]);
   for (const tenant of tenants) for (const role of ROLES) delete instances[`${tenant}-${role}`];
-  const [all, most] = [`${name}-all`, `${name}-most`].map((key) => mapOf(services[key]));
+  const [all, most] = [`${name}-all`, `${name}-most`].map((key) => asMapOrEmpty(services[key]));
   for (const key of [...tenants, `${name}-all`, `${name}-most`]) delete services[key];
   services[name] = withoutUndefinedValues({
     count,
@@ -127,7 +129,7 @@ export function mergeTenantServices(
     downtime,
   });
   services[`${name}-all`] = { ...all, needs: name };
-  services[`${name}-most`] = { ...most, needs: `${majority(tenants.length)} of ${name}` };
+  services[`${name}-most`] = { ...most, needs: `${majoritySize(tenants.length)} of ${name}` };
 }
 
 const ROLES = ["etcd", "api"];

@@ -1,5 +1,5 @@
 /** Simplifies a converted scenario by removing the values whose absence does not change its meaning. */
-import { hasSameJson, isMap, mapOf, type OldYamlMap } from "./old.ts";
+import { asMapOrEmpty, hasSameJson, isMap, type OldYamlMap } from "./old.ts";
 
 type Tree = Record<string, unknown>;
 
@@ -12,7 +12,7 @@ const ALWAYS_KEPT = new Set(["cpu", "memory", "network", "platform", "title"]);
  * scenario and undefined for an invalid one. For a variant, pass the baseline as `base`, so that redundant
  * values are reset to the baseline's values instead of being removed.
  */
-export function simplify(
+export function withoutRedundantValues(
   scenario: Tree,
   meaningOf: (scenario: Tree) => string | undefined,
   base: OldYamlMap = {},
@@ -32,12 +32,13 @@ export function simplify(
     // of components.
     for (const existing of Object.keys(parent)) delete parent[existing];
     Object.assign(parent, before);
-    if (isMap(value)) for (const child of Object.keys(value)) tryReset(value as Tree, child, mapOf(other));
+    if (isMap(value))
+      for (const child of Object.keys(value)) tryReset(value as Tree, child, asMapOrEmpty(other));
   };
   // Try removing each cluster's `management` key first. The platform's default management plane then applies,
   // which may make related scenario keys redundant.
-  for (const [name, cluster] of Object.entries(mapOf(result.clusters)))
-    tryReset(cluster as Tree, "management", mapOf(mapOf(base.clusters)[name]));
+  for (const [name, cluster] of Object.entries(asMapOrEmpty(result.clusters)))
+    tryReset(cluster as Tree, "management", asMapOrEmpty(asMapOrEmpty(base.clusters)[name]));
   for (const key of Object.keys(result)) tryReset(result, key, base);
   return result;
 }

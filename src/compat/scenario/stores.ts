@@ -1,8 +1,14 @@
 /** Translates the storage of a cluster from the 0.1.0 scenario format to the current one. */
 import { MACHINE_PLATFORMS as CURRENT } from "../../catalog/platforms/index.ts";
-import { OLD_PLATFORM_DEFAULTS, storesOf } from "./defaults.ts";
+import { legacyDatastoresOf, OLD_PLATFORM_DEFAULTS } from "./defaults.ts";
 import { translateTimeDistribution } from "./failures.ts";
-import { entriesOf, hasSameJson, mapOf, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
+import {
+  asMapOrEmpty,
+  entriesOfNestedMaps,
+  hasSameJson,
+  type OldYamlMap,
+  withoutUndefinedValues,
+} from "./old.ts";
 import type { DomainTranslator } from "./places.ts";
 
 /**
@@ -40,14 +46,17 @@ export interface TranslatedStorage {
  */
 export function translateStorage(cluster: OldYamlMap, places: DomainTranslator): TranslatedStorage {
   const platform = String(cluster.platform);
-  const stores = storesOf(platform, mapOf(cluster.storage) as Readonly<Record<string, OldYamlMap>>);
+  const stores = legacyDatastoresOf(
+    platform,
+    asMapOrEmpty(cluster.storage) as Readonly<Record<string, OldYamlMap>>,
+  );
   const byDefault = OLD_PLATFORM_DEFAULTS[platform].storage;
   const storageOf = ({ storage = byDefault }: OldYamlMap): unknown => {
     const name = String(storage);
     if (!Object.hasOwn(stores, name)) return name === "ephemeral" ? "empty" : name;
     return stores[name].domain ?? replicatedOf(platform, name, stores[name], places);
   };
-  const used = entriesOf(cluster.instances).map(([, group]) => storageOf(group));
+  const used = entriesOfNestedMaps(cluster.instances).map(([, group]) => storageOf(group));
   // Choose the value of the cluster's `storage` key. On Nutanix, omitting the key selects replicated storage
   // in the current scenario format, so "shared" must be written out.
   const ofCluster =

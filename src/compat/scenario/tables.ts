@@ -4,8 +4,8 @@ import { type KeyPath, mapValues } from "../../scenario/paths.ts";
 import type { Diagnostic } from "../../scenario/schema/config-node.ts";
 import { lineAndColumnAt, parseCsv } from "../../text/csv.ts";
 import { parseIsoTime } from "../../text/iso-time.ts";
-import { parseUnit } from "../../text/units.ts";
-import type { OldTrace } from "./grammar/scenario.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
+import type { OldOutageTrace } from "./grammar/scenario.ts";
 import { isMap, type OldYamlMap } from "./old.ts";
 
 /** Returns the content of the file `name`, which the scenario refers to at `path`. */
@@ -15,7 +15,7 @@ export type ReferencedFileReader = (name: string, path: KeyPath) => string;
  * The outages of a trace (an outage log), sorted by start time, and the `length` of the period that it
  * covers. Times are in seconds from the beginning of that period.
  */
-export interface RecordedOutages {
+export interface OutageLogContents {
   readonly length: number;
   readonly outages: readonly TraceOutage[];
 }
@@ -59,12 +59,12 @@ export function withEmpiricalValuesFromCsv(
  * Reads the outage log that a 0.1.0 scenario describes in `trace`. Problems are added to `errors`, and the
  * result is then meaningless.
  */
-export function readTrace(
-  trace: OldTrace,
+export function readOldOutageLog(
+  trace: OldOutageTrace,
   path: KeyPath,
   textAt: ReferencedFileReader,
   errors: Diagnostic[],
-): RecordedOutages {
+): OutageLogContents {
   const { file, component, start, end, duration, unit } = trace;
   const before = errors.length;
   const columns = { component, start, ...(end === undefined ? { duration: String(duration) } : { end }) };
@@ -120,7 +120,7 @@ function momentOf(text: string, unit = ""): number {
 }
 
 function durationOf(text: string, unit = ""): number {
-  const parsed = parseUnit(NUMBER.test(text) ? `${text}${unit}` : text, "duration");
+  const parsed = parseNumberWithUnit(NUMBER.test(text) ? `${text}${unit}` : text, "duration");
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 

@@ -6,17 +6,17 @@ import { type TranslationContext, translateCluster, translateScriptEntry } from 
 import { mapByPercentage, translateTimeDistribution } from "./failures.ts";
 import { expandHostedControlPlanes } from "./hosted.ts";
 import {
-  amountOf,
-  entriesOf,
+  asMapOrEmpty,
+  entriesOfNestedMaps,
   hostGroupsOf,
   isMap,
-  mapOf,
   type OldYamlMap,
+  siValueOf,
   withoutUndefinedValues,
 } from "./old.ts";
 import { DomainTranslator } from "./places.ts";
 import { mergeTenantServices, translateServices } from "./services.ts";
-import type { RecordedOutages } from "./tables.ts";
+import type { OutageLogContents } from "./tables.ts";
 import { addTriggeredFailures } from "./triggered-failures.ts";
 
 interface TranslateOptions {
@@ -25,7 +25,7 @@ interface TranslateOptions {
    * exists in the baseline keeps the baseline's name.
    */
   readonly base?: OldYamlMap;
-  readonly recordings?: ReadonlyMap<string, RecordedOutages>;
+  readonly recordings?: ReadonlyMap<string, OutageLogContents>;
   /**
    * True if the translated scenario will be simulated, and false if it is for `quorate convert`. When true,
    * common causes keep referring to domains by their 0.1.0 `level`, and the effect and default grace period
@@ -37,28 +37,34 @@ interface TranslateOptions {
 /**
  * Translates the 0.1.0 scenario `written`, which must have passed the grammar check, to the current format.
  */
-export function translate(
+export function translateOldScenario(
   written: OldYamlMap,
   { base = {}, recordings, isForRun = false }: TranslateOptions,
 ): Record<string, unknown> {
   const old = expandHostedControlPlanes(written).expanded;
   const { title, horizon, warmUp, randomFaults, script, traces, crews, cost } = old;
-  const clusters = entriesOf(old.clusters);
-  const groups = clusters.flatMap(([, { hosts }]) => hostGroupsOf(mapOf(hosts)).map(([, group]) => group));
+  const clusters = entriesOfNestedMaps(old.clusters);
+  const groups = clusters.flatMap(([, { hosts }]) =>
+    hostGroupsOf(asMapOrEmpty(hosts)).map(([, group]) => group),
+  );
   const places = new DomainTranslator(
     old.domains,
     groups.filter(({ instances }) => instances === undefined).map((group) => group.in),
   );
   const context: TranslationContext = {
     places,
-    crews: Object.keys(mapOf(crews)),
+    crews: Object.keys(asMapOrEmpty(crews)),
     levelCalled: (level) => (isForRun ? level : places.called(level)),
   };
   const translated = clusters.map(([name, cluster], i): [string, OldYamlMap] => {
     const { instances, ...others } = translateCluster(cluster, context);
     return [
       name,
-      withoutUndefinedValues({ ...others, instances, cost: i === 0 ? costsOf(mapOf(cost)) : undefined }),
+      withoutUndefinedValues({
+        ...others,
+        instances,
+        cost: i === 0 ? costsOf(asMapOrEmpty(cost)) : undefined,
+      }),
     ];
   });
   const services = translateServices(old);
@@ -70,14 +76,14 @@ export function translate(
     script: scriptOf(script, traces, recordings),
     domains: isMap(old.domains) ? places.translated(context, isForRun) : undefined,
     people: isMap(crews)
-      ? Object.fromEntries(entriesOf(crews).map(([name, { size }]) => [name, { count: size }]))
+      ? Object.fromEntries(entriesOfNestedMaps(crews).map(([name, { size }]) => [name, { count: size }]))
       : undefined,
     clusters: Object.fromEntries(translated),
-    changes: changesOf(clusters, mapOf(base.changes), context.crews),
+    changes: changesOf(clusters, asMapOrEmpty(base.changes), context.crews),
     services: Object.keys(services).length === 0 ? undefined : services,
   });
   addTriggeredFailures(old, scenario);
-  for (const [name, hosted] of entriesOf(written.hostedControlPlanes))
+  for (const [name, hosted] of entriesOfNestedMaps(written.hostedControlPlanes))
     mergeTenantServices(scenario, name, hosted);
   return scenario;
 }
@@ -88,8 +94,8 @@ export function translate(
  */
 function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions["recordings"]): unknown {
   if (Array.isArray(script) && script.length > 0)
-    return script.map((line) => translateScriptEntry(mapOf(line)));
-  const [trace] = entriesOf(traces);
+    return script.map((line) => translateScriptEntry(asMapOrEmpty(line)));
+  const [trace] = entriesOfNestedMaps(traces);
   if (trace === undefined) return undefined;
   const { file, component: part, start, end, unit, mode, block, map } = trace[1];
   const [from, until] = [trace[1].from, trace[1].until].map((time) =>
@@ -99,7 +105,7 @@ function scriptOf(script: unknown, traces: unknown, recordings: TranslateOptions
   // the names that occur in the log, because the current format rejects unused ones.
   const outages = recordings?.get(trace[0])?.outages;
   const used = new Set(outages?.map(({ component }) => component));
-  const names = Object.entries(mapOf(map)).filter(([name]) => outages === undefined || used.has(name));
+  const names = Object.entries(asMapOrEmpty(map)).filter(([name]) => outages === undefined || used.has(name));
   return withoutUndefinedValues({
     file,
     part,
@@ -134,9 +140,9 @@ function changesOf(
       work,
       whenBlocked: blocked,
       badPatch,
-    } = mapOf(maintenance);
+    } = asMapOrEmpty(maintenance);
     if (first === "never") continue;
-    const failures = isMap(badPatch) ? badPatchOf(badPatch, mapOf(hosts), crews) : undefined;
+    const failures = isMap(badPatch) ? badPatchOf(badPatch, asMapOrEmpty(hosts), crews) : undefined;
     const change = withoutUndefinedValues({
       every: every === "never" ? ONCE : every,
       first,
@@ -150,7 +156,7 @@ function changesOf(
   const entries = [...changes];
   if (entries.length === 0) return undefined;
   const nameOf = (first: string) =>
-    entriesOf(base).find(([, { to }]) => [to].flat()[0] === first)?.[0] ??
+    entriesOfNestedMaps(base).find(([, { to }]) => [to].flat()[0] === first)?.[0] ??
     (entries.length === 1 ? "patches" : `${first}-patches`);
   return Object.fromEntries(entries.map(([to, change]) => [nameOf(to), { to, ...change }]));
 }
@@ -164,10 +170,12 @@ function badPatchOf(
   hosts: OldYamlMap,
   crews: readonly string[],
 ): OldYamlMap | undefined {
-  const described = hostGroupsOf(hosts).map(([, { failures }]) => mapOf(mapOf(failures)[String(failure)]));
+  const described = hostGroupsOf(hosts).map(([, { failures }]) =>
+    asMapOrEmpty(asMapOrEmpty(failures)[String(failure)]),
+  );
   const { repair, mttr, crew } = described.find((mode) => (mode.repair ?? mode.mttr) !== undefined) ?? {};
   if (repair === undefined && mttr === undefined) return undefined;
-  const harmed = amountOf(share ?? "100%", "percentage");
+  const harmed = siValueOf(share ?? "100%", "percentage");
   const translated = withoutUndefinedValues({
     chance,
     after:
@@ -188,7 +196,7 @@ function badPatchOf(
 function costsOf({ items }: OldYamlMap): OldYamlMap | undefined {
   if (!isMap(items)) return undefined;
   return Object.fromEntries(
-    entriesOf(items).map(([name, { amount, count = 1, optional }]) => {
+    entriesOfNestedMaps(items).map(([name, { amount, count = 1, optional }]) => {
       const total = String(amount).replace(/^[\d.]+/, (number) =>
         String(Number((Number(number) * Number(count)).toPrecision(12))),
       );

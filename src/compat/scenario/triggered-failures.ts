@@ -3,16 +3,16 @@
  * have the scenario key `chance`.
  */
 import { translateTimeDistribution } from "./failures.ts";
-import { entriesOf, isMap, mapOf, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
+import { asMapOrEmpty, entriesOfNestedMaps, isMap, type OldYamlMap, withoutUndefinedValues } from "./old.ts";
 
 /**
  * Translates failures that another event triggers, such as a common cause or maintenance, from the 0.1.0
  * scenario `old` and adds them to `scenario`. Skips those that the current format cannot express.
  */
 export function addTriggeredFailures(old: OldYamlMap, scenario: OldYamlMap): void {
-  for (const [name, cause] of entriesOf(old.commonCauses)) {
+  for (const [name, cause] of entriesOfNestedMaps(old.commonCauses)) {
     const { when, hits, probability: chance = "100%", spread, mtbf } = cause;
-    const { cluster, domain, group, in: place, failure } = mapOf(hits);
+    const { cluster, domain, group, in: place, failure } = asMapOrEmpty(hits);
     const owners = domain === undefined ? hostsOf(scenario, cluster, group) : domainOf(scenario, domain);
     const after = translateTimeDistribution(spread);
     const change = isMap(when)
@@ -21,11 +21,12 @@ export function addTriggeredFailures(old: OldYamlMap, scenario: OldYamlMap): voi
     if (place === undefined && (isMap(when) || (mtbf !== undefined && after === undefined)))
       changeFailure(owners, String(failure), name, change);
   }
-  for (const [cluster, { maintenance }] of entriesOf(old.clusters)) {
-    const { mistake } = mapOf(maintenance);
+  for (const [cluster, { maintenance }] of entriesOfNestedMaps(old.clusters)) {
+    const { mistake } = asMapOrEmpty(maintenance);
     if (!isMap(mistake)) continue;
     const { probability: chance, failure, of } = mistake;
-    const [when] = entriesOf(scenario.changes).find(([, { to }]) => [to].flat().includes(cluster)) ?? [];
+    const [when] =
+      entriesOfNestedMaps(scenario.changes).find(([, { to }]) => [to].flat().includes(cluster)) ?? [];
     const isOfHost = of === "host" || of === "another-host";
     const owners = isOfHost ? hostsOf(scenario, cluster) : domainOf(scenario, of);
     const change = withoutUndefinedValues({
@@ -52,25 +53,25 @@ function changeFailure(
   name: string,
   change: OldYamlMap,
 ): void {
-  const known = owners.map(({ failures }) => mapOf(failures)[failure]);
+  const known = owners.map(({ failures }) => asMapOrEmpty(failures)[failure]);
   if (known.length === 0 || !known.every((mode) => isMap(mode) && (mode.repair ?? mode.mttr) !== undefined))
     return;
   owners.forEach(({ failures }, i) => {
-    const { repair, mttr, by, effect, lifetime } = mapOf(known[i]);
+    const { repair, mttr, by, effect, lifetime } = asMapOrEmpty(known[i]);
     const isTriggered = change.chance !== undefined;
     (failures as Record<string, unknown>)[isTriggered && lifetime !== "never" ? name : failure] = isTriggered
       ? withoutUndefinedValues({ ...change, repair, mttr, by, effect })
-      : { ...mapOf(known[i]), hits: mapOf(known[i]).hits ?? change.hits };
+      : { ...asMapOrEmpty(known[i]), hits: asMapOrEmpty(known[i]).hits ?? change.hits };
   });
 }
 
 function hostsOf(scenario: OldYamlMap, cluster: unknown, group?: unknown): OldYamlMap[] {
-  const groups = entriesOf(mapOf(mapOf(scenario.clusters)[String(cluster)]).hosts);
+  const groups = entriesOfNestedMaps(asMapOrEmpty(asMapOrEmpty(scenario.clusters)[String(cluster)]).hosts);
   return groups.filter(([name]) => group === undefined || name === group).map(([, hosts]) => hosts);
 }
 
 function domainOf(scenario: OldYamlMap, domain: unknown): OldYamlMap[] {
-  return entriesOf(scenario.domains).flatMap(([name, spec]) => (name === domain ? [spec] : []));
+  return entriesOfNestedMaps(scenario.domains).flatMap(([name, spec]) => (name === domain ? [spec] : []));
 }
 
 function nameOf({ domain, cluster, group }: OldYamlMap): string {

@@ -1,6 +1,6 @@
 /** Expresses a converted variant as overrides of the converted baseline, keyed by path. */
-import { pathText } from "../../scenario/paths.ts";
-import { hasSameJson, isMap, mapOf, type OldYamlMap, unionOfKeys } from "./old.ts";
+import { formatKeyPath } from "../../scenario/paths.ts";
+import { asMapOrEmpty, hasSameJson, isMap, type OldYamlMap, unionOfKeys } from "./old.ts";
 
 /**
  * Returns the overrides (values by dotted path) that turn the scenario `before` into `after`. `full` is
@@ -8,7 +8,7 @@ import { hasSameJson, isMap, mapOf, type OldYamlMap, unionOfKeys } from "./old.t
  */
 export function overridesBetween(before: OldYamlMap, after: OldYamlMap, full: OldYamlMap): OldYamlMap {
   return Object.fromEntries(
-    changesBetween(before, after, full).map(([path, value]) => [pathText(path), value]),
+    changesBetween(before, after, full).map(([path, value]) => [formatKeyPath(path), value]),
   );
 }
 
@@ -33,9 +33,9 @@ function changesBetween(
     // A top-level section, such as `services`, gets one override per changed key, unless the section is a
     // list. This works even if the file omits the section, because the overrides then apply to the section's
     // default value.
-    const isWhole = path.length === 0 ? Array.isArray(from) : isReplaced(from, mapOf(to), full[key]);
+    const isWhole = path.length === 0 ? Array.isArray(from) : isReplaced(from, asMapOrEmpty(to), full[key]);
     if (!isMap(to) || isWhole) return [[at, to ?? null]];
-    return changesBetween(mapOf(from), to, mapOf(full[key]), at);
+    return changesBetween(asMapOrEmpty(from), to, asMapOrEmpty(full[key]), at);
   });
 }
 
@@ -49,7 +49,7 @@ function changesBetween(
  */
 function isReplaced(from: unknown, to: OldYamlMap, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;
-  const before = mapOf(from);
+  const before = asMapOrEmpty(from);
   const keys = unionOfKeys(before, to);
   const stays = (key: string) => hasSameJson(before[key], to[key]) || (isMap(before[key]) && isMap(to[key]));
   // Whether the new map drops keys of the old map and adds none. A variant must not replace a map in that

@@ -5,7 +5,12 @@
 import { join } from "node:path";
 import { z } from "zod";
 import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
-import { CHECKSUMS_FILE, REFERENCED_FILES_FILE, RUN_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
+import {
+  CHECKSUMS_FILE,
+  REFERENCED_FILES_FILE,
+  RUN_MANIFEST_FILE,
+  SCENARIO_FILE,
+} from "../../storage/run-folder.ts";
 
 const RUN = z.object({
   quorate: z.literal("0.1.0"),
@@ -17,11 +22,13 @@ const RUN = z.object({
  * Returns the names of the files in a result folder of format 1, which has no SHA256SUMS file to list them.
  * Returns undefined for any other folder.
  */
-export function filesOfFormat1(folder: string): string[] | undefined {
-  const run = entryExists(join(folder, RUN_FILE)) ? parsed(textOfFile(join(folder, RUN_FILE))) : undefined;
+export function format1FileNames(folder: string): string[] | undefined {
+  const run = entryExists(join(folder, RUN_MANIFEST_FILE))
+    ? parsed(textOfFile(join(folder, RUN_MANIFEST_FILE)))
+    : undefined;
   if (run === undefined) return undefined;
   return [
-    RUN_FILE,
+    RUN_MANIFEST_FILE,
     ...Object.keys(run.tables),
     ...[SCENARIO_FILE, REFERENCED_FILES_FILE].filter((name) => entryExists(join(folder, name))),
     ...run.variants.map((variant) => `${variant.folder}/${CHECKSUMS_FILE}`),

@@ -1,8 +1,8 @@
 /** The migration of tables from format 1 (quorate 0.1.0) to format 2. */
 
-import { type TableSource, withConstantColumn, withCopiedColumn } from "../../storage/table-source.ts";
-import { BRANCH, PART, WEIGHT } from "../../tables/schemas/columns.ts";
-import type { Column, Table } from "../../tables/table.ts";
+import { type OpenTableReader, withConstantColumn, withCopiedColumn } from "../../storage/table-source.ts";
+import { BRANCH_COLUMN, COMPONENT_COLUMN, WEIGHT_COLUMN } from "../../tables/schemas/columns.ts";
+import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
 import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
 import { DEPRECATED_COMPONENT_COLUMN } from "./old-columns.ts";
 
@@ -11,13 +11,15 @@ import { DEPRECATED_COMPONENT_COLUMN } from "./old-columns.ts";
  * importance-sampling weight of 1 and no branch (0.1.0 had only plain Monte Carlo), and nulls for values that
  * 0.1.0 did not record.
  */
-export function tableFromFormat1(source: TableSource, table: string): TableSource {
+export function tableFromFormat1(source: OpenTableReader, table: string): OpenTableReader {
   const hasComponent = source.columns.some(({ name }) => name === DEPRECATED_COMPONENT_COLUMN.name);
-  const renamed = hasComponent ? withCopiedColumn(source, PART, DEPRECATED_COMPONENT_COLUMN.name) : source;
+  const renamed = hasComponent
+    ? withCopiedColumn(source, COMPONENT_COLUMN, DEPRECATED_COMPONENT_COLUMN.name)
+    : source;
   switch (table) {
     case OUTAGES.name:
     case INCIDENTS.name:
-      return withConstantColumn(withConstantColumn(renamed, BRANCH), WEIGHT, 1);
+      return withConstantColumn(withConstantColumn(renamed, BRANCH_COLUMN), WEIGHT_COLUMN, 1);
     case PARTS.name:
       return withConstantColumn(renamed, notRecorded(PARTS, "direct_s"));
     case DIFFERENCES.name:
@@ -27,7 +29,7 @@ export function tableFromFormat1(source: TableSource, table: string): TableSourc
   }
 }
 
-function notRecorded({ columns }: Table, name: string): Column {
+function notRecorded({ columns }: TableDefinition, name: string): ColumnDefinition {
   const [column] = columns.filter((candidate) => candidate.name === name);
   return { ...column, nullable: true };
 }

@@ -1,14 +1,14 @@
 /** The columns that scripts written for release 0.1.0 expect in current result tables. */
 
-import { PART } from "../../tables/schemas/columns.ts";
-import type { Column, Table } from "../../tables/table.ts";
+import { COMPONENT_COLUMN } from "../../tables/schemas/columns.ts";
+import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
 import { CUT_SETS, REPLICATIONS } from "../../tables/tables.ts";
 
 export const DEPRECATED_COMPONENT_COLUMN = {
-  ...PART,
+  ...COMPONENT_COLUMN,
   name: "component",
   description: "Deprecated copy of `part`, under the name that it had in 0.1.0.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
 /**
  * Returns the deprecated columns to append to a stored table. A table with a `part` column gets a copy of it
@@ -16,8 +16,8 @@ export const DEPRECATED_COMPONENT_COLUMN = {
  */
 export function deprecatedColumns({
   columns,
-}: Table): { readonly column: Column; readonly copyOf: number }[] {
-  const copyOf = columns.findIndex(({ name }) => name === PART.name);
+}: TableDefinition): { readonly column: ColumnDefinition; readonly copyOf: number }[] {
+  const copyOf = columns.findIndex(({ name }) => name === COMPONENT_COLUMN.name);
   return copyOf < 0
     ? []
     : [{ column: { ...DEPRECATED_COMPONENT_COLUMN, nullable: columns[copyOf].nullable }, copyOf }];
@@ -34,7 +34,7 @@ export function withDeprecatedComponentField<Row extends { readonly part: string
  * Returns `table` with its column `outages` stored as integers, as in release 0.1.0. Only the tables of
  * replications and cut sets change. The counts are exact only for plain Monte Carlo runs.
  */
-export function withWholeOutageCounts<T extends Table>(table: T): T {
+export function withWholeOutageCounts<T extends TableDefinition>(table: T): T {
   if (table.name !== REPLICATIONS.name && table.name !== CUT_SETS.name) return table;
   const columns = table.columns.map((column) =>
     column.name === "outages" ? { ...column, storedAs: "uint32" } : column,

@@ -30,7 +30,7 @@ const RETURN_PERIOD = /; one as long comes (?:about once in ([\d,.]+)|less than 
 /**
  * Recovers a confidence interval's qualifiers and return period from the text of its stored `method` column.
  */
-export function fieldsInStoredMethod(
+export function parseStoredIntervalMethod(
   method: string,
   estimate?: number,
 ): Pick<Interval, "qualifiers" | "returnPeriod"> {
@@ -60,6 +60,6 @@ export function kindOfStoredSlo(words: string, measure: string): StoredSloKind {
 /**
  * Splits a value of the column `loss` of recoveries.arrow, such as "link-a + link-b", into component names.
  */
-export function partsOfStoredLoss(loss: string): string[] {
+export function splitStoredLostComponents(loss: string): string[] {
   return loss.split(" + ");
 }

@@ -3,26 +3,26 @@
  * the ongoing outage first. When the outage ends, that time is added to the replication's totals, scaled by
  * the importance-sampling weight.
  */
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import { partNames } from "../../model/parts.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { allComponentNames } from "../../model/parts.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 
 /**
- * Selects a component's contributing downtime in `DowntimeByComponent.total`. Contributing downtime is service
- * downtime during which the component's failure was among the causes of the outage.
+ * Selects a component's contributing downtime in `DowntimeByComponent.total`. Contributing downtime is
+ * service downtime during which the component's failure was among the causes of the outage.
  */
-export const CONTRIBUTING = 0;
+export const CONTRIBUTING_DOWNTIME = 0;
 /**
- * Selects a component's critical downtime in `DowntimeByComponent.total`. Critical downtime is service downtime
- * that would not have occurred without the component's failure.
+ * Selects a component's critical downtime in `DowntimeByComponent.total`. Critical downtime is service
+ * downtime that would not have occurred without the component's failure.
  */
-export const CRITICAL = 1;
+export const CRITICAL_DOWNTIME = 1;
 /**
  * Selects a component's direct downtime in `DowntimeByComponent.total`. Direct downtime is the part of the
  * critical downtime that passed before the component itself recovered.
  */
-export const DIRECT = 2;
+export const DIRECT_DOWNTIME = 2;
 const TIMES = 3;
 /**
  * The length of one record in the array `outage`. A record holds one component's share of a service's ongoing
@@ -40,7 +40,7 @@ export class DowntimeByComponent {
    */
   readonly parts: readonly number[];
   private readonly positionOf: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   private readonly outage: Float64Array;
   /**
    * For each service, the index of the record most recently added to `outage` for its ongoing outage, or -1.
@@ -49,7 +49,7 @@ export class DowntimeByComponent {
   private readonly last: Int32Array;
   private readonly totals: Float64Array;
 
-  constructor({ model, engine, parts }: Context) {
+  constructor({ model, engine, parts }: MechanismContext) {
     const instances = new Set([
       ...model.script.flatMap(({ part }) => (part.kind === "instance" ? part.index : [])),
       ...model.processes.flatMap(({ owner, subject }) => (owner === "instance" ? subject : [])),
@@ -57,7 +57,7 @@ export class DowntimeByComponent {
         stages.flatMap(({ kind, subjects }) => (kind === "instance" ? subjects : [])),
       ),
     ]);
-    const allParts = [...partNames(model).keys()];
+    const allParts = [...allComponentNames(model).keys()];
     this.parts = allParts.filter(
       (part) =>
         part < parts.firstInstance || part >= parts.firstDomain || instances.has(part - parts.firstInstance),
@@ -79,13 +79,13 @@ export class DowntimeByComponent {
     const outage = this.outage;
     const at = WIDTH * account;
     this.journal.changing(account);
-    if (outage[at + CONTRIBUTING] === 0) {
+    if (outage[at + CONTRIBUTING_DOWNTIME] === 0) {
       outage[at + TIMES] = this.last[service];
       this.last[service] = account;
     }
-    outage[at + CONTRIBUTING] += elapsed;
-    if (isCritical) outage[at + CRITICAL] += elapsed;
-    if (isDirect) outage[at + DIRECT] += elapsed;
+    outage[at + CONTRIBUTING_DOWNTIME] += elapsed;
+    if (isCritical) outage[at + CRITICAL_DOWNTIME] += elapsed;
+    if (isDirect) outage[at + DIRECT_DOWNTIME] += elapsed;
   }
 
   /**
@@ -108,9 +108,9 @@ export class DowntimeByComponent {
    * Returns the seconds of downtime of `service` that are attributed to the component `part`. The sum covers
    * finished outages, each multiplied by its importance-sampling weight. Pass one of these constants as
    * `time`:
-   * - `CONTRIBUTING`: downtime with the component's failure among its causes.
-   * - `CRITICAL`: downtime that would not have occurred without that failure.
-   * - `DIRECT`: critical downtime before the component itself recovered.
+   * - `CONTRIBUTING_DOWNTIME`: downtime with the component's failure among its causes.
+   * - `CRITICAL_DOWNTIME`: downtime that would not have occurred without that failure.
+   * - `DIRECT_DOWNTIME`: critical downtime before the component itself recovered.
    */
   total(time: number, service: number, part: number): number {
     return this.totals[TIMES * this.accountOf(service, part) + time];

@@ -4,7 +4,7 @@
  */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { CAUSAL_CHAIN_LENGTH_MAX } from "./fault-tree.ts";
 
@@ -29,10 +29,10 @@ export class CausalChains {
    */
   private readonly parts: Int32Array;
   /** The undo log of `parts`. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   private service = 0;
   /** The undo log of `incident` and `length`. */
-  private readonly chainJournal: Journal;
+  private readonly chainJournal: UndoJournal;
 
   constructor(arrays: StateArrays, services: number) {
     this.counts = arrays.int32(services);

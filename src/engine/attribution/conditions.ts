@@ -3,17 +3,28 @@
  * provides both full snapshots and incremental changes.
  */
 import { NONE } from "../../kernel/none.ts";
-import { CONDITIONS, type Condition, type Moment, type MomentChanges } from "../../model/moment.ts";
-import type { Context } from "../mechanisms/context.ts";
+import {
+  COMPONENT_CONDITIONS,
+  type ComponentCondition,
+  type Moment,
+  type MomentChanges,
+} from "../../model/moment.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { EventName } from "../mechanisms/events.ts";
-import type { Degradation } from "../mechanisms/overload/degradation.ts";
-import { HOST_UP, LOST, OFF, STARTING } from "../state/phases.ts";
-import { DETECTION, OPERATOR, RESTART } from "./phases.ts";
+import type { DegradationTracker } from "../mechanisms/overload/degradation.ts";
+import { HOST_UP, INSTANCE_LOST, INSTANCE_OFF, INSTANCE_STARTING } from "../state/phases.ts";
+import { DETECTION_PHASE, OPERATOR, RESTART_PHASE } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
 /** The display status for each state of a host, indexed by the `HOST_*` constants of state.ts. */
-const CONDITION_OF_HOST_PHASE: readonly Condition[] = ["up", "down", "booting", "maintenance", "absent"];
+const CONDITION_OF_HOST_PHASE: readonly ComponentCondition[] = [
+  "up",
+  "down",
+  "booting",
+  "maintenance",
+  "absent",
+];
 
 /** The events that may change the display status of the host given as their first argument. */
 const HOST_EVENTS = [
@@ -56,9 +67,9 @@ const INSTANCE_EVENTS = [
  */
 export class DisplayStatusTracker {
   readonly listener: EventHandlers;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly reasons: DownReasonRecords;
-  private readonly degradation: Degradation;
+  private readonly degradation: DegradationTracker;
   /**
    * The display status and host that were last recorded for each component. Comparing them with the current
    * state reveals what has changed.
@@ -78,7 +89,7 @@ export class DisplayStatusTracker {
    * Allocates simulation state arrays, so it must be called before the engine is sealed, which fixes the
    * layout of its state.
    */
-  constructor(context: Context, reasons: DownReasonRecords, degradation: Degradation) {
+  constructor(context: MechanismContext, reasons: DownReasonRecords, degradation: DegradationTracker) {
     this.degradation = degradation;
     this.context = context;
     this.reasons = reasons;
@@ -134,7 +145,7 @@ export class DisplayStatusTracker {
   moment(): Moment {
     const { conditions, hosts } = this.recorded;
     return {
-      conditions: conditions.map((_, part) => CONDITIONS.indexOf(this.of(part))),
+      conditions: conditions.map((_, part) => COMPONENT_CONDITIONS.indexOf(this.of(part))),
       hosts: hosts.map((_, part) => this.hostOf(part)),
     };
   }
@@ -147,7 +158,7 @@ export class DisplayStatusTracker {
     if (this.touched.size === 0) return;
     const { conditions, hosts } = this.recorded;
     for (const part of this.touched) {
-      const condition = CONDITIONS.indexOf(this.of(part));
+      const condition = COMPONENT_CONDITIONS.indexOf(this.of(part));
       const host = this.hostOf(part);
       if (condition === conditions[part] && host === hosts[part]) continue;
       conditions[part] = condition;
@@ -181,14 +192,14 @@ export class DisplayStatusTracker {
     return host === NONE ? this.recorded.hosts[part] : host;
   }
 
-  private of(part: number): Condition {
+  private of(part: number): ComponentCondition {
     const { firstInstance, firstDomain } = this.context.parts;
     if (part < firstInstance) return this.ofHost(part);
     if (part < firstDomain) return this.ofInstance(part - firstInstance);
     return this.reasons.up[part] === 1 ? "up" : "down";
   }
 
-  private ofHost(host: number): Condition {
+  private ofHost(host: number): ComponentCondition {
     const { state } = this.context;
     if (state.hostPhase[host] !== HOST_UP) return CONDITION_OF_HOST_PHASE[state.hostPhase[host]];
     if (state.isCutOff(host)) return "cut-off";
@@ -198,11 +209,11 @@ export class DisplayStatusTracker {
     return state.networkShare[host] < 1 || state.cpuShare[host] < 1 ? "slow" : "up";
   }
 
-  private ofInstance(instance: number): Condition {
+  private ofInstance(instance: number): ComponentCondition {
     const { state, parts } = this.context;
-    if (state.phase[instance] === OFF) return "off";
-    if (state.phase[instance] === STARTING) return "starting";
-    if (state.phase[instance] === LOST) return this.ofLost(instance);
+    if (state.phase[instance] === INSTANCE_OFF) return "off";
+    if (state.phase[instance] === INSTANCE_STARTING) return "starting";
+    if (state.phase[instance] === INSTANCE_LOST) return this.ofLost(instance);
     if (state.available[instance] === 1) {
       if (this.isMigrating[instance] === 1) return "migrating";
       return this.degradation.isDegraded(parts.firstInstance + instance) ? "slow" : "up";
@@ -213,10 +224,10 @@ export class DisplayStatusTracker {
     return state.starved[instance] === 0 ? "stalled" : "starved";
   }
 
-  private ofLost(instance: number): Condition {
+  private ofLost(instance: number): ComponentCondition {
     const phase = this.reasons.instancePhase[instance];
-    if (phase === DETECTION) return "lost";
+    if (phase === DETECTION_PHASE) return "lost";
     if (phase === OPERATOR) return "needs-people";
-    return phase === RESTART ? "queued" : "stranded";
+    return phase === RESTART_PHASE ? "queued" : "stranded";
   }
 }

@@ -4,20 +4,20 @@
  * else stays as it is. Importance measures and minimal cut sets are derived from this test.
  */
 import { NONE } from "../../kernel/none.ts";
-import type { Requirement } from "../../model/domains.ts";
-import type { Effect } from "../../model/effects.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
+import type { FailureEffect } from "../../model/effects.ts";
 import type { PackedLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
-import { type Parts, partNames } from "../../model/parts.ts";
+import { allComponentNames, type ComponentNumbering } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
-import type { RequirementMembers } from "./members.ts";
+import type { DownMemberTracker } from "./members.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 import { STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
 import type { RequirementCache } from "./terms.ts";
 
-export class Counterfactual {
+export class CounterfactualEvaluator {
   private readonly model: Model;
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: RequirementCache;
@@ -63,7 +63,7 @@ export class Counterfactual {
    */
   constructor(
     model: Model,
-    parts: Parts,
+    parts: ComponentNumbering,
     state: ClusterState,
     reasons: DownReasonRecords,
     terms: RequirementCache,
@@ -78,7 +78,7 @@ export class Counterfactual {
     this.evaluatedIn = new Float64Array(parts.count);
     this.upIn = new Float64Array(parts.count);
     this.takenAsDown = new Float64Array(parts.count);
-    this.excluded = new Uint8Array(partNames(model).length);
+    this.excluded = new Uint8Array(allComponentNames(model).length);
     this.capacityPass = new Float64Array(model.clusters.length);
     this.capacityAnswer = new Uint8Array(model.clusters.length);
   }
@@ -202,7 +202,7 @@ export class Counterfactual {
    * Supposes that the components marked in `this.excluded` had never failed. Returns whether at least `count`
    * of the `members` that are now down would then be up.
    */
-  private areBack(members: RequirementMembers, count: number): boolean {
+  private areBack(members: DownMemberTracker, count: number): boolean {
     if (count <= 0) return true;
     let lacking = count;
     const { excludedParts } = this;
@@ -375,7 +375,7 @@ export class Counterfactual {
    * `excluded` had never failed. `processes` lists, for each host, its own failure modes that have one of
    * those effects.
    */
-  private areReasonsGone(host: number, processes: PackedLists, effects: ReadonlySet<Effect>): boolean {
+  private areReasonsGone(host: number, processes: PackedLists, effects: ReadonlySet<FailureEffect>): boolean {
     if (!this.areFailuresExcluded(processes, host)) return false;
     return this.reasons
       .shortfallOf(host)
@@ -407,7 +407,7 @@ export class Counterfactual {
     return true;
   }
 
-  private isMet({ need, domains }: Requirement): boolean {
+  private isMet({ need, domains }: DomainRequirement): boolean {
     let up = 0;
     for (const domain of domains) if (this.isUp(this.parts.firstDomain + domain)) up++;
     return up >= need;

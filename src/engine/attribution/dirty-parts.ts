@@ -1,7 +1,7 @@
 /** A dirty set of the components that changed since they were last read, with a flag for "all changed". */
 import { NONE } from "../../kernel/none.ts";
 
-export class DirtyParts {
+export class DirtyComponentSet {
   private readonly parts: Int32Array;
   private readonly isDirty: Uint8Array;
   private count = 0;

@@ -1,7 +1,8 @@
 /**
- * The reasons why a component can be down, with one type for each kind of component. The class `DownReasonRecords`
- * determines which reason applies. When you add a reason, the compiler flags the exhaustive switches that
- * must handle it. They are in fault-tree.ts, counterfactual.ts, phase-resolver.ts and sole-causes.ts.
+ * The reasons why a component can be down, with one type for each kind of component. The class
+ * `DownReasonRecords` determines which reason applies. When you add a reason, the compiler flags the
+ * exhaustive switches that must handle it. They are in fault-tree.ts, counterfactual.ts, phase-resolver.ts
+ * and sole-causes.ts.
  */
 
 /**

@@ -1,7 +1,7 @@
 /** Records when and why each component was unavailable, in the form of an outage log, for backtesting. */
 
 import { builtInCauseIndex } from "../../model/parts.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { HOST_IN_MAINTENANCE } from "../state/phases.ts";
 
@@ -24,7 +24,7 @@ export interface DownPeriod {
  * importance-sampling branches or snapshots.
  */
 export class DownPeriodRecorder extends Listener {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly withPlanned: boolean;
   private readonly plannedCauses: ReadonlySet<number | undefined>;
   private readonly open = new Map<number, DownPeriod>();
@@ -35,7 +35,7 @@ export class DownPeriodRecorder extends Listener {
    * Creates the recorder of down periods. If `withPlanned` is false, components taken out of service for
    * planned work do not count as down. A service that is down because of planned work always counts.
    */
-  constructor(context: Context, withPlanned: boolean) {
+  constructor(context: MechanismContext, withPlanned: boolean) {
     super();
     this.context = context;
     this.withPlanned = withPlanned;

@@ -6,9 +6,9 @@
 import { NONE } from "../../kernel/none.ts";
 import type { PackedLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
-import type { RequirementMembers } from "./members.ts";
+import type { DownMemberTracker } from "./members.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 import type { RequirementCache } from "./terms.ts";
 
@@ -26,9 +26,9 @@ export const CAUSAL_CHAIN_LENGTH_MAX = 32;
 export type IncidentVisitor = (incident: number, chain: Int32Array, depth: number) => void;
 
 /** Walks the dependencies of a service that is down, and reports the incidents that keep it down. */
-export class FaultTree {
+export class FaultTreeWalker {
   private readonly model: Model;
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: RequirementCache;
@@ -46,7 +46,7 @@ export class FaultTree {
 
   constructor(
     model: Model,
-    parts: Parts,
+    parts: ComponentNumbering,
     state: ClusterState,
     reasons: DownReasonRecords,
     terms: RequirementCache,
@@ -126,7 +126,7 @@ export class FaultTree {
   }
 
   /** Walks the fault tree of each down component among the `members` of a k-of-n requirement. */
-  private enterMembers(members: RequirementMembers, depth: number): void {
+  private enterMembers(members: DownMemberTracker, depth: number): void {
     const onSoleCause = this.onSoleCause;
     if (onSoleCause === undefined) this.enterAll(members.representatives, depth);
     else {

@@ -3,7 +3,7 @@
  * instances does.
  */
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 
 /**
  * Returns, for each instance group, the services that need it directly or through quorums and other services.
@@ -15,8 +15,8 @@ export function servicesDependingOnGroups(model: Model): (readonly number[] | un
   const { groups, instances, quorums, services, clusters, hosts, stores, data } = model;
   if (data !== undefined) return groups.map(() => undefined);
   const ofService: number[][] = [];
-  const under = (parts: readonly Part[]): number[] => [...new Set(parts.flatMap(groupsOf))];
-  const groupsOf = ({ kind, index }: Part): number[] => {
+  const under = (parts: readonly ComponentRef[]): number[] => [...new Set(parts.flatMap(groupsOf))];
+  const groupsOf = ({ kind, index }: ComponentRef): number[] => {
     if (kind === "instance") return [instances[index].group];
     if (kind === "quorum") return under(quorums[index].members);
     if (kind !== "service") return [];
@@ -27,10 +27,10 @@ export function servicesDependingOnGroups(model: Model): (readonly number[] | un
   for (const index of services.keys())
     for (const group of groupsOf({ kind: "service", index })) readers[group]?.push(index);
   const gates = under([
-    ...clusters.flatMap(({ management }): Part[] =>
+    ...clusters.flatMap(({ management }): ComponentRef[] =>
       management < 0 ? [] : [{ kind: "service", index: management }],
     ),
-    ...hosts.flatMap(({ nestedIn }): Part[] =>
+    ...hosts.flatMap(({ nestedIn }): ComponentRef[] =>
       nestedIn === undefined ? [] : [{ kind: "instance", index: nestedIn }],
     ),
     ...groups.flatMap(({ workload }) => workload?.startNeeds ?? []),

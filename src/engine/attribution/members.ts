@@ -7,13 +7,13 @@
  */
 import { BitSet } from "../../kernel/bit-set.ts";
 import { NONE } from "../../kernel/none.ts";
-import { NO_PHASE, PHASES, type Phase } from "./phases.ts";
+import { NO_PHASE, RECOVERY_PHASES, type RecoveryPhase } from "./phases.ts";
 
 /**
  * Stands in for an incident number when a component is up, so that no incident keeps it down. Real incident
  * numbers are never negative.
  */
-export const UP = -1;
+export const NO_INCIDENT_WHILE_UP = -1;
 /**
  * Stands in for an incident number when a component is down but no single incident is known to be the only
  * cause.
@@ -34,7 +34,7 @@ interface SoleCauseCount {
  * one representative needs to be analyzed. `count` is the group's size, and `position` is the
  * representative's index in the requirement.
  */
-export interface EquivalenceClass {
+export interface SameCauseMemberGroup {
   readonly key: number;
   count: number;
   position: number;
@@ -45,35 +45,35 @@ const NO_CAUSE_COUNT: SoleCauseCount = { part: NONE, count: 0 };
 /**
  * Tracks which components of one k-of-n requirement are down, grouped by cause and counted by recovery phase.
  */
-export class RequirementMembers {
+export class DownMemberTracker {
   readonly parts: Int32Array;
   /**
    * For each recovery phase (boot, repair and so on), how many of the components in `parts` are down and in
    * that phase. Only components with a single known cause are counted. The others are tracked separately,
    * grouped by their combination of causes.
    */
-  readonly inPhase = PHASES.map(() => 0);
+  readonly inPhase = RECOVERY_PHASES.map(() => 0);
   /**
    * Counts the components that are down because of exactly one incident. The key is the component whose
    * failure started that incident.
    */
   readonly bySoleCause = new Map<number, SoleCauseCount>();
   private readonly downParts: BitSet;
-  private readonly classes = new Map<number, EquivalenceClass>();
+  private readonly classes = new Map<number, SameCauseMemberGroup>();
   /**
    * The values of the map `classes`, cached as an array. It is reset to undefined when an equivalence class
    * is added or removed.
    */
-  private classList: EquivalenceClass[] | undefined = [];
+  private classList: SameCauseMemberGroup[] | undefined = [];
   /**
    * For each entry of `parts`, why that component is down: the number of the one incident (root-cause
-   * failure) responsible, or `MULTI_CAUSE` if there is no single cause. It is `UP` if the component is not
-   * down.
+   * failure) responsible, or `MULTI_CAUSE` if there is no single cause. It is `NO_INCIDENT_WHILE_UP` if the
+   * component is not down.
    */
   private readonly cause: Int32Array;
   private readonly phase: Uint8Array;
   private readonly causeCount: SoleCauseCount[];
-  private readonly classOf: (EquivalenceClass | undefined)[];
+  private readonly classOf: (SameCauseMemberGroup | undefined)[];
   /**
    * The entry of `bySoleCause` that was used last. Caching it saves map lookups, because consecutive
    * components are usually down for the same cause.
@@ -83,7 +83,7 @@ export class RequirementMembers {
   constructor(parts: Int32Array) {
     this.parts = parts;
     this.downParts = new BitSet(parts.length, (length) => new Int32Array(length));
-    this.cause = new Int32Array(parts.length).fill(UP);
+    this.cause = new Int32Array(parts.length).fill(NO_INCIDENT_WHILE_UP);
     this.phase = new Uint8Array(parts.length);
     this.causeCount = Array.from(parts, () => NO_CAUSE_COUNT);
     this.classOf = Array.from(parts, () => undefined);
@@ -117,7 +117,7 @@ export class RequirementMembers {
    * The components that are down without a single known cause. They are grouped by their combination of
    * causes, so that only one per group needs to be analyzed.
    */
-  get multiCause(): readonly EquivalenceClass[] {
+  get multiCause(): readonly SameCauseMemberGroup[] {
     this.classList ??= [...this.classes.values()];
     return this.classList;
   }
@@ -125,17 +125,18 @@ export class RequirementMembers {
   /**
    * Records whether one component of a k-of-n requirement is down, and why. `position` is its index in the
    * requirement. `cause` is the incident that alone keeps it down, `MULTI_CAUSE` if no single incident does,
-   * or `UP` if it is up. `origin` is the component where that incident began. `phase` is the recovery step
-   * that the down component is waiting for.
+   * or `NO_INCIDENT_WHILE_UP` if it is up. `origin` is the component where that incident began. `phase` is
+   * the recovery step that the down component is waiting for.
    */
-  set(position: number, cause: number, origin: number, phase: Phase): void {
+  set(position: number, cause: number, origin: number, phase: RecoveryPhase): void {
     const before = this.cause[position];
-    if (before === UP && cause === UP) return;
+    if (before === NO_INCIDENT_WHILE_UP && cause === NO_INCIDENT_WHILE_UP) return;
     if (before >= 0) this.inPhase[this.phase[position]]--;
     if (cause >= 0) this.inPhase[phase]++;
     this.phase[position] = phase;
     this.cause[position] = cause;
-    if ((before === UP) !== (cause === UP)) this.downParts.set(position, cause !== UP);
+    if ((before === NO_INCIDENT_WHILE_UP) !== (cause === NO_INCIDENT_WHILE_UP))
+      this.downParts.set(position, cause !== NO_INCIDENT_WHILE_UP);
     if (before === MULTI_CAUSE && cause !== MULTI_CAUSE) this.leaveClass(position);
     if (this.causeCount[position].part !== origin) this.move(position, origin);
   }

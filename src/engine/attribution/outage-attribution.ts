@@ -9,31 +9,36 @@ import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import { SortedListSet } from "../../kernel/short-lists.ts";
 import type { Model } from "../../model/model.ts";
-import { type Parts, partNames } from "../../model/parts.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { allComponentNames, type ComponentNumbering } from "../../model/parts.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { CHAINS, PARTS } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
-import type { Incidents } from "../observers/incidents.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
+import type { IncidentObserver } from "../observers/incidents.ts";
 import { type Sectors, sectorsOf } from "../rare-events/sectors.ts";
-import { CONTRIBUTING, CRITICAL, DIRECT, DowntimeByComponent } from "./attributed-times.ts";
+import {
+  CONTRIBUTING_DOWNTIME,
+  CRITICAL_DOWNTIME,
+  DIRECT_DOWNTIME,
+  DowntimeByComponent,
+} from "./attributed-times.ts";
 import { CausalChains } from "./causal-chains.ts";
-import { Counterfactual } from "./counterfactual.ts";
-import { FaultTree, type IncidentVisitor } from "./fault-tree.ts";
+import { CounterfactualEvaluator } from "./counterfactual.ts";
+import { FaultTreeWalker, type IncidentVisitor } from "./fault-tree.ts";
 import { servicesDependingOnGroups } from "./group-readers.ts";
-import type { ComponentFailedTimes } from "./part-times.ts";
-import { PhaseResolver } from "./phase-resolver.ts";
-import { NO_PHASE, PHASES } from "./phases.ts";
+import type { ComponentFailedTimeTracker } from "./part-times.ts";
+import { RecoveryPhaseResolver } from "./phase-resolver.ts";
+import { NO_PHASE, RECOVERY_PHASES } from "./phases.ts";
 import { PlannedDowntimeTracker } from "./planned-times.ts";
 import type { DownReasonRecords } from "./reasons.ts";
-import { SoleCauses } from "./sole-causes.ts";
+import { SoleCauseFinder } from "./sole-causes.ts";
 import { RequirementCache } from "./terms.ts";
 
 /** The largest number of components for which insertion sort is faster than calling `sort`. */
 const INSERTION_SORT_MAX = 32;
 
 export class OutageAttribution {
-  readonly chains = new ColumnLog(CHAINS);
-  readonly parts = new ColumnLog(PARTS);
+  readonly chains = new TableRowCollector(CHAINS);
+  readonly parts = new TableRowCollector(PARTS);
   readonly planned: PlannedDowntimeTracker;
   /**
    * Whether downtime is attributed at all. It is false in a run that collects only metrics, unless an SLO
@@ -42,13 +47,13 @@ export class OutageAttribution {
   readonly isOn: boolean;
   private readonly model: Model;
   private readonly engine: Engine;
-  private readonly numbering: Parts;
-  private readonly incidents: Incidents;
-  private readonly partTimes: ComponentFailedTimes;
+  private readonly numbering: ComponentNumbering;
+  private readonly incidents: IncidentObserver;
+  private readonly partTimes: ComponentFailedTimeTracker;
   private readonly terms: RequirementCache;
-  private readonly tree: FaultTree;
-  private readonly counterfactual: Counterfactual;
-  private readonly phaseResolver: PhaseResolver;
+  private readonly tree: FaultTreeWalker;
+  private readonly counterfactual: CounterfactualEvaluator;
+  private readonly phaseResolver: RecoveryPhaseResolver;
   private readonly causalChains: CausalChains;
 
   /** Holds 1 for each service that is down. */
@@ -108,10 +113,10 @@ export class OutageAttribution {
   };
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     reasons: DownReasonRecords,
-    incidents: Incidents,
-    partTimes: ComponentFailedTimes,
+    incidents: IncidentObserver,
+    partTimes: ComponentFailedTimeTracker,
   ) {
     const { model, engine, state, parts } = context;
     this.model = model;
@@ -120,7 +125,7 @@ export class OutageAttribution {
     this.incidents = incidents;
     this.partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
-    const soleCauses = new SoleCauses(context, reasons);
+    const soleCauses = new SoleCauseFinder(context, reasons);
     this.terms = new RequirementCache(model, parts, reasons, {
       soleCauseOf: (part) => soleCauses.of(part),
       equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part),
@@ -129,12 +134,12 @@ export class OutageAttribution {
       clusterPhaseOf: (cluster) =>
         reasons.isAnyHostServing(cluster) ? NO_PHASE : this.phaseResolver.nearestHostPhase(cluster),
     });
-    this.tree = new FaultTree(model, parts, state, reasons, this.terms);
+    this.tree = new FaultTreeWalker(model, parts, state, reasons, this.terms);
     this.planned = new PlannedDowntimeTracker(context, this.tree, reasons, incidents);
     this.isOn = !model.isMetricsOnly || this.planned.isMeasured.includes(1);
-    this.counterfactual = new Counterfactual(model, parts, state, reasons, this.terms, partOf);
-    this.phaseResolver = new PhaseResolver(model, parts, state, reasons, this.terms);
-    const partCount = partNames(model).length;
+    this.counterfactual = new CounterfactualEvaluator(model, parts, state, reasons, this.terms, partOf);
+    this.phaseResolver = new RecoveryPhaseResolver(model, parts, state, reasons, this.terms);
+    const partCount = allComponentNames(model).length;
     const { arrays } = engine;
     const services = model.services.length;
     this.causalChains = new CausalChains(arrays, services);
@@ -144,7 +149,7 @@ export class OutageAttribution {
     this.down = new SortedListSet(arrays, this.sectors.count + 1, services);
     this.isNew = arrays.uint8(services);
     this.trigger = arrays.int32(services);
-    this.phases = arrays.float64(services * PHASES.length);
+    this.phases = arrays.float64(services * RECOVERY_PHASES.length);
     this.attributedUntil = arrays.float64(services);
     this.settledAt = arrays.float64(this.sectors.count + 1);
     const ofGroup = servicesDependingOnGroups(model);
@@ -218,7 +223,8 @@ export class OutageAttribution {
     this.downCount[0] += 1 - this.isDown[service];
     this.isDown[service] = 1;
     this.attributedUntil[service] = this.engine.queue.now;
-    for (let phase = 0; phase < PHASES.length; phase++) this.phases[service * PHASES.length + phase] = 0;
+    for (let phase = 0; phase < RECOVERY_PHASES.length; phase++)
+      this.phases[service * RECOVERY_PHASES.length + phase] = 0;
     this.planned.beginOutage(service);
     this.isNew[service] = 1;
     this.trigger[service] = this.engine.queue.incident;
@@ -247,7 +253,7 @@ export class OutageAttribution {
 
   /** Returns the seconds that the service's latest outage has spent in recovery phase `phase`. */
   secondsIn(service: number, phase: number): number {
-    return this.phases[service * PHASES.length + phase];
+    return this.phases[service * RECOVERY_PHASES.length + phase];
   }
 
   /** Writes the causal chains of a service's finished outage to the chains table, one row per step. */
@@ -277,16 +283,16 @@ export class OutageAttribution {
       const failed = this.partTimes.failedTime(part);
       if (failed > 0) this.writePart(part, NONE, failed, 0, 0, 0);
       for (let service = 0; service < services; service++) {
-        const contributing = this.times.total(CONTRIBUTING, service, part);
+        const contributing = this.times.total(CONTRIBUTING_DOWNTIME, service, part);
         if (contributing === 0) continue;
-        const critical = this.times.total(CRITICAL, service, part);
+        const critical = this.times.total(CRITICAL_DOWNTIME, service, part);
         this.writePart(
           part,
           service,
           failed,
           contributing,
           critical,
-          this.times.total(DIRECT, service, part),
+          this.times.total(DIRECT_DOWNTIME, service, part),
         );
       }
     }
@@ -343,7 +349,7 @@ export class OutageAttribution {
   }
 
   private attribute(service: number, elapsed: number): void {
-    this.phases[service * PHASES.length + this.phaseResolver.phaseOf(service)] += elapsed;
+    this.phases[service * RECOVERY_PHASES.length + this.phaseResolver.phaseOf(service)] += elapsed;
     this.planned.add(service, elapsed);
     this.findParts(service, this.keepPart, this.addFound);
     for (let i = 0; i < this.foundCount; i++) {

@@ -7,15 +7,15 @@
  */
 
 import type { Engine } from "../../kernel/engine.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { JournaledTimes } from "../../kernel/times.ts";
-import { partNames } from "../../model/parts.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { allComponentNames } from "../../model/parts.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 
 /** Measures how long each component was itself failed, from failure to repair. */
-export class ComponentFailedTimes {
+export class ComponentFailedTimeTracker {
   private readonly engine: Engine;
   private readonly warmUp: number;
   private readonly path: CurrentSamplePath;
@@ -31,12 +31,12 @@ export class ComponentFailedTimes {
    * importance sampling, the time is weighted by the likelihood ratio.
    */
   private readonly time: Float64Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor({ model, engine, path }: Context) {
+  constructor({ model, engine, path }: MechanismContext) {
     this.engine = engine;
     this.warmUp = model.warmUp;
-    const parts = partNames(model).length;
+    const parts = allComponentNames(model).length;
     this.journal = engine.arrays.journal(parts);
     this.activeFailures = this.journal.int32();
     this.since = engine.arrays.times(parts);

@@ -6,31 +6,31 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
 import { stopsPartitionedInstances } from "../../model/policies/recovery.ts";
 import type { ClusterState } from "../state/state.ts";
-import type { RequirementMembers } from "./members.ts";
+import type { DownMemberTracker } from "./members.ts";
 import {
-  BOOT,
-  CAPACITY,
-  DETECTION,
-  ELECTION,
-  MANAGEMENT,
-  MIGRATION,
+  BOOT_PHASE,
+  CAPACITY_PHASE,
+  DETECTION_PHASE,
+  ELECTION_PHASE,
+  MANAGEMENT_PHASE,
+  MIGRATION_PHASE,
   NO_PHASE,
   OPERATOR,
-  type Phase,
-  REPAIR,
-  RESTART,
-  RESTORE,
-  STORAGE,
+  REPAIR_PHASE,
+  RESTART_PHASE,
+  RESTORE_PHASE,
+  type RecoveryPhase,
+  STORAGE_PHASE,
 } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 import type { RequirementCache } from "./terms.ts";
 
-export class PhaseResolver {
+export class RecoveryPhaseResolver {
   private readonly model: Model;
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: RequirementCache;
@@ -40,11 +40,11 @@ export class PhaseResolver {
    */
   private cluster = NONE;
   private moment = NONE;
-  private nearest = REPAIR;
+  private nearest = REPAIR_PHASE;
 
   constructor(
     model: Model,
-    parts: Parts,
+    parts: ComponentNumbering,
     state: ClusterState,
     reasons: DownReasonRecords,
     terms: RequirementCache,
@@ -60,18 +60,18 @@ export class PhaseResolver {
    * Returns the recovery phase of a service that is down: the step that it waits for, such as a boot or a
    * repair.
    */
-  phaseOf(service: number): Phase {
+  phaseOf(service: number): RecoveryPhase {
     const reason = this.reasons.ofService(service);
     switch (reason) {
       case "fault":
         return Math.max(
-          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION),
+          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION_PHASE),
           this.phaseOfTerms(service),
         );
       case "failover":
         return Math.max(
           this.phaseOfRole(service),
-          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION),
+          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION_PHASE),
           this.phaseOfTerms(service),
         );
       case "terms":
@@ -85,7 +85,7 @@ export class PhaseResolver {
    * Returns the recovery phase of a service that has no primary. This is normally the phase of its failover.
    * If no available member has the data, it is the phase of the down member that is nearest to recovery.
    */
-  private phaseOfRole(service: number): Phase {
+  private phaseOfRole(service: number): RecoveryPhase {
     const { roles, up } = this.reasons;
     const down = roles.awaitsStandby(service)
       ? roles.awaitedBy(service).filter((part) => up[part] === 0)
@@ -93,8 +93,8 @@ export class PhaseResolver {
     return down.length === 0 ? roles.phase[service] : Math.min(...down.map((part) => this.phaseOfPart(part)));
   }
 
-  private phaseOfTerms(service: number): Phase {
-    let farthest = ELECTION;
+  private phaseOfTerms(service: number): RecoveryPhase {
+    let farthest = ELECTION_PHASE;
     for (const { need, members } of this.terms.of(service)) {
       const lacking = members.lacking(need);
       if (lacking > 0) farthest = Math.max(farthest, this.phaseOfTerm(members, lacking));
@@ -102,16 +102,16 @@ export class PhaseResolver {
     return farthest;
   }
 
-  private phaseOfTerm({ parts, inPhase, multiCause }: RequirementMembers, lacking: number): Phase {
+  private phaseOfTerm({ parts, inPhase, multiCause }: DownMemberTracker, lacking: number): RecoveryPhase {
     const counts = multiCause.length === 0 ? inPhase : inPhase.slice();
     for (const { position, count } of multiCause) counts[this.phaseOfPart(parts[position])] += count;
-    let phase = ELECTION;
-    for (let back = counts[phase]; back < lacking && phase < REPAIR; back += counts[phase]) phase++;
+    let phase = ELECTION_PHASE;
+    for (let back = counts[phase]; back < lacking && phase < REPAIR_PHASE; back += counts[phase]) phase++;
     return phase;
   }
 
   /** Returns the recovery phase (boot, repair and so on) of a down component of any kind. */
-  phaseOfPart(part: number): Phase {
+  phaseOfPart(part: number): RecoveryPhase {
     const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
     if (part < firstInstance) return this.phaseOfHost(part);
     if (part < firstDomain) return this.phaseOfInstance(part - firstInstance);
@@ -120,114 +120,116 @@ export class PhaseResolver {
     return this.phaseOf(part - firstService);
   }
 
-  private phaseOfDomain(domain: number): Phase {
+  private phaseOfDomain(domain: number): RecoveryPhase {
     const reason = this.reasons.ofDomain(domain);
     switch (reason) {
       case "failure":
-        return this.reasons.phaseOfFaults(this.reasons.processesOfDomain, domain, REPAIR);
+        return this.reasons.phaseOfFaults(this.reasons.processesOfDomain, domain, REPAIR_PHASE);
       case "start":
-        return BOOT;
+        return BOOT_PHASE;
       default:
         return reason satisfies never;
     }
   }
 
-  private phaseOfQuorum(quorum: number): Phase {
+  private phaseOfQuorum(quorum: number): RecoveryPhase {
     if (this.reasons.awaitsResponder[quorum] === 1) return OPERATOR;
     const reason = this.reasons.ofQuorum(quorum);
     switch (reason) {
       case "restore":
-        return RESTORE;
+        return RESTORE_PHASE;
       case "no-majority":
         return this.phaseOfMissingVoters(quorum);
       case "silent-member":
-        return this.isMigrating(this.reasons.silentMember[quorum]) ? MIGRATION : STORAGE;
+        return this.isMigrating(this.reasons.silentMember[quorum]) ? MIGRATION_PHASE : STORAGE_PHASE;
       case "election":
-        if (this.reasons.waitsForDisk[quorum] === 1) return STORAGE;
-        return this.reasons.awaitsAllMembers[quorum] === 1 ? this.phaseOfMissingVoters(quorum) : ELECTION;
+        if (this.reasons.waitsForDisk[quorum] === 1) return STORAGE_PHASE;
+        return this.reasons.awaitsAllMembers[quorum] === 1
+          ? this.phaseOfMissingVoters(quorum)
+          : ELECTION_PHASE;
       default:
         return reason satisfies never;
     }
   }
 
   private isMigrating(part: number): boolean {
-    return this.reasons.up[part] === 0 && this.phaseOfPart(part) === MIGRATION;
+    return this.reasons.up[part] === 0 && this.phaseOfPart(part) === MIGRATION_PHASE;
   }
 
   /**
    * Returns the recovery phase of a quorum group that has lost its majority. Members are assumed to return in
-   * the order of `PHASES`, and the member that would complete the majority gives the phase. Members that lost
-   * their disks do not count, because they cannot be replaced without a majority. If too few members have
-   * disks, the phase is `RESTORE`. If none can vote either, the group first waits for a member with a disk to
-   * return.
+   * the order of `RECOVERY_PHASES`, and the member that would complete the majority gives the phase. Members
+   * that lost their disks do not count, because they cannot be replaced without a majority. If too few
+   * members have disks, the phase is `RESTORE_PHASE`. If none can vote either, the group first waits for a
+   * member with a disk to return.
    */
-  private phaseOfMissingVoters(quorum: number): Phase {
+  private phaseOfMissingVoters(quorum: number): RecoveryPhase {
     const { firstMember, memberPart, diskIncident, up } = this.reasons;
-    const phases: Phase[] = [];
+    const phases: RecoveryPhase[] = [];
     let lacksDisk = false;
     for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
       if (this.reasons.isInGroup[member] === 0 || this.reasons.canVote(member)) continue;
       if (diskIncident[member] !== NONE) lacksDisk = true;
-      else phases.push(up[memberPart[member]] === 0 ? this.phaseOfPart(memberPart[member]) : REPAIR);
+      else phases.push(up[memberPart[member]] === 0 ? this.phaseOfPart(memberPart[member]) : REPAIR_PHASE);
     }
     const missing = this.reasons.missingVotes(quorum);
     // If the group has a majority, it is waiting for a cold start that needs all members. The member farthest
     // from recovery then gives the phase.
-    if (missing <= 0) return Math.max(lacksDisk ? RESTORE : ELECTION, ...phases);
+    if (missing <= 0) return Math.max(lacksDisk ? RESTORE_PHASE : ELECTION_PHASE, ...phases);
     phases.sort((a, b) => a - b);
     if (missing <= phases.length) return phases[missing - 1];
     const hasSurvivor = missing < this.reasons.majorityOf(quorum);
-    return hasSurvivor ? RESTORE : (phases[0] ?? RESTORE);
+    return hasSurvivor ? RESTORE_PHASE : (phases[0] ?? RESTORE_PHASE);
   }
 
-  private phaseOfInstance(instance: number): Phase {
+  private phaseOfInstance(instance: number): RecoveryPhase {
     if (this.reasons.instancePhase[instance] === NO_PHASE) return this.phaseOfRunningInstance(instance);
     const faultPhase = this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, NO_PHASE);
     return faultPhase === NO_PHASE ? this.phaseOfLostInstance(instance) : faultPhase;
   }
 
-  private phaseOfRunningInstance(instance: number): Phase {
+  private phaseOfRunningInstance(instance: number): RecoveryPhase {
     const reason = this.reasons.ofRunningInstance(instance);
     switch (reason) {
       case "fault":
-        return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR);
+        return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR_PHASE);
       case "host":
         return this.phaseOfUnreachable(instance);
       case "stall":
-        return REPAIR;
+        return REPAIR_PHASE;
       case "overload":
-        return CAPACITY;
+        return CAPACITY_PHASE;
       case "unready":
-        return DETECTION;
+        return DETECTION_PHASE;
       case "pause":
-        return MIGRATION;
+        return MIGRATION_PHASE;
       case "volume":
-        return STORAGE;
+        return STORAGE_PHASE;
       default:
         return reason satisfies never;
     }
   }
 
   /** Returns the phase of a running instance whose host cannot be reached. */
-  private phaseOfUnreachable(instance: number): Phase {
+  private phaseOfUnreachable(instance: number): RecoveryPhase {
     const { reasons } = this;
     const cluster = this.state.clusterOf(instance);
     const host = reasons.instanceHost[instance];
     if (reasons.detectsGhosts[cluster] === 1)
-      return stopsPartitionedInstances(this.model.clusters[cluster].recovery) ? DETECTION : OPERATOR;
+      return stopsPartitionedInstances(this.model.clusters[cluster].recovery) ? DETECTION_PHASE : OPERATOR;
     return reasons.isSuspected[host] === 1 && reasons.isAnyHostServing(cluster)
-      ? DETECTION
+      ? DETECTION_PHASE
       : this.phaseOfHost(host);
   }
 
-  private phaseOfLostInstance(instance: number): Phase {
+  private phaseOfLostInstance(instance: number): RecoveryPhase {
     const phase = this.reasons.instancePhase[instance];
     const host = this.reasons.instanceHost[instance];
     // While no host of the cluster is in service, the instance must also wait for a host. Take the phase of
     // the host that is expected back first, and return it if it is further from recovery than the instance's
     // own phase. For example, waiting for a repair outranks waiting for detection.
     const cluster = this.state.clusterOf(instance);
-    if (phase > BOOT && phase <= DETECTION && !this.reasons.isAnyHostServing(cluster)) {
+    if (phase > BOOT_PHASE && phase <= DETECTION_PHASE && !this.reasons.isAnyHostServing(cluster)) {
       const nearest = this.nearestHostPhase(cluster);
       if (nearest > phase) return nearest;
     }
@@ -235,15 +237,15 @@ export class PhaseResolver {
     switch (reason) {
       case "restart":
         // If the instance's host is already booting while the failure is still undetected, the host may
-        // restart the instance itself. The instance then waits for `BOOT` rather than `DETECTION`, so take
-        // whichever phase is nearer to recovery.
-        return phase === DETECTION && this.reasons.mayResume(instance)
+        // restart the instance itself. The instance then waits for `BOOT_PHASE` rather than
+        // `DETECTION_PHASE`, so take whichever phase is nearer to recovery.
+        return phase === DETECTION_PHASE && this.reasons.mayResume(instance)
           ? Math.min(phase, this.phaseOfHost(host))
           : phase;
       case "host": {
         const isDown = host !== NONE && this.reasons.up[host] === 0;
         if (phase === OPERATOR) return isDown ? Math.max(phase, this.phaseOfHost(host)) : phase;
-        return isDown ? this.phaseOfHost(host) : RESTART;
+        return isDown ? this.phaseOfHost(host) : RESTART_PHASE;
       }
       case "capacity":
       case "dependency":
@@ -252,7 +254,7 @@ export class PhaseResolver {
       case "management":
       case "management-and-host":
       case "management-and-capacity":
-        return MANAGEMENT;
+        return MANAGEMENT_PHASE;
       default:
         return reason satisfies never;
     }
@@ -260,16 +262,16 @@ export class PhaseResolver {
 
   /**
    * Returns the phase that is nearest to recovery among the hosts of `cluster`. For example, if one host is
-   * booting and the others await repair, the result is `BOOT`.
+   * booting and the others await repair, the result is `BOOT_PHASE`.
    */
-  nearestHostPhase(cluster: number): Phase {
-    if (this.reasons.stalledIn[cluster] === this.model.clusters[cluster].hosts.length) return REPAIR;
+  nearestHostPhase(cluster: number): RecoveryPhase {
+    if (this.reasons.stalledIn[cluster] === this.model.clusters[cluster].hosts.length) return REPAIR_PHASE;
     if (cluster === this.cluster && this.moment === this.reasons.moment) return this.nearest;
     const { hosts } = this.model.clusters[cluster];
-    this.nearest = REPAIR;
-    // A host in the phase `BOOT`, or in one nearer to recovery, cannot delay an instance's phase, so the
-    // search stops at the first such host.
-    for (let i = 0; i < hosts.length && this.nearest > BOOT; i++)
+    this.nearest = REPAIR_PHASE;
+    // A host in the phase `BOOT_PHASE`, or in one nearer to recovery, cannot delay an instance's phase, so
+    // the search stops at the first such host.
+    for (let i = 0; i < hosts.length && this.nearest > BOOT_PHASE; i++)
       if (!this.reasons.isStalled(hosts[i]))
         this.nearest = Math.min(this.nearest, this.phaseOfHost(hosts[i]));
     this.cluster = cluster;
@@ -277,7 +279,7 @@ export class PhaseResolver {
     return this.nearest;
   }
 
-  private phaseOfHost(host: number): Phase {
+  private phaseOfHost(host: number): RecoveryPhase {
     const reason = this.reasons.ofHost(host);
     switch (reason) {
       case "outer-instance":
@@ -285,7 +287,7 @@ export class PhaseResolver {
       case "boot-or-maintenance":
         return this.reasons.hostPhase[host];
       case "failure":
-        return this.reasons.phaseOfFaults(this.reasons.unreachableBy, host, REPAIR);
+        return this.reasons.phaseOfFaults(this.reasons.unreachableBy, host, REPAIR_PHASE);
       default:
         return reason satisfies never;
     }

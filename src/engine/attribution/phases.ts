@@ -3,7 +3,7 @@
  * farthest from recovery. The order is a convention: for example, a booting instance is nearer to recovery
  * than one whose loss has not been detected.
  */
-export const PHASES = [
+export const RECOVERY_PHASES = [
   /** A quorum group has a majority and is electing a leader, or an automatic failover is in progress. */
   "election",
   /** An instance is paused for the switchover of its live migration. */
@@ -32,20 +32,20 @@ export const PHASES = [
   "repair",
 ] as const;
 
-/** A recovery phase, as an index into `PHASES`. */
-export type Phase = number;
+/** A recovery phase, as an index into `RECOVERY_PHASES`. */
+export type RecoveryPhase = number;
 
-export const ELECTION = 0;
-export const MIGRATION = 1;
-export const BOOT = 2;
-export const RESTART = 3;
-export const CAPACITY = 4;
+export const ELECTION_PHASE = 0;
+export const MIGRATION_PHASE = 1;
+export const BOOT_PHASE = 2;
+export const RESTART_PHASE = 3;
+export const CAPACITY_PHASE = 4;
 export const OPERATOR = 5;
-export const DETECTION = 6;
-export const MANAGEMENT = 7;
-export const STORAGE = 8;
-export const MAINTENANCE = 9;
-export const RESTORE = 10;
-export const REPAIR = 11;
+export const DETECTION_PHASE = 6;
+export const MANAGEMENT_PHASE = 7;
+export const STORAGE_PHASE = 8;
+export const MAINTENANCE_PHASE = 9;
+export const RESTORE_PHASE = 10;
+export const REPAIR_PHASE = 11;
 /** The placeholder recovery phase of a component that is in service and therefore waits for nothing. */
 export const NO_PHASE = 255;

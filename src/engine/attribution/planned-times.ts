@@ -6,9 +6,9 @@
 import { NONE } from "../../kernel/none.ts";
 import { plannedCauses } from "../../model/causes/planned-work.ts";
 import { groupPositionsByKey } from "../../model/lists.ts";
-import type { Context } from "../mechanisms/context.ts";
-import type { Incidents } from "../observers/incidents.ts";
-import type { FaultTree, IncidentVisitor } from "./fault-tree.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
+import type { IncidentObserver } from "../observers/incidents.ts";
+import type { FaultTreeWalker, IncidentVisitor } from "./fault-tree.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
 export class PlannedDowntimeTracker {
@@ -22,16 +22,16 @@ export class PlannedDowntimeTracker {
   readonly hasFailure: Uint8Array;
   /** Holds 1 for each service whose planned time is measured. */
   readonly isMeasured: Uint8Array;
-  private readonly tree: FaultTree;
+  private readonly tree: FaultTreeWalker;
   private readonly classify: IncidentVisitor;
   private isWorkFound = false;
   private isFailureFound = false;
 
   constructor(
-    { model, engine, parts }: Context,
-    tree: FaultTree,
+    { model, engine, parts }: MechanismContext,
+    tree: FaultTreeWalker,
     reasons: DownReasonRecords,
-    incidents: Incidents,
+    incidents: IncidentObserver,
   ) {
     const services = model.services.length;
     const planned = new Set(plannedCauses(model));

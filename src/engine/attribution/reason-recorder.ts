@@ -1,42 +1,42 @@
 /**
- * On each simulation event, updates the records in `DownReasonRecords` of why components are down. The records change
- * only here and do not follow the simulation's live state, so the downtime up to an event can still be
- * attributed to the state before that event.
+ * On each simulation event, updates the records in `DownReasonRecords` of why components are down. The
+ * records change only here and do not follow the simulation's live state, so the downtime up to an event can
+ * still be attributed to the state before that event.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
-import { hostsByDomain } from "../../model/dependent-hosts.ts";
-import type { Effect } from "../../model/effects.ts";
+import { dependentHostsByDomain } from "../../model/dependent-hosts.ts";
+import type { FailureEffect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
 import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
 import type { PrimaryWaitReason } from "../../model/service-data.ts";
 import { hasSiteLinksOrVoters } from "../../model/sites.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import { LOST, OFF, RUNNING } from "../state/phases.ts";
+import { INSTANCE_LOST, INSTANCE_OFF, INSTANCE_RUNNING } from "../state/phases.ts";
 import type { ClusterState } from "../state/state.ts";
 import {
-  BOOT,
-  CAPACITY,
-  DETECTION,
-  MAINTENANCE,
+  BOOT_PHASE,
+  CAPACITY_PHASE,
+  DETECTION_PHASE,
+  MAINTENANCE_PHASE,
   NO_PHASE,
   OPERATOR,
-  type Phase,
-  REPAIR,
-  RESTART,
-  STORAGE,
+  REPAIR_PHASE,
+  RESTART_PHASE,
+  type RecoveryPhase,
+  STORAGE_PHASE,
 } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
-export class ReasonRecorder extends Listener {
+export class DownReasonRecorder extends Listener {
   private readonly reasons: DownReasonRecords;
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly state: ClusterState;
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   /**
    * For each failure mode in `model.processes`, such as one host's crashes, the index of the component that
    * fails.
@@ -51,7 +51,7 @@ export class ReasonRecorder extends Listener {
   private readonly hostsBehind: readonly (readonly number[])[];
   /**
    * For each failure process (one failure mode of one component), the recovery phase that is recorded at the
-   * moment of failure: `MAINTENANCE` for planned work, otherwise `REPAIR`.
+   * moment of failure: `MAINTENANCE_PHASE` for planned work, otherwise `REPAIR_PHASE`.
    */
   private readonly firstPhase: Uint8Array;
   /**
@@ -65,7 +65,7 @@ export class ReasonRecorder extends Listener {
    */
   private readonly clusterOfAgent = new Map<number, number>();
 
-  constructor({ model, engine, state, parts }: Context, reasons: DownReasonRecords) {
+  constructor({ model, engine, state, parts }: MechanismContext, reasons: DownReasonRecords) {
     super();
     this.reasons = reasons;
     this.model = model;
@@ -74,11 +74,11 @@ export class ReasonRecorder extends Listener {
     this.parts = parts;
     const planned = new Set(model.changes.flatMap(({ stages }) => stages.flatMap(({ work = [] }) => work)));
     this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
-      planned.has(process) ? MAINTENANCE : REPAIR,
+      planned.has(process) ? MAINTENANCE_PHASE : REPAIR_PHASE,
     );
     this.partitionedBy = engine.arrays.int32(hasSiteLinksOrVoters(model) ? model.hosts.length : 0);
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
-    this.hostsBehind = hostsByDomain(model);
+    this.hostsBehind = dependentHostsByDomain(model);
     this.gatedClusters = model.services.map(() => new Set());
     for (const [cluster, { management }] of model.clusters.entries())
       this.gatedClusters[management]?.add(cluster);
@@ -94,11 +94,11 @@ export class ReasonRecorder extends Listener {
   }
 
   override faultHidden(process: number): void {
-    this.setProcessPhase(process, DETECTION);
+    this.setProcessPhase(process, DETECTION_PHASE);
   }
 
   override faultNoticed(process: number): void {
-    this.setProcessPhase(process, REPAIR);
+    this.setProcessPhase(process, REPAIR_PHASE);
   }
 
   override repairAwaited(process: number): void {
@@ -106,10 +106,10 @@ export class ReasonRecorder extends Listener {
   }
 
   override repairBegan(process: number): void {
-    this.setProcessPhase(process, REPAIR);
+    this.setProcessPhase(process, REPAIR_PHASE);
   }
 
-  private setProcessPhase(process: number, phase: Phase): void {
+  private setProcessPhase(process: number, phase: RecoveryPhase): void {
     this.reasons.processPhase[process] = phase;
     this.markChanged(this.ownerOf[process]);
   }
@@ -146,21 +146,21 @@ export class ReasonRecorder extends Listener {
   }
 
   override hostLost(host: number): void {
-    this.reasons.hostPhase[host] = REPAIR;
+    this.reasons.hostPhase[host] = REPAIR_PHASE;
     this.reasons.changes.add(host);
     this.reasons.partJournal.changing(host);
     this.reasons.downIncident[host] = this.engine.queue.incident;
   }
 
   override hostBooting(host: number): void {
-    this.reasons.hostPhase[host] = BOOT;
+    this.reasons.hostPhase[host] = BOOT_PHASE;
     this.reasons.changes.add(host);
     this.reasons.partJournal.changing(host);
     this.reasons.downIncident[host] = this.engine.queue.incident;
   }
 
   override hostStaysDown(host: number): void {
-    this.reasons.hostPhase[host] = REPAIR;
+    this.reasons.hostPhase[host] = REPAIR_PHASE;
     this.reasons.changes.add(host);
   }
 
@@ -170,7 +170,7 @@ export class ReasonRecorder extends Listener {
   }
 
   override hostTakenOut(host: number): void {
-    this.reasons.hostPhase[host] = MAINTENANCE;
+    this.reasons.hostPhase[host] = MAINTENANCE_PHASE;
     this.reasons.changes.add(host);
     this.reasons.partJournal.changing(host);
     this.reasons.downIncident[host] = this.engine.queue.incident;
@@ -187,13 +187,13 @@ export class ReasonRecorder extends Listener {
     this.reasons.changes.add(host);
   }
 
-  override effectBegan(host: number, effect: Effect): void {
+  override effectBegan(host: number, effect: FailureEffect): void {
     if (effect === "partition" && host < this.partitionedBy.length)
       this.partitionedBy[host] = this.engine.queue.incident;
     if (effect === "stall") this.setHost(host, this.reasons.up[host], 1);
   }
 
-  override effectEnded(host: number, effect: Effect): void {
+  override effectEnded(host: number, effect: FailureEffect): void {
     if (effect === "stall") this.setHost(host, this.reasons.up[host], 0);
   }
 
@@ -216,11 +216,11 @@ export class ReasonRecorder extends Listener {
   }
 
   override instanceWaiting(instance: number): void {
-    this.setInstancePhase(instance, RESTART);
+    this.setInstancePhase(instance, RESTART_PHASE);
   }
 
   override instanceStranded(instance: number): void {
-    this.setInstancePhase(instance, CAPACITY);
+    this.setInstancePhase(instance, CAPACITY_PHASE);
   }
 
   override operatorCalled(instance: number): void {
@@ -232,35 +232,35 @@ export class ReasonRecorder extends Listener {
   }
 
   override instanceStarting(instance: number): void {
-    this.setInstancePhase(instance, BOOT);
+    this.setInstancePhase(instance, BOOT_PHASE);
   }
 
   override terminationAwaited(replica: number): void {
-    if (this.reasons.instancePhase[replica] !== NO_PHASE) this.setInstancePhase(replica, DETECTION);
+    if (this.reasons.instancePhase[replica] !== NO_PHASE) this.setInstancePhase(replica, DETECTION_PHASE);
   }
 
   override predecessorAwaited(replica: number): void {
-    if (this.reasons.instancePhase[replica] !== NO_PHASE) this.setInstancePhase(replica, RESTART);
+    if (this.reasons.instancePhase[replica] !== NO_PHASE) this.setInstancePhase(replica, RESTART_PHASE);
   }
 
   override dependencyAwaited(replica: number, part: number): void {
-    this.setInstancePhase(replica, RESTART);
+    this.setInstancePhase(replica, RESTART_PHASE);
     this.reasons.instanceJournal.changing(replica);
     this.reasons.startBlocker[replica] = part;
     this.reasons.changes.add(this.parts.firstInstance + replica);
   }
 
   override detachAwaited(replica: number): void {
-    this.setInstancePhase(replica, STORAGE);
+    this.setInstancePhase(replica, STORAGE_PHASE);
   }
 
   override podReplaced(replica: number): void {
     this.instanceRunning(replica);
   }
 
-  private setInstancePhase(instance: number, phase: Phase): void {
-    const isWithoutVolume = phase === CAPACITY && this.state.volumeDown[instance] === 1;
-    const awaited = isWithoutVolume ? STORAGE : phase;
+  private setInstancePhase(instance: number, phase: RecoveryPhase): void {
+    const isWithoutVolume = phase === CAPACITY_PHASE && this.state.volumeDown[instance] === 1;
+    const awaited = isWithoutVolume ? STORAGE_PHASE : phase;
     if (this.reasons.instancePhase[instance] === awaited) return;
     this.reasons.instanceJournal.changing(instance);
     this.reasons.instancePhase[instance] = awaited;
@@ -413,10 +413,10 @@ export class ReasonRecorder extends Listener {
     this.reasons.instanceHost[instance] = host;
     this.reasons.changes.add(this.parts.firstInstance + instance);
     const phase = state.phase[instance];
-    if (phase === OFF || phase === LOST) {
-      this.reasons.instancePhase[instance] = phase === OFF ? MAINTENANCE : DETECTION;
+    if (phase === INSTANCE_OFF || phase === INSTANCE_LOST) {
+      this.reasons.instancePhase[instance] = phase === INSTANCE_OFF ? MAINTENANCE_PHASE : DETECTION_PHASE;
       this.reasons.instanceIncident[instance] = this.engine.queue.incident;
-    } else if (phase === RUNNING) {
+    } else if (phase === INSTANCE_RUNNING) {
       this.reasons.instancePhase[instance] = NO_PHASE;
       this.reasons.isPaused[instance] = state.paused[instance];
     }

@@ -1,21 +1,21 @@
 /**
  * Records which components are unavailable, which incident took each down, and what each is waiting for. Its
  * methods use these records to say why a component is down. Root causes, causal chains and recovery phases
- * are all derived from the records, which only `ReasonRecorder` writes.
+ * are all derived from the records, which only `DownReasonRecorder` writes.
  */
 
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Effect } from "../../model/effects.ts";
+import type { FailureEffect } from "../../model/effects.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
 import { votersAndLinks } from "../../model/sites.ts";
-import { majority } from "../../model/structure/terms.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
-import { DirtyParts } from "./dirty-parts.ts";
+import { DirtyComponentSet } from "./dirty-parts.ts";
 import type {
   DomainDownReason,
   HostDownReason,
@@ -25,26 +25,26 @@ import type {
   UnavailableWhileRunningReason,
 } from "./down-reasons.ts";
 import {
-  BOOT,
-  CAPACITY,
-  DETECTION,
-  MAINTENANCE,
+  BOOT_PHASE,
+  CAPACITY_PHASE,
+  DETECTION_PHASE,
+  MAINTENANCE_PHASE,
   NO_PHASE,
   OPERATOR,
-  type Phase,
-  RESTART,
-  STORAGE,
+  RESTART_PHASE,
+  type RecoveryPhase,
+  STORAGE_PHASE,
 } from "./phases.ts";
 import { PrimaryLossRecords } from "./role-records.ts";
 import {
   type RequirementShortfall,
-  ShortfallCache,
+  RequirementShortfallCache,
   STORAGE_STALL_EFFECTS,
   UNREACHABLE_EFFECTS,
 } from "./shortfalls.ts";
 
 /** Looks up which components store an instance's volume. */
-export interface VolumeHolders {
+export interface VolumeHolderLookup {
   /**
    * Returns the index of the data set (unit of replication) that contains the instance's volume. Instances
    * with the same index have their replicas on the same components.
@@ -73,13 +73,13 @@ export class DownReasonRecords {
   readonly processIncident: Int32Array;
   /**
    * For each failure process (one failure mode of one component), what its ongoing failure is currently
-   * waiting for, such as a repair. The value is an index into `PHASES`, and is meaningful only while the
-   * failure lasts.
+   * waiting for, such as a repair. The value is an index into `RECOVERY_PHASES`, and is meaningful only while
+   * the failure lasts.
    */
   readonly processPhase: Uint8Array;
   /**
-   * For each host that is out of service, what it is waiting for: `BOOT`, `MAINTENANCE` or `REPAIR`. Other
-   * hosts have `NO_PHASE`.
+   * For each host that is out of service, what it is waiting for: `BOOT_PHASE`, `MAINTENANCE_PHASE` or
+   * `REPAIR_PHASE`. Other hosts have `NO_PHASE`.
    */
   readonly hostPhase: Uint8Array;
   /**
@@ -147,7 +147,7 @@ export class DownReasonRecords {
   /** Holds 1 for each Kubernetes node that is NotReady. */
   readonly isUnready: Uint8Array;
   readonly roles: PrimaryLossRecords;
-  readonly shortfalls: ShortfallCache;
+  readonly shortfalls: RequirementShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
   readonly outerOf: Int32Array;
   /** For each host, the ways in which it can fail (its failure modes), as indexes into `Model.processes`. */
@@ -163,7 +163,7 @@ export class DownReasonRecords {
    * The set of components whose reasons for being down may have changed. A widespread change, such as the
    * failure of a domain that most hosts depend on, adds every component to the set.
    */
-  readonly changes: DirtyParts;
+  readonly changes: DirtyComponentSet;
   /**
    * A version number for cached results, incremented each time downtime is attributed to its causes. A result
    * cached under an older number is stale.
@@ -179,7 +179,7 @@ export class DownReasonRecords {
   /** The number of hosts in each cluster that have lost their storage. */
   readonly stalledIn: Int32Array;
 
-  private readonly holders: VolumeHolders;
+  private readonly holders: VolumeHolderLookup;
   /**
    * For each datastore, the component indices of its voters (mirrored arrays, witness or monitors) and of the
    * site links whose failure can separate them.
@@ -187,13 +187,13 @@ export class DownReasonRecords {
   private readonly votersOf: readonly (readonly number[])[];
   private readonly model: Model;
   private readonly state: ClusterState;
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   /** The undo log of the arrays that are indexed by instance. */
-  readonly instanceJournal: Journal;
+  readonly instanceJournal: UndoJournal;
   /** The undo log of `up` and `downIncident`. */
-  readonly partJournal: Journal;
+  readonly partJournal: UndoJournal;
 
-  constructor(context: Context, holders: VolumeHolders) {
+  constructor(context: MechanismContext, holders: VolumeHolderLookup) {
     const { model, engine, state, parts } = context;
     this.holders = holders;
     this.model = model;
@@ -236,7 +236,7 @@ export class DownReasonRecords {
     this.isUnready = arrays.uint8(model.hosts.length);
     this.roles = new PrimaryLossRecords(context);
     this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
-    this.shortfalls = new ShortfallCache(context, this.up);
+    this.shortfalls = new RequirementShortfallCache(context, this.up);
     this.outerOf = Int32Array.from(model.hosts, ({ nestedIn }) =>
       nestedIn === undefined ? NONE : parts.firstInstance + nestedIn,
     );
@@ -246,17 +246,17 @@ export class DownReasonRecords {
     this.processesOfDomain = processesOf(model, "domain", model.domains.length);
     this.processesOfInstance = processesOf(model, "instance", instances, new Set(["down", "stall"]));
     this.processesOfService = processesOf(model, "service", model.services.length);
-    this.changes = new DirtyParts(parts.count);
+    this.changes = new DirtyComponentSet(parts.count);
     this.serving = arrays.int32(model.clusters.length);
     this.stalledIn = arrays.int32(model.clusters.length);
   }
 
   /**
-   * Returns the recovery phase, such as `BOOT` or `REPAIR`, of the ongoing failures of the component `owner`.
-   * If their phases differ, returns the one furthest from recovery. Returns `otherwise` if there is no
-   * ongoing failure. The first argument lists each component's failure modes.
+   * Returns the recovery phase, such as `BOOT_PHASE` or `REPAIR_PHASE`, of the ongoing failures of the
+   * component `owner`. If their phases differ, returns the one furthest from recovery. Returns `otherwise` if
+   * there is no ongoing failure. The first argument lists each component's failure modes.
    */
-  phaseOfFaults({ start, items }: PackedLists, owner: number, otherwise: Phase): Phase {
+  phaseOfFaults({ start, items }: PackedLists, owner: number, otherwise: RecoveryPhase): RecoveryPhase {
     let farthest = NONE;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const process = items[i];
@@ -271,7 +271,7 @@ export class DownReasonRecords {
     let members = 0;
     for (let member = this.firstMember[quorum]; member < this.firstMember[quorum + 1]; member++)
       members += this.isInGroup[member];
-    return majority(members);
+    return majoritySize(members);
   }
 
   /**
@@ -319,7 +319,7 @@ export class DownReasonRecords {
 
   /** Returns whether a host is out of service because it is booting or in maintenance, rather than failed. */
   isBootingOrInMaintenance(host: number): boolean {
-    return this.hostPhase[host] === BOOT || this.hostPhase[host] === MAINTENANCE;
+    return this.hostPhase[host] === BOOT_PHASE || this.hostPhase[host] === MAINTENANCE_PHASE;
   }
 
   /** Returns why a running instance is unavailable. */
@@ -337,11 +337,11 @@ export class DownReasonRecords {
   /** Returns what keeps an instance that is not running from running again. */
   ofLostInstance(instance: number): LostInstanceReason {
     const phase = this.instancePhase[instance];
-    if (phase === STORAGE) return "volume";
+    if (phase === STORAGE_PHASE) return "volume";
     const blocker = this.startBlocker[instance];
-    if (phase === RESTART && blocker !== NONE && this.up[blocker] === 0) return "dependency";
+    if (phase === RESTART_PHASE && blocker !== NONE && this.up[blocker] === 0) return "dependency";
     const needsManagement = this.waitsForManagement(instance);
-    if (phase === CAPACITY) return needsManagement ? "management-and-capacity" : "capacity";
+    if (phase === CAPACITY_PHASE) return needsManagement ? "management-and-capacity" : "capacity";
     if (this.waitsForItsHost(instance)) return needsManagement ? "management-and-host" : "host";
     return needsManagement ? "management" : "restart";
   }
@@ -418,7 +418,7 @@ export class DownReasonRecords {
   /** Returns whether a lost instance cannot recover until its cluster's management plane is back. */
   private waitsForManagement(instance: number): boolean {
     const phase = this.instancePhase[instance];
-    if (phase !== DETECTION && phase !== RESTART && phase !== CAPACITY) return false;
+    if (phase !== DETECTION_PHASE && phase !== RESTART_PHASE && phase !== CAPACITY_PHASE) return false;
     const { management, recovery } = this.model.clusters[this.state.clusterOf(instance)];
     if (management < 0 || this.up[this.parts.firstService + management] === 1) return false;
     return recovery.needsManagement || recovery.detection === "management";
@@ -429,7 +429,7 @@ export class DownReasonRecords {
    */
   private waitsForItsHost(instance: number): boolean {
     const phase = this.instancePhase[instance];
-    if (phase !== DETECTION && phase !== OPERATOR) return false;
+    if (phase !== DETECTION_PHASE && phase !== OPERATOR) return false;
     return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
   }
 
@@ -480,7 +480,7 @@ function processesOf(
   model: Model,
   owner: FailureProcess["owner"],
   count: number,
-  effects?: ReadonlySet<Effect>,
+  effects?: ReadonlySet<FailureEffect>,
 ): PackedLists {
   const lists: number[][] = Array.from({ length: count }, () => []);
   model.processes.forEach((process, index) => {

@@ -2,17 +2,17 @@
 import { NONE } from "../../kernel/none.ts";
 import type { PrimaryWaitReason } from "../../model/service-data.ts";
 import { PRIMARY_WAIT_REASONS } from "../../model/service-data.ts";
-import type { Context } from "../mechanisms/context.ts";
-import { ELECTION, MANAGEMENT, OPERATOR, type Phase, RESTORE } from "./phases.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
+import { ELECTION_PHASE, MANAGEMENT_PHASE, OPERATOR, RESTORE_PHASE, type RecoveryPhase } from "./phases.ts";
 
-const PHASE_OF_WAIT: Readonly<Record<PrimaryWaitReason, Phase>> = {
-  failover: ELECTION,
-  switchover: ELECTION,
-  standby: ELECTION,
+const PHASE_OF_WAIT: Readonly<Record<PrimaryWaitReason, RecoveryPhase>> = {
+  failover: ELECTION_PHASE,
+  switchover: ELECTION_PHASE,
+  standby: ELECTION_PHASE,
   responders: OPERATOR,
-  dependency: MANAGEMENT,
-  restore: RESTORE,
-  restart: ELECTION,
+  dependency: MANAGEMENT_PHASE,
+  restore: RESTORE_PHASE,
+  restart: ELECTION_PHASE,
 };
 
 /**
@@ -26,13 +26,13 @@ export class PrimaryLossRecords {
   readonly primary: Int32Array;
   readonly phase: Uint8Array;
   /**
-   * For each service, what it is waiting for before it has a primary again, as an index into `PRIMARY_WAIT_REASONS`.
-   * The value is -1 while it has a primary.
+   * For each service, what it is waiting for before it has a primary again, as an index into
+   * `PRIMARY_WAIT_REASONS`. The value is -1 while it has a primary.
    */
   private readonly wait: Int32Array;
   private readonly awaited: ReadonlyMap<number, Partial<Record<PrimaryWaitReason, readonly number[]>>>;
 
-  constructor({ model, engine: { arrays }, parts }: Context) {
+  constructor({ model, engine: { arrays }, parts }: MechanismContext) {
     const count = model.data === undefined ? 0 : model.services.length;
     this.incident = arrays.int32(count);
     this.primary = arrays.int32(count);

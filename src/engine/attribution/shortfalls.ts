@@ -4,21 +4,25 @@
  * that period has run out. Components with identical requirements, such as the hosts of a rack, share one
  * cached result.
  */
-import type { Requirement } from "../../model/domains.ts";
-import type { Effect } from "../../model/effects.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
+import type { FailureEffect } from "../../model/effects.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 
 /** The failure effects that make a host and all its instances unavailable. */
-export const UNREACHABLE_EFFECTS: ReadonlySet<Effect> = new Set<Effect>(["down", "cut-off", "partition"]);
+export const UNREACHABLE_EFFECTS: ReadonlySet<FailureEffect> = new Set<FailureEffect>([
+  "down",
+  "cut-off",
+  "partition",
+]);
 /** The failure effects that stall the disk I/O of the instances on a host. */
-export const STORAGE_STALL_EFFECTS: ReadonlySet<Effect> = new Set<Effect>(["stall"]);
+export const STORAGE_STALL_EFFECTS: ReadonlySet<FailureEffect> = new Set<FailureEffect>(["stall"]);
 
 /**
  * The unmet requirements of a host or domain, such as power, and the failure domains whose outage leaves them
  * unmet.
  */
 export interface RequirementShortfall {
-  readonly requirements: readonly Requirement[];
+  readonly requirements: readonly DomainRequirement[];
   /**
    * The failure domains, by component index, whose outage leaves a requirement of the host or domain unmet.
    */
@@ -36,17 +40,17 @@ const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [], unre
 
 /** The cache entry shared by all hosts and domains that have identical requirements. */
 interface RequirementGroup {
-  readonly requirements: readonly Requirement[];
+  readonly requirements: readonly DomainRequirement[];
   /**
-   * The index in `ShortfallCache.isInEffect` of the flag for `requirements[0]`. The flags for the other
-   * requirements follow in order.
+   * The index in `RequirementShortfallCache.isInEffect` of the flag for `requirements[0]`. The flags for the
+   * other requirements follow in order.
    */
   readonly first: number;
   moment: number;
   shortfall: RequirementShortfall;
 }
 
-export class ShortfallCache {
+export class RequirementShortfallCache {
   private readonly firstDomain: number;
   private readonly up: Uint8Array;
   /**
@@ -66,7 +70,7 @@ export class ShortfallCache {
    * Creates the cache of which hosts and failure domains lack something that they depend on, such as power.
    * `up` holds 1 for each available component, and the caller keeps it up to date.
    */
-  constructor({ model, engine, parts }: Context, up: Uint8Array) {
+  constructor({ model, engine, parts }: MechanismContext, up: Uint8Array) {
     this.firstDomain = parts.firstDomain;
     this.up = up;
     const groups = new Map<string | number, RequirementGroup>();
@@ -110,7 +114,7 @@ export class ShortfallCache {
   }
 
   private compute({ requirements: allRequirements, first }: RequirementGroup): RequirementShortfall {
-    const requirements: Requirement[] = [];
+    const requirements: DomainRequirement[] = [];
     const domains: number[] = [];
     const unreachable: number[] = [];
     const stalled: number[] = [];
@@ -130,7 +134,7 @@ export class ShortfallCache {
     return requirements.length === 0 ? NO_SHORTFALL : { requirements, domains, unreachable, stalled };
   }
 
-  private isMet({ need, domains }: Requirement): boolean {
+  private isMet({ need, domains }: DomainRequirement): boolean {
     let up = 0;
     for (const domain of domains) up += this.up[this.firstDomain + domain];
     return up >= need;

@@ -6,15 +6,15 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type { PackedLists } from "../../model/lists.ts";
-import type { Parts } from "../../model/parts.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { MULTI_CAUSE } from "./members.ts";
 import { NO_PHASE } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
-export class SoleCauses {
-  private readonly parts: Parts;
+export class SoleCauseFinder {
+  private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   /** Holds 1 for each host whose cluster contains a nested host, that is, a host that is itself a VM. */
@@ -26,8 +26,8 @@ export class SoleCauses {
    */
   private readonly answer: Int32Array;
   /**
-   * For each cached result in `answer`, the value of the counter `DownReasonRecords.moment` when it was computed. The
-   * result is stale if the counter has advanced since.
+   * For each cached result in `answer`, the value of the counter `DownReasonRecords.moment` when it was
+   * computed. The result is stale if the counter has advanced since.
    */
   private readonly moment: Float64Array;
   /**
@@ -36,7 +36,7 @@ export class SoleCauses {
    */
   private readonly keyRadix: number;
 
-  constructor({ model, parts, state }: Context, reasons: DownReasonRecords) {
+  constructor({ model, parts, state }: MechanismContext, reasons: DownReasonRecords) {
     this.parts = parts;
     this.state = state;
     this.reasons = reasons;

@@ -7,15 +7,15 @@
 import { NONE } from "../../kernel/none.ts";
 import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
-import { MULTI_CAUSE, RequirementMembers, UP } from "./members.ts";
-import { NO_PHASE, type Phase } from "./phases.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
+import { DownMemberTracker, MULTI_CAUSE, NO_INCIDENT_WHILE_UP } from "./members.ts";
+import { NO_PHASE, type RecoveryPhase } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
 /** A k-of-n requirement of a service, which is met while at least `need` of its components are up. */
 export interface RequirementState {
   readonly need: number;
-  readonly members: RequirementMembers;
+  readonly members: DownMemberTracker;
   /**
    * The index of `members` in `RequirementCache.members`. Requirements over the same components share one
    * entry there.
@@ -38,21 +38,21 @@ export interface DownReasonCallbacks {
   equivalenceKeyOf(part: number): number;
   /** Returns the component whose failure initiated `incident`. */
   originOf(incident: number): number;
-  phaseOf(part: number): Phase;
+  phaseOf(part: number): RecoveryPhase;
   /**
    * If no host of `cluster` is in service, all its instances must wait for one, and this returns the phase of
    * the host nearest to recovery. Otherwise it returns `NO_PHASE`.
    */
-  clusterPhaseOf(cluster: number): Phase;
+  clusterPhaseOf(cluster: number): RecoveryPhase;
 }
 
 export class RequirementCache {
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   private readonly reasons: DownReasonRecords;
   private readonly explainer: DownReasonCallbacks;
   private readonly ofService: readonly (readonly RequirementState[])[];
   private readonly ofCluster: readonly RequirementState[];
-  private readonly members: RequirementMembers[] = [];
+  private readonly members: DownMemberTracker[] = [];
   /**
    * For each entry of `members`, 1 if its cached record of down components is updated on every change, and 0
    * if the record is stale and will be rebuilt on its next use. An entry covers one set of components, such
@@ -87,7 +87,12 @@ export class RequirementCache {
    */
   private readonly clusterPhases: Int8Array;
 
-  constructor(model: Model, parts: Parts, reasons: DownReasonRecords, explainer: DownReasonCallbacks) {
+  constructor(
+    model: Model,
+    parts: ComponentNumbering,
+    reasons: DownReasonRecords,
+    explainer: DownReasonCallbacks,
+  ) {
     this.parts = parts;
     this.reasons = reasons;
     this.explainer = explainer;
@@ -98,7 +103,7 @@ export class RequirementCache {
       const index = indices.get(key) ?? this.members.length;
       if (index === this.members.length) {
         indices.set(key, index);
-        this.members.push(new RequirementMembers(memberParts));
+        this.members.push(new DownMemberTracker(memberParts));
         for (const [position, part] of memberParts.entries()) occurrences[part].push(index, position);
       }
       return { need, members: this.members[index], index };
@@ -156,7 +161,7 @@ export class RequirementCache {
    * Returns the cached record of which hosts of `cluster` are down and why, as of the latest call to
    * `update`.
    */
-  hostsOf(cluster: number): RequirementMembers {
+  hostsOf(cluster: number): DownMemberTracker {
     const { members, index } = this.ofCluster[cluster];
     if (this.isCurrent[index] === 0) this.explainAll(index);
     return members;
@@ -168,12 +173,12 @@ export class RequirementCache {
     for (let position = 0; position < members.parts.length; position++) this.explain(members, position);
   }
 
-  private explain(members: RequirementMembers, position: number): void {
+  private explain(members: DownMemberTracker, position: number): void {
     const part = members.parts[position];
-    const cause = this.reasons.up[part] === 1 ? UP : this.explainer.soleCauseOf(part);
-    if (cause !== UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
+    const cause = this.reasons.up[part] === 1 ? NO_INCIDENT_WHILE_UP : this.explainer.soleCauseOf(part);
+    if (cause !== NO_INCIDENT_WHILE_UP && part >= this.parts.firstInstance && part < this.parts.firstDomain)
       this.addHostDependency(part);
-    if (cause === UP) members.set(position, UP, NONE, NO_PHASE);
+    if (cause === NO_INCIDENT_WHILE_UP) members.set(position, NO_INCIDENT_WHILE_UP, NONE, NO_PHASE);
     else if (cause === MULTI_CAUSE) members.setMultiCause(position, this.explainer.equivalenceKeyOf(part));
     else members.set(position, cause, this.explainer.originOf(cause), this.explainer.phaseOf(part));
   }

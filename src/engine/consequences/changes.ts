@@ -4,14 +4,17 @@
  */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 
 /**
  * Returns the handlers that pass the events of planned changes, such as rollouts, to the mechanisms that
  * react to them.
  */
-export function changeConsequences({ model }: Context, mechanisms: Mechanisms): EventHandlers {
+export function plannedChangeEventHandlers(
+  { model }: MechanismContext,
+  mechanisms: Mechanisms,
+): EventHandlers {
   const { renewal, hiddenFaults, rollouts, hostStages, badChanges, operatorErrors, overload } = mechanisms;
   return {
     clusterChecked: (cluster) => hiddenFaults.inspectHosts(cluster),

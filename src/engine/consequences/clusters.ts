@@ -1,12 +1,12 @@
 /** Defines the handlers for cluster-wide events, and for any component going up or down. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { OFF } from "../state/phases.ts";
+import { INSTANCE_OFF } from "../state/phases.ts";
 import { capacityChangeNotifiers } from "./shared.ts";
 
-export function clusterConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+export function clusterEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers {
   const { model, state, parts, events } = context;
   const { responders, impairments, commonCauses, detection, peerCheck, disabledHosts } = mechanisms;
   const { isolation, selfFencing, restart, lockTakeover, hostEviction, volumes, migrations } = mechanisms;
@@ -38,7 +38,7 @@ export function clusterConsequences(context: Context, mechanisms: Mechanisms): E
       if (part < firstInstance) return;
       rollingStages.partChanged(part, up);
       // An instance that was deliberately powered off has not failed, so it triggers no cascading failures.
-      if (part >= firstDomain || state.phase[part - firstInstance] !== OFF)
+      if (part >= firstDomain || state.phase[part - firstInstance] !== INSTANCE_OFF)
         commonCauses.partChanged(part, up);
       if (part < firstDomain) nesting.availabilityChanged(part - firstInstance);
       else if (part < firstQuorum) domainChanged(part, up);

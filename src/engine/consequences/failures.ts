@@ -2,13 +2,16 @@
 
 import { isNever } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Effect, Slowness } from "../../model/effects.ts";
+import type { FailureEffect, SlowedHostCapacity } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 
-export function failureConsequences({ model, parts }: Context, mechanisms: Mechanisms): EventHandlers {
+export function failureEventHandlers(
+  { model, parts }: MechanismContext,
+  mechanisms: Mechanisms,
+): EventHandlers {
   const { failures, dependencies, destruction, hosts, instances, restart, hiddenFaults } = mechanisms;
   const { quorums, services, nesting, stuns } = mechanisms;
 
@@ -16,7 +19,7 @@ export function failureConsequences({ model, parts }: Context, mechanisms: Mecha
    * Applies a failure of the host itself, or of the VM that backs a nested host. `effect` is what the failure
    * does to the host, such as "down".
    */
-  function hostFailed(host: number, effect: Effect, slow?: Slowness): void {
+  function hostFailed(host: number, effect: FailureEffect, slow?: SlowedHostCapacity): void {
     if (effect === "down") hosts.fault(host);
     else dependencies.hostAffected(host, effect, slow);
   }
@@ -25,7 +28,7 @@ export function failureConsequences({ model, parts }: Context, mechanisms: Mecha
    * Undoes `hostFailed` after a repair. The repair time includes the reboot, so the host does not boot
    * separately as it does when power returns.
    */
-  function hostRepaired(host: number, effect: Effect, slow?: Slowness): void {
+  function hostRepaired(host: number, effect: FailureEffect, slow?: SlowedHostCapacity): void {
     if (effect === "down") hosts.repaired(host, false);
     else dependencies.hostReleased(host, effect, slow);
   }

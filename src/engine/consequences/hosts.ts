@@ -1,12 +1,12 @@
 /** Defines the handlers for host events. See index.ts for the rules on the order of their calls. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import { HOST_UP } from "../state/phases.ts";
 import { capacityChangeNotifiers } from "./shared.ts";
 
-export function hostConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+export function hostEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers {
   const { model, state } = context;
   const { failures, commonCauses, coldStarts, hosts, instances, detection, peerCheck } = mechanisms;
   const { disabledHosts, isolation, selfFencing, restart, storageLoss, lockTakeover } = mechanisms;
@@ -122,7 +122,7 @@ export function hostConsequences(context: Context, mechanisms: Mechanisms): Even
 }
 
 /** Returns the event handlers that run when a host loses or regains power, network or storage. */
-export function hostEffectConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+export function hostSupplyEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers {
   const { model, state, events } = context;
   const { failures, hosts, instances, detection, peerCheck, disabledHosts, isolation } = mechanisms;
   const { selfFencing, restart, storageLoss, lockTakeover, hostEviction, volumes } = mechanisms;

@@ -10,32 +10,32 @@
  * time fire in the order in which they were scheduled.
  */
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { changeConsequences } from "./changes.ts";
-import { clusterConsequences } from "./clusters.ts";
-import { failureConsequences } from "./failures.ts";
-import { hostConsequences, hostEffectConsequences } from "./hosts.ts";
-import { instanceConsequences } from "./instances.ts";
-import { kubernetesConsequences } from "./kubernetes.ts";
-import { siteConsequences } from "./sites.ts";
-import { storageConsequences } from "./storage.ts";
+import { plannedChangeEventHandlers } from "./changes.ts";
+import { clusterEventHandlers } from "./clusters.ts";
+import { failureEventHandlers } from "./failures.ts";
+import { hostEventHandlers, hostSupplyEventHandlers } from "./hosts.ts";
+import { instanceEventHandlers } from "./instances.ts";
+import { kubernetesEventHandlers } from "./kubernetes.ts";
+import { siteEventHandlers } from "./sites.ts";
+import { storageEventHandlers } from "./storage.ts";
 
 /**
  * Returns all event handlers in the order in which they run, grouped by subject, such as hosts or storage.
  * Each event has its main handler in one of the first seven groups. Any additional handlers for Kubernetes
  * and for sites run after the main handler.
  */
-export function consequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {
+export function orderedEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers[] {
   return [
-    failureConsequences,
-    hostConsequences,
-    hostEffectConsequences,
-    instanceConsequences,
-    storageConsequences,
-    changeConsequences,
-    clusterConsequences,
-    kubernetesConsequences,
-    siteConsequences,
+    failureEventHandlers,
+    hostEventHandlers,
+    hostSupplyEventHandlers,
+    instanceEventHandlers,
+    storageEventHandlers,
+    plannedChangeEventHandlers,
+    clusterEventHandlers,
+    kubernetesEventHandlers,
+    siteEventHandlers,
   ].flatMap((subject) => subject(context, mechanisms));
 }

@@ -1,12 +1,12 @@
 /** Defines the handlers for instance events. See index.ts for the rules on the order of their calls. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { TARGET_LOST } from "../mechanisms/migration/outcomes.ts";
+import { TARGET_HOST_LOST } from "../mechanisms/migration/outcomes.ts";
 import { capacityChangeNotifiers } from "./shared.ts";
 
-export function instanceConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+export function instanceEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers {
   const { state, parts } = context;
   const { coldStarts, instances, disabledHosts, restart, volumes, hangingGuests, demand } = mechanisms;
   const { migrations, rebalancing, renewal, hiddenFaults, maintenance, proactive, returnHome } = mechanisms;
@@ -74,7 +74,7 @@ export function instanceConsequences(context: Context, mechanisms: Mechanisms): 
     },
 
     migrationEnded(instance, _source, target, _reason, outcome) {
-      if (outcome === TARGET_LOST) lostTargets.migrationFailed(instance, target);
+      if (outcome === TARGET_HOST_LOST) lostTargets.migrationFailed(instance, target);
     },
 
     targetPodRemoved: (instance) => maintenance.instanceUnblocked(instance),

@@ -6,18 +6,18 @@
 import { NONE } from "../../kernel/none.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { NodeControlMechanisms } from "../mechanisms/kubernetes/node-monitor.ts";
 import type { PodMechanisms } from "../mechanisms/kubernetes/pod-mechanisms.ts";
-import { replicaOf } from "../mechanisms/kubernetes/pod-table.ts";
-import { LOST } from "../state/phases.ts";
+import { replicaOfPod } from "../mechanisms/kubernetes/pod-table.ts";
+import { INSTANCE_LOST } from "../state/phases.ts";
 
 /**
  * Returns the event handlers for the Kubernetes node controller and for pods, omitting those that the model
  * does not need.
  */
-export function kubernetesConsequences(context: Context, mechanisms: Mechanisms): EventHandlers[] {
+export function kubernetesEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers[] {
   const { monitor, kubernetes } = mechanisms;
   if (monitor === undefined) return [];
   const ofNodes = nodeConsequences(context, mechanisms, monitor);
@@ -33,7 +33,7 @@ export function kubernetesConsequences(context: Context, mechanisms: Mechanisms)
 }
 
 function nodeConsequences(
-  { model }: Context,
+  { model }: MechanismContext,
   { detection }: Mechanisms,
   { nodes, planes }: NodeControlMechanisms,
 ): EventHandlers {
@@ -67,7 +67,7 @@ function nodeConsequences(
 
 /** Returns the listeners through which pods react to the loss and return of their nodes. */
 function nodeHealthConsequences(
-  { model, state }: Context,
+  { model, state }: MechanismContext,
   { instances }: Mechanisms,
   kubernetes: PodMechanisms,
 ): EventHandlers {
@@ -160,7 +160,7 @@ function nodeHealthConsequences(
 
 /** Returns the event handlers for draining Kubernetes nodes and replacing their VMs. */
 function drainConsequences(
-  { model, state, parts, events }: Context,
+  { model, state, parts, events }: MechanismContext,
   { restart, failures, maintenance, rollingStages }: Mechanisms,
   { scheduler, drains, plannedDrains, machineHealth }: PodMechanisms,
 ): EventHandlers {
@@ -208,7 +208,7 @@ function drainConsequences(
 
 /** Returns the listeners for the life cycle of a pod. */
 function podConsequences(
-  { model, state, parts, engine, events }: Context,
+  { model, state, parts, engine, events }: MechanismContext,
   { instances, renewal, demand, degradation }: Mechanisms,
   kubernetes: PodMechanisms,
 ): EventHandlers {
@@ -229,12 +229,13 @@ function podConsequences(
     const isHeld = pods.workloadOf(replica).kind === "StatefulSet" || attachments.isHeldByOldPod(replica);
     if (!isHeld || state.available[replica] === 1) return;
     events.terminationAwaited(replica, node);
-    if (nodeResponders.areAwaited(node) && state.phase[replica] === LOST) events.operatorCalled(replica);
+    if (nodeResponders.areAwaited(node) && state.phase[replica] === INSTANCE_LOST)
+      events.operatorCalled(replica);
   }
 
   return {
     podBound(pod) {
-      const replica = replicaOf(pod);
+      const replica = replicaOfPod(pod);
       attachments.podsChanged(replica);
       kubelets.sync(pod);
       if (!pods.workloadOf(replica).attachesVolume && replicas.isAwaited(pod))
@@ -252,7 +253,7 @@ function podConsequences(
       // Read the pod's node first, because deleting the pod can unbind it from that node.
       const node = pods.node[pod];
       workloads.delete(pod);
-      awaitTermination(replicaOf(pod), node);
+      awaitTermination(replicaOfPod(pod), node);
     },
 
     podDeleted(pod) {
@@ -309,7 +310,7 @@ function podConsequences(
  * Returns the event handlers that track the dependencies that pods need in order to start and to serve
  * traffic.
  */
-function needConsequences({ parts }: Context, { kubelets, blocked }: PodMechanisms): EventHandlers {
+function needConsequences({ parts }: MechanismContext, { kubelets, blocked }: PodMechanisms): EventHandlers {
   const check = (instance: number): void => blocked.check(instance);
   const nodeChanged = (node: number): void => blocked.shares.nodeChanged(node);
   return {
@@ -336,6 +337,6 @@ function needConsequences({ parts }: Context, { kubelets, blocked }: PodMechanis
 }
 
 /** Returns one flag per host, which is 1 if the host is a node of a Kubernetes cluster. */
-function nodeFlagsOf({ hosts, clusters }: Context["model"]): Uint8Array {
+function nodeFlagsOf({ hosts, clusters }: MechanismContext["model"]): Uint8Array {
   return Uint8Array.from(hosts, ({ cluster }) => (clusters[cluster].kubernetes ? 1 : 0));
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 
 type SharedReactions = Record<"clusterChanged" | "wakeMaintenance", (index: number) => void>;
 
@@ -12,7 +12,10 @@ type SharedReactions = Record<"clusterChanged" | "wakeMaintenance", (index: numb
  * Returns `clusterChanged` and `wakeMaintenance`, which event handlers call to notify the mechanisms that are
  * waiting for capacity.
  */
-export function capacityChangeNotifiers({ model }: Context, mechanisms: Mechanisms): SharedReactions {
+export function capacityChangeNotifiers(
+  { model }: MechanismContext,
+  mechanisms: Mechanisms,
+): SharedReactions {
   const { lockTakeover, rebalancing, hostStages, maintenance, proactive, returnHome } = mechanisms;
   const { overload, maintenanceRequests } = mechanisms;
 

@@ -5,19 +5,22 @@
 
 import { isSoftwareFault } from "../../model/failures.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import type { ServiceDataRoles } from "../mechanisms/failover/data-services.ts";
+import type { PrimaryRoleDispatcher } from "../mechanisms/failover/data-services.ts";
 import type { Partitions } from "../mechanisms/sites/partitions.ts";
 
-export function siteConsequences(context: Context, { partitions, data }: Mechanisms): EventHandlers[] {
+export function siteEventHandlers(
+  context: MechanismContext,
+  { partitions, data }: Mechanisms,
+): EventHandlers[] {
   return [
     ...(partitions ? [partitionConsequences(context, partitions)] : []),
     ...(data ? [dataConsequences(context, data, partitions)] : []),
   ];
 }
 
-function partitionConsequences({ parts }: Context, partitions: Partitions): EventHandlers {
+function partitionConsequences({ parts }: MechanismContext, partitions: Partitions): EventHandlers {
   const wake = (): void => partitions.wake();
   const wakeIfPartitioned = (): void => {
     if (partitions.map.isPartitioned) partitions.wake();
@@ -52,8 +55,8 @@ function partitionConsequences({ parts }: Context, partitions: Partitions): Even
 }
 
 function dataConsequences(
-  { model, parts }: Context,
-  data: ServiceDataRoles,
+  { model, parts }: MechanismContext,
+  data: PrimaryRoleDispatcher,
   partitions?: Partitions,
 ): EventHandlers {
   const { sharedDisks } = data;

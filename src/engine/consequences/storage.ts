@@ -1,11 +1,11 @@
 /** Defines the handlers for disk and volume events. */
 
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import { capacityChangeNotifiers } from "./shared.ts";
 
-export function storageConsequences(context: Context, mechanisms: Mechanisms): EventHandlers {
+export function storageEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers {
   const { state, parts, events } = context;
   const { instances, restart, lockTakeover, volumes, hangingGuests, hiddenFaults, quorums } = mechanisms;
   const { nesting } = mechanisms;

@@ -9,10 +9,10 @@ import type { Model } from "../../model/model.ts";
 import type { LossyRecovery, PrimaryWaitReason } from "../../model/service-data.ts";
 import { DAY } from "../../text/units.ts";
 import type { Mechanisms } from "../mechanisms/all.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { SimulationOptions } from "../simulation.ts";
-import { FailureProbe } from "./failure-probe.ts";
+import { FailureTestSimulation } from "./failure-probe.ts";
 
 /** The time after which a service that is still down counts as not recovering, in seconds. */
 export const RECOVERY_TIME_LIMIT = 30 * DAY;
@@ -48,7 +48,7 @@ export interface RecoveryOutcome {
 }
 
 /** The result of simulating one loss, with a function that goes on to simulate its repair. */
-export interface LossOutcome {
+export interface DisasterOutcome {
   /** The effect on each service if the loss is never repaired. */
   readonly outcomes: readonly RecoveryOutcome[];
   readonly hasFailedOver: boolean;
@@ -60,7 +60,7 @@ export interface LossOutcome {
 }
 
 export class DisasterTest {
-  private readonly simulation: FailureProbe;
+  private readonly simulation: FailureTestSimulation;
   private readonly eventOf: DisasterModel["eventOf"];
   private readonly times: DisasterTimes;
   /**
@@ -84,7 +84,7 @@ export class DisasterTest {
     this.times = times;
     this.afterRepair = failbacks.length === 0 ? DAY : WEEK + Math.max(...failbacks);
     const horizon = times.at + WEEK + times.duration + this.afterRepair + RECOVERY_TIME_LIMIT + DAY;
-    this.simulation = new FailureProbe(
+    this.simulation = new FailureTestSimulation(
       { ...prepared.model, warmUp: times.at, horizon },
       {
         hostOrder: options.hostOrder,
@@ -114,7 +114,7 @@ export class DisasterTest {
   }
 
   /** Simulates a loss from the healthy state, with the disks destroyed if `isDestroyed` is set. */
-  lose({ parts, hostOf }: Disaster, isDestroyed: boolean): LossOutcome {
+  lose({ parts, hostOf }: Disaster, isDestroyed: boolean): DisasterOutcome {
     const { simulation, watch, healthy } = this;
     const lost = hostOf === undefined ? parts : parts.filter(({ index }) => index === healthy.hostOf[hostOf]);
     const events = lost.map((part) => this.eventOf(part, isDestroyed));
@@ -149,9 +149,9 @@ export class DisasterTest {
   }
 
   /**
-   * Observes the services for at least `least` seconds, and then until all are up or `RECOVERY_TIME_LIMIT` has
-   * passed. If responders were called, it reruns the test without them to find the services that need them.
-   * The callback `repeat` must replay the test up to the start of the observation.
+   * Observes the services for at least `least` seconds, and then until all are up or `RECOVERY_TIME_LIMIT`
+   * has passed. If responders were called, it reruns the test without them to find the services that need
+   * them. The callback `repeat` must replay the test up to the start of the observation.
    */
   private observe(least: number, repeat: () => void): RecoveryOutcome[] {
     const { simulation, watch } = this;
@@ -187,7 +187,7 @@ class RecoveryWatch extends Listener {
   hasFailedOver = false;
   /** The latest time at which a service recovered, in seconds. */
   lastRecovery = 0;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly mechanisms: Mechanisms;
   /** For each service, the start of its current outage, or NaN while it is up. */
   private readonly downSince: Float64Array;
@@ -202,7 +202,7 @@ class RecoveryWatch extends Listener {
   private switchedAt = Number.NaN;
   private areRespondersAbsent = false;
 
-  constructor(context: Context, mechanisms: Mechanisms) {
+  constructor(context: MechanismContext, mechanisms: Mechanisms) {
     super();
     this.context = context;
     this.mechanisms = mechanisms;

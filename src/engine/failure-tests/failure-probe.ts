@@ -3,7 +3,7 @@
  */
 import { Simulation, type SimulationSnapshot } from "../simulation.ts";
 
-export class FailureProbe extends Simulation {
+export class FailureTestSimulation extends Simulation {
   private healthy: SimulationSnapshot | undefined;
 
   /**

@@ -2,15 +2,15 @@
 
 import { fixed } from "../../kernel/distributions.ts";
 import { contingencyModel } from "../../model/injection/contingency.ts";
-import type { DemandProfile, InstanceGroup } from "../../model/instances.ts";
+import type { CpuDemandProfile, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import type { ScriptedEvent } from "../../model/script.ts";
 import { cosineOfTurns } from "../../statistics/numerics/elementary.ts";
 import { DAY, HOUR } from "../../text/units.ts";
-import { restartOptionsOf } from "../mechanisms/placement/options.ts";
+import { restartPlacementOptions } from "../mechanisms/placement/options.ts";
 import type { ClusterState } from "../state/state.ts";
-import { FailureProbe } from "./failure-probe.ts";
+import { FailureTestSimulation } from "./failure-probe.ts";
 import type { SampledPlacement } from "./sampled-placements.ts";
 
 /** The seed is constant, so that the outcome depends only on the scenario. */
@@ -31,7 +31,7 @@ export type PeakLoadServiceStatus = "healthy" | "degraded" | "down";
  * day, without noise. All hosts are present from the beginning, and instances never fail to start.
  */
 export function withPeakCpuDemand(model: Model): Model {
-  const shareAt = ({ mean, daily, peak }: DemandProfile, hour: number) =>
+  const shareAt = ({ mean, daily, peak }: CpuDemandProfile, hour: number) =>
     Math.min(1, mean * Math.max(0, 1 + daily * cosineOfTurns((hour * HOUR - peak) / DAY)));
   const totals = model.clusters.map(() => new Float64Array(DAY / HOUR));
   const counts = new Float64Array(model.groups.length);
@@ -87,7 +87,7 @@ export interface TestedFailure {
 }
 
 export class PeakLoadTest {
-  readonly #simulation: FailureProbe;
+  readonly #simulation: FailureTestSimulation;
   /** For each host and domain, the index of the scripted event that fails it. Keys have the form "host 3". */
   readonly #eventOf: ReadonlyMap<string, number>;
   /**
@@ -109,7 +109,7 @@ export class PeakLoadTest {
     );
     this.#eventOf = new Map(quiet.script.map(({ part }, event) => [`${part.kind} ${part.index}`, event]));
     this.#firstScripted = quiet.script.length;
-    this.#simulation = new FailureProbe({
+    this.#simulation = new FailureTestSimulation({
       ...quiet,
       script: [...quiet.script, ...lasting],
       processes: quiet.processes.map((process, i) =>
@@ -131,7 +131,7 @@ export class PeakLoadTest {
   whyNoHost(instance: number): PlacementRefusal | undefined {
     const { mechanisms, context } = this.#simulation;
     const cluster = context.model.clusters[context.state.clusterOf(instance)];
-    return mechanisms.placement.whyNoHost(instance, restartOptionsOf(cluster));
+    return mechanisms.placement.whyNoHost(instance, restartPlacementOptions(cluster));
   }
 
   /**

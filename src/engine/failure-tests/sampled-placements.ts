@@ -5,7 +5,7 @@
 
 import type { Model } from "../../model/model.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
-import { DEFAULT_PLACEMENT } from "../mechanisms/placement/options.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "../mechanisms/placement/options.ts";
 import { Simulation } from "../simulation.ts";
 
 /** The host of each instance at the start of a replication, or -1 for an instance that fits nowhere. */
@@ -42,7 +42,7 @@ const SAMPLES = new WeakMap<Model, SampledPlacement[]>();
  * toward `WORK_MAX`.
  */
 export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): readonly SampledPlacement[] {
-  const size = sampleSize(model, limit, work);
+  const size = placementSampleSize(model, limit, work);
   const sample = SAMPLES.get(model) ?? (model.instances.length === 0 ? [new Int32Array(0)] : []);
   SAMPLES.set(model, sample);
   let simulation: Simulation | undefined;
@@ -58,7 +58,7 @@ export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): r
  * `placements` in which that instance has no host, and returns undefined if admission control refused the
  * instance.
  */
-export function createUnplacedExplainer(
+export function createPlacementFailureExplainer(
   model: Model,
   placements: readonly SampledPlacement[],
 ): (instance: number) => PlacementRefusal | undefined {
@@ -69,7 +69,7 @@ export function createUnplacedExplainer(
     const replication = placements.findIndex((hostOf) => hostOf[instance] < 0);
     if (replication !== current) simulation.place(SEED, replication);
     current = replication;
-    const refusals = simulation.mechanisms.placement.refusalsOf(instance, DEFAULT_PLACEMENT);
+    const refusals = simulation.mechanisms.placement.refusalsOf(instance, DEFAULT_PLACEMENT_OPTIONS);
     // If some hosts are merely full and others are too small for the VM, the size limit is reported, because
     // the user is less likely to expect it.
     const ofSize = refusals.findLast((refusal) => SIZE_LIMITS.includes(refusal));
@@ -81,7 +81,7 @@ export function createUnplacedExplainer(
  * Returns how many placements `sampledPlacements` returns for these arguments, assuming that the scenario
  * does not fix the placement.
  */
-export function sampleSize(model: Model, limit = SAMPLE_MAX, work = 0): number {
+export function placementSampleSize(model: Model, limit = SAMPLE_MAX, work = 0): number {
   const scoring = model.clusters.reduce(
     (sum, { kubernetes, hosts, instances }) => sum + (kubernetes ? hosts.length * instances.length : 0),
     0,

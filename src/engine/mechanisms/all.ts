@@ -2,44 +2,44 @@
 
 import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import { BadChanges } from "./changes/bad-changes.ts";
-import { DrainMoves } from "./changes/drain-moves.ts";
+import { DrainMigrationRequester } from "./changes/drain-moves.ts";
 import { HostStageRunner } from "./changes/host-stages.ts";
 import { Maintenance } from "./changes/maintenance.ts";
 import { MaintenanceRequests } from "./changes/maintenance-requests.ts";
 import { OperatorErrors } from "./changes/operator-errors.ts";
 import { InPlaceStageRunner } from "./changes/rolling-stages.ts";
 import { Rollouts } from "./changes/rollouts.ts";
-import type { Context, Mechanism, PartFilter } from "./context.ts";
-import { Demand } from "./demand/demand.ts";
-import { ServiceDataRoles } from "./failover/data-services.ts";
-import { ColdStarts } from "./failures/cold-starts.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "./context.ts";
+import { CpuDemandTracker } from "./demand/demand.ts";
+import { PrimaryRoleDispatcher } from "./failover/data-services.ts";
+import { ColdStartDetector } from "./failures/cold-starts.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
-import { DomainDependencies } from "./failures/dependencies.ts";
+import { DomainFailurePropagator } from "./failures/dependencies.ts";
 import { DestructiveFailures } from "./failures/destruction.ts";
 import { Failures } from "./failures/failures.ts";
-import { HiddenFaults } from "./failures/hidden-faults.ts";
-import { Impairments } from "./failures/impairments.ts";
+import { HiddenFaultRevealer } from "./failures/hidden-faults.ts";
+import { DomainImpairments } from "./failures/impairments.ts";
 import { SoftwareRejuvenation } from "./failures/renewal.ts";
 import { ScriptRunner } from "./failures/script.ts";
-import { Stuns } from "./failures/stuns.ts";
+import { InstanceStuns } from "./failures/stuns.ts";
 import { OutageLogReplay } from "./failures/traces.ts";
-import { Hosts } from "./hosts.ts";
-import { Instances } from "./instances.ts";
+import { HostLifecycle } from "./hosts.ts";
+import { InstanceLifecycle } from "./instances.ts";
 import { createIsUp } from "./is-up.ts";
 import { NodeControlMechanisms } from "./kubernetes/node-monitor.ts";
 import { PodMechanisms } from "./kubernetes/pod-mechanisms.ts";
 import { HostNetworkLinks } from "./links.ts";
-import { LostTargetPods } from "./migration/lost-targets.ts";
+import { StuckMigrationTargetTracker } from "./migration/lost-targets.ts";
 import { Migrations } from "./migration/migration.ts";
-import { ReturnHome } from "./migration/return-home.ts";
+import { HomeHostMigrator } from "./migration/return-home.ts";
 import { UnschedulableMigrations } from "./migration/unschedulable-migrations.ts";
 import { NestedClusters } from "./nesting.ts";
-import { Degradation } from "./overload/degradation.ts";
+import { DegradationTracker } from "./overload/degradation.ts";
 import { HostResourceDemand } from "./overload/host-claims.ts";
-import { Overload } from "./overload/overload.ts";
+import { HostOverloadTracker } from "./overload/overload.ts";
 import { AdmissionControl } from "./placement/admission.ts";
 import { AntiAffinityRaces } from "./placement/group-races.ts";
-import { Placement } from "./placement/placement.ts";
+import { HostSelector } from "./placement/placement.ts";
 import { VmPreemptionPlanner } from "./placement/preemption.ts";
 import { ProactiveHa } from "./proactive.ts";
 import { QuorumGroups } from "./quorums/groups.ts";
@@ -48,18 +48,18 @@ import { BmcPower } from "./recovery/bmc-power.ts";
 import { HostFailureDetection } from "./recovery/detection.ts";
 import { DisabledHosts } from "./recovery/disabled-hosts.ts";
 import { HostEviction } from "./recovery/host-eviction.ts";
-import { HostHealth } from "./recovery/host-health.ts";
+import { HealthyHostGate } from "./recovery/host-health.ts";
 import { HostIsolationResponse } from "./recovery/isolation.ts";
 import { LockTakeover } from "./recovery/lock-takeover.ts";
-import { PeerCheck } from "./recovery/peer-check.ts";
-import { Remediation } from "./recovery/remediation.ts";
+import { SelfRemediationPeerCheck } from "./recovery/peer-check.ts";
+import { HostRemediation } from "./recovery/remediation.ts";
 import { ReservedHosts } from "./recovery/reserved-hosts.ts";
 import { RestartCoordinator } from "./recovery/restart.ts";
 import { SelfFencing } from "./recovery/self-fencing.ts";
 import { StoppedVmEvacuation } from "./recovery/stopped-vms.ts";
 import { StorageLossResponse } from "./recovery/storage-loss.ts";
 import { Responders } from "./responders/responders.ts";
-import { Services } from "./services.ts";
+import { ServiceEvaluator } from "./services.ts";
 import { Partitions } from "./sites/partitions.ts";
 import { HangingGuests } from "./storage/hanging-guests.ts";
 import { Volumes } from "./storage/volumes.ts";
@@ -70,25 +70,25 @@ export type Mechanisms = ReturnType<typeof createMechanisms>;
  * Creates all simulation mechanisms. They register timers and allocate state arrays, so call this before the
  * engine is sealed against further allocation.
  */
-export function createMechanisms(context: Context) {
+export function createMechanisms(context: MechanismContext) {
   const responders = new Responders(context);
   const failures = new Failures(context, responders);
-  const dependencies = new DomainDependencies(context);
+  const dependencies = new DomainFailurePropagator(context);
   const quorums = new QuorumGroups(context, responders);
-  const services = new Services(context);
+  const services = new ServiceEvaluator(context);
   const isUp = createIsUp(context, dependencies, quorums, services);
   const renewal = new SoftwareRejuvenation(context, failures);
   const commonCauses = new CommonCauses(context, failures, isUp);
-  const hosts = new Hosts(context);
-  const instances = new Instances(context);
-  const placement = new Placement(context);
+  const hosts = new HostLifecycle(context);
+  const instances = new InstanceLifecycle(context);
+  const placement = new HostSelector(context);
   const admission = new AdmissionControl(context);
-  const health = new HostHealth(context);
+  const health = new HealthyHostGate(context);
   const power = new BmcPower(context, dependencies);
   const races = new AntiAffinityRaces(context, placement);
   const preemptions = new VmPreemptionPlanner(context, placement);
   const reservedHosts = new ReservedHosts(context, placement.failoverHosts);
-  const remediation = new Remediation(context, health, power, reservedHosts, (cluster): boolean =>
+  const remediation = new HostRemediation(context, health, power, reservedHosts, (cluster): boolean =>
     hostStages.isUpgrading(cluster),
   );
   const detection = new HostFailureDetection(context, health, remediation);
@@ -101,7 +101,7 @@ export function createMechanisms(context: Context) {
       ? new PodMechanisms(context, { ...monitor, instances, placement, responders, failures, quorums })
       : undefined;
   const drains = kubernetes?.plannedDrains;
-  const peerCheck = new PeerCheck(context, health);
+  const peerCheck = new SelfRemediationPeerCheck(context, health);
   const disabledHosts = new DisabledHosts(context, responders);
   const isolation = new HostIsolationResponse(context, instances, detection);
   const selfFencing = new SelfFencing(context);
@@ -121,15 +121,15 @@ export function createMechanisms(context: Context) {
   const volumes = new Volumes(context, links, responders);
   const hangingGuests = new HangingGuests(context);
   const hostClaims = new HostResourceDemand(context);
-  const demand = new Demand(context, hostClaims);
+  const demand = new CpuDemandTracker(context, hostClaims);
   const migrations = new Migrations(context, links, placement);
   const rebalancing = new Rebalancing(context, migrations, demand, placement, restart);
-  const lostTargets = new LostTargetPods(context, responders);
+  const lostTargets = new StuckMigrationTargetTracker(context, responders);
   const unschedulable = new UnschedulableMigrations(context, migrations);
   const maintenance = new Maintenance(context, {
     migrations,
     placement,
-    moves: new DrainMoves(context, {
+    moves: new DrainMigrationRequester(context, {
       migrations,
       placement,
       races,
@@ -146,7 +146,7 @@ export function createMechanisms(context: Context) {
   });
   const maintenanceRequests = new MaintenanceRequests(context, maintenance, admission);
   const hostStages = new HostStageRunner(context, { maintenance, admission, volumes: volumes.drainGate });
-  const hiddenFaults = new HiddenFaults(context, failures.repairs, isUp, (cluster) =>
+  const hiddenFaults = new HiddenFaultRevealer(context, failures.repairs, isUp, (cluster) =>
     hostStages.isAtWorkIn(cluster),
   );
   const rollingStages = new InPlaceStageRunner(context, { failures, hiddenFaults, restart, isUp, drains });
@@ -154,15 +154,15 @@ export function createMechanisms(context: Context) {
   const badChanges = new BadChanges(context, failures, responders);
   const operatorErrors = new OperatorErrors(context, failures, isUp);
   const destruction = new DestructiveFailures(context, dependencies);
-  const impairments = new Impairments(context, failures, dependencies);
+  const impairments = new DomainImpairments(context, failures, dependencies);
   const script = new ScriptRunner(context, failures, impairments, maintenanceRequests, kubernetes?.kubectl);
   const traces = new OutageLogReplay(context, failures);
   const proactive = new ProactiveHa(context, migrations, placement);
-  const returnHome = new ReturnHome(context, migrations, placement);
+  const returnHome = new HomeHostMigrator(context, migrations, placement);
   const nesting = new NestedClusters(context, quorums);
-  const stuns = new Stuns(context, { failures, instances, nesting, quorums });
-  const degradation = new Degradation(context, { isUp, services, quorums, nesting });
-  const overload = new Overload(context, {
+  const stuns = new InstanceStuns(context, { failures, instances, nesting, quorums });
+  const degradation = new DegradationTracker(context, { isUp, services, quorums, nesting });
+  const overload = new HostOverloadTracker(context, {
     hostClaims,
     demand,
     instances,
@@ -184,7 +184,8 @@ export function createMechanisms(context: Context) {
       })
     : undefined;
   const data =
-    context.model.data && new ServiceDataRoles(context, { isUp, services, partitions, responders }, volumes);
+    context.model.data &&
+    new PrimaryRoleDispatcher(context, { isUp, services, partitions, responders }, volumes);
   return {
     // `createIsSettled` checks the mechanisms in this order. `quorums` and `volumes` come first because they
     // are the likeliest to have unfinished work.
@@ -196,7 +197,7 @@ export function createMechanisms(context: Context) {
     destruction,
     impairments,
     commonCauses,
-    coldStarts: new ColdStarts(context, failures),
+    coldStarts: new ColdStartDetector(context, failures),
     hosts,
     instances,
     placement,
@@ -249,7 +250,7 @@ export function createMechanisms(context: Context) {
  * Returns a function that checks that no mechanism has unfinished work on the components selected by
  * `isIncluded`.
  */
-export function createIsSettled(mechanisms: Mechanisms): (isIncluded: PartFilter) => boolean {
+export function createIsSettled(mechanisms: Mechanisms): (isIncluded: ComponentFilter) => boolean {
   const checks = Object.values<Mechanism | undefined>(mechanisms).flatMap((mechanism) =>
     mechanism === undefined || mechanism.hasUnfinishedWork === false
       ? []

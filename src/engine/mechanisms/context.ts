@@ -1,11 +1,11 @@
 /**
- * Defines what a mechanism receives in its constructor (`Context`) and what it must implement (`Mechanism`).
- * A mechanism is a class that simulates one aspect of the platform, such as migration.
+ * Defines what a mechanism receives in its constructor (`MechanismContext`) and what it must implement
+ * (`Mechanism`). A mechanism is a class that simulates one aspect of the platform, such as migration.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
 import type { FailureSourceNumbers } from "../../model/source-numbers.ts";
 import type { FailureOnDemandChances } from "../state/chances.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
@@ -13,11 +13,11 @@ import type { ClusterState } from "../state/state.ts";
 import type { Events } from "./events.ts";
 
 /** The model, state and engine facilities that all mechanisms of one simulation share. */
-export interface Context {
+export interface MechanismContext {
   readonly model: Model;
   readonly engine: Engine;
   readonly state: ClusterState;
-  readonly parts: Parts;
+  readonly parts: ComponentNumbering;
   readonly sources: FailureSourceNumbers;
   /**
    * The history being simulated and its importance-sampling weight. The history is either the nominal path or
@@ -30,7 +30,7 @@ export interface Context {
 }
 
 /** A predicate that selects components by index, such as those that `hasUnfinishedWork` should consider. */
-export type PartFilter = (part: number) => boolean;
+export type ComponentFilter = (part: number) => boolean;
 
 /** A class that simulates one aspect of the platform, such as migration. */
 export interface Mechanism {
@@ -41,5 +41,5 @@ export interface Mechanism {
    * false for a component, work on it may be ignored, and must be ignored if routine operations can also
    * cause that work.
    */
-  readonly hasUnfinishedWork: ((isIncluded: PartFilter) => boolean) | false;
+  readonly hasUnfinishedWork: ((isIncluded: ComponentFilter) => boolean) | false;
 }

@@ -5,13 +5,13 @@
  * mechanisms that react to it (../consequences/).
  */
 
-import type { StorageHostChange } from "../../model/datastores.ts";
-import type { Effect } from "../../model/effects.ts";
+import type { StorageHostGrayFailureEvent } from "../../model/datastores.ts";
+import type { FailureEffect } from "../../model/effects.ts";
 import type { PlacementRefusal } from "../../model/placement-refusals.ts";
 import type { EvacuationFailure, NotDeclaredDeadReason } from "../../model/policies/recovery.ts";
 import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
 import type { TimelineEvent } from "../timeline/table.ts";
-import type { Obstacle } from "./changes/obstacles.ts";
+import type { MaintenanceObstacle } from "./changes/obstacles.ts";
 import { KubernetesEvents } from "./kubernetes/events.ts";
 import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts";
 import { SiteEvents } from "./sites/events.ts";
@@ -19,7 +19,7 @@ import { SiteEvents } from "./sites/events.ts";
 /**
  * The list of events, with one method for each. A method does nothing until `connect` attaches listeners. A
  * `part` parameter is the index of a component (host, instance, failure domain, quorum group or service),
- * numbered as in `Parts`.
+ * numbered as in `ComponentNumbering`.
  */
 export class Events extends SiteEvents {
   /**
@@ -65,12 +65,12 @@ export class Events extends SiteEvents {
    * The VM that backs a nested host has failed. `effect` is what the failure does to that host, such as
    * taking it down or cutting it off.
    */
-  outerInstanceFailed(_host: number, _effect: Effect): void {}
+  outerInstanceFailed(_host: number, _effect: FailureEffect): void {}
   /**
    * The VM that backs a nested host has recovered, which ends the given effect (being down or cut off) on
    * that host.
    */
-  outerInstanceRecovered(_host: number, _effect: Effect): void {}
+  outerInstanceRecovered(_host: number, _effect: FailureEffect): void {}
   /** The disks in a host have been destroyed. */
   disksLost(_host: number): void {}
   /**
@@ -104,12 +104,12 @@ export class Events extends SiteEvents {
    * A host has begun to suffer a failure effect, such as a network partition or a storage stall, because of
    * an unmet requirement or a failure of its own.
    */
-  effectBegan(_host: number, _effect: Effect): void {}
+  effectBegan(_host: number, _effect: FailureEffect): void {}
   /**
    * A host no longer suffers a failure effect, such as a network partition or a storage stall, because its
    * last cause has ended.
    */
-  effectEnded(_host: number, _effect: Effect): void {}
+  effectEnded(_host: number, _effect: FailureEffect): void {}
   /** A network fault has begun, and the host is up but unreachable. */
   hostCutOff(_host: number): void {}
   /**
@@ -191,19 +191,19 @@ export class Events extends SiteEvents {
   /** A host could not be drained, so it stays in service and its maintenance is skipped. */
   hostSkipped(_host: number): void {}
   /** The drain of a host has met its first obstacle. `blocker` is the component responsible, or `NONE`. */
-  drainBlocked(_host: number, _obstacle: Obstacle, _blocker: number): void {}
+  drainBlocked(_host: number, _obstacle: MaintenanceObstacle, _blocker: number): void {}
   /** A host's maintenance request is no longer held back by admission control. */
   maintenanceWaitEnded(_host: number): void {}
   /**
    * A drain has been abandoned, because it ran out of retries or time. If `_isForced` is true, the instances
    * are powered off. Otherwise the host's maintenance is skipped.
    */
-  drainGivenUp(_host: number, _obstacle: Obstacle, _blocker: number, _isForced: boolean): void {}
+  drainGivenUp(_host: number, _obstacle: MaintenanceObstacle, _blocker: number, _isForced: boolean): void {}
   /**
    * A rollout has begun to wait before it updates the component or cluster `target`, or the obstacle that it
    * is waiting for has changed.
    */
-  rolloutWaiting(_change: number, _target: number, _obstacle: Obstacle, _blocker: number): void {}
+  rolloutWaiting(_change: number, _target: number, _obstacle: MaintenanceObstacle, _blocker: number): void {}
   /** A rollout has stopped waiting for `_target`, because it can continue or because it was stopped. */
   rolloutWaitEnded(_change: number, _target: number): void {}
 
@@ -320,7 +320,7 @@ export class Events extends SiteEvents {
    * The status of a host in a replicated datastore has changed. The host has begun to flap, has become too
    * slow, was removed by responders, was dropped by the datastore, or was readmitted.
    */
-  storageHostChanged(_host: number, _change: StorageHostChange): void {}
+  storageHostChanged(_host: number, _change: StorageHostGrayFailureEvent): void {}
   /**
    * The I/O of an instance's volume has stopped, either for an outage or for a brief pause, or has resumed.
    */

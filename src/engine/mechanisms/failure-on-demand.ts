@@ -1,4 +1,4 @@
-import type { Context } from "./context.ts";
+import type { MechanismContext } from "./context.ts";
 
 /**
  * Returns whether an action that can fail on demand, such as a generator start, fails this time. `source`
@@ -6,7 +6,7 @@ import type { Context } from "./context.ts";
  * event, so that importance sampling learns of it before the caller acts on the failure.
  */
 export function drawFailureOnDemand(
-  { chances, events }: Context,
+  { chances, events }: MechanismContext,
   source: number,
   probability: number,
   uniformDraw: number,

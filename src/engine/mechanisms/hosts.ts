@@ -7,11 +7,11 @@
 
 import { sample } from "../../kernel/distributions.ts";
 import { HOST_BOOTING, HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../state/phases.ts";
-import type { Context, Mechanism } from "./context.ts";
+import type { Mechanism, MechanismContext } from "./context.ts";
 
-export class Hosts implements Mechanism {
+export class HostLifecycle implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly bootTimer: number;
   private readonly joinTimer: number;
   private readonly bootStream: Int32Array;
@@ -21,7 +21,7 @@ export class Hosts implements Mechanism {
    */
   private readonly reasons: Int32Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     this.bootTimer = engine.timers.block(model.hosts.length, (host) => this.cameUp(host));

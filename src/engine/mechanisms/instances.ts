@@ -5,21 +5,27 @@
  */
 
 import { sample } from "../../kernel/distributions.ts";
-import type { Journal } from "../../kernel/journal.ts";
-import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "../state/phases.ts";
-import type { Context, Mechanism } from "./context.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
+import {
+  HOST_UP,
+  INSTANCE_LOST,
+  INSTANCE_OFF,
+  INSTANCE_RUNNING,
+  INSTANCE_STARTING,
+} from "../state/phases.ts";
+import type { Mechanism, MechanismContext } from "./context.ts";
 
-export class Instances implements Mechanism {
+export class InstanceLifecycle implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly startTimer: number;
   private readonly startStream: Int32Array;
   /** For each instance, 1 if its current start is going to get stuck. */
   private readonly getsStuck: Uint8Array;
   private readonly voters: ReadonlySet<number>;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     this.startTimer = engine.timers.block(model.instances.length, (instance) => this.started(instance));
@@ -44,7 +50,7 @@ export class Instances implements Mechanism {
       state.detach(instance);
       state.attach(instance, host);
     }
-    state.setPhase(instance, STARTING);
+    state.setPhase(instance, INSTANCE_STARTING);
     this.journal.changing(instance);
     this.getsStuck[instance] = getsStuck ? 1 : 0;
     events.instanceStarting(instance);
@@ -61,7 +67,7 @@ export class Instances implements Mechanism {
   beginOn(instance: number, host: number): void {
     const { state } = this.context;
     state.attach(instance, host);
-    state.setPhase(instance, RUNNING);
+    state.setPhase(instance, INSTANCE_RUNNING);
   }
 
   /**
@@ -69,7 +75,7 @@ export class Instances implements Mechanism {
    * until its restart is requested.
    */
   lose(instance: number): void {
-    this.stop(instance, LOST);
+    this.stop(instance, INSTANCE_LOST);
     this.context.events.instanceLost(instance);
   }
 
@@ -78,7 +84,7 @@ export class Instances implements Mechanism {
    * again.
    */
   abortStart(instance: number): void {
-    this.stop(instance, LOST);
+    this.stop(instance, INSTANCE_LOST);
   }
 
   /**
@@ -87,7 +93,7 @@ export class Instances implements Mechanism {
    */
   powerOff(instance: number): void {
     this.context.events.instanceStopping(instance);
-    this.stop(instance, OFF);
+    this.stop(instance, INSTANCE_OFF);
     this.context.events.instanceLost(instance);
   }
 
@@ -105,7 +111,7 @@ export class Instances implements Mechanism {
   loseAllOn(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      if (state.phase[instance] >= STARTING) this.lose(instance);
+      if (state.phase[instance] >= INSTANCE_STARTING) this.lose(instance);
     }
   }
 
@@ -124,7 +130,7 @@ export class Instances implements Mechanism {
     const { state, parts, events } = this.context;
     const host = state.hostOf[instance];
     const isStalled = state.stalled[host] === 1 && state.groupOf(instance).hangsWithHost;
-    const isRunning = state.phase[instance] === RUNNING && state.hostPhase[host] === HOST_UP;
+    const isRunning = state.phase[instance] === INSTANCE_RUNNING && state.hostPhase[host] === HOST_UP;
     const hangs = isRunning && (isStalled || state.volumeDown[instance] === 1);
     if (hangs !== (state.hangs[instance] === 1)) {
       state.conditionJournal.changing(instance);
@@ -160,11 +166,11 @@ export class Instances implements Mechanism {
       events.startStuck(instance);
       return;
     }
-    state.setPhase(instance, RUNNING);
+    state.setPhase(instance, INSTANCE_RUNNING);
     events.instanceRunning(instance);
   }
 
-  private stop(instance: number, phase: typeof OFF | typeof LOST): void {
+  private stop(instance: number, phase: typeof INSTANCE_OFF | typeof INSTANCE_LOST): void {
     const { state, engine } = this.context;
     engine.queue.cancel(this.startTimer + instance);
     state.setPhase(instance, phase);

@@ -1,4 +1,4 @@
-import type { Context } from "./context.ts";
+import type { MechanismContext } from "./context.ts";
 
 /**
  * Returns whether a component (a host, instance, failure domain, quorum group or service) is up. The answer
@@ -10,7 +10,7 @@ type AvailabilitySource = { readonly isUp: (index: number) => boolean };
 
 /** Returns an `IsUp` function that delegates to the mechanism responsible for each kind of component. */
 export function createIsUp(
-  { state, parts }: Context,
+  { state, parts }: MechanismContext,
   domains: AvailabilitySource,
   quorums: AvailabilitySource,
   services: AvailabilitySource,

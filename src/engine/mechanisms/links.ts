@@ -3,7 +3,7 @@
  * rebuilds. A slowed host has only a fraction of its bandwidth. Mechanisms register their flows, and are
  * notified when the bandwidth per flow changes at a host.
  */
-import type { Context, Mechanism } from "./context.ts";
+import type { Mechanism, MechanismContext } from "./context.ts";
 
 export class HostNetworkLinks implements Mechanism {
   readonly hasUnfinishedWork = false;
@@ -13,7 +13,7 @@ export class HostNetworkLinks implements Mechanism {
   private readonly networkShare: Float64Array;
   private readonly listeners: ((host: number) => void)[] = [];
 
-  constructor({ model, engine, state }: Context) {
+  constructor({ model, engine, state }: MechanismContext) {
     this.bandwidth = Float64Array.from(model.hosts, ({ bandwidth }) => unlimitedIfZero(bandwidth));
     this.flows = engine.arrays.int32(model.hosts.length);
     this.networkShare = state.networkShare;

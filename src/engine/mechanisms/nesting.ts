@@ -6,8 +6,8 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
-import { RUNNING } from "../state/phases.ts";
-import type { Context, Mechanism } from "./context.ts";
+import { INSTANCE_RUNNING } from "../state/phases.ts";
+import type { Mechanism, MechanismContext } from "./context.ts";
 import type { QuorumGroups } from "./quorums/groups.ts";
 
 /**
@@ -21,7 +21,7 @@ const EFFECTS = ["cut-off", "cut-off", "down"] as const;
 
 export class NestedClusters implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly quorums: QuorumGroups;
   /**
    * For each instance, the index of the host that it acts as in a nested cluster (such as a VM that is a
@@ -36,7 +36,7 @@ export class NestedClusters implements Mechanism {
   /** For each nested host, 1 from the destruction of its backing VM until that VM is available again. */
   private readonly isDestroyed: Uint8Array;
 
-  constructor(context: Context, quorums: QuorumGroups) {
+  constructor(context: MechanismContext, quorums: QuorumGroups) {
     this.context = context;
     this.quorums = quorums;
     this.innerHost = nestedHostByInstance(context.model);
@@ -55,7 +55,7 @@ export class NestedClusters implements Mechanism {
    * later.
    */
   availabilityChanged(instance: number): void {
-    if (this.context.state.phase[instance] === RUNNING) this.instanceChanged(instance);
+    if (this.context.state.phase[instance] === INSTANCE_RUNNING) this.instanceChanged(instance);
   }
 
   /** Applies the current state of `instance` to the nested host that it backs, if any. */
@@ -66,7 +66,7 @@ export class NestedClusters implements Mechanism {
     const { phase, available } = state;
     if (available[instance] === 1) this.isDestroyed[host] = 0;
     const whileRunning = available[instance] === 1 ? NO_EFFECT : CUT_OFF;
-    const effect = phase[instance] === RUNNING && this.isDestroyed[host] === 0 ? whileRunning : DOWN;
+    const effect = phase[instance] === INSTANCE_RUNNING && this.isDestroyed[host] === 0 ? whileRunning : DOWN;
     const before = this.effect[host];
     if (effect === before) return;
     this.effect[host] = effect;

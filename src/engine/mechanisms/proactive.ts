@@ -15,12 +15,12 @@ import { sample } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import { SortedListSet } from "../../kernel/short-lists.ts";
 import { builtInCauseIndex } from "../../model/parts.ts";
-import { RUNNING } from "../state/phases.ts";
-import type { Context, Mechanism } from "./context.ts";
+import { INSTANCE_RUNNING } from "../state/phases.ts";
+import type { Mechanism, MechanismContext } from "./context.ts";
 import type { Migrations } from "./migration/migration.ts";
 import { FAILURE_WARNING_MIGRATION } from "./migration/outcomes.ts";
-import { DEFAULT_PLACEMENT } from "./placement/options.ts";
-import type { Placement } from "./placement/placement.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "./placement/options.ts";
+import type { HostSelector } from "./placement/placement.ts";
 
 /**
  * The possible reactions when a host warns that it is about to fail: do nothing, quarantine the host (avoid
@@ -32,9 +32,9 @@ const DRAINING = 2;
 
 export class ProactiveHa implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly migrations: Migrations;
-  private readonly placement: Placement;
+  private readonly placement: HostSelector;
   private readonly cause: number;
   private readonly delayTimer: number;
   private readonly evacuateTimer: number;
@@ -63,7 +63,7 @@ export class ProactiveHa implements Mechanism {
   private readonly keepsSoftRules = (host: number) =>
     this.placement.obeysRules(this.instance, host, "should");
 
-  constructor(context: Context, migrations: Migrations, placement: Placement) {
+  constructor(context: MechanismContext, migrations: Migrations, placement: HostSelector) {
     this.context = context;
     this.migrations = migrations;
     this.placement = placement;
@@ -155,9 +155,9 @@ export class ProactiveHa implements Mechanism {
     engine.queue.incident = this.incident[host];
     const admits = this.stage[host] === DRAINING ? this.anyHost : this.keepsSoftRules;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      if (state.phase[instance] !== RUNNING || this.migrations.isMigrating(instance)) continue;
+      if (state.phase[instance] !== INSTANCE_RUNNING || this.migrations.isMigrating(instance)) continue;
       this.instance = instance;
-      const target = this.placement.choose(instance, DEFAULT_PLACEMENT, admits);
+      const target = this.placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, admits);
       if (target >= 0) this.migrations.request(instance, target, FAILURE_WARNING_MIGRATION);
     }
   }

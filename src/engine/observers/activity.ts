@@ -7,12 +7,12 @@ import type { Engine } from "../../kernel/engine.ts";
 import type { JournaledTimes } from "../../kernel/times.ts";
 import type { Model } from "../../model/model.ts";
 import { sum } from "../../statistics/sum.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { ACTIVITY } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import {
-  COMPLETED,
+  MIGRATION_COMPLETED,
   type MigrationOutcome,
   type MigrationReason,
   REBALANCING_MIGRATION,
@@ -39,7 +39,7 @@ const COUNTER = Object.fromEntries(ACTIVITY_COUNTERS.map((name, index) => [name,
 const NOT_STRANDED = -1;
 
 export class ActivityObserver extends Listener {
-  readonly rows = new ColumnLog(ACTIVITY);
+  readonly rows = new TableRowCollector(ACTIVITY);
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly counts: Float64Array;
@@ -64,7 +64,7 @@ export class ActivityObserver extends Listener {
   /** The total time for which rollouts have been waiting, with one stopwatch per change. */
   private readonly waitingTime: Stopwatches;
 
-  constructor({ model, engine }: Context) {
+  constructor({ model, engine }: MechanismContext) {
     super();
     this.model = model;
     this.engine = engine;
@@ -110,7 +110,7 @@ export class ActivityObserver extends Listener {
   ): void {
     this.stunnedSeconds[0] += downtime;
     this.count(COUNTER.migrations);
-    if (outcome !== COMPLETED) this.count(COUNTER.migrations_failed);
+    if (outcome !== MIGRATION_COMPLETED) this.count(COUNTER.migrations_failed);
     if (reason === REBALANCING_MIGRATION) this.count(COUNTER.rebalancing_moves);
   }
 

@@ -7,21 +7,21 @@
 
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
-import { softwareCauses } from "../../model/causes/infrastructure.ts";
+import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
 import { scriptedCauses } from "../../model/causes/planned-work.ts";
 import type { Model } from "../../model/model.ts";
 import { builtInCauseIndex } from "../../model/parts.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
 import type { OutageAttribution } from "../attribution/outage-attribution.ts";
-import { PHASES } from "../attribution/phases.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { RECOVERY_PHASES } from "../attribution/phases.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
-import type { Incidents } from "./incidents.ts";
-import { RecoveryTotals, recoveryTotalCount } from "./recovery-totals.ts";
-import type { RuleViolations } from "./rule-violations.ts";
-import { NominalPathOutageLog } from "./unforced-rows.ts";
+import type { IncidentObserver } from "./incidents.ts";
+import { RecoveryTotalsAccumulator, recoveryTotalsLength } from "./recovery-totals.ts";
+import type { RuleViolationObserver } from "./rule-violations.ts";
+import { NominalPathOutageRecorder } from "./unforced-rows.ts";
 
 /** The value of `downSince` for a service that is up. */
 const UP = -1;
@@ -34,24 +34,26 @@ const UP = -1;
 export const STATISTICS_PER_SERVICE = 4;
 
 /** For each recovery phase, the position of its column in the outages table. */
-const PHASE_COLUMNS = PHASES.map((phase) => OUTAGES.columns.findIndex(({ name }) => name === `${phase}_s`));
+const PHASE_COLUMNS = RECOVERY_PHASES.map((phase) =>
+  OUTAGES.columns.findIndex(({ name }) => name === `${phase}_s`),
+);
 
 export class AvailabilityObserver extends Listener {
-  readonly outages = new ColumnLog(OUTAGES);
-  readonly totals = new ColumnLog(REPLICATIONS);
-  /** The weighted degraded time of each service in this replication, which `DegradedTime` adds to. */
+  readonly outages = new TableRowCollector(OUTAGES);
+  readonly totals = new TableRowCollector(REPLICATIONS);
+  /** The weighted degraded time of each service in this replication, which `DegradedTimeObserver` adds to. */
   readonly degraded: Float64Array;
-  readonly recovery: RecoveryTotals;
-  readonly unforced: NominalPathOutageLog;
+  readonly recovery: RecoveryTotalsAccumulator;
+  readonly unforced: NominalPathOutageRecorder;
   private readonly firstService: number;
   private readonly model: Model;
   private readonly engine: Engine;
-  private readonly incidents: Incidents;
+  private readonly incidents: IncidentObserver;
   private readonly attribution: OutageAttribution;
-  private readonly violations: RuleViolations;
+  private readonly violations: RuleViolationObserver;
   /**
    * For each service that is down, the earlier incident whose placement-rule violation contributed to the
-   * outage, or `NONE` (see `RuleViolations.displacedBy`).
+   * outage, or `NONE` (see `RuleViolationObserver.displacedBy`).
    */
   private readonly displacedBy: Int32Array;
   private readonly downSince: Float64Array;
@@ -79,10 +81,10 @@ export class AvailabilityObserver extends Listener {
   private readonly outagesWritten: Int32Array;
 
   constructor(
-    { model, engine, parts, path }: Context,
-    incidents: Incidents,
+    { model, engine, parts, path }: MechanismContext,
+    incidents: IncidentObserver,
     attribution: OutageAttribution,
-    violations: RuleViolations,
+    violations: RuleViolationObserver,
   ) {
     super();
     this.violations = violations;
@@ -98,14 +100,14 @@ export class AvailabilityObserver extends Listener {
     this.displacedBy = engine.arrays.int32(services);
     this.latestInBranch = engine.arrays.int32(services).fill(NONE);
     this.path = path;
-    this.unforced = new NominalPathOutageLog(path);
-    this.statistics = engine.counts.float64(STATISTICS_PER_SERVICE * services + recoveryTotalCount(model));
+    this.unforced = new NominalPathOutageRecorder(path);
+    this.statistics = engine.counts.float64(STATISTICS_PER_SERVICE * services + recoveryTotalsLength(model));
     this.downtime = this.statistics.subarray(0, services);
     this.count = this.statistics.subarray(services, 2 * services);
     this.infrastructureDowntime = this.statistics.subarray(2 * services, 3 * services);
     this.degraded = this.statistics.subarray(3 * services, 4 * services);
-    this.recovery = new RecoveryTotals(model, this.statistics.subarray(4 * services));
-    this.softwareCauses = new Set(softwareCauses(model));
+    this.recovery = new RecoveryTotalsAccumulator(model, this.statistics.subarray(4 * services));
+    this.softwareCauses = new Set(nonInfrastructureCauses(model));
     this.scriptedCauses = new Set(scriptedCauses(model));
     this.longest = engine.counts.float64(services);
     this.outagesWritten = engine.counts.int32(1);
@@ -126,7 +128,7 @@ export class AvailabilityObserver extends Listener {
   /**
    * Returns totals over the outages that have ended, scaled by their importance-sampling weights. The array
    * has four blocks with one entry per service: downtime, outage count, infrastructure downtime and degraded
-   * time. The entries of `RecoveryTotals` follow. It is not a copy.
+   * time. The entries of `RecoveryTotalsAccumulator` follow. It is not a copy.
    */
   counted(): Float64Array {
     return this.statistics;

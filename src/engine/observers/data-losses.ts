@@ -4,26 +4,26 @@
  */
 
 import { LOSSY_RECOVERIES, type LossyRecovery } from "../../model/service-data.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { LOSSES } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import type { Incidents } from "./incidents.ts";
-import type { RecoveryTotals } from "./recovery-totals.ts";
-import type { NominalPathOutageLog } from "./unforced-rows.ts";
+import type { IncidentObserver } from "./incidents.ts";
+import type { RecoveryTotalsAccumulator } from "./recovery-totals.ts";
+import type { NominalPathOutageRecorder } from "./unforced-rows.ts";
 
-export class DataLosses extends Listener {
-  readonly rows = new ColumnLog(LOSSES);
-  private readonly context: Context;
-  private readonly incidents: Incidents;
-  private readonly totals: RecoveryTotals;
-  private readonly unforced: NominalPathOutageLog;
+export class DataLossObserver extends Listener {
+  readonly rows = new TableRowCollector(LOSSES);
+  private readonly context: MechanismContext;
+  private readonly incidents: IncidentObserver;
+  private readonly totals: RecoveryTotalsAccumulator;
+  private readonly unforced: NominalPathOutageRecorder;
 
   constructor(
-    context: Context,
-    incidents: Incidents,
-    totals: RecoveryTotals,
-    unforced: NominalPathOutageLog,
+    context: MechanismContext,
+    incidents: IncidentObserver,
+    totals: RecoveryTotalsAccumulator,
+    unforced: NominalPathOutageRecorder,
   ) {
     super();
     this.context = context;

@@ -6,22 +6,22 @@
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { RESOURCES } from "../../model/overload.ts";
+import { OVERLOAD_RESOURCES } from "../../model/overload.ts";
 import { causeNames } from "../../model/parts.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { DEGRADED } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { incidentOfShortage, resourceOfShortage } from "../mechanisms/overload/shortage.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
-import type { Incidents } from "./incidents.ts";
+import type { IncidentObserver } from "./incidents.ts";
 
-export class DegradedTime extends Listener {
-  readonly rows = new ColumnLog(DEGRADED);
+export class DegradedTimeObserver extends Listener {
+  readonly rows = new TableRowCollector(DEGRADED);
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly path: CurrentSamplePath;
-  private readonly incidents: Incidents;
+  private readonly incidents: IncidentObserver;
   private readonly firstService: number;
   /** The number of (cause, resource) pairs, which is the length of each service's row in `seconds`. */
   private readonly width: number;
@@ -45,7 +45,11 @@ export class DegradedTime extends Listener {
   private readonly count: Int32Array;
 
   /** `totals` receives the weighted degraded time of each service, in seconds. */
-  constructor({ model, engine, parts, path }: Context, incidents: Incidents, totals: Float64Array) {
+  constructor(
+    { model, engine, parts, path }: MechanismContext,
+    incidents: IncidentObserver,
+    totals: Float64Array,
+  ) {
     super();
     this.model = model;
     this.engine = engine;
@@ -54,7 +58,7 @@ export class DegradedTime extends Listener {
     this.firstService = parts.firstService;
     this.totals = totals;
     const services = model.services.length;
-    this.width = causeNames(model).length * RESOURCES.length;
+    this.width = causeNames(model).length * OVERLOAD_RESOURCES.length;
     this.seconds = engine.counts.float64(services * this.width);
     this.cell = engine.arrays.int32(services).fill(NONE);
     this.sector = engine.arrays.int32(services);
@@ -72,7 +76,8 @@ export class DegradedTime extends Listener {
     else {
       if (before === NONE) this.sector[service] = this.path.sectorBehind(part);
       const cause = this.incidents.causeOf(incidentOfShortage(shortage));
-      this.cell[service] = service * this.width + cause * RESOURCES.length + resourceOfShortage(shortage);
+      this.cell[service] =
+        service * this.width + cause * OVERLOAD_RESOURCES.length + resourceOfShortage(shortage);
     }
   }
 
@@ -95,8 +100,8 @@ export class DegradedTime extends Listener {
         const row = this.rows.add();
         const { columns } = this.rows;
         columns.service[row] = service;
-        columns.cause[row] = Math.floor(offset / RESOURCES.length);
-        columns.resource[row] = offset % RESOURCES.length;
+        columns.cause[row] = Math.floor(offset / OVERLOAD_RESOURCES.length);
+        columns.resource[row] = offset % OVERLOAD_RESOURCES.length;
         columns.degraded_s[row] = seconds;
       }
     }

@@ -6,23 +6,23 @@
  */
 
 import type { Engine } from "../../kernel/engine.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { JournaledTimes } from "../../kernel/times.ts";
-import type { Parts } from "../../model/parts.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { INCIDENTS } from "../../tables/tables.ts";
-import type { ComponentFailedTimes } from "../attribution/part-times.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { ComponentFailedTimeTracker } from "../attribution/part-times.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 import { RowUndoLog } from "./row-undo-log.ts";
 
-export class Incidents extends Listener {
-  readonly rows = new ColumnLog(INCIDENTS);
+export class IncidentObserver extends Listener {
+  readonly rows = new TableRowCollector(INCIDENTS);
   private readonly engine: Engine;
-  private readonly partTimes: ComponentFailedTimes;
-  private readonly parts: Parts;
+  private readonly partTimes: ComponentFailedTimeTracker;
+  private readonly parts: ComponentNumbering;
   private readonly path: CurrentSamplePath;
   private readonly opened: Int32Array;
   /** The component that each failure process belongs to. */
@@ -54,9 +54,9 @@ export class Incidents extends Listener {
   private readonly instanceLostAt: JournaledTimes;
   private readonly isStranded: Uint8Array;
   /** The undo log of `instanceLostBy` and `isStranded`. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor({ model, engine, parts, path }: Context, partTimes: ComponentFailedTimes) {
+  constructor({ model, engine, parts, path }: MechanismContext, partTimes: ComponentFailedTimeTracker) {
     super();
     this.engine = engine;
     this.partTimes = partTimes;

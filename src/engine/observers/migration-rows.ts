@@ -1,16 +1,16 @@
 /** Records one table row for each live migration that started, whether or not it succeeded. */
 import type { Engine } from "../../kernel/engine.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { MIGRATIONS } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { MigrationOutcome, MigrationReason } from "../mechanisms/migration/outcomes.ts";
 
-export class MigrationRows extends Listener {
-  readonly rows = new ColumnLog(MIGRATIONS);
+export class MigrationObserver extends Listener {
+  readonly rows = new TableRowCollector(MIGRATIONS);
   private readonly engine: Engine;
 
-  constructor({ engine }: Context) {
+  constructor({ engine }: MechanismContext) {
     super();
     this.engine = engine;
   }

@@ -4,22 +4,22 @@
  */
 
 import { simulatesDataLoss } from "../../model/services.ts";
-import type { ColumnLog } from "../../tables/column-log.ts";
-import type { ColumnArray, ColumnBatch, Table } from "../../tables/table.ts";
+import type { TableRowCollector } from "../../tables/column-log.ts";
+import type { ColumnArray, ColumnBatch, TableDefinition } from "../../tables/table.ts";
 import { OutageAttribution } from "../attribution/outage-attribution.ts";
-import { ComponentFailedTimes } from "../attribution/part-times.ts";
-import { ReasonRecorder } from "../attribution/reason-recorder.ts";
-import { DownReasonRecords, type VolumeHolders } from "../attribution/reasons.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { ComponentFailedTimeTracker } from "../attribution/part-times.ts";
+import { DownReasonRecorder } from "../attribution/reason-recorder.ts";
+import { DownReasonRecords, type VolumeHolderLookup } from "../attribution/reasons.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { type EventHandlers, hasHandlerFor, type Subscriber } from "../mechanisms/dispatcher.ts";
 import { EVENT_NAMES } from "../mechanisms/events.ts";
 import { ActivityObserver } from "./activity.ts";
 import { AvailabilityObserver } from "./availability.ts";
-import { DataLosses } from "./data-losses.ts";
-import { DegradedTime } from "./degraded-time.ts";
-import { Incidents } from "./incidents.ts";
-import { MigrationRows } from "./migration-rows.ts";
-import { RuleViolations } from "./rule-violations.ts";
+import { DataLossObserver } from "./data-losses.ts";
+import { DegradedTimeObserver } from "./degraded-time.ts";
+import { IncidentObserver } from "./incidents.ts";
+import { MigrationObserver } from "./migration-rows.ts";
+import { RuleViolationObserver } from "./rule-violations.ts";
 
 export interface ObserversSnapshot {
   readonly logs: readonly (readonly ColumnArray[])[];
@@ -30,19 +30,19 @@ export class Observers {
   /** The observers' event listeners, in the order in which they must be notified. */
   readonly listeners: readonly Subscriber[];
   readonly reasons: DownReasonRecords;
-  private readonly partTimes: ComponentFailedTimes;
-  readonly incidents: Incidents;
+  private readonly partTimes: ComponentFailedTimeTracker;
+  readonly incidents: IncidentObserver;
   private readonly attribution: OutageAttribution;
   private readonly availability: AvailabilityObserver;
-  private readonly degradedTime: DegradedTime;
+  private readonly degradedTime: DegradedTimeObserver;
   private readonly activity: ActivityObserver;
-  private readonly violations: RuleViolations;
-  private readonly logs: readonly ColumnLog<Table>[];
+  private readonly violations: RuleViolationObserver;
+  private readonly logs: readonly TableRowCollector<TableDefinition>[];
   /**
    * The logs that record only the nominal path. They discard rows from importance-sampling branches, the
    * temporary copies of the simulation in which an extra failure is injected.
    */
-  private readonly nominalLogs: readonly ColumnLog<Table>[];
+  private readonly nominalLogs: readonly TableRowCollector<TableDefinition>[];
   /**
    * A stack with one entry per active branch. Each entry holds the row counts of `nominalLogs` when the
    * branch began, to which the logs are truncated when it ends.
@@ -52,7 +52,7 @@ export class Observers {
    * The logs that are emptied at the end of each replication, because a metrics-only run needs their rows
    * only during that replication.
    */
-  private readonly discarded: readonly ColumnLog<Table>[];
+  private readonly discarded: readonly TableRowCollector<TableDefinition>[];
   private replication = 0;
   /**
    * For each table of results being recorded, the index of the first row that belongs to the current
@@ -64,24 +64,35 @@ export class Observers {
    * Creates the observers, which listen to simulation events and record the results. If `withMigrations` is
    * true, they also record one row per live migration.
    */
-  constructor(context: Context, holders: VolumeHolders, withMigrations: boolean) {
-    this.partTimes = new ComponentFailedTimes(context);
+  constructor(context: MechanismContext, holders: VolumeHolderLookup, withMigrations: boolean) {
+    this.partTimes = new ComponentFailedTimeTracker(context);
     const reasons = new DownReasonRecords(context, holders);
     this.reasons = reasons;
-    this.incidents = new Incidents(context, this.partTimes);
+    this.incidents = new IncidentObserver(context, this.partTimes);
     this.attribution = new OutageAttribution(context, reasons, this.incidents, this.partTimes);
-    this.violations = new RuleViolations(context, this.incidents);
+    this.violations = new RuleViolationObserver(context, this.incidents);
     this.availability = new AvailabilityObserver(context, this.incidents, this.attribution, this.violations);
-    this.degradedTime = new DegradedTime(context, this.incidents, this.availability.degraded);
+    this.degradedTime = new DegradedTimeObserver(context, this.incidents, this.availability.degraded);
     this.activity = new ActivityObserver(context);
-    const migrations = withMigrations ? [new MigrationRows(context)] : [];
+    const migrations = withMigrations ? [new MigrationObserver(context)] : [];
     const losses = simulatesDataLoss(context.model.services)
-      ? [new DataLosses(context, this.incidents, this.availability.recovery, this.availability.unforced)]
+      ? [
+          new DataLossObserver(
+            context,
+            this.incidents,
+            this.availability.recovery,
+            this.availability.unforced,
+          ),
+        ]
       : [];
     this.discarded = context.model.isMetricsOnly
-      ? ([this.incidents.rows, this.attribution.chains, this.attribution.parts] as ColumnLog<Table>[])
+      ? ([
+          this.incidents.rows,
+          this.attribution.chains,
+          this.attribution.parts,
+        ] as TableRowCollector<TableDefinition>[])
       : [];
-    const recorder = new ReasonRecorder(context, reasons);
+    const recorder = new DownReasonRecorder(context, reasons);
     this.listeners = [
       ...(this.attribution.isOn
         ? [this.attributeBefore(recorder, context), recorder, this.incidents]
@@ -93,7 +104,10 @@ export class Observers {
       ...migrations,
       ...losses,
     ];
-    this.nominalLogs = [this.violations.rows, ...migrations.map(({ rows }) => rows)] as ColumnLog<Table>[];
+    this.nominalLogs = [
+      this.violations.rows,
+      ...migrations.map(({ rows }) => rows),
+    ] as TableRowCollector<TableDefinition>[];
     this.logs = [
       this.availability.totals,
       this.activity.rows,
@@ -106,14 +120,14 @@ export class Observers {
       this.availability.unforced.rows,
       ...migrations.map(({ rows }) => rows),
       ...losses.map(({ rows }) => rows),
-    ] as readonly ColumnLog<Table>[];
+    ] as readonly TableRowCollector<TableDefinition>[];
   }
 
   /**
    * Returns handlers that run just before each event that `recorder` handles. They attribute the downtime
    * elapsed so far to the reasons that held before the event.
    */
-  private attributeBefore(recorder: ReasonRecorder, { model, parts }: Context): EventHandlers {
+  private attributeBefore(recorder: DownReasonRecorder, { model, parts }: MechanismContext): EventHandlers {
     const { attribution } = this;
     const owners = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     const ofPart = (part: number) => attribution.settleAround(part);
@@ -219,7 +233,7 @@ export class Observers {
   /**
    * Returns the replication's totals so far, weighted for importance sampling. The array holds four blocks
    * with one value per service: downtime, outage count, downtime caused by infrastructure, and degraded time.
-   * The entries of `RecoveryTotals` follow.
+   * The entries of `RecoveryTotalsAccumulator` follow.
    */
   counted(): Float64Array {
     return this.availability.counted();

@@ -14,14 +14,14 @@ function countOf({ recovery = [], hasData }: Service): number {
 }
 
 /**
- * Returns the length of the array that `RecoveryTotals` needs for all services. It is 0 if no service has
- * data, an RTO or an RPO.
+ * Returns the length of the array that `RecoveryTotalsAccumulator` needs for all services. It is 0 if no
+ * service has data, an RTO or an RPO.
  */
-export function recoveryTotalCount({ services }: Model): number {
+export function recoveryTotalsLength({ services }: Model): number {
   return services.reduce((count, service) => count + countOf(service), 0);
 }
 
-export class RecoveryTotals {
+export class RecoveryTotalsAccumulator {
   private readonly services: readonly Service[];
   private readonly totals: Float64Array;
   /** The index of each service's first entry in `totals`. */
@@ -29,7 +29,7 @@ export class RecoveryTotals {
 
   /**
    * Creates an accumulator that adds the weighted totals to `totals`, whose length must be
-   * `recoveryTotalCount(model)`.
+   * `recoveryTotalsLength(model)`.
    */
   constructor({ services }: Model, totals: Float64Array) {
     this.services = services;

@@ -7,20 +7,20 @@
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { VIOLATIONS } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { PlacementRuleTracker } from "../state/rules.ts";
-import type { Incidents } from "./incidents.ts";
+import type { IncidentObserver } from "./incidents.ts";
 
 const NEVER = -1;
 
-export class RuleViolations extends Listener {
-  readonly rows = new ColumnLog(VIOLATIONS);
+export class RuleViolationObserver extends Listener {
+  readonly rows = new TableRowCollector(VIOLATIONS);
   private readonly model: Model;
   private readonly engine: Engine;
-  private readonly incidents: Incidents;
+  private readonly incidents: IncidentObserver;
   private readonly rules: PlacementRuleTracker;
   /** The start of each rule's latest violation in seconds, or `NEVER` if the rule has not been violated. */
   private readonly since: Float64Array;
@@ -39,7 +39,7 @@ export class RuleViolations extends Listener {
   /** The incident in which the violation that ended at `struckAt` began, in a one-element array. */
   private readonly struckIncident: Int32Array;
 
-  constructor({ model, engine, state }: Context, incidents: Incidents) {
+  constructor({ model, engine, state }: MechanismContext, incidents: IncidentObserver) {
     super();
     this.model = model;
     this.engine = engine;

@@ -1,7 +1,7 @@
 /** Sums the time that several items, such as hosts, spend in some state during one replication. */
 
 import type { Engine } from "../../kernel/engine.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 
 /** The start time of a stopwatch that is not running. */
 const STOPPED = -1;
@@ -10,7 +10,7 @@ export class Stopwatches {
   private readonly engine: Engine;
   private readonly since: Float64Array;
   private readonly elapsed: Float64Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   constructor(engine: Engine, count: number) {
     this.engine = engine;

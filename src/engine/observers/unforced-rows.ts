@@ -3,12 +3,12 @@
  * estimates leave out because branches already account for them.
  */
 import { NONE } from "../../kernel/none.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import { UNFORCED } from "../../tables/tables.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 
-export class NominalPathOutageLog {
-  readonly rows = new ColumnLog(UNFORCED);
+export class NominalPathOutageRecorder {
+  readonly rows = new TableRowCollector(UNFORCED);
   private readonly path: CurrentSamplePath;
 
   constructor(path: CurrentSamplePath) {

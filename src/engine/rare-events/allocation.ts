@@ -14,7 +14,7 @@ import { REWEIGHTING_ROUNDS } from "./tuning.ts";
  * Returns the number of branches for each cell that minimizes the largest relative variance of any statistic,
  * within a budget of `events` simulated events.
  */
-export function minimaxAllocation(
+export function minimaxBranchAllocation(
   expected: Float64Array,
   cost: Float64Array,
   values: readonly Float64Array[],

@@ -5,11 +5,11 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Simulation, type SimulationOptions } from "../simulation.ts";
 import { idleOtherClusters } from "./sector-tracker.ts";
 import { sectorsOf } from "./sectors.ts";
-import { FailureSources } from "./sources.ts";
+import { ForcedFailureInjector } from "./sources.ts";
 
 /**
  * The point at which importance sampling copies the simulation and injects an extra failure into the copy (a
@@ -73,7 +73,7 @@ export interface BranchPath {
  * lead to the branch, ending with its own.
  */
 export function enterBranch(
-  { model, path, engine }: Context,
+  { model, path, engine }: MechanismContext,
   branchPoints: readonly BranchPoint[],
   seed: string,
   replication: number,
@@ -104,7 +104,7 @@ export function beginBranchReplay(
   const simulation = new Simulation(model, {
     ...options,
     extension: (context, mechanisms) => {
-      const sources = new FailureSources(context, mechanisms);
+      const sources = new ForcedFailureInjector(context, mechanisms);
       const { path, engine } = context;
       path.weightChanged = () => {
         path.weight = 1;

@@ -4,11 +4,11 @@
  * failures, such as those of a common array, for all affected sectors at once.
  */
 import type { Model } from "../../model/model.ts";
-import { sectorsOf, sectorsOfSources } from "./sectors.ts";
-import type { SourceClass } from "./source-classes.ts";
+import { sectorsByFailureSource, sectorsOf } from "./sectors.ts";
+import type { FailureClass } from "./source-classes.ts";
 
 /** The failures of one class that one clock forces. Each forced failure starts a branch. */
-export interface BranchStream extends Pick<SourceClass, "name" | "members" | "rates" | "rate"> {
+export interface ForcedFailureStream extends Pick<FailureClass, "name" | "members" | "rates" | "rate"> {
   /**
    * The index of the clock that forces these failures. A sector's clock has the sector's index, and the
    * shared clock comes after the last sector.
@@ -20,9 +20,9 @@ export interface BranchStream extends Pick<SourceClass, "name" | "members" | "ra
 }
 
 /** Returns the branch streams of the `classes` of `model`, ordered by clock. */
-export function branchStreamsOf(model: Model, classes: readonly SourceClass[]): BranchStream[] {
+export function branchStreamsOf(model: Model, classes: readonly FailureClass[]): ForcedFailureStream[] {
   const { count, names } = sectorsOf(model);
-  const whole = (clock: number): BranchStream[] =>
+  const whole = (clock: number): ForcedFailureStream[] =>
     classes.map(({ name, members, rates, rate }, sourceClass) => ({
       name,
       members,
@@ -33,7 +33,7 @@ export function branchStreamsOf(model: Model, classes: readonly SourceClass[]): 
       share: 1,
     }));
   if (count === 1) return whole(0);
-  const reached = sectorsOfSources(model);
+  const reached = sectorsByFailureSource(model);
   const ofSectors = classes.flatMap(({ name, members, rates, rate: total }, sourceClass) => {
     const positions = names.map((): number[] => []);
     members.forEach((source, position) => {
@@ -59,7 +59,7 @@ export function branchStreamsOf(model: Model, classes: readonly SourceClass[]): 
 
 /** Picks a member of a branch stream in proportion to its mean rate. `uniform` is a draw from [0, 1). */
 export function pickMemberByRate(
-  { members, rates, rate }: Pick<BranchStream, "members" | "rates" | "rate">,
+  { members, rates, rate }: Pick<ForcedFailureStream, "members" | "rates" | "rate">,
   uniform: number,
 ): number {
   let left = uniform * rate;

@@ -4,8 +4,8 @@
  */
 import { isNever, mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { NEGLIGIBLE_WAIT, RARE_FAILURES_PER_REPLICATION } from "./tuning.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { NEGLIGIBLE_CREW_WAIT_FRACTION, RARE_FAILURES_PER_REPLICATION } from "./tuning.ts";
 
 /** One kind of failure that a crew repairs, described by the workload that it creates. */
 interface RepairWork {
@@ -32,7 +32,7 @@ export function congestedCrewQueues(model: Model): number[][] {
     const wait = work
       .filter(({ rate }) => rate * model.horizon < RARE_FAILURES_PER_REPLICATION)
       .reduce((sum, rare) => sum + waitBehind(rare, size, load), 0);
-    return work.some(({ takes }) => wait > NEGLIGIBLE_WAIT * takes) ? [queue] : [];
+    return work.some(({ takes }) => wait > NEGLIGIBLE_CREW_WAIT_FRACTION * takes) ? [queue] : [];
   });
 }
 
@@ -45,7 +45,7 @@ function workOf({ processes, commonCauses }: Model, queue: readonly number[]): R
   const lifetime = (process: number): number => mean(processes[process].lifetime);
   const queued = new Set(queue);
   return [
-    ...grouped(queue, (process) => `${lifetime(process)} ${takes(process)}`).map(([, alike]) => ({
+    ...groupByKey(queue, (process) => `${lifetime(process)} ${takes(process)}`).map(([, alike]) => ({
       rate: alike.length / lifetime(alike[0]),
       repairs: 1,
       takes: takes(alike[0]),

@@ -3,17 +3,17 @@
  * select the stratum (strata.ts), on which the frequency of forced failures depends.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import type { SourceClass } from "./source-classes.ts";
+import type { FailureClass } from "./source-classes.ts";
 import {
-  IN_MAINTENANCE,
-  type Strata,
+  MAINTENANCE_STRATUM,
+  type StrataLayout,
   stratumForFailureCount,
   stratumForMissingCopies,
-  UNDISTURBED,
+  UNDISTURBED_STRATUM,
 } from "./strata.ts";
-import { BACKGROUND_RATE_RATIO } from "./tuning.ts";
+import { BACKGROUND_FAILURE_RATE_RATIO } from "./tuning.ts";
 
-export class ActiveFailureCounts {
+export class ActiveFailureCounter {
   /**
    * For each clock, the number of overlapping failures that determine the stratum. Much more frequent
    * background failures are left out (see `addFailure`).
@@ -21,7 +21,7 @@ export class ActiveFailureCounts {
   readonly failures: Int32Array;
   /**
    * For each clock, the number of scheduled outages in progress, such as host maintenance (see
-   * `ScheduledOutages`).
+   * `ScheduledOutageTracker`).
    */
   readonly scheduled: Int32Array;
   /**
@@ -31,10 +31,10 @@ export class ActiveFailureCounts {
   readonly copyLevel: Int32Array;
   /** For each clock, the class of the first failure counted in `failures`. */
   private readonly firstClass: Int32Array;
-  private readonly classes: readonly SourceClass[];
-  private readonly strata: Strata;
+  private readonly classes: readonly FailureClass[];
+  private readonly strata: StrataLayout;
 
-  constructor(arrays: StateArrays, clocks: number, classes: readonly SourceClass[], strata: Strata) {
+  constructor(arrays: StateArrays, clocks: number, classes: readonly FailureClass[], strata: StrataLayout) {
     this.classes = classes;
     this.strata = strata;
     this.failures = arrays.int32(clocks);
@@ -50,14 +50,15 @@ export class ActiveFailureCounts {
   addFailure(clock: number, sourceClass: number): void {
     const first = this.failures[clock] === 0 ? Infinity : this.classes[this.firstClass[clock]].rate;
     const { rate } = this.classes[sourceClass];
-    if (rate * BACKGROUND_RATE_RATIO < first) {
+    if (rate * BACKGROUND_FAILURE_RATE_RATIO < first) {
       this.firstClass[clock] = sourceClass;
       this.failures[clock] = 1;
-    } else if (rate < first * BACKGROUND_RATE_RATIO) this.failures[clock]++;
+    } else if (rate < first * BACKGROUND_FAILURE_RATE_RATIO) this.failures[clock]++;
   }
 
   stratumOf(clock: number): number {
-    if (this.failures[clock] === 0) return this.scheduled[clock] > 0 ? IN_MAINTENANCE : UNDISTURBED;
+    if (this.failures[clock] === 0)
+      return this.scheduled[clock] > 0 ? MAINTENANCE_STRATUM : UNDISTURBED_STRATUM;
     if (this.copyLevel[0] > 0)
       return stratumForMissingCopies(this.copyLevel[0], this.firstClass[clock], this.strata);
     return stratumForFailureCount(this.failures[clock], this.firstClass[clock], this.strata);

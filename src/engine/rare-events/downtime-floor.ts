@@ -1,14 +1,14 @@
 /** Computes the downtime below which a service's estimate needs no further precision. */
 
 import type { ServiceObjectives } from "../../model/services.ts";
-import { DOWNTIME_FLOOR, negligibleDowntime } from "../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR, negligibleDowntimeThreshold } from "../../statistics/nines.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
  * Returns the largest mean downtime, in seconds per year, at which Markov's inequality guarantees that a
  * service meets all its downtime SLOs. Returns Infinity if it has no such SLO.
  */
-export function allowedDowntime({ objective, yearly = [], budgets = [] }: ServiceObjectives): number {
+export function maxMeanDowntimeForSlos({ objective, yearly = [], budgets = [] }: ServiceObjectives): number {
   return Math.min(
     Number.isNaN(objective) ? Infinity : (1 - objective) * YEAR,
     ...yearly.map(
@@ -32,8 +32,8 @@ export function negligibleDowntimeForSlo(service: ServiceObjectives): number {
   const hasAvailability =
     !Number.isNaN(objective) ||
     [...yearly, ...budgets].some(({ availability }) => availability !== undefined);
-  const allowed = allowedDowntime(service);
-  return hasAvailability && degraded === undefined && allowed >= DOWNTIME_FLOOR
-    ? negligibleDowntime(allowed)
+  const allowed = maxMeanDowntimeForSlos(service);
+  return hasAvailability && degraded === undefined && allowed >= ANNUAL_DOWNTIME_FLOOR
+    ? negligibleDowntimeThreshold(allowed)
     : 0;
 }

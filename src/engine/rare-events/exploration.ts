@@ -5,13 +5,13 @@
 import type { Model } from "../../model/model.ts";
 import { FailureSourceNumbers } from "../../model/source-numbers.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
-import type { SourceClass } from "./source-classes.ts";
+import type { FailureClass } from "./source-classes.ts";
 import {
   FIRST_FAILURE_STRATUM,
   firstFailureClassOf,
   hasMissingCopies,
-  IN_MAINTENANCE,
-  type Strata,
+  MAINTENANCE_STRATUM,
+  type StrataLayout,
   stratumCount,
   stratumDepth,
   stratumForFailureCount,
@@ -20,7 +20,7 @@ import { EXPLORATION_BRANCHES_MIN, MAX_OVERSAMPLING } from "./tuning.ts";
 
 /** The cells of a plan. A cell pairs a stratum with a class of failures. */
 interface PlanCells {
-  readonly strata: Strata;
+  readonly strata: StrataLayout;
   /**
    * The expected number of natural failures per replication in each cell, or 0 if no failure may be injected
    * in that cell.
@@ -33,7 +33,7 @@ interface PlanCells {
 }
 
 /** Returns, for each failure class in `sources`, whether any of its members can destroy disks. */
-export function diskDestroyingClassFlags(model: Model, sources: readonly SourceClass[]): boolean[] {
+export function diskDestroyingClassFlags(model: Model, sources: readonly FailureClass[]): boolean[] {
   const { firstCommonCause, firstDiskLoss, firstBadChange } = new FailureSourceNumbers(model);
   const destroys = (process: number): boolean => model.processes[process].diskLoss > 0;
   const isDestructive = (source: number): boolean => {
@@ -46,11 +46,15 @@ export function diskDestroyingClassFlags(model: Model, sources: readonly SourceC
 
 /**
  * Returns `branches` plus extra branches for exploration that cost at most `events`, for a plan with deep
- * strata (see `Strata.isDeep`). A third of that budget is spread as if the strata were not deep, and a third
- * evenly over the individual cells. The last third goes to failures that destroy disks, either as the first
- * failure, after another such failure, or while copies of data are missing.
+ * strata (see `StrataLayout.isDeep`). A third of that budget is spread as if the strata were not deep, and a
+ * third evenly over the individual cells. The last third goes to failures that destroy disks, either as the
+ * first failure, after another such failure, or while copies of data are missing.
  */
-export function withExploration(branches: Float64Array, cells: PlanCells, events: number): Float64Array {
+export function withExplorationBranches(
+  branches: Float64Array,
+  cells: PlanCells,
+  events: number,
+): Float64Array {
   const { strata, expected, cost, destructive } = cells;
   const { classes } = strata;
   const stratumOf = (cell: number): number => Math.floor(cell / classes);
@@ -80,7 +84,7 @@ export function withExploration(branches: Float64Array, cells: PlanCells, events
   // stratum's first failure is forced, only low-weight branches reach it, so its cells need no
   // `MAX_OVERSAMPLING` limit.
   const mayBurst = (stratum: number): boolean => {
-    if (stratum < FIRST_FAILURE_STRATUM) return stratum === IN_MAINTENANCE;
+    if (stratum < FIRST_FAILURE_STRATUM) return stratum === MAINTENANCE_STRATUM;
     const first = usual[firstFailureClassOf(stratum, strata)];
     return first === undefined || branches[first] + extra[first] <= expected[first];
   };
@@ -122,8 +126,9 @@ function pooledShares({ strata, expected, cost }: PlanCells, events: number): Fl
 }
 
 /**
- * Returns the cells in `candidates` that a budget of `events` can explore at `EXPLORATION_BRANCHES_MIN` branches each.
- * Cells are added one whole depth (see `stratumDepth`) at a time, and those of depth 0 are always included.
+ * Returns the cells in `candidates` that a budget of `events` can explore at `EXPLORATION_BRANCHES_MIN`
+ * branches each. Cells are added one whole depth (see `stratumDepth`) at a time, and those of depth 0 are
+ * always included.
  */
 function affordable(candidates: readonly number[], { strata, cost }: PlanCells, events: number): number[] {
   const depthOf = (cell: number): number => stratumDepth(Math.floor(cell / strata.classes), strata);

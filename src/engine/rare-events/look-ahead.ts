@@ -5,9 +5,9 @@
  */
 import { DAY } from "../../text/units.ts";
 import type { Simulation } from "../simulation.ts";
-import type { BranchClocks } from "./branch-clocks.ts";
+import type { BranchScheduler } from "./branch-clocks.ts";
 import { sectorsOf } from "./sectors.ts";
-import { CHECKS_PER_HALVING } from "./tuning.ts";
+import { LOOK_AHEADS_PER_HALVING } from "./tuning.ts";
 
 /**
  * The services that a finished branch leaves degraded at `time`, in seconds. `weight` is the branch's weight,
@@ -24,13 +24,13 @@ export class DegradationLookAhead {
   /** For each service, the total weight of the branches that left it degraded. */
   readonly leftDegraded: Float64Array;
   private readonly simulation: Simulation;
-  private readonly clocks: BranchClocks;
+  private readonly clocks: BranchScheduler;
   /** The services that were not degraded when the outermost branch began. */
   private healthy: readonly number[] = [];
   private candidates = 0;
   private checks = 0;
 
-  constructor(simulation: Simulation, clocks: BranchClocks) {
+  constructor(simulation: Simulation, clocks: BranchScheduler) {
     this.simulation = simulation;
     this.clocks = clocks;
     this.leftDegraded = new Float64Array(simulation.context.model.services.length);
@@ -56,7 +56,7 @@ export class DegradationLookAhead {
     // A branch in which a natural failure has occurred no longer counts, because its nested branches already
     // represent that case.
     if (this.clocks.countedUntil < engine.queue.now) return undefined;
-    const stride = 1 << Math.floor(this.checks / CHECKS_PER_HALVING);
+    const stride = 1 << Math.floor(this.checks / LOOK_AHEADS_PER_HALVING);
     if (++this.candidates % stride !== 0) return undefined;
     this.checks++;
     const time = Math.min(model.horizon, engine.queue.now + DAY);

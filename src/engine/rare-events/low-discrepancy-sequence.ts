@@ -6,9 +6,9 @@
  * failure has its own random stream, so adding a kind does not affect the others.
  */
 import { StateArrays } from "../../kernel/arrays.ts";
-import { Streams } from "../../kernel/streams.ts";
+import { RandomStreams } from "../../kernel/streams.ts";
 import type { BranchPoint } from "./branch-path.ts";
-import type { BranchStream } from "./branch-streams.ts";
+import type { ForcedFailureStream } from "./branch-streams.ts";
 
 /**
  * The indices of the three choices that importance sampling makes when it injects a failure. Each is one
@@ -20,9 +20,9 @@ import type { BranchStream } from "./branch-streams.ts";
 export const SEQUENCE_DIMENSIONS = { timing: 0, member: 1, repair: 2 };
 
 /**
- * The step sizes of the quasi-random (Weyl) sequences, one per entry of `SEQUENCE_DIMENSIONS` (timing, failing member
- * and repair time). The nth injected failure of a class uses the number (start + n * step) mod 1. Square
- * roots of distinct primes are rationally independent, which keeps the sequences uncorrelated.
+ * The step sizes of the quasi-random (Weyl) sequences, one per entry of `SEQUENCE_DIMENSIONS` (timing,
+ * failing member and repair time). The nth injected failure of a class uses the number (start + n * step) mod
+ * 1. Square roots of distinct primes are rationally independent, which keeps the sequences uncorrelated.
  */
 const STEPS_ALONG_PATH = [2, 3, 5].map(Math.sqrt);
 /**
@@ -35,7 +35,7 @@ const STEPS_ALONG_PATH = [2, 3, 5].map(Math.sqrt);
 const STEPS_ACROSS_PATHS = [7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47].map(Math.sqrt);
 
 export class LowDiscrepancySequence {
-  private readonly streams: Streams;
+  private readonly streams: RandomStreams;
   /**
    * The index of the running top-level branch, among those that began with the same kind of failure. A
    * top-level branch is a copy of the nominal path with an injected failure. For example, the index is 2
@@ -45,8 +45,8 @@ export class LowDiscrepancySequence {
   private outerIndex = 0;
   private depth = 0;
 
-  constructor(branchStreams: readonly BranchStream[]) {
-    this.streams = new Streams(
+  constructor(branchStreams: readonly ForcedFailureStream[]) {
+    this.streams = new RandomStreams(
       new StateArrays(),
       branchStreams.map(({ name }) => name),
     );
@@ -67,9 +67,9 @@ export class LowDiscrepancySequence {
   }
 
   /**
-   * Draws the starting value, in [0, 1), of one quasi-random sequence for `branchStream`.
-   * `dimension` says what the sequence chooses for injected failures (see `SEQUENCE_DIMENSIONS`). Each call consumes a
-   * random number, so always call it in the same order: timing, member, repair.
+   * Draws the starting value, in [0, 1), of one quasi-random sequence for `branchStream`. `dimension` says
+   * what the sequence chooses for injected failures (see `SEQUENCE_DIMENSIONS`). Each call consumes a random
+   * number, so always call it in the same order: timing, member, repair.
    */
   draw(branchStream: number, dimension: number): number {
     const step =

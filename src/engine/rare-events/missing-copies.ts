@@ -2,15 +2,15 @@
  * Measures how close the services that have a primary are to losing data. Importance sampling uses the result
  * to choose the stratum (strata.ts).
  */
-import type { ServiceDataRoles } from "../mechanisms/failover/data-services.ts";
+import type { PrimaryRoleDispatcher } from "../mechanisms/failover/data-services.ts";
 import type { PrimaryRole } from "../mechanisms/failover/role.ts";
 import { missingCopiesRank } from "./strata.ts";
 import { COPY_TRACKED_SERVICES_MAX } from "./tuning.ts";
 
-export class MissingCopies {
+export class MissingCopyTracker {
   private readonly roles: readonly PrimaryRole[];
 
-  constructor(data: ServiceDataRoles | undefined) {
+  constructor(data: PrimaryRoleDispatcher | undefined) {
     this.roles = (data?.roles ?? [])
       .filter(({ copies }) => copies.members.length > 1)
       .slice(0, COPY_TRACKED_SERVICES_MAX);

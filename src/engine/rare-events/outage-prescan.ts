@@ -1,31 +1,31 @@
 /**
  * Scans for the outages that a model's failures can cause, so that a plain Monte Carlo run can tell which
- * ones it has missed. The prescan simulates the model without its failure rates (see `structureOf`), and
- * forces each class of failure alone, during planned work and on top of other failures. Its weights can then
- * be scaled to any design that has the same structure.
+ * ones it has missed. The prescan simulates the model without its failure rates (see
+ * `withUniformFailureRates`), and forces each class of failure alone, during planned work and on top of other
+ * failures. Its weights can then be scaled to any design that has the same structure.
  */
 import { isExponential, isNever, mean } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { STRUCTURE_RATE } from "../../model/structure/structure.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { UNIFORM_FAILURE_RATE } from "../../model/structure/structure.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 import type { BranchPoint } from "./branch-path.ts";
 import {
   type BranchPlan,
   branchCostsInEvents,
   initialBranchPlan,
-  overheadInEvents,
   relativeEventCost,
+  replicationOverheadInEvents,
 } from "./branch-plan.ts";
 import { BranchingSimulation } from "./branching-simulation.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
-import type { Probe } from "./probes.ts";
-import type { SourceClass } from "./source-classes.ts";
-import { FIRST_FAILURE_STRATUM, UNDISTURBED } from "./strata.ts";
-import { DEFAULT_BRANCH_EVENTS, OUTAGE_PRESCAN } from "./tuning.ts";
-import { expectedFailures, timedSources } from "./unforced-classes.ts";
-import { meanDrawTallyField, rareFailuresOnDemand } from "./unforced-effects.ts";
+import type { PilotProbeSettings } from "./probes.ts";
+import type { FailureClass } from "./source-classes.ts";
+import { FIRST_FAILURE_STRATUM, UNDISTURBED_STRATUM } from "./strata.ts";
+import { DEFAULT_BRANCH_EVENTS, OUTAGE_PRESCAN_SIZE } from "./tuning.ts";
+import { expectedFailures, timedFailureProcesses } from "./unforced-classes.ts";
+import { meanOnDemandFailureCount, rareFailuresOnDemand } from "./unforced-effects.ts";
 
 /** An outage that followed forced failures in a prescan. */
 export interface PrescannedOutage {
@@ -34,7 +34,9 @@ export interface PrescannedOutage {
   readonly seconds: number;
   /** The expected number of such outages per replication. */
   readonly weight: number;
-  /** The sources of the forced failures that led to the outage, as indices defined by `FailureSourceNumbers`. */
+  /**
+   * The sources of the forced failures that led to the outage, as indices defined by `FailureSourceNumbers`.
+   */
   readonly sources: readonly number[];
 }
 
@@ -46,7 +48,7 @@ const SEED = "outage survey";
 
 /**
  * Forces each class of failure in `structure` and returns the outages that follow. `structure` must come from
- * `structureOf`.
+ * `withUniformFailureRates`.
  */
 export function prescanOutages(structure: Model): PrescannedOutage[] {
   const prescan = new Prescan(structure);
@@ -57,8 +59,11 @@ export function prescanOutages(structure: Model): PrescannedOutage[] {
  * Scales the weights of `outages`, which come from a prescan of the structure of `model`, to the failure
  * rates of `model`.
  */
-export function outagesAtRatesOf(model: Model, outages: readonly PrescannedOutage[]): PrescannedOutage[] {
-  const timed = timedSources(model);
+export function scaleOutagesToModelRates(
+  model: Model,
+  outages: readonly PrescannedOutage[],
+): PrescannedOutage[] {
+  const timed = timedFailureProcesses(model);
   const factors = new Map<number, number>();
   const factorOf = (source: number): number => {
     const process = timed[source];
@@ -66,7 +71,7 @@ export function outagesAtRatesOf(model: Model, outages: readonly PrescannedOutag
     if (process === undefined || isNever(process.lifetime)) return 1;
     const isConstant = isExponential(process.lifetime) && process.aged === undefined;
     const rate = isConstant ? 1 / mean(process.lifetime) : expectedFailures(model, process) / model.horizon;
-    return rate / STRUCTURE_RATE;
+    return rate / UNIFORM_FAILURE_RATE;
   };
   for (const source of new Set(outages.flatMap(({ sources }) => sources)))
     factors.set(source, factorOf(source));
@@ -93,7 +98,7 @@ class Prescan {
   constructor(structure: Model) {
     this.structure = structure;
     this.simulation = new BranchingSimulation(structure);
-    this.budget = OUTAGE_PRESCAN.events / relativeEventCost(structure);
+    this.budget = OUTAGE_PRESCAN_SIZE.events / relativeEventCost(structure);
   }
 
   get hasClasses(): boolean {
@@ -118,7 +123,7 @@ class Prescan {
     const later: Round[] = [];
     // Each further round also samples another initial placement, so rounds are useful even if they reach no
     // new state.
-    while (later.length < OUTAGE_PRESCAN.rounds && this.canRepeat(later.at(-1) ?? second))
+    while (later.length < OUTAGE_PRESCAN_SIZE.rounds && this.canRepeat(later.at(-1) ?? second))
       later.push(this.simulate(plan));
     const rounds = later.length > 0 ? later : [second];
     return rounds.flatMap((round) => scaled(round.outages, 1 / rounds.length));
@@ -129,16 +134,16 @@ class Prescan {
     const { classes } = this.simulation;
     const { instances, horizon } = this.structure;
     const plan = initialBranchPlan(classes, this.structure);
-    const share = this.budget / OUTAGE_PRESCAN.rounds / classes.length;
+    const share = this.budget / OUTAGE_PRESCAN_SIZE.rounds / classes.length;
     classes.forEach((sourceClass, i) => {
       // The failure of a shared component can take down all instances that depend on it, so the cost grows
       // with the instances per member of the class.
       const cost = DEFAULT_BRANCH_EVENTS + instances.length / sourceClass.members.length;
       const branches = Math.max(
-        OUTAGE_PRESCAN.branchesMin,
+        OUTAGE_PRESCAN_SIZE.branchesMin,
         Math.min(wantedBranches(sourceClass), share / cost),
       );
-      plan.frequencies[UNDISTURBED * classes.length + i] = branches / horizon;
+      plan.frequencies[UNDISTURBED_STRATUM * classes.length + i] = branches / horizon;
     });
     return plan;
   }
@@ -152,12 +157,12 @@ class Prescan {
     const { exposure } = statistics;
     const costs = branchCostsInEvents(classes, statistics);
     const isOverlap = (cell: number): boolean => cell >= classes.length && exposure[cell] > 0;
-    const share = this.budget / OUTAGE_PRESCAN.rounds / [...exposure.keys()].filter(isOverlap).length;
+    const share = this.budget / OUTAGE_PRESCAN_SIZE.rounds / [...exposure.keys()].filter(isOverlap).length;
     const frequencies = singles.frequencies.map((frequency, cell) => {
       if (!isOverlap(cell)) return frequency;
       const isPair = cell < (FIRST_FAILURE_STRATUM + classes.length) * classes.length;
       const wanted =
-        wantedBranches(classes[cell % classes.length]) * (isPair ? 1 : OUTAGE_PRESCAN.deepFactor);
+        wantedBranches(classes[cell % classes.length]) * (isPair ? 1 : OUTAGE_PRESCAN_SIZE.deepFactor);
       return Math.min(wanted, share / costs[cell]) / exposure[cell];
     });
     return { ...singles, frequencies };
@@ -172,10 +177,10 @@ class Prescan {
       // A round expects only three such failures, so one prescan in twenty would see none if it ran a single
       // round.
       const samples: PrescannedOutage[][] = [];
-      while (samples.length < OUTAGE_PRESCAN.rounds && this.canRepeat(round)) {
+      while (samples.length < OUTAGE_PRESCAN_SIZE.rounds && this.canRepeat(round)) {
         const { outages, statistics } = this.simulate(plan, { raised });
         const [usual, added] = (["weighted", "added"] as const).map((figure) =>
-          meanDrawTallyField([statistics.probed!], raised.kind, figure),
+          meanOnDemandFailureCount([statistics.probed!], raised.kind, figure),
         );
         samples.push(added > 0 ? scaled(outages, usual / (usual + added)) : []);
       }
@@ -184,16 +189,16 @@ class Prescan {
   }
 
   private canRepeat({ statistics }: Round): boolean {
-    return this.spent + statistics.events + overheadInEvents(this.structure) <= this.budget;
+    return this.spent + statistics.events + replicationOverheadInEvents(this.structure) <= this.budget;
   }
 
-  private simulate(plan: BranchPlan, probe: Probe = {}): Round {
+  private simulate(plan: BranchPlan, probe: PilotProbeSettings = {}): Round {
     const { simulation } = this;
     const paths: (readonly BranchPoint[])[] = [];
     simulation.onBranch = (points) => paths.push([...points]);
     this.spent += simulation.run(SEED, this.replications++, { ...plan, probe });
-    this.spent += overheadInEvents(this.structure);
-    const { rows, columns } = rowsOf(simulation.take(), OUTAGES);
+    this.spent += replicationOverheadInEvents(this.structure);
+    const { rows, columns } = taskRowsForTable(simulation.take(), OUTAGES);
     const outages: PrescannedOutage[] = [];
     for (let row = 0; row < rows; row++) {
       if (columns.branch[row] === NONE) continue;
@@ -215,10 +220,10 @@ class Prescan {
 
 /**
  * Returns the desired number of branches per round for a class: one per member, but at least
- * `OUTAGE_PRESCAN.branches`.
+ * `OUTAGE_PRESCAN_SIZE.branches`.
  */
-function wantedBranches({ members }: SourceClass): number {
-  return Math.max(OUTAGE_PRESCAN.branches, members.length);
+function wantedBranches({ members }: FailureClass): number {
+  return Math.max(OUTAGE_PRESCAN_SIZE.branches, members.length);
 }
 
 function scaled(outages: readonly PrescannedOutage[], factor: number): PrescannedOutage[] {

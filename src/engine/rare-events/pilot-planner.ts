@@ -15,33 +15,33 @@ import {
   planFromPilotStatistics,
   relativeEventCost,
   type SafeguardBudgetShares,
-  scalePlan,
+  scaleBranchPlan,
 } from "./branch-plan.ts";
 import { diskDestroyingClassFlags, exploresNewStratum } from "./exploration.ts";
 import {
   addPilotStatistics,
+  emptyPilotStatisticsFor,
   hasRareOutages,
   isFailureUsuallyInProgress,
   type PilotStatistics,
-  pilotStatisticsFor,
 } from "./pilot-statistics.ts";
-import { PlanForecast, type PlanGoal } from "./plan-forecast.ts";
-import { pilotFocusedOn, similarServices, withGroupMeans } from "./similar-services.ts";
-import { type SourceClass, sourceClasses } from "./source-classes.ts";
+import { BranchPlanForecaster, type PlanGoal } from "./plan-forecast.ts";
+import { pilotFocusedOn, similarServiceGroups, withServiceGroupMeans } from "./similar-services.ts";
+import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import {
   BRANCH_EVENT_BUDGET,
   BRANCH_FRACTION_CANDIDATE_COUNT,
   BRANCHES_AFTER_FIRST_ROUND,
-  COPY_COST_IN_EVENTS,
   DEEP_EXPLORATION_ROUNDS,
-  EARLY_SAFEGUARDS,
-  FINAL_SAFEGUARDS,
+  EARLY_SAFEGUARD_BUDGET_SHARES,
+  EXTRA_PILOT_ROUND_SETTINGS,
+  FINAL_SAFEGUARD_BUDGET_SHARES,
   LARGE_MODEL_EVENTS,
-  LATE_SAFEGUARDS,
+  LATE_SAFEGUARD_BUDGET_SHARES,
   NEGLIGIBLE_PLACEMENT_SHARE,
-  PILOT_EXTENSION,
   PILOT_ROUND_REPLICATIONS,
   PILOT_STOPPING_LIMITS,
+  STATE_COPY_COST_IN_EVENTS,
   UNLUCKY_PLACEMENTS_PER_RUN,
   VARIANCE_REPLICATIONS_MIN,
   VARIANCE_ROUND,
@@ -65,7 +65,7 @@ export interface PriorPilot {
 
 export class PilotPlanner {
   private readonly model: Model;
-  private readonly sources: readonly SourceClass[];
+  private readonly sources: readonly FailureClass[];
   private readonly destructive: readonly boolean[];
   private readonly similar: readonly number[][];
   private readonly statistics: PilotStatistics;
@@ -74,7 +74,7 @@ export class PilotPlanner {
   private readonly goal: PlanGoal;
   private readonly hasPrior: boolean;
   private explorationsLeft = DEEP_EXPLORATION_ROUNDS.rounds;
-  private extensionsLeft = PILOT_EXTENSION.rounds;
+  private extensionsLeft = EXTRA_PILOT_ROUND_SETTINGS.rounds;
   /** The number of events that each replication may spend on branches in the most recently planned round. */
   private roundEvents = 0;
   /**
@@ -98,20 +98,20 @@ export class PilotPlanner {
     this.focus = focus;
     this.goal = goal;
     this.model = model;
-    this.sources = sourceClasses(model);
-    this.statistics = pilotStatisticsFor(model, this.sources.length);
+    this.sources = forcibleFailureClasses(model);
+    this.statistics = emptyPilotStatisticsFor(model, this.sources.length);
     this.hasPrior = prior !== undefined;
     this.branchFraction = prior?.branchFraction ?? 1;
     this.plan = prior?.plan ?? initialBranchPlan(this.sources, model);
     this.destructive = diskDestroyingClassFlags(model, this.sources);
-    this.similar = similarServices(model);
+    this.similar = similarServiceGroups(model);
     const rounds = this.statistics.isDeep ? PILOT_ROUND_REPLICATIONS.deep : PILOT_ROUND_REPLICATIONS.usual;
     this.roundsLeft = this.hasPrior ? rounds.slice(-1) : rounds;
   }
 
   /** A forecast of the variance and cost of plans, based on the pilot rounds so far. */
-  get forecast(): PlanForecast {
-    return new PlanForecast(this.model, this.pooled(), this.goal);
+  get forecast(): BranchPlanForecaster {
+    return new BranchPlanForecaster(this.model, this.pooled(), this.goal);
   }
 
   /** The mean of each statistic per replication, in the order of `PilotStatistics.totals`. */
@@ -136,7 +136,7 @@ export class PilotPlanner {
 
   /** Records the statistics of the replications in `placements`. Call this before the first `add`. */
   addUnlucky(placements: UnluckyPlacements, replications: readonly PilotStatistics[]): void {
-    const statistics = pilotStatisticsFor(this.model, this.sources.length);
+    const statistics = emptyPilotStatisticsFor(this.model, this.sources.length);
     for (const replication of replications) addPilotStatistics(statistics, replication);
     this.unlucky.push({ ...placements, statistics });
   }
@@ -150,7 +150,7 @@ export class PilotPlanner {
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     this.roundsLeft = this.roundsLeft.slice(1);
     const pooled = this.pooled();
-    const forecast = new PlanForecast(this.model, pooled, this.goal);
+    const forecast = new BranchPlanForecaster(this.model, pooled, this.goal);
     const { nominalEvents } = forecast;
     const eventCost = relativeEventCost(this.model);
     const full = Math.max(
@@ -168,32 +168,35 @@ export class PilotPlanner {
     const planWith = (events: number, safeguards: SafeguardBudgetShares): BranchPlan =>
       planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive);
     if (this.roundsLeft.length > 0) {
-      this.plan = planWith(this.roundEvents, EARLY_SAFEGUARDS);
+      this.plan = planWith(this.roundEvents, EARLY_SAFEGUARD_BUDGET_SHARES);
       if (this.roundsLeft.length === 1) this.addExploration(pooled);
       return;
     }
-    const final = planWith(this.branchFraction * full, FINAL_SAFEGUARDS);
-    const needed = scalePlan(final, forecast.scaleOf(final));
+    const final = planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
+    const needed = scaleBranchPlan(final, forecast.scaleOf(final));
     const extension = {
       replications: rounds[2],
-      events: Math.min(full, PILOT_EXTENSION.growth * this.roundEvents),
+      events: Math.min(full, EXTRA_PILOT_ROUND_SETTINGS.growth * this.roundEvents),
     };
     if (!this.isVarianceRound && this.isWorthExtending(forecast, needed, extension)) {
       this.extensionsLeft--;
       this.roundEvents = extension.events;
       this.roundsLeft = [extension.replications];
-      this.plan = planWith(extension.events, LATE_SAFEGUARDS);
+      this.plan = planWith(extension.events, LATE_SAFEGUARD_BUDGET_SHARES);
     } else if (
       !this.isVarianceRound &&
       this.isWorthAVarianceRound(nominalEvents, forecast.branchEvents(needed))
     ) {
       this.isVarianceRound = true;
       this.roundsLeft = [VARIANCE_ROUND.replications];
-      this.plan = scalePlan(needed, VARIANCE_ROUND.fraction);
+      this.plan = scaleBranchPlan(needed, VARIANCE_ROUND.fraction);
     } else {
       if (!this.hasPrior) this.reduceBranches(round, final, nominalEvents, full);
       this.isVarianceRound = false;
-      this.plan = this.branchFraction === 1 ? final : planWith(this.branchFraction * full, FINAL_SAFEGUARDS);
+      this.plan =
+        this.branchFraction === 1
+          ? final
+          : planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
     }
   }
 
@@ -204,7 +207,7 @@ export class PilotPlanner {
   private firstEvents(): number {
     const { branches, events, nominalEvents } = this.statistics;
     const count = branches.reduce((sum, inCell) => sum + inCell, 0);
-    const each = (events - nominalEvents) / Math.max(1, count) + COPY_COST_IN_EVENTS;
+    const each = (events - nominalEvents) / Math.max(1, count) + STATE_COPY_COST_IN_EVENTS;
     return (
       each *
       Math.max(BRANCHES_AFTER_FIRST_ROUND.least, BRANCHES_AFTER_FIRST_ROUND.perClass * this.sources.length)
@@ -224,7 +227,7 @@ export class PilotPlanner {
    * must stay small relative to a default-precision run that follows `plan`.
    */
   private isWorthExtending(
-    forecast: PlanForecast,
+    forecast: BranchPlanForecaster,
     plan: BranchPlan,
     round: { readonly replications: number; readonly events: number },
   ): boolean {
@@ -233,8 +236,8 @@ export class PilotPlanner {
     // Carlo and needs no more tuning.
     if (this.isMostlyBroken && !hasRareOutages(this.model, this.means)) return false;
     const run = forecast.runEvents(plan);
-    const trusting = new PlanForecast(this.model, this.pooled(), this.goal, false);
-    const trustingRun = trusting.runEvents(scalePlan(plan, trusting.scaleOf(plan)));
+    const trusting = new BranchPlanForecaster(this.model, this.pooled(), this.goal, false);
+    const trustingRun = trusting.runEvents(scaleBranchPlan(plan, trusting.scaleOf(plan)));
     if (
       trusting.pilotVariance <= PILOT_STOPPING_LIMITS.variance &&
       run <= (1 + PILOT_STOPPING_LIMITS.doubt) * trustingRun
@@ -242,7 +245,11 @@ export class PilotPlanner {
       return false;
     const pilot = this.statistics.events + round.replications * (forecast.nominalEvents + round.events);
     return (
-      pilot <= Math.min(PILOT_EXTENSION.share * run, PILOT_EXTENSION.events / relativeEventCost(this.model))
+      pilot <=
+      Math.min(
+        EXTRA_PILOT_ROUND_SETTINGS.share * run,
+        EXTRA_PILOT_ROUND_SETTINGS.events / relativeEventCost(this.model),
+      )
     );
   }
 
@@ -251,13 +258,13 @@ export class PilotPlanner {
    * probability. Similar services are averaged, and `focus` is applied if it is set.
    */
   private pooled(): PilotStatistics {
-    const pooled = pilotStatisticsFor(this.model, this.sources.length);
+    const pooled = emptyPilotStatisticsFor(this.model, this.sources.length);
     addPilotStatistics(pooled, this.statistics);
     for (const { probability, statistics } of this.unlucky) {
       const weight = (probability * this.statistics.replications) / statistics.replications;
       addPilotStatistics(pooled, statistics, weight);
     }
-    const similar = withGroupMeans(this.similar, pooled);
+    const similar = withServiceGroupMeans(this.similar, pooled);
     return this.focus === undefined ? similar : pilotFocusedOn(this.focus, similar);
   }
 

@@ -5,12 +5,18 @@
 
 import type { Model } from "../../model/model.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
-import { recoveryTotalCount } from "../observers/recovery-totals.ts";
+import { recoveryTotalsLength } from "../observers/recovery-totals.ts";
 import type { ProbeOutcome } from "./probes.ts";
-import { IN_MAINTENANCE, type Strata, strataOf, stratumCount, UNDISTURBED } from "./strata.ts";
-import { RARE_OUTAGE_LIMIT } from "./tuning.ts";
+import {
+  MAINTENANCE_STRATUM,
+  type StrataLayout,
+  strataOf,
+  stratumCount,
+  UNDISTURBED_STRATUM,
+} from "./strata.ts";
+import { RARE_OUTAGES_PER_REPLICATION } from "./tuning.ts";
 
-export interface PilotStatistics extends Strata {
+export interface PilotStatistics extends StrataLayout {
   readonly services: number;
   replications: number;
   /**
@@ -26,7 +32,7 @@ export interface PilotStatistics extends Strata {
   /**
    * The statistics being estimated, summed over replications: all services' downtimes, then their outage
    * counts, then their downtimes from infrastructure causes, then the degraded times that an SLO limits.
-   * The entries of `RecoveryTotals` follow.
+   * The entries of `RecoveryTotalsAccumulator` follow.
    */
   readonly totals: Float64Array;
   /**
@@ -72,7 +78,11 @@ export interface PilotStatistics extends Strata {
   hasUnforcedDraws?: true;
 }
 
-export function emptyPilotStatistics(services: number, strata: Strata, recoveryTotals = 0): PilotStatistics {
+export function emptyPilotStatistics(
+  services: number,
+  strata: StrataLayout,
+  recoveryTotals = 0,
+): PilotStatistics {
   const statistics = STATISTICS_PER_SERVICE * services + recoveryTotals;
   const cells = stratumCount(strata) * strata.classes;
   return {
@@ -92,8 +102,8 @@ export function emptyPilotStatistics(services: number, strata: Strata, recoveryT
 }
 
 /** Returns empty pilot statistics for `model`. `classes` is its number of failure classes. */
-export function pilotStatisticsFor(model: Model, classes: number): PilotStatistics {
-  return emptyPilotStatistics(model.services.length, strataOf(model, classes), recoveryTotalCount(model));
+export function emptyPilotStatisticsFor(model: Model, classes: number): PilotStatistics {
+  return emptyPilotStatistics(model.services.length, strataOf(model, classes), recoveryTotalsLength(model));
 }
 
 /**
@@ -107,17 +117,18 @@ export function isFailureUsuallyInProgress(
   const healthySeconds = Array.from(
     { length: classes },
     (_, sourceClass) =>
-      exposure[UNDISTURBED * classes + sourceClass] + exposure[IN_MAINTENANCE * classes + sourceClass],
+      exposure[UNDISTURBED_STRATUM * classes + sourceClass] +
+      exposure[MAINTENANCE_STRATUM * classes + sourceClass],
   );
   return Math.max(...healthySeconds) < (replications * horizon) / 2;
 }
 
 /**
- * Returns whether any service averages fewer than `RARE_OUTAGE_LIMIT` outages per replication. `means` holds
- * a pilot's `totals` divided by its number of replications.
+ * Returns whether any service averages fewer than `RARE_OUTAGES_PER_REPLICATION` outages per replication.
+ * `means` holds a pilot's `totals` divided by its number of replications.
  */
 export function hasRareOutages({ services: { length } }: Model, means: Float64Array): boolean {
-  return means.subarray(length, 2 * length).some((count) => count < RARE_OUTAGE_LIMIT);
+  return means.subarray(length, 2 * length).some((count) => count < RARE_OUTAGES_PER_REPLICATION);
 }
 
 /** Adds the pilot statistics in `more`, multiplied by `weight`, to `total`, in place. */

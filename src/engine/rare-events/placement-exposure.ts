@@ -5,16 +5,23 @@
  */
 import { isNever, mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
-import type { Part } from "../../model/services.ts";
-import { requirementsOfRunningInstances, singlePointsOfTerms, termsOf } from "../../model/structure/terms.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import {
+  requirementsOfRunningInstances,
+  serviceOrQuorumRequirements,
+  singlePointsOfFailureOf,
+} from "../../model/structure/terms.ts";
 
-/** A set of single points of failure: hosts, domains and common causes, as indices defined by `Parts`. */
+/**
+ * A set of single points of failure: hosts, domains and common causes, as indices defined by
+ * `ComponentNumbering`.
+ */
 type Points = readonly number[];
 
-export class PlacementExposure {
+export class PlacementExposureScorer {
   private readonly model: Model;
-  private readonly parts: Parts;
+  private readonly parts: ComponentNumbering;
   /** The approximate share of time for which each host, domain or common cause is failed. */
   private readonly unavailability: Float64Array;
   /** The common causes that strike each host or domain. */
@@ -33,7 +40,7 @@ export class PlacementExposure {
 
   constructor(model: Model) {
     this.model = model;
-    const parts = new Parts(model);
+    const parts = new ComponentNumbering(model);
     this.parts = parts;
     this.unavailability = new Float64Array(parts.firstCluster);
     const duration = (process: number) => {
@@ -62,7 +69,7 @@ export class PlacementExposure {
     );
   }
 
-  private pointsOf(part: Part): Points {
+  private pointsOf(part: ComponentRef): Points {
     const { kind, index } = part;
     if (kind === "instance")
       return this.hostOf[index] < 0 ? [] : this.pointsOf({ kind: "host", index: this.hostOf[index] });
@@ -74,11 +81,11 @@ export class PlacementExposure {
     const nestedIn = kind === "host" ? hosts[index].nestedIn : undefined;
     const terms = isPhysical
       ? requirementsOfRunningInstances((kind === "host" ? hosts : domains)[index].requirements)
-      : termsOf(this.model, part);
+      : serviceOrQuorumRequirements(this.model, part);
     const own = isPhysical ? [number, ...(this.commonCauses.get(number) ?? [])] : [];
     const outer = nestedIn === undefined ? [] : this.pointsOf({ kind: "instance", index: nestedIn });
     const points = [
-      ...new Set([...own, ...outer, ...singlePointsOfTerms(terms, (each) => this.pointsOf(each))]),
+      ...new Set([...own, ...outer, ...singlePointsOfFailureOf(terms, (each) => this.pointsOf(each))]),
     ];
     const isFixed = isPhysical && nestedIn === undefined;
     if (isFixed) this.fixed[number] = points;

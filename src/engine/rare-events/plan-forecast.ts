@@ -2,19 +2,19 @@
 
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
-import { SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
+import { PARAMETER_SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { YEAR } from "../../text/units.ts";
-import { recoveryTotalCount } from "../observers/recovery-totals.ts";
+import { recoveryTotalsLength } from "../observers/recovery-totals.ts";
 import {
   type BranchPlan,
   branchCostsInEvents,
   branchingVariances,
-  overheadInEvents,
-  scalePlan,
+  replicationOverheadInEvents,
+  scaleBranchPlan,
 } from "./branch-plan.ts";
 import { negligibleDowntimeForSlo } from "./downtime-floor.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
-import { sourceClasses } from "./source-classes.ts";
+import { forcibleFailureClasses } from "./source-classes.ts";
 import {
   BRANCH_EVENTS_MIN,
   DEFAULT_TARGET_VARIANCE,
@@ -37,13 +37,13 @@ export interface PlanGoal {
    */
   readonly hasFloors?: boolean;
   /**
-   * Whether the plan is for a design of a sweep, which only needs to reach `SWEEP_TARGET_VARIANCE` with the minimum
-   * number of replications.
+   * Whether the plan is for a design of a sweep, which only needs to reach `SWEEP_TARGET_VARIANCE` with the
+   * minimum number of replications.
    */
   readonly isCoarse?: boolean;
 }
 
-export class PlanForecast {
+export class BranchPlanForecaster {
   /** The cost of a replication without its branches, in events. */
   readonly nominalEvents: number;
   private readonly model: Model;
@@ -77,8 +77,8 @@ export class PlanForecast {
     this.isWary = isWary;
     this.model = model;
     this.pilot = pilot;
-    this.costs = branchCostsInEvents(sourceClasses(model), pilot);
-    this.nominalEvents = pilot.nominalEvents / pilot.replications + overheadInEvents(model);
+    this.costs = branchCostsInEvents(forcibleFailureClasses(model), pilot);
+    this.nominalEvents = pilot.nominalEvents / pilot.replications + replicationOverheadInEvents(model);
   }
 
   /** Returns the cost of the branches of one replication, in events. */
@@ -104,11 +104,11 @@ export class PlanForecast {
     const totals = pilot.totals
       .slice(0, length)
       .map((total, service) => Math.max(total, this.floors[service] || (this.isNegligible ? Infinity : 0)));
-    const isUnknown = recoveryTotalCount(model) > 0 || totals.includes(0);
+    const isUnknown = recoveryTotalsLength(model) > 0 || totals.includes(0);
     if (isUnknown && model.unknowns === undefined) return Infinity;
     const downtimes = { ...pilot, totals, squares: pilot.squares.slice(0, length) };
     return (
-      Math.max(0, ...branchingVariances(sourceClasses(model), downtimes, plan, this.isWary)) /
+      Math.max(0, ...branchingVariances(forcibleFailureClasses(model), downtimes, plan, this.isWary)) /
       SYSTEMATIC_SAMPLING_GAIN
     );
   }
@@ -122,7 +122,7 @@ export class PlanForecast {
       if (!hasObjective(service)) return [];
       return this.floors[i] > 0 ? this.pilot.totals[i] / this.floors[i] : Infinity;
     });
-    return ratios.length === 0 || recoveryTotalCount(this.model) > 0 ? Infinity : Math.max(...ratios);
+    return ratios.length === 0 || recoveryTotalsLength(this.model) > 0 ? Infinity : Math.max(...ratios);
   }
 
   private get isNegligible(): boolean {
@@ -138,7 +138,7 @@ export class PlanForecast {
 
   /** Returns the number of replications that `plan` needs to reach the target precision for every service. */
   replications(plan: BranchPlan): number {
-    const least = this.model.unknowns === undefined ? REPLICATIONS_MIN : SAMPLE_HALF_COUNT;
+    const least = this.model.unknowns === undefined ? REPLICATIONS_MIN : PARAMETER_SAMPLE_HALF_COUNT;
     return Math.max(
       least,
       this.variance(plan) / (this.isCoarse ? SWEEP_TARGET_VARIANCE : DEFAULT_TARGET_VARIANCE),
@@ -166,7 +166,7 @@ export class PlanForecast {
     let cheapest = this.runEvents(plan);
     let scale = 1;
     for (let next = PLAN_SCALE_DOWN_STEP; next >= least; next *= PLAN_SCALE_DOWN_STEP) {
-      const smaller = scalePlan(plan, next);
+      const smaller = scaleBranchPlan(plan, next);
       const cost = this.runEvents(smaller);
       if (this.variance(smaller) > limit || cost > PLAN_SCALE_DOWN_LIMITS.cost * cheapest) break;
       cheapest = Math.min(cheapest, cost);

@@ -4,34 +4,34 @@
  */
 
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
 import { momentsOf, variance } from "../../statistics/moments.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { pickMemberByRate } from "./branch-streams.ts";
 import type { LastingEffect } from "./lasting-effects.ts";
 import { SEQUENCE_DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
-import { sectorsOf, sectorsOfSources } from "./sectors.ts";
-import { type SourceClass, sourceClasses } from "./source-classes.ts";
+import { sectorsByFailureSource, sectorsOf } from "./sectors.ts";
+import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import {
   BASELINE_REPLICATIONS_MIN,
-  NEGLIGIBLE_EFFECT,
+  NEGLIGIBLE_EFFECT_FRACTION,
   PROBE_INJECTION_TIME_SHARE,
   PROBE_SEQUENCE_START,
   RARE_FAILURES_PER_REPLICATION,
   SIGNAL_TO_NOISE_MIN,
 } from "./tuning.ts";
-import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
+import type { ExpectedOnDemandFailures, OnDemandFailureBoost } from "./unforced-draws.ts";
 
 /**
  * The settings of a probe, a pilot replication that searches for lasting effects. A probe with no settings is
  * a baseline, with which the other probes are compared.
  */
-export interface Probe {
+export interface PilotProbeSettings {
   /** A failure that is added to the nominal path, as if it had occurred naturally. */
   readonly failure?: { readonly source: number; readonly time: number };
   /** Whether to check which services stay degraded after each branch. */
   readonly looksAhead?: boolean;
-  readonly raised?: RaisedChance;
+  readonly raised?: OnDemandFailureBoost;
 }
 
 export interface ProbeOutcome {
@@ -47,15 +47,15 @@ export interface ProbeOutcome {
   /**
    * For each kind of failure on demand that is not forced, its expected numbers of failures in this probe.
    */
-  readonly draws?: ReadonlyMap<string, DrawTally>;
+  readonly draws?: ReadonlyMap<string, ExpectedOnDemandFailures>;
 }
 
 /**
  * The results of the probes that added a failure of one class. The i-th probe has the same random numbers as
  * the i-th baseline.
  */
-export interface ProbedClass {
-  readonly sourceClass: SourceClass;
+export interface FailureClassProbeResults {
+  readonly sourceClass: FailureClass;
   readonly outcomes: readonly ProbeOutcome[];
 }
 
@@ -63,8 +63,8 @@ export interface ProbedClass {
  * Returns the failure classes that are so rare that a run of the minimum length may never see them occur
  * naturally. Failures on demand are excluded.
  */
-export function rareClasses(model: Model): SourceClass[] {
-  return sourceClasses(model).filter(
+export function rareFailureClasses(model: Model): FailureClass[] {
+  return forcibleFailureClasses(model).filter(
     ({ odds, sectorRate }) =>
       odds === undefined && sectorRate * model.horizon < RARE_FAILURES_PER_REPLICATION,
   );
@@ -73,9 +73,9 @@ export function rareClasses(model: Model): SourceClass[] {
 /** Returns the source and the time of the failure that probe number `index` of `sourceClass` adds. */
 export function probedFailure(
   { warmUp, horizon }: Model,
-  sourceClass: Pick<SourceClass, "members" | "rates" | "rate">,
+  sourceClass: Pick<FailureClass, "members" | "rates" | "rate">,
   index: number,
-): NonNullable<Probe["failure"]> {
+): NonNullable<PilotProbeSettings["failure"]> {
   return {
     source: pickMemberByRate(
       sourceClass,
@@ -99,10 +99,10 @@ export function degradedTimeIndex({ services }: Model, service: number): number 
  * `downtimes` holds the pilot's mean downtime of each service. A baseline is left out if a harmful class
  * failed in it by chance, because it would make every effect look like noise.
  */
-export function probedEffects(
+export function lastingEffectsFromProbes(
   model: Model,
   baselines: readonly ProbeOutcome[],
-  probed: readonly ProbedClass[],
+  probed: readonly FailureClassProbeResults[],
   downtimes: Float64Array,
 ): LastingEffect[] {
   const all = [...baselines.keys()];
@@ -124,15 +124,15 @@ export function probedEffects(
  */
 function effectsOfClass(
   model: Model,
-  { sourceClass, outcomes }: ProbedClass,
+  { sourceClass, outcomes }: FailureClassProbeResults,
   baselines: readonly ProbeOutcome[],
   pairs: readonly number[],
   downtimes: Float64Array,
 ): LastingEffect[] {
   const { services, horizon } = model;
   const failures = sourceClass.rate * horizon;
-  const { firstService } = new Parts(model);
-  const reached = sectorsOfSources(model);
+  const { firstService } = new ComponentNumbering(model);
+  const reached = sectorsByFailureSource(model);
   const addedTo = (statistic: number): number[] =>
     pairs.map((i) => outcomes[i].totals[statistic] - baselines[i].totals[statistic]);
   return services.flatMap(({ name }, service) =>
@@ -144,7 +144,7 @@ function effectsOfClass(
       const squares = added.map((seconds) => seconds * seconds);
       const meanSquare = momentsOf(squares).mean;
       const isLarge =
-        failures * Math.abs(mean) > NEGLIGIBLE_EFFECT * Math.max(usual.mean, downtimes[service]);
+        failures * Math.abs(mean) > NEGLIGIBLE_EFFECT_FRACTION * Math.max(usual.mean, downtimes[service]);
       if (!(isLarge && meanSquare > SIGNAL_TO_NOISE_MIN * variance(usual))) return [];
       const { source } = probedFailure(model, sourceClass, pairs[squares.indexOf(Math.max(...squares))]);
       const sectors = sectorsOf(model).ofPart[firstService + service];
@@ -155,15 +155,15 @@ function effectsOfClass(
         isInSector: sectors.some((sector) => reached[source].includes(sector)),
         failures,
         harmfulShare: (mean * mean) / meanSquare,
-        seconds: meanWithErrorMargin(added),
-        outages: measure === "downtime" ? meanWithErrorMargin(addedTo(services.length + service)) : 0,
+        seconds: meanWidenedByErrorMargin(added),
+        outages: measure === "downtime" ? meanWidenedByErrorMargin(addedTo(services.length + service)) : 0,
       };
     }),
   );
 }
 
 /** Returns the mean of `values`, moved away from 0 by two standard errors. */
-export function meanWithErrorMargin(values: readonly number[]): number {
+export function meanWidenedByErrorMargin(values: readonly number[]): number {
   const moments = momentsOf(values);
   return moments.mean + 2 * Math.sign(moments.mean) * Math.sqrt(variance(moments) / values.length);
 }
@@ -174,7 +174,7 @@ export function meanWithErrorMargin(values: readonly number[]): number {
  * of the observed time on average. The effect uses the whole observed time as its bound, to allow for the
  * sampling error of the few probes.
  */
-export function residualDegradationEffects(
+export function effectsOfResidualDegradation(
   model: Model,
   outcomes: readonly ProbeOutcome[],
   known: readonly LastingEffect[],
@@ -188,7 +188,7 @@ export function residualDegradationEffects(
       .filter((effect) => effect.service === name && effect.measure === "degraded")
       .reduce((sum, effect) => sum + effect.failures * effect.seconds, 0);
     const negligible =
-      NEGLIGIBLE_EFFECT * Math.max(meanOf(service), meanOf(degradedTimeIndex(model, service)));
+      NEGLIGIBLE_EFFECT_FRACTION * Math.max(meanOf(service), meanOf(degradedTimeIndex(model, service)));
     if (
       failures >= RARE_FAILURES_PER_REPLICATION ||
       (failures * seconds) / 2 <= Math.max(explained, negligible)

@@ -1,23 +1,23 @@
 /**
  * Tracks the outages that importance sampling does not force: host maintenance, planned work on any other
  * component, scripts, traces, and frequent failures that cannot be forced. Failures during them are sampled
- * in the stratum `IN_MAINTENANCE`.
+ * in the stratum `MAINTENANCE_STRATUM`.
  */
 
 import { FIXED } from "../../kernel/distributions.ts";
 import { plannedCauses, scriptedCauses } from "../../model/causes/planned-work.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { sectorsOf } from "./sectors.ts";
-import { type SourceClass, sourceClasses } from "./source-classes.ts";
+import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import { SCRIPTED_EVENT_LEAD_TIME } from "./tuning.ts";
-import { unforcedClasses } from "./unforced-classes.ts";
+import { unforcedFailureClasses } from "./unforced-classes.ts";
 
 /** A callback for the start (1) or the end (-1) of a scheduled outage that concerns `sectors`. */
 type OutageCounter = (sectors: readonly number[], change: 1 | -1) => void;
 
-export class ScheduledOutages extends Listener {
-  private readonly context: Context;
+export class ScheduledOutageTracker extends Listener {
+  private readonly context: MechanismContext;
   private readonly causeOf: (incident: number) => number;
   private readonly count: OutageCounter;
   private readonly causes: ReadonlySet<number>;
@@ -32,13 +32,13 @@ export class ScheduledOutages extends Listener {
    */
   private readonly timer: number;
 
-  constructor(context: Context, causeOf: (incident: number) => number, count: OutageCounter) {
+  constructor(context: MechanismContext, causeOf: (incident: number) => number, count: OutageCounter) {
     super();
     const { model, engine, parts } = context;
     this.context = context;
     this.causeOf = causeOf;
     this.count = count;
-    const frequent = unforcedClasses(model).flatMap(({ name, failures }) =>
+    const frequent = unforcedFailureClasses(model).flatMap(({ name, failures }) =>
       failures >= 1 ? model.causes.indexOf(name) : [],
     );
     const periodic = model.processes.flatMap(({ lifetime, cause }) =>
@@ -60,7 +60,7 @@ export class ScheduledOutages extends Listener {
    */
   begin(): void {
     const { model, engine } = this.context;
-    const lead = leadTime(sourceClasses(model));
+    const lead = leadTime(forcibleFailureClasses(model));
     model.script.forEach(({ at }, event) => {
       engine.queue.schedule(this.timer + 2 * event, Math.max(0, at - lead));
       engine.queue.schedule(this.timer + 2 * event + 1, at);
@@ -109,7 +109,7 @@ export class ScheduledOutages extends Listener {
  * Returns the lead time of scripted events, in seconds. Most failures that are in progress at an event began
  * within this time before it.
  */
-function leadTime(classes: readonly SourceClass[]): number {
+function leadTime(classes: readonly FailureClass[]): number {
   const timed = classes.filter(({ odds }) => odds === undefined);
   const share = timed.reduce((sum, { rate, lasts }) => sum + rate * lasts, 0);
   const lasts = timed.reduce((sum, { rate, lasts }) => sum + rate * lasts * lasts, 0) / share;

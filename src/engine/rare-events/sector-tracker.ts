@@ -3,7 +3,7 @@
  * several sectors. Each of its outages then belongs to the sector of the component whose change of state
  * started the outage.
  */
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 import type { Sectors } from "./sectors.ts";
@@ -23,7 +23,7 @@ export class SectorTracker extends Listener {
    */
   private readonly latest: Int32Array;
 
-  constructor({ model, engine, parts, path }: Context, { ofPart }: Sectors) {
+  constructor({ model, engine, parts, path }: MechanismContext, { ofPart }: Sectors) {
     super();
     this.firstService = parts.firstService;
     this.home = Int32Array.from(ofPart, ([home]) => home);

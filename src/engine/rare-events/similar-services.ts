@@ -4,23 +4,23 @@
  * noise.
  */
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { branchStreamsOf } from "./branch-streams.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import { sectorsOf } from "./sectors.ts";
-import { maskNumbersInName, sourceClasses } from "./source-classes.ts";
+import { forcibleFailureClasses, maskNumbersInName } from "./source-classes.ts";
 
 /**
  * Returns the groups of similar services. The services of a group have names that differ only in numbers, and
  * are in different sectors that have the same rates of unshared failures.
  */
-export function similarServices(model: Model): number[][] {
+export function similarServiceGroups(model: Model): number[][] {
   const { names, ofPart } = sectorsOf(model);
-  const { firstService } = new Parts(model);
+  const { firstService } = new ComponentNumbering(model);
   const homeOf = (service: number): number => ofPart[firstService + service][0];
-  const classes = sourceClasses(model);
+  const classes = forcibleFailureClasses(model);
   const rates = names.map(() => "");
   for (const { clock, sourceClass, rate } of branchStreamsOf(model, classes)) {
     const { isShared, odds } = classes[sourceClass];
@@ -28,13 +28,13 @@ export function similarServices(model: Model): number[][] {
   }
   const kindOf = (service: number): string =>
     rates[homeOf(service)] + maskNumbersInName(model.services[service].name);
-  return grouped([...model.services.keys()], kindOf)
+  return groupByKey([...model.services.keys()], kindOf)
     .map(([, group]) => group)
     .filter((group) => group.length > 1 && new Set(group.map(homeOf)).size === group.length);
 }
 
 /** Returns `pilot` with the statistics of each service in one of `groups` replaced by the group's mean. */
-export function withGroupMeans(
+export function withServiceGroupMeans(
   groups: readonly number[][],
 
   pilot: PilotStatistics,

@@ -7,16 +7,16 @@
 
 import type { Model } from "../../model/model.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
-import { recoveryTotalCount } from "../observers/recovery-totals.ts";
-import { DEEP_STATISTICS_MAX } from "./tuning.ts";
+import { recoveryTotalsLength } from "../observers/recovery-totals.ts";
+import { DEEP_STRATA_VALUE_COUNT_MAX } from "./tuning.ts";
 
 /** The stratum in which nothing is failed or in maintenance. */
-export const UNDISTURBED = 0;
+export const UNDISTURBED_STRATUM = 0;
 /**
  * The stratum in which no failure is counted, but a scheduled outage, such as host maintenance, is in
- * progress (see `ScheduledOutages`).
+ * progress (see `ScheduledOutageTracker`).
  */
-export const IN_MAINTENANCE = 1;
+export const MAINTENANCE_STRATUM = 1;
 /** The first of the strata in which a failure is in progress. */
 export const FIRST_FAILURE_STRATUM = 2;
 /**
@@ -33,12 +33,12 @@ const MAX_MISSING = 3;
 const MISSING_AT_LEVEL: readonly number[] = [0, 1, 1, 2, 2, 2, 3, 3, 3, 3];
 /**
  * The number of strata that each class of first failure gets in a model with deep strata (see
- * `Strata.isDeep`).
+ * `StrataLayout.isDeep`).
  */
 const DEEP_LAYERS = MAX_FAILURES + MISSING_AT_LEVEL.length - 1;
 
 /** The layout of the strata of one model. */
-export interface Strata {
+export interface StrataLayout {
   /** The number of failure classes. */
   readonly classes: number;
   /**
@@ -51,16 +51,16 @@ export interface Strata {
 }
 
 /** Returns the strata of `model`, which are deep if it has data, an RTO or an RPO and is not too large. */
-export function strataOf(model: Model, classes: number): Strata {
-  const totals = recoveryTotalCount(model);
+export function strataOf(model: Model, classes: number): StrataLayout {
+  const totals = recoveryTotalsLength(model);
   const statistics = totals + STATISTICS_PER_SERVICE * model.services.length;
   return {
     classes,
-    isDeep: totals > 0 && statistics * DEEP_LAYERS * classes * classes <= DEEP_STATISTICS_MAX,
+    isDeep: totals > 0 && statistics * DEEP_LAYERS * classes * classes <= DEEP_STRATA_VALUE_COUNT_MAX,
   };
 }
 
-export function stratumCount({ classes, isDeep }: Strata): number {
+export function stratumCount({ classes, isDeep }: StrataLayout): number {
   return FIRST_FAILURE_STRATUM + (isDeep ? DEEP_LAYERS * classes : classes + MAX_FAILURES - 1);
 }
 
@@ -71,8 +71,8 @@ export function stratumCount({ classes, isDeep }: Strata): number {
 export function translateStratum(
   stratum: number,
   classIndices: readonly number[],
-  from: Strata,
-  to: Strata,
+  from: StrataLayout,
+  to: StrataLayout,
 ): number | undefined {
   if (stratum < FIRST_FAILURE_STRATUM) return stratum;
   const isSeveral = stratum >= FIRST_FAILURE_STRATUM + from.classes;
@@ -83,7 +83,11 @@ export function translateStratum(
 }
 
 /** Returns the stratum in which `failures` failures are in progress, the first of them of class `first`. */
-export function stratumForFailureCount(failures: number, first: number, { classes, isDeep }: Strata): number {
+export function stratumForFailureCount(
+  failures: number,
+  first: number,
+  { classes, isDeep }: StrataLayout,
+): number {
   const more = Math.min(failures, MAX_FAILURES) - 1;
   return FIRST_FAILURE_STRATUM + (isDeep || more === 0 ? more * classes + first : classes + more - 1);
 }
@@ -92,7 +96,7 @@ export function stratumForFailureCount(failures: number, first: number, { classe
  * Returns the class of the first failure in `stratum`. A failure must be in progress in that stratum, and
  * exactly one unless the strata are deep.
  */
-export function firstFailureClassOf(stratum: number, { classes }: Strata): number {
+export function firstFailureClassOf(stratum: number, { classes }: StrataLayout): number {
   return (stratum - FIRST_FAILURE_STRATUM) % classes;
 }
 
@@ -107,12 +111,12 @@ export function missingCopiesRank(missing: number, empty: number): number {
 }
 
 /** Returns the deep stratum for a `missingCopiesRank` above 0, after a first failure of the class `first`. */
-export function stratumForMissingCopies(level: number, first: number, { classes }: Strata): number {
+export function stratumForMissingCopies(level: number, first: number, { classes }: StrataLayout): number {
   return FIRST_FAILURE_STRATUM + (MAX_FAILURES + level - 1) * classes + first;
 }
 
 /** Returns whether copies of some data are missing in a deep stratum. */
-export function hasMissingCopies(stratum: number, strata: Strata): boolean {
+export function hasMissingCopies(stratum: number, strata: StrataLayout): boolean {
   return layerOf(stratum, strata) >= MAX_FAILURES;
 }
 
@@ -120,7 +124,7 @@ export function hasMissingCopies(stratum: number, strata: Strata): boolean {
  * Returns the number of missing data copies for a stratum that tracks them, and otherwise the number of
  * failures in progress.
  */
-export function stratumDepth(stratum: number, strata: Strata): number {
+export function stratumDepth(stratum: number, strata: StrataLayout): number {
   const layer = layerOf(stratum, strata);
   return layer < MAX_FAILURES ? layer + 1 : MISSING_AT_LEVEL[layer - MAX_FAILURES + 1];
 }
@@ -129,6 +133,6 @@ export function stratumDepth(stratum: number, strata: Strata): number {
  * Returns the layer of a deep stratum: its index among the `DEEP_LAYERS` strata that have the same class of
  * first failure. Returns -1 if nothing has failed.
  */
-function layerOf(stratum: number, { classes }: Strata): number {
+function layerOf(stratum: number, { classes }: StrataLayout): number {
   return stratum < FIRST_FAILURE_STRATUM ? -1 : Math.floor((stratum - FIRST_FAILURE_STRATUM) / classes);
 }

@@ -13,7 +13,7 @@ import { EXPECTED_STUCK_STARTS_MAX } from "./tuning.ts";
  * others. Instances of the smallest quorum groups, service requirements and nested clusters are chosen first.
  * If `ofTimeout` is true, the probabilities are for a start after a disk timeout.
  */
-export function forcedStuckChances(model: Model, ofTimeout = false): number[] {
+export function forcedStuckStartChances(model: Model, ofTimeout = false): number[] {
   const { hosts, instances, groups, clusters, quorums, services } = model;
   const chances = instances.map(() => 0);
   if (groups.every(({ startFailures }) => startFailures.length === 0)) return chances;

@@ -3,7 +3,7 @@
  * samples, and therefore needs a new `ENGINE_VERSION`.
  */
 
-import { SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
+import { PARAMETER_SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import { DAY } from "../../text/units.ts";
 
 // allocation.ts
@@ -18,7 +18,7 @@ export const REWEIGHTING_ROUNDS = 30;
  * The maximum number of branches per demand, such as one start of a generator. Without this limit, a parent
  * path with a large weight could start very many.
  */
-export const MAX_BRANCHES_PER_DEMAND = 4;
+export const ON_DEMAND_FAILURE_BRANCHES_MAX = 4;
 
 // branch-plan.ts
 /**
@@ -46,7 +46,7 @@ export const DEFAULT_BRANCH_EVENTS = 100;
  * The cost of saving the simulation state before importance sampling injects a failure, and of restoring it
  * afterward. The unit is the time needed to simulate one event.
  */
-export const COPY_COST_IN_EVENTS = 10;
+export const STATE_COPY_COST_IN_EVENTS = 10;
 /**
  * Estimates how the CPU time per event grows with model size:
  * relative cost = 1 + hosts / HOSTS_PER_COST_UNIT
@@ -67,11 +67,11 @@ export const PLACEMENT_COST_IN_EVENTS = 1;
  * of system state. Each such mean is shrunk toward the mean over all categories, which counts as this many
  * extra observations.
  */
-export const PRIOR_BRANCHES = 20;
+export const PRIOR_WEIGHT_IN_BRANCHES = 20;
 /**
- * In deep strata, caps the prior mean toward which a cell's impact is shrunk (see `PRIOR_BRANCHES`), so that
- * the prior accounts for at most this share of a statistic. Otherwise a failure that once completed a rare
- * chain would look costly in every common state.
+ * In deep strata, caps the prior mean toward which a cell's impact is shrunk (see
+ * `PRIOR_WEIGHT_IN_BRANCHES`), so that the prior accounts for at most this share of a statistic. Otherwise a
+ * failure that once completed a rare chain would look costly in every common state.
  */
 export const PRIOR_SHARE_MAX = 0.1;
 /**
@@ -85,7 +85,7 @@ export const SHARED_RATE_RATIO_MAX = 3;
  * pilot run, which assigns effort by the downtime that follows each injection. A harmless failure injected
  * during a very long outage looks costly, and could otherwise attract all the effort.
  */
-export const FIRST_FAILURE_SHARE = 0.3;
+export const FIRST_FAILURE_BUDGET_SHARE = 0.3;
 /**
  * The factor by which the relative variance of outage counts and of infrastructure downtime may exceed that
  * of the other statistics. SLOs and the stopping rule do not depend on them.
@@ -107,7 +107,7 @@ export const FAILURE_OVERLAP_MAX = 0.7;
  * Branches normally use about a tenth of this or less. Without a limit, they would multiply endlessly in
  * models where something is nearly always failed.
  */
-export const EVENT_BUDGET = { base: 500_000, perNominalEvent: 10 };
+export const REPLICATION_EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
 
 // countdowns.ts
 /**
@@ -127,7 +127,7 @@ export const RARE_FAILURES_PER_REPLICATION = 1 / 3;
  * A mean wait for a repair crew is negligible if it is less than this share of the crew's shortest mean
  * repair time.
  */
-export const NEGLIGIBLE_WAIT = 0.01;
+export const NEGLIGIBLE_CREW_WAIT_FRACTION = 0.01;
 
 // disturbances.ts
 /**
@@ -135,7 +135,7 @@ export const NEGLIGIBLE_WAIT = 0.01;
  * example, a weekly host crash during a once-a-decade power outage leaves the count at 1, so frequent
  * failures do not hide rare ones.
  */
-export const BACKGROUND_RATE_RATIO = 10;
+export const BACKGROUND_FAILURE_RATE_RATIO = 10;
 
 // episodes.ts
 /** The maximum number of incidents tracked per episode. Further incidents do not delay its end. */
@@ -161,7 +161,7 @@ export const EXPLORATION_BRANCHES_MIN = 0.5;
 
 // lasting-effects.ts
 /** An effect is negligible below this share of the service's downtime or degraded time. */
-export const NEGLIGIBLE_EFFECT = 0.02;
+export const NEGLIGIBLE_EFFECT_FRACTION = 0.02;
 /**
  * The number of natural failures with a lasting effect that a run must expect to see before its confidence
  * interval accounts for that effect.
@@ -180,7 +180,7 @@ export const FOLLOWED_CLASS_FAILURES_MAX = { own: 0.02, adopted: 0.05 };
  * Each time the look-ahead has made this many checks, it halves the fraction of branches that it checks,
  * which limits its cost.
  */
-export const CHECKS_PER_HALVING = 100;
+export const LOOK_AHEADS_PER_HALVING = 100;
 
 // missing-copies.ts
 /**
@@ -196,7 +196,13 @@ export const COPY_TRACKED_SERVICES_MAX = 16;
  * is more, and `deepFactor` times as often after two failures. Whatever the budget, each class is forced
  * alone at least `branchesMin` times.
  */
-export const OUTAGE_PRESCAN = { rounds: 4, events: 100_000, branches: 12, branchesMin: 3, deepFactor: 2 };
+export const OUTAGE_PRESCAN_SIZE = {
+  rounds: 4,
+  events: 100_000,
+  branches: 12,
+  branchesMin: 3,
+  deepFactor: 2,
+};
 
 // pilot-planner.ts
 /**
@@ -216,7 +222,7 @@ export const BRANCHES_AFTER_FIRST_ROUND = { least: 100, perClass: 15 };
  * each has `growth` times the branch budget of the previous round. The whole pilot may cost at most the
  * fraction `share` of a default-precision run, and at most `events` events of a small model.
  */
-export const PILOT_EXTENSION = { growth: 3, rounds: 3, share: 0.2, events: 4_000_000 };
+export const EXTRA_PILOT_ROUND_SETTINGS = { growth: 3, rounds: 3, share: 0.2, events: 4_000_000 };
 /**
  * The pilot needs no extra rounds once two conditions hold. The relative variance of its own estimates is at
  * most `variance`, and allowing for outages that it may have missed raises the run's predicted cost by at
@@ -236,13 +242,14 @@ export const DEEP_EXPLORATION_ROUNDS = { replications: 2, rounds: 4 };
  */
 export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
- * The shares of the budget that guard against harmful failures that the pilot has missed (see `SafeguardBudgetShares`).
- * `EARLY_SAFEGUARDS` applies to the pilot's initial rounds, `LATE_SAFEGUARDS` to the rounds that
- * `PILOT_EXTENSION` adds, and `FINAL_SAFEGUARDS` to the final plan.
+ * The shares of the budget that guard against harmful failures that the pilot has missed (see
+ * `SafeguardBudgetShares`). `EARLY_SAFEGUARD_BUDGET_SHARES` applies to the pilot's initial rounds,
+ * `LATE_SAFEGUARD_BUDGET_SHARES` to the rounds that `EXTRA_PILOT_ROUND_SETTINGS` adds, and
+ * `FINAL_SAFEGUARD_BUDGET_SHARES` to the final plan.
  */
-export const EARLY_SAFEGUARDS = { evenShare: 0.5, waryShare: 0.9 };
-export const LATE_SAFEGUARDS = { evenShare: 0.2, waryShare: 0.9 };
-export const FINAL_SAFEGUARDS = { evenShare: 0.1, waryShare: 0.3 };
+export const EARLY_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.5, waryShare: 0.9 };
+export const LATE_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.2, waryShare: 0.9 };
+export const FINAL_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.1, waryShare: 0.3 };
 /**
  * The variance round is an optional extra round of the pilot, which tunes importance sampling. It measures
  * how much replications differ from one another. A rare event with lasting effects, such as two quorum
@@ -266,7 +273,7 @@ export const BRANCH_FRACTION_CANDIDATE_COUNT = 6;
 
 // pilot-statistics.ts
 /** A service's outages count as rare if their mean number per replication is below this limit. */
-export const RARE_OUTAGE_LIMIT = 0.3;
+export const RARE_OUTAGES_PER_REPLICATION = 0.3;
 
 // plan-forecast.ts
 /** The default minimum number of replications in a run with a precision goal. */
@@ -290,9 +297,14 @@ export const SYSTEMATIC_SAMPLING_GAIN = 3;
  * Limits how far a plan is scaled down. A smaller plan lets a run with a loose precision goal overshoot it
  * less. The scaled plan must reach the default precision within `replications` replications, and at no more
  * than `cost` times the cost of the best plan size. With uncertain parameters, `withUnknowns` replaces
- * `replications`, and leaves a margin so that the first pass of `SAMPLE_HALF_COUNT` replications suffices.
+ * `replications`, and leaves a margin so that the first pass of `PARAMETER_SAMPLE_HALF_COUNT` replications
+ * suffices.
  */
-export const PLAN_SCALE_DOWN_LIMITS = { cost: 1.2, replications: 300, withUnknowns: 0.6 * SAMPLE_HALF_COUNT };
+export const PLAN_SCALE_DOWN_LIMITS = {
+  cost: 1.2,
+  replications: 300,
+  withUnknowns: 0.6 * PARAMETER_SAMPLE_HALF_COUNT,
+};
 /**
  * A plan is never scaled down below this many branch events per replication, so that rare causes still
  * appear.
@@ -343,19 +355,19 @@ export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
  * A failure source gets a separate class if a similar source fails more than this many times as often. This
  * ensures that probes test the rare source too.
  */
-export const RARE_MEMBER_RATIO = 10;
+export const SEPARATE_CLASS_RATE_RATIO = 10;
 /**
  * An outage of at least `sectors` whole sectors is a mass outage. Its assumed cost is `perInstance` events
  * per affected instance. Attributing the downtime multiplies that cost by the number of affected sectors
  * divided by `sectors`.
  */
-export const MASS_OUTAGE = { sectors: 8, perInstance: 2 };
+export const MASS_OUTAGE_COST_MODEL = { sectors: 8, perInstance: 2 };
 /**
  * Importance sampling picks the failures to inject from groups of similar hosts. Hosts that form a quorum, or
  * that a service requires, get their own group if they make up less than this share of their cluster.
  * Otherwise two of them would hardly ever be picked to fail together.
  */
-export const SMALL_GROUP_SHARE = 1 / 6;
+export const SEPARATE_CLASS_HOST_FRACTION = 1 / 6;
 /**
  * Importance sampling injects a rollout failure only if its natural probability per rollout is at most this
  * value. The yearly statistics treat injected failures as a Poisson process. That turns a probability p into
@@ -368,7 +380,7 @@ export const MAX_FORCED_PROBABILITY = 0.1;
  * The maximum number of values, at 8 bytes each, in pilot statistics with deep strata. A model that would
  * need more does not use deep strata.
  */
-export const DEEP_STATISTICS_MAX = 2_000_000;
+export const DEEP_STRATA_VALUE_COUNT_MAX = 2_000_000;
 
 // stuck-starts.ts
 /**

@@ -3,12 +3,12 @@ import { cumulativeHazard, type Distribution, FIXED, isNever, mean } from "../..
 import { cumulativeProbability } from "../../kernel/hazard.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { hostClassLabels, maskNumbersInName, sourceClasses } from "./source-classes.ts";
-import { RARE_MEMBER_RATIO } from "./tuning.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { forcibleFailureClasses, hostClassLabels, maskNumbersInName } from "./source-classes.ts";
+import { SEPARATE_CLASS_RATE_RATIO } from "./tuning.ts";
 
 /** Similar failure modes or common causes that occur only at their natural rate. */
-export interface UnforcedClass {
+export interface UnforcedFailureClass {
   /** The root cause, as reports name it. */
   readonly name: string;
   /** The failure sources in this class, as indices defined by `FailureSourceNumbers`. */
@@ -22,13 +22,13 @@ export interface UnforcedClass {
 /** The number of steps in which the two stages of software aging are convolved. */
 const STEPS = 100;
 
-const known = new WeakMap<Model, readonly UnforcedClass[]>();
+const known = new WeakMap<Model, readonly UnforcedFailureClass[]>();
 
 /**
  * Returns the classes of timed failures that importance sampling cannot force in `model`. They are computed
  * once per model and cached.
  */
-export function unforcedClasses(model: Model): readonly UnforcedClass[] {
+export function unforcedFailureClasses(model: Model): readonly UnforcedFailureClass[] {
   const classes = known.get(model) ?? classify(model);
   known.set(model, classes);
   return classes;
@@ -38,7 +38,7 @@ export function unforcedClasses(model: Model): readonly UnforcedClass[] {
  * Returns the failure processes of `model`, followed by its common causes converted to the same type. The
  * indices match `FailureSourceNumbers`.
  */
-export function timedSources({ processes, commonCauses }: Model): FailureProcess[] {
+export function timedFailureProcesses({ processes, commonCauses }: Model): FailureProcess[] {
   const shared = commonCauses.map(({ name, cause, interval, jointFailure, processes: [first] }) => ({
     ...processes[first],
     ...{ name, cause, lifetime: interval, age: undefined, aged: undefined, renewed: undefined },
@@ -47,11 +47,11 @@ export function timedSources({ processes, commonCauses }: Model): FailureProcess
   return [...processes, ...shared];
 }
 
-function classify(model: Model): UnforcedClass[] {
+function classify(model: Model): UnforcedFailureClass[] {
   const { causes, horizon } = model;
-  const forced = new Set(sourceClasses(model).flatMap(({ members }) => members));
+  const forced = new Set(forcibleFailureClasses(model).flatMap(({ members }) => members));
   const kinds = hostClassLabels(model);
-  const sources = timedSources(model).flatMap((process, source) => {
+  const sources = timedFailureProcesses(model).flatMap((process, source) => {
     const { name, owner, subject, cause, lifetime, aged, repair, noticed, tested = 0 } = process;
     // A failure with a fixed lifetime is not random: it occurs in every replication or in none.
     if (forced.has(source) || isNever(lifetime) || (lifetime.kind === FIXED && aged === undefined)) return [];
@@ -61,14 +61,16 @@ function classify(model: Model): UnforcedClass[] {
     const kind = owner === "host" ? `${kinds[subject]} ${cause}` : maskNumbersInName(name);
     return failures > 0 ? { source, kind, name: causes[cause], failures, lasts } : [];
   });
-  return grouped(sources, ({ kind }) => kind).flatMap(([, alike]) => {
+  return groupByKey(sources, ({ kind }) => kind).flatMap(([, alike]) => {
     const most = alike.reduce((highest, { failures }) => Math.max(highest, failures), 0);
-    return grouped(alike, ({ failures }) => RARE_MEMBER_RATIO * failures < most).map(([, members]) => ({
-      name: members[0].name,
-      members: members.map(({ source }) => source),
-      failures: members.reduce((sum, { failures }) => sum + failures, 0),
-      lasts: members[0].lasts,
-    }));
+    return groupByKey(alike, ({ failures }) => SEPARATE_CLASS_RATE_RATIO * failures < most).map(
+      ([, members]) => ({
+        name: members[0].name,
+        members: members.map(({ source }) => source),
+        failures: members.reduce((sum, { failures }) => sum + failures, 0),
+        lasts: members[0].lasts,
+      }),
+    );
   });
 }
 

@@ -3,13 +3,13 @@
  * does not force. In a pilot replication, it can also raise the chance of one kind to measure its harm.
  */
 import { NONE } from "../../kernel/none.ts";
-import { sourceNames } from "../../model/source-numbers.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { failureSourceNames } from "../../model/source-numbers.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { FailureOnDemandSource } from "../state/chances.ts";
 import { maskNumbersInName } from "./source-classes.ts";
 
 /** The expected numbers of one kind of failure on demand in a replication. */
-export interface DrawTally {
+export interface ExpectedOnDemandFailures {
   /** The name of one failure of this kind, as an example. */
   readonly name: string;
   /**
@@ -21,43 +21,43 @@ export interface DrawTally {
   weighted: number;
   /**
    * The additional expected failures, weighted by path, that result from raising the probability (see
-   * `RaisedChance`).
+   * `OnDemandFailureBoost`).
    */
   added: number;
 }
 
 /**
  * Tells a probe to multiply the probability of one `kind` of failure on demand by `factor`. `kind` is a key
- * of `UnforcedDraws.tallies`.
+ * of `UnforcedDrawCounter.tallies`.
  */
-export interface RaisedChance {
+export interface OnDemandFailureBoost {
   readonly kind: string;
   readonly factor: number;
 }
 
-export class UnforcedDraws {
+export class UnforcedDrawCounter {
   /**
    * Whether the current replication has made a random draw for an unforced failure on demand, whether or not
    * the failure occurred.
    */
   hasAny = false;
   /** The tally of each kind of unforced failure on demand. Present only during a probe. */
-  tallies: Map<string, DrawTally> | undefined;
-  private raised: RaisedChance | undefined;
+  tallies: Map<string, ExpectedOnDemandFailures> | undefined;
+  private raised: OnDemandFailureBoost | undefined;
   private names: readonly string[] | undefined;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
 
   /**
    * Hooks into the draws of `context.chances`. `classOf` gives each source's failure class, and is negative
    * for the sources that are not forced.
    */
-  constructor(context: Context, classOf: Int32Array) {
+  constructor(context: MechanismContext, classOf: Int32Array) {
     this.context = context;
     context.chances.adjust = (chance, subject, kind) =>
       typeof subject === "number" && classOf[subject] >= 0 ? chance : this.draw(chance, subject, kind);
   }
 
-  begin(probe?: { readonly raised?: RaisedChance }): void {
+  begin(probe?: { readonly raised?: OnDemandFailureBoost }): void {
     this.hasAny = false;
     this.tallies = probe && new Map();
     this.raised = probe?.raised;
@@ -67,7 +67,7 @@ export class UnforcedDraws {
     this.hasAny = true;
     if (this.tallies === undefined) return chance;
     const { model, path } = this.context;
-    this.names ??= sourceNames(model);
+    this.names ??= failureSourceNames(model);
     const name = typeof subject === "number" ? this.names[subject] : `${words} ${subject}`.trim();
     const kind = `${maskNumbersInName(name)} ${chance}`;
     const tally = this.tallies.get(kind) ?? { name, nominal: 0, branched: 0, weighted: 0, added: 0 };

@@ -3,16 +3,20 @@
  * run to see.
  */
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
 import { transitiveDependencies } from "../../model/structure/terms.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import type { LastingEffect } from "./lasting-effects.ts";
-import { degradedTimeIndex, meanWithErrorMargin, type ProbeOutcome } from "./probes.ts";
-import { sectorsOf, sectorsOfSources } from "./sectors.ts";
-import { sourceClasses } from "./source-classes.ts";
-import { EXPECTED_FAILURES_PER_PROBE, NEGLIGIBLE_EFFECT, RARE_FAILURES_PER_REPLICATION } from "./tuning.ts";
-import { type UnforcedClass, unforcedClasses } from "./unforced-classes.ts";
-import type { DrawTally, RaisedChance } from "./unforced-draws.ts";
+import { degradedTimeIndex, meanWidenedByErrorMargin, type ProbeOutcome } from "./probes.ts";
+import { sectorsByFailureSource, sectorsOf } from "./sectors.ts";
+import { forcibleFailureClasses } from "./source-classes.ts";
+import {
+  EXPECTED_FAILURES_PER_PROBE,
+  NEGLIGIBLE_EFFECT_FRACTION,
+  RARE_FAILURES_PER_REPLICATION,
+} from "./tuning.ts";
+import { type UnforcedFailureClass, unforcedFailureClasses } from "./unforced-classes.ts";
+import type { ExpectedOnDemandFailures, OnDemandFailureBoost } from "./unforced-draws.ts";
 
 /** The fields of `LastingEffect` that name an unforced failure and say how often it occurs. */
 type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversampling">;
@@ -23,17 +27,17 @@ type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversamplin
  */
 export interface RareFailureOnDemand {
   readonly source: UnforcedSource;
-  readonly raised: RaisedChance;
+  readonly raised: OnDemandFailureBoost;
 }
 
 /**
- * Returns the mean, over the probe `outcomes`, of the `DrawTally` field `figure` for one `kind` of failure on
- * demand.
+ * Returns the mean, over the probe `outcomes`, of the `ExpectedOnDemandFailures` field `figure` for one
+ * `kind` of failure on demand.
  */
-export function meanDrawTallyField(
+export function meanOnDemandFailureCount(
   outcomes: readonly ProbeOutcome[],
   kind: string,
-  figure: Exclude<keyof DrawTally, "name">,
+  figure: Exclude<keyof ExpectedOnDemandFailures, "name">,
 ): number {
   return momentsOf(outcomes.map(({ draws }) => draws?.get(kind)?.[figure] ?? 0)).mean;
 }
@@ -49,7 +53,7 @@ export function rareFailuresOnDemand(
   const kinds = new Map(baselines.flatMap(({ draws = [] }) => [...draws]));
   return [...kinds].flatMap(([kind, { name }]) => {
     const [nominal, branched, failures] = (["nominal", "branched", "weighted"] as const).map((figure) =>
-      meanDrawTallyField(baselines, kind, figure),
+      meanOnDemandFailureCount(baselines, kind, figure),
     );
     const simulated = nominal + branched / share;
     if (simulated >= RARE_FAILURES_PER_REPLICATION || failures === 0) return [];
@@ -64,7 +68,7 @@ export function rareFailuresOnDemand(
  * Returns the effects of `source` on its own, found by comparing `outcomes` with `baselines`. Each outcome
  * has `injected` more such failures than its baseline. `means` holds the pilot's mean totals per replication.
  */
-export function directEffects(
+export function directEffectsOfUnforcedFailure(
   model: Model,
   source: UnforcedSource,
   { baselines, outcomes }: Readonly<Record<"baselines" | "outcomes", readonly ProbeOutcome[]>>,
@@ -82,15 +86,16 @@ export function directEffects(
       const { mean } = momentsOf(added);
       const usual =
         measure === "downtime" ? 0 : momentsOf(baselines.map(({ totals }) => totals[statistic])).mean;
-      if (!(source.failures * mean > NEGLIGIBLE_EFFECT * Math.max(usual, means[service]))) return [];
+      if (!(source.failures * mean > NEGLIGIBLE_EFFECT_FRACTION * Math.max(usual, means[service]))) return [];
       return {
         service: name,
         measure,
         isInSector: false,
         failures: source.failures,
         harmfulShare: (mean * mean) / momentsOf(added.map((seconds) => seconds * seconds)).mean,
-        seconds: meanWithErrorMargin(added),
-        outages: measure === "downtime" ? meanWithErrorMargin(addedTo(model.services.length + service)) : 0,
+        seconds: meanWidenedByErrorMargin(added),
+        outages:
+          measure === "downtime" ? meanWidenedByErrorMargin(addedTo(model.services.length + service)) : 0,
         unforced: source.unforced,
         ...(source.oversampling !== undefined && { oversampling: source.oversampling }),
       };
@@ -103,21 +108,24 @@ export function directEffects(
  * another failure. Branches sample overlaps with forced failures if the class is frequent, but never overlaps
  * between two unforced failures. `direct` holds the effects of the class on its own.
  */
-export function overlapEffects(
+export function effectsOfOverlappingFailures(
   model: Model,
-  { name, members, failures, lasts }: UnforcedClass,
+  { name, members, failures, lasts }: UnforcedFailureClass,
   direct: readonly LastingEffect[],
   means: Float64Array,
 ): LastingEffect[] {
   const { services, horizon, processes } = model;
   const others =
-    unforcedClasses(model).reduce((sum, each) => sum + each.failures, 0) - failures / members.length;
-  const forced = sourceClasses(model).reduce((sum, { rate, odds }) => sum + (odds ? 0 : rate * horizon), 0);
+    unforcedFailureClasses(model).reduce((sum, each) => sum + each.failures, 0) - failures / members.length;
+  const forced = forcibleFailureClasses(model).reduce(
+    (sum, { rate, odds }) => sum + (odds ? 0 : rate * horizon),
+    0,
+  );
   const overlapsWith = (count: number): number => failures * Math.min(1, (count * lasts) / horizon);
   const overlaps = overlapsWith(others || forced);
-  const reached = sectorsOfSources(model);
+  const reached = sectorsByFailureSource(model);
   const sectors = new Set(members.flatMap((source) => reached[source]));
-  const { firstService } = new Parts(model);
+  const { firstService } = new ComponentNumbering(model);
   const owners = members.flatMap((source) =>
     processes[source]?.owner === "service" ? processes[source].subject : [],
   );
@@ -131,7 +139,7 @@ export function overlapEffects(
     const alone = direct.find((effect) => effect.service === service && effect.measure === "downtime");
     const isUnseen = failures < RARE_FAILURES_PER_REPLICATION && alone === undefined;
     const atWorst = isUnseen ? failures * lasts : (overlapsWith(others) * lasts) / 2;
-    const matters = atWorst > NEGLIGIBLE_EFFECT * (means[index] + failures * (alone?.seconds ?? 0));
+    const matters = atWorst > NEGLIGIBLE_EFFECT_FRACTION * (means[index] + failures * (alone?.seconds ?? 0));
     if (!(matters && overlaps > 0 && overlaps < RARE_FAILURES_PER_REPLICATION && reaches(index))) return [];
     return unprobedEffect(service, "overlaps", name, overlaps, 0);
   });
@@ -141,7 +149,7 @@ export function overlapEffects(
  * Returns an effect on every service for each resampled outage log that is much longer than the horizon. The
  * effect is the log's longest outage, which a short run may miss.
  */
-export function rarelySampledLogEffects({ traces, services, horizon }: Model): LastingEffect[] {
+export function effectsOfRarelySampledOutageLogs({ traces, services, horizon }: Model): LastingEffect[] {
   return traces.flatMap(({ name, block, length, durations }) => {
     const longest = durations.reduce((most, seconds) => Math.max(most, seconds), 0);
     if (block === Infinity || horizon / length >= RARE_FAILURES_PER_REPLICATION) return [];

@@ -5,7 +5,7 @@
  */
 import type { Model } from "../../model/model.ts";
 import { Simulation } from "../simulation.ts";
-import { PlacementExposure } from "./placement-exposure.ts";
+import { PlacementExposureScorer } from "./placement-exposure.ts";
 import {
   COMMON_PLACEMENT_PROBABILITY,
   NEGLIGIBLE_PLACEMENT_SHARE,
@@ -18,26 +18,28 @@ import {
  * The seed from which the screened placements are drawn. Replications with this seed only tune the run, and
  * their results are discarded.
  */
-export const SCREENING_SEED = "unlucky placements";
+export const PLACEMENT_SCREENING_SEED = "unlucky placements";
 
 /** A set of rare placements that are similarly bad for one service. */
 export interface UnluckyPlacements {
   readonly service: number;
   /** The probability that a replication has such a placement. */
   readonly probability: number;
-  /** The numbers of a few replications that have such a placement when run with `SCREENING_SEED`. */
+  /**
+   * The numbers of a few replications that have such a placement when run with `PLACEMENT_SCREENING_SEED`.
+   */
   readonly replications: readonly number[];
 }
 
 /**
- * Returns the unlucky placements of up to `UNLUCKY_PLACEMENT_SERVICES_MAX` services, choosing the services whose unlucky
- * placements are rarest.
+ * Returns the unlucky placements of up to `UNLUCKY_PLACEMENT_SERVICES_MAX` services, choosing the services
+ * whose unlucky placements are rarest.
  */
 export function unluckyPlacements(model: Model): UnluckyPlacements[] {
   if (model.instances.length === 0) return [];
   const simulation = new Simulation(model);
   if (!simulation.isPlacementDrawn) return [];
-  const exposure = new PlacementExposure(model);
+  const exposure = new PlacementExposureScorer(model);
   const affordable = Math.ceil(
     PLACEMENT_SCREENING_LIMITS.components / (model.hosts.length + model.instances.length),
   );
@@ -47,7 +49,7 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
   );
   const exposures = Array.from(
     { length: Math.min(PLACEMENT_SCREENING_LIMITS.placements, affordable, enough) },
-    (_, replication) => exposure.of(simulation.place(SCREENING_SEED, replication)),
+    (_, replication) => exposure.of(simulation.place(PLACEMENT_SCREENING_SEED, replication)),
   );
   return model.services
     .flatMap((_, service) => {

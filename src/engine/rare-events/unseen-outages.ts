@@ -6,8 +6,13 @@
  */
 import { exp } from "../../statistics/numerics/elementary.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
-import type { SourceClass } from "./source-classes.ts";
-import { FIRST_FAILURE_STRATUM, firstFailureClassOf, IN_MAINTENANCE, UNDISTURBED } from "./strata.ts";
+import type { FailureClass } from "./source-classes.ts";
+import {
+  FIRST_FAILURE_STRATUM,
+  firstFailureClassOf,
+  MAINTENANCE_STRATUM,
+  UNDISTURBED_STRATUM,
+} from "./strata.ts";
 import { ASSUMED_CRITICAL_COMPONENTS, HARMLESS_FAILURES_TO_RULE_OUT, UNSEEN_OUTAGE_PRIOR } from "./tuning.ts";
 
 /**
@@ -16,16 +21,16 @@ import { ASSUMED_CRITICAL_COMPONENTS, HARMLESS_FAILURES_TO_RULE_OUT, UNSEEN_OUTA
  * is 0 with deep strata, which have their own exploration.
  */
 export function missedDowntimeMeanSquares(
-  sources: readonly SourceClass[],
+  sources: readonly FailureClass[],
   pilot: PilotStatistics,
   episodeSeconds: Float64Array,
 ): Float64Array {
   const { classes, isDeep } = pilot;
-  const criticalShare = ({ members, rate, sectorRate, odds }: SourceClass): number =>
+  const criticalShare = ({ members, rate, sectorRate, odds }: FailureClass): number =>
     odds === undefined
       ? Math.min(1, (ASSUMED_CRITICAL_COMPONENTS * rate) / (members.length * sectorRate))
       : 1;
-  const lengthOf = ({ lasts, odds }: SourceClass): number => (odds === undefined ? lasts : Infinity);
+  const lengthOf = ({ lasts, odds }: FailureClass): number => (odds === undefined ? lasts : Infinity);
   return pilot.branches.map((branches, cell) => {
     if (isDeep) return 0;
     const stratum = Math.floor(cell / classes);
@@ -34,7 +39,7 @@ export function missedDowntimeMeanSquares(
     // The class of the earlier failure is known only in strata with one failure in progress. In other strata,
     // earlier failures are assumed to be of the class `last`.
     const first = isSecond ? sources[firstFailureClassOf(stratum, pilot)] : last;
-    const earlier = stratum === UNDISTURBED ? 0 : isSecond || stratum === IN_MAINTENANCE ? 1 : 2;
+    const earlier = stratum === UNDISTURBED_STRATUM ? 0 : isSecond || stratum === MAINTENANCE_STRATUM ? 1 : 2;
     let chance = criticalShare(last) / 2;
     for (let failure = 0; failure < earlier; failure++) chance *= criticalShare(first);
     if (branches * chance > HARMLESS_FAILURES_TO_RULE_OUT) return 0;

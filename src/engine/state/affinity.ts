@@ -3,7 +3,7 @@ import type { StateArrays } from "../../kernel/arrays.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { AffinityGroup } from "../../model/rules.ts";
 
-export class Affinity {
+export class AffinityGroupTracker {
   /** For each instance, the index of its affinity group in the model, or -1. */
   readonly groupOf: Int32Array;
   private readonly groups: readonly AffinityGroup[];

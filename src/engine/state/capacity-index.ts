@@ -6,9 +6,9 @@
  */
 
 import type { StateArrays } from "../../kernel/arrays.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { HostRanks } from "./host-ranks.ts";
+import type { HostTieBreakOrder } from "./host-ranks.ts";
 
 /**
  * The absolute tolerance, in cores or bytes, for sums of reservations that exceed a capacity only by
@@ -41,7 +41,7 @@ function minFreeFor(reservation: number): number {
  * A sentinel that is stored as a host's free capacity and score, so that no search for capacity returns that
  * host.
  */
-export const EXCLUDED_FROM_SEARCH = Number.NEGATIVE_INFINITY;
+export const EXCLUDED_HOST_CAPACITY = Number.NEGATIVE_INFINITY;
 
 export type HostFilter = (host: number) => boolean;
 
@@ -59,24 +59,25 @@ export class CapacityIndex {
   readonly memory: Float64Array;
   readonly score: Float64Array;
   /** The undo log, which saves a full copy of the three trees when any of them first changes. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   constructor(arrays: StateArrays, hosts: readonly number[]) {
     this.hosts = Int32Array.from(hosts);
     this.leaves = 1 << (32 - Math.clz32(Math.max(1, hosts.length) - 1));
     this.journal = arrays.journal(1, 2 * this.leaves);
-    this.cpu = this.journal.float64().fill(EXCLUDED_FROM_SEARCH);
-    this.memory = this.journal.float64().fill(EXCLUDED_FROM_SEARCH);
-    this.score = this.journal.float64().fill(EXCLUDED_FROM_SEARCH);
+    this.cpu = this.journal.float64().fill(EXCLUDED_HOST_CAPACITY);
+    this.memory = this.journal.float64().fill(EXCLUDED_HOST_CAPACITY);
+    this.score = this.journal.float64().fill(EXCLUDED_HOST_CAPACITY);
   }
 
   /** Whether every host in this index is excluded from searches. */
   get isEmpty(): boolean {
-    return this.score[1] === EXCLUDED_FROM_SEARCH;
+    return this.score[1] === EXCLUDED_HOST_CAPACITY;
   }
 
   /**
-   * Sets the free cores, free bytes and score of the host at `position`. Pass `EXCLUDED_FROM_SEARCH` to exclude the host.
+   * Sets the free cores, free bytes and score of the host at `position`. Pass `EXCLUDED_HOST_CAPACITY` to
+   * exclude the host.
    */
   update(position: number, cpu: number, memory: number, score: number): void {
     const leaf = this.leaves + position;
@@ -134,7 +135,7 @@ export class CapacityIndexes {
 
   /**
    * Records the free cores, free memory (bytes) and placement score of `host` in every search index that
-   * contains it. Pass `EXCLUDED_FROM_SEARCH` to keep searches from finding the host.
+   * contains it. Pass `EXCLUDED_HOST_CAPACITY` to keep searches from finding the host.
    */
   update(host: number, cpu: number, memory: number, score: number): void {
     for (let entry = this.first[host]; entry !== NONE; entry = this.next[entry])
@@ -150,20 +151,20 @@ export class HostSearch {
   private accepts: HostFilter = () => true;
   private weigh: CapacityScorer | undefined = undefined;
   private host = NONE;
-  private score = EXCLUDED_FROM_SEARCH;
+  private score = EXCLUDED_HOST_CAPACITY;
   /**
    * The tie-break value of the best host so far. It is the host's score in the capacity index if `breaksTies`
    * is set, and otherwise 0.
    */
   private tieBreak = 0;
-  private readonly ranks: Pick<HostRanks, "isRandom"> | undefined;
+  private readonly ranks: Pick<HostTieBreakOrder, "isRandom"> | undefined;
   private breaksTies = false;
 
   /**
    * Creates a reusable host search. If `ranks` orders the hosts randomly, a search with a `weigh` function
    * breaks ties by the scores stored in the capacity indexes.
    */
-  constructor(ranks?: Pick<HostRanks, "isRandom">) {
+  constructor(ranks?: Pick<HostTieBreakOrder, "isRandom">) {
     this.ranks = ranks;
   }
 
@@ -171,7 +172,7 @@ export class HostSearch {
    * Returns the best-scoring host in `indexes` that has at least `cpu` cores and `memory` bytes free and
    * passes the filter `accepts`, or -1 if there is none. If the function `weigh` is given, it scores the
    * hosts in place of the stored scores. A host's score must exceed `least`. Ties go to the lowest-numbered
-   * host, so the stored scores should include `HostRanks.tieBreak`.
+   * host, so the stored scores should include `HostTieBreakOrder.tieBreak`.
    */
   best(
     indexes: readonly CapacityIndex[],
@@ -179,7 +180,7 @@ export class HostSearch {
     memory: number,
     accepts: HostFilter,
     weigh?: CapacityScorer,
-    least = EXCLUDED_FROM_SEARCH,
+    least = EXCLUDED_HOST_CAPACITY,
   ): number {
     this.cpu = minFreeFor(cpu);
     this.memory = minFreeFor(memory);
@@ -210,16 +211,16 @@ export class HostSearch {
   }
 
   /**
-   * Returns an upper bound on the scores in the subtree of `node`, or `EXCLUDED_FROM_SEARCH` if no host there can have
-   * enough free capacity.
+   * Returns an upper bound on the scores in the subtree of `node`, or `EXCLUDED_HOST_CAPACITY` if no host
+   * there can have enough free capacity.
    */
   private scoreOf(index: CapacityIndex, node: number): number {
     if (
-      index.score[node] === EXCLUDED_FROM_SEARCH ||
+      index.score[node] === EXCLUDED_HOST_CAPACITY ||
       index.cpu[node] < this.cpu ||
       index.memory[node] < this.memory
     )
-      return EXCLUDED_FROM_SEARCH;
+      return EXCLUDED_HOST_CAPACITY;
     return this.weigh === undefined ? index.score[node] : this.weigh(index.cpu[node], index.memory[node]);
   }
 
@@ -228,7 +229,7 @@ export class HostSearch {
    * `this.host` and `this.score`. The argument `score` is an upper bound on the scores in the subtree.
    */
   private search(index: CapacityIndex, node: number, score: number): void {
-    if (score === EXCLUDED_FROM_SEARCH || score < this.score) return;
+    if (score === EXCLUDED_HOST_CAPACITY || score < this.score) return;
     const tieBreak = this.breaksTies ? index.score[node] : 0;
     if (
       score === this.score &&

@@ -4,8 +4,8 @@
  */
 
 /**
- * Identifies a failure on demand by its number in `FailureSourceNumbers` or, if it has no number, by the name of the
- * affected component.
+ * Identifies a failure on demand by its number in `FailureSourceNumbers` or, if it has no number, by the name
+ * of the affected component.
  */
 export type FailureOnDemandSource = number | string;
 

@@ -9,19 +9,19 @@ import type { StateArrays } from "../../kernel/arrays.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { QueueSet } from "../../kernel/queue-set.ts";
 import type { Model } from "../../model/model.ts";
-import type { Rule } from "../../model/rules.ts";
+import type { PlacementRule } from "../../model/rules.ts";
 import { type CapacityIndex, CapacityIndexes } from "./capacity-index.ts";
 import { clusterHostsOfRule, LINEAR_SCAN_HOSTS_MAX, type PlacementRuleTracker } from "./rules.ts";
 
 /**
  * Search trees that each find a host with enough free CPU and memory. No host is in more than one of them.
  */
-export type DisjointIndexes = readonly CapacityIndex[];
+export type DisjointCapacityIndexes = readonly CapacityIndex[];
 
 /**
  * A predicate that selects which placement rules must be satisfied when searching for a host for an instance.
  */
-export type RuleFilter = (rule: Rule) => boolean;
+export type RuleFilter = (rule: PlacementRule) => boolean;
 
 /**
  * The threshold for searching only the hosts or failure domains that a placement rule allows, as a fraction
@@ -37,7 +37,7 @@ export class FreeCapacityIndexes {
    * hosts. It is wrapped in a one-element list to have the same type as the structures that placement rules
    * split by failure domain.
    */
-  readonly whole: readonly DisjointIndexes[];
+  readonly whole: readonly DisjointCapacityIndexes[];
   private readonly model: Model;
   private readonly rules: PlacementRuleTracker;
   /**
@@ -46,7 +46,7 @@ export class FreeCapacityIndexes {
    * those hosts. In a large cluster, a rule that spreads instances over racks, for example, can have one
    * index per rack. A final index holds the hosts that are in no rack.
    */
-  private readonly ofRule: readonly (DisjointIndexes | undefined)[];
+  private readonly ofRule: readonly (DisjointCapacityIndexes | undefined)[];
 
   constructor(model: Model, arrays: StateArrays, rules: PlacementRuleTracker) {
     this.model = model;
@@ -56,7 +56,7 @@ export class FreeCapacityIndexes {
     this.whole = model.clusters.map(({ hosts }) => [indexOf(hosts)]);
     // Thousands of placement rules may group the hosts in the same way, such as by rack. They share one set
     // of indexes for finding hosts with free capacity.
-    const known = new Map<Int32Array | Uint8Array, DisjointIndexes | undefined>();
+    const known = new Map<Int32Array | Uint8Array, DisjointCapacityIndexes | undefined>();
     this.ofRule = model.rules.map((rule, number) => {
       const hosts = clusterHostsOfRule(model, rule);
       const isPin = rule.kind === "pin";
@@ -75,9 +75,9 @@ export class FreeCapacityIndexes {
    * that allows too many hosts is ignored. So is an anti-affinity or spread rule that allows more than `most`
    * hosts or failure domains.
    */
-  confining(instance: number, isEnforced: RuleFilter, most = Infinity): DisjointIndexes | undefined {
+  confining(instance: number, isEnforced: RuleFilter, most = Infinity): DisjointCapacityIndexes | undefined {
     const { start, items } = this.rules.ofInstance;
-    let fewest: DisjointIndexes | undefined;
+    let fewest: DisjointCapacityIndexes | undefined;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
       const rule = items[position];
       if (this.ofRule[rule] === undefined || !isEnforced(this.model.rules[rule])) continue;
@@ -104,7 +104,12 @@ export class FreeCapacityIndexes {
    * `position` is an index into `rules.ofInstance.items`, which has one entry per pair of instance and rule.
    * `rules.byCount` must be defined for the rule.
    */
-  withOthers(position: number, least: number, limit: number, most = Infinity): DisjointIndexes | undefined {
+  withOthers(
+    position: number,
+    least: number,
+    limit: number,
+    most = Infinity,
+  ): DisjointCapacityIndexes | undefined {
     const rule = this.rules.ofInstance.items[position];
     const many = MAX_PLACE_SHARE * clusterHostsOfRule(this.model, this.model.rules[rule]).length;
     if (this.rules.placesBetween(rule, least, limit) > Math.min(most, many)) return undefined;
@@ -134,7 +139,7 @@ export class FreeCapacityIndexes {
   ): boolean {
     const { rules } = this;
     const rule = rules.ofInstance.items[position];
-    const indexes = this.ofRule[rule] as DisjointIndexes;
+    const indexes = this.ofRule[rule] as DisjointCapacityIndexes;
     const { owners: counts, first, next } = rules.byCount[rule] as QueueSet;
     const passes = (place: number) => {
       const index = indexes[place];
@@ -159,11 +164,11 @@ export class FreeCapacityIndexes {
 }
 
 /** Returns the total number of hosts in `indexes`. */
-export function indexedHostCount(indexes: DisjointIndexes): number {
+export function indexedHostCount(indexes: DisjointCapacityIndexes): number {
   return indexes.reduce((sum, { hosts }) => sum + hosts.length, 0);
 }
 
-function hostsByPlace({ places, placeOfHost }: Rule, hosts: readonly number[]): number[][] {
+function hostsByPlace({ places, placeOfHost }: PlacementRule, hosts: readonly number[]): number[][] {
   const lists = Array.from({ length: places + 1 }, (): number[] => []);
   for (const host of hosts) lists[placeOfHost[host] === NONE ? places : placeOfHost[host]].push(host);
   return lists;
@@ -174,7 +179,7 @@ function hostsByPlace({ places, placeOfHost }: Rule, hosts: readonly number[]): 
  * The result is a list with one group of hosts. Returns undefined if the rule allows more than half of
  * `hosts`, because a separate search would then save little.
  */
-function narrowPinHosts({ allowed }: Rule, hosts: readonly number[]): number[][] | undefined {
+function narrowPinHosts({ allowed }: PlacementRule, hosts: readonly number[]): number[][] | undefined {
   const allowedHosts = hosts.filter((host) => allowed[host] === 1);
   return 2 * allowedHosts.length <= hosts.length ? [allowedHosts] : undefined;
 }

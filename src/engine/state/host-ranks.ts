@@ -4,12 +4,12 @@
  * Variants that share hosts therefore rank them alike, and adding a host does not reorder the others.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import { streamKey } from "../../kernel/streams.ts";
+import { randomStreamKey } from "../../kernel/streams.ts";
 import type { Model } from "../../model/model.ts";
 
 /**
- * The upper limit of `HostRanks.tieBreak`, 2^-30. It is far above the rounding error of a score near 1, and
- * far below any real difference: as a share of a host with 1 TiB of memory, it is 1 KiB.
+ * The upper limit of `HostTieBreakOrder.tieBreak`, 2^-30. It is far above the rounding error of a score near
+ * 1, and far below any real difference: as a share of a host with 1 TiB of memory, it is 1 KiB.
  */
 const MAX_TIE_BREAK = 1 / 0x40000000;
 
@@ -24,10 +24,10 @@ export type HostOrderKey = Int32Array | undefined;
  * independent order.
  */
 export function hostOrderKey(seed: string, replication: number, attempt = 0): HostOrderKey {
-  return streamKey(`host ranks|${seed}|${replication}|${attempt}`);
+  return randomStreamKey(`host ranks|${seed}|${replication}|${attempt}`);
 }
 
-export class HostRanks {
+export class HostTieBreakOrder {
   private readonly nameHashes: Int32Array;
   /**
    * Three 32-bit integers. The first two hold the `HostOrderKey`. The third is 1 if the order is random, and

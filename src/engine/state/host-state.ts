@@ -1,7 +1,7 @@
 /** The state of each host and management plane, excluding the state of the instances on the hosts. */
 import { BitSet } from "../../kernel/bit-set.ts";
 import type { Engine } from "../../kernel/engine.ts";
-import type { Effect } from "../../model/effects.ts";
+import type { FailureEffect } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { HOST_ABSENT, HOST_UP } from "./phases.ts";
 
@@ -153,22 +153,22 @@ export abstract class HostState {
    * Returns whether the failure effect `effect` disconnects `host` from its cluster. A dead host agent does
    * so only on platforms where the agent sends the heartbeats.
    */
-  isolates(host: number, effect: Effect): boolean {
+  isolates(host: number, effect: FailureEffect): boolean {
     if (effect === "unmanage")
       return this.model.clusters[this.model.hosts[host].cluster].recovery.agentIsHeartbeat;
     return effect === "cut-off" || effect === "isolate";
   }
 
   /** Applies a failure `effect` to the network, storage or agent of `host` until `endEffect` is called. */
-  beginEffect(host: number, effect: Effect): void {
+  beginEffect(host: number, effect: FailureEffect): void {
     this.setEffect(host, effect, 1);
   }
 
-  endEffect(host: number, effect: Effect): void {
+  endEffect(host: number, effect: FailureEffect): void {
     this.setEffect(host, effect, 0);
   }
 
-  private setEffect(host: number, effect: Effect, value: 0 | 1): void {
+  private setEffect(host: number, effect: FailureEffect, value: 0 | 1): void {
     if (effect === "stall") this.stalled[host] = value;
     if (effect === "partition") this.partitioned[host] = value;
     if (effect === "cut-off") this.cutOff[host] = value;

@@ -5,7 +5,7 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
 import { type NumaNodes, numaNodeCapacityOf } from "./numa.ts";
-import { HOST_UP, LOST, OFF, RUNNING, STARTING } from "./phases.ts";
+import { HOST_UP, INSTANCE_LOST, INSTANCE_OFF, INSTANCE_RUNNING, INSTANCE_STARTING } from "./phases.ts";
 import type { ClusterState } from "./state.ts";
 
 /** The rounding error allowed in sums of reservations, relative to a host's capacity. */
@@ -33,12 +33,12 @@ export function checkInvariants({
     const group = state.groupOf(instance);
     const host = state.hostOf[instance];
     const target = state.targetOf[instance];
-    if (state.phase[instance] >= STARTING) {
+    if (state.phase[instance] >= INSTANCE_STARTING) {
       check(host >= 0, `${name} runs nowhere`);
       check(state.hostPhase[host] === HOST_UP, `${name} runs on ${model.hosts[host].name}, which is not up`);
     } else check(state.available[instance] === 0, `${name} is available but does not run`);
     if (target >= 0) {
-      check(state.phase[instance] === RUNNING, `${name} is being migrated but does not run`);
+      check(state.phase[instance] === INSTANCE_RUNNING, `${name} is being migrated but does not run`);
       check(target !== host, `${name} is being migrated to where it is`);
     }
     for (const place of [host, target]) {
@@ -59,7 +59,7 @@ export function checkInvariants({
     check(cpu[host] <= cores * (1 + ROUNDING), `${name} has more CPU reserved than it has`);
     check(memory[host] <= bytes * (1 + ROUNDING), `${name} has more memory reserved than it has`);
     if (nestedIn !== undefined && state.hostPhase[host] === HOST_UP) {
-      check(state.phase[nestedIn] === RUNNING, `${name} is up but is an instance that does not run`);
+      check(state.phase[nestedIn] === INSTANCE_RUNNING, `${name} is up but is an instance that does not run`);
     }
     if (nestedIn !== undefined && state.hostAvailable[host] === 1) {
       check(state.available[nestedIn] === 1, `${name} can be reached but is an instance that cannot`);
@@ -73,7 +73,7 @@ export function checkInvariants({
   for (const { name, kind, must, instances, allowed } of model.rules) {
     if (kind !== "pin" || !must) continue;
     for (const instance of instances) {
-      if (state.phase[instance] < STARTING) continue;
+      if (state.phase[instance] < INSTANCE_STARTING) continue;
       const isAllowed = allowed[state.hostOf[instance]] === 1;
       check(isAllowed, `${model.instances[instance].name} runs where the rule ${name} forbids it`);
     }
@@ -98,7 +98,7 @@ function checkTotals(model: Model, state: ClusterState): void {
     check(totals.closed[cluster] === closed.length, `hosts of ${name} that take nothing`);
     const connected = hosts.filter((host) => state.isConnected(host));
     check(totals.connected[cluster] === connected.length, `hosts of ${name} that are in touch`);
-    for (const phase of [OFF, LOST, STARTING, RUNNING]) {
+    for (const phase of [INSTANCE_OFF, INSTANCE_LOST, INSTANCE_STARTING, INSTANCE_RUNNING]) {
       const count = instances.reduce((sum, instance) => sum + (state.phase[instance] === phase ? 1 : 0), 0);
       check(totals.ofCluster(cluster, phase) === count, `instances of ${name} in phase ${phase}`);
     }

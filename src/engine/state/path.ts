@@ -12,7 +12,7 @@ import type { StateArrays } from "../../kernel/arrays.ts";
 import { type Distribution, sample } from "../../kernel/distributions.ts";
 import { LengthBiasedSampler } from "../../kernel/length-biased-sampler.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Streams } from "../../kernel/streams.ts";
+import type { RandomStreams } from "../../kernel/streams.ts";
 
 /**
  * The maximum number of durations per sample path that importance sampling biases toward long values. The
@@ -122,7 +122,7 @@ export class CurrentSamplePath {
    * copy of the simulation with an extra injected failure), the first few draws favor long durations. To
    * compensate, each such draw multiplies the branch's statistical weight by the draw's likelihood ratio.
    */
-  duration(distribution: Distribution, streams: Streams, stream: number): number {
+  duration(distribution: Distribution, streams: RandomStreams, stream: number): number {
     if (this.branch === NONE || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
       return sample(distribution, streams, stream);
     let sampler = this.samplers.get(distribution);

@@ -13,7 +13,7 @@ import { NONE } from "../../kernel/none.ts";
 import { QueueSet } from "../../kernel/queue-set.ts";
 import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
-import type { Rule } from "../../model/rules.ts";
+import type { PlacementRule } from "../../model/rules.ts";
 import { PlacementTallies } from "./tallies.ts";
 
 /**
@@ -39,7 +39,7 @@ export class PlacementRuleTracker {
    * `position` argument in this class is an index into that array, so it identifies one rule of one instance.
    */
   readonly ofInstance: PackedLists;
-  private readonly rules: readonly Rule[];
+  private readonly rules: readonly PlacementRule[];
   /**
    * For each rule, the place of each host (the host itself or its failure domain, such as its rack), or -1.
    */
@@ -278,13 +278,16 @@ export class PlacementRuleTracker {
 }
 
 /** Returns all hosts of the cluster that `rule` applies to, or an empty list if the rule has no instances. */
-export function clusterHostsOfRule({ clusters, groups, instances }: Model, rule: Rule): readonly number[] {
+export function clusterHostsOfRule(
+  { clusters, groups, instances }: Model,
+  rule: PlacementRule,
+): readonly number[] {
   return rule.instances.length === 0
     ? []
     : clusters[groups[instances[rule.instances[0]].group].cluster].hosts;
 }
 
-function placesOf(rules: readonly Rule[]): Int32Array[] {
+function placesOf(rules: readonly PlacementRule[]): Int32Array[] {
   const ofPins = new Map<Uint8Array, Int32Array>();
   return rules.map(({ kind, placeOfHost, allowed }) => {
     if (kind !== "pin") return placeOfHost;

@@ -5,26 +5,26 @@
  */
 
 import type { Engine } from "../../kernel/engine.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 import { SortedListSet } from "../../kernel/short-lists.ts";
 import { StackSet } from "../../kernel/stack-set.ts";
-import { heldByStoppedVms, type StoppedVm } from "../../model/hosts.ts";
+import { capacityHeldByStoppedVms, type StoppedVm } from "../../model/hosts.ts";
 import {
-  type GroupRecovery,
+  type GroupRecoverySettings,
+  groupSettingsForReplica,
   type InstanceGroup,
   placementCpuOf,
-  restartedElsewhereBy,
-  withReplicaVariant,
+  restarterAfterHostFailure,
 } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { Affinity } from "./affinity.ts";
-import { EXCLUDED_FROM_SEARCH } from "./capacity-index.ts";
+import { AffinityGroupTracker } from "./affinity.ts";
+import { EXCLUDED_HOST_CAPACITY } from "./capacity-index.ts";
 import { FreeCapacityIndexes } from "./free-capacity.ts";
-import { type HostOrderKey, HostRanks } from "./host-ranks.ts";
+import { type HostOrderKey, HostTieBreakOrder } from "./host-ranks.ts";
 import { HostState } from "./host-state.ts";
 import { NumaNodes, needsNuma } from "./numa.ts";
-import { HOST_ABSENT, HOST_UP, STARTING } from "./phases.ts";
+import { HOST_ABSENT, HOST_UP, INSTANCE_STARTING } from "./phases.ts";
 import { PlacementRuleTracker } from "./rules.ts";
 import { ClusterTotals } from "./totals.ts";
 
@@ -61,7 +61,9 @@ export class ClusterState extends HostState {
    */
   readonly numa: NumaNodes | undefined;
 
-  /** The phase of each instance: `OFF`, `LOST`, `STARTING` or `RUNNING`. */
+  /**
+   * The phase of each instance: `INSTANCE_OFF`, `INSTANCE_LOST`, `INSTANCE_STARTING` or `INSTANCE_RUNNING`.
+   */
   readonly phase: Uint8Array;
   /**
    * The host that each instance is on, or was on when that host failed. The entry is -1 before the first
@@ -119,20 +121,20 @@ export class ClusterState extends HostState {
 
   readonly freeCapacity: FreeCapacityIndexes;
   /** The order in which hosts win ties in this replication. */
-  readonly ranks: HostRanks;
+  readonly ranks: HostTieBreakOrder;
   readonly totals: ClusterTotals;
   readonly rules: PlacementRuleTracker;
   /** The affinity group of each instance, or undefined if the model has none. */
-  readonly affinity: Affinity | undefined;
+  readonly affinity: AffinityGroupTracker | undefined;
   /** The group of each instance, cached from the model to save a lookup. */
   private readonly groups: readonly InstanceGroup[];
   private readonly positionOfHost: Int32Array;
   /** The undo log of the phase and the placement of each instance. */
-  private readonly instanceJournal: Journal;
+  private readonly instanceJournal: UndoJournal;
   /** The undo log of the instances and the committed capacity on each host. */
-  private readonly hostJournal: Journal;
+  private readonly hostJournal: UndoJournal;
   /** The undo log of the arrays from `volumeDown` to `available`, which mechanisms write directly. */
-  readonly conditionJournal: Journal;
+  readonly conditionJournal: UndoJournal;
 
   constructor(model: Model, engine: Engine) {
     super(model, engine);
@@ -185,13 +187,13 @@ export class ClusterState extends HostState {
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
     this.rules = new PlacementRuleTracker(model, arrays);
     this.affinity = model.affinityGroups?.length
-      ? new Affinity(model.affinityGroups, instances, arrays)
+      ? new AffinityGroupTracker(model.affinityGroups, instances, arrays)
       : undefined;
     this.groups = model.instances.map(({ group, variant }) =>
-      withReplicaVariant(model.groups[group], variant),
+      groupSettingsForReplica(model.groups[group], variant),
     );
     this.freeCapacity = new FreeCapacityIndexes(model, arrays, this.rules);
-    this.ranks = new HostRanks(model, arrays);
+    this.ranks = new HostTieBreakOrder(model, arrays);
     this.positionOfHost = new Int32Array(hosts);
     for (const cluster of model.clusters) {
       cluster.hosts.forEach((host, position) => {
@@ -200,7 +202,7 @@ export class ClusterState extends HostState {
     }
     this.totals = new ClusterTotals(model, arrays);
     for (let host = 0; host < hosts; host++) {
-      const held = heldByStoppedVms(model.hosts[host]);
+      const held = capacityHeldByStoppedVms(model.hosts[host]);
       this.reservedCpu[host] = this.heldCpu[host] = held.cpu;
       this.reservedMemory[host] = this.heldMemory[host] = held.memory;
       if (model.hosts[host].joins !== undefined) this.hostPhase[host] = HOST_ABSENT;
@@ -248,7 +250,7 @@ export class ClusterState extends HostState {
   }
 
   /** Returns the restart policy of `instance`. The group's policy, if set, overrides the cluster's. */
-  recoveryOf(instance: number): GroupRecovery {
+  recoveryOf(instance: number): GroupRecoverySettings {
     const { recovery, cluster } = this.groupOf(instance);
     return recovery ?? this.model.clusters[cluster].recovery;
   }
@@ -260,7 +262,7 @@ export class ClusterState extends HostState {
   /** Returns whether the platform automatically restarts `instance` on another host when its host fails. */
   failsOver(instance: number): boolean {
     const group = this.groupOf(instance);
-    return restartedElsewhereBy(group, this.model.clusters[group.cluster].recovery) === "automatic";
+    return restarterAfterHostFailure(group, this.model.clusters[group.cluster].recovery) === "automatic";
   }
 
   /** Places `instance`, which must not be on a host, on `host` and reserves its capacity there. */
@@ -377,7 +379,11 @@ export class ClusterState extends HostState {
   private instanceChanged(instance: number): void {
     const host = this.hostOf[instance];
     if (host !== NONE) this.notifyChange(this.clusterOf(instance), host);
-    this.rules.instanceIsAt(instance, this.phase[instance] < STARTING ? NONE : host, this.targetOf[instance]);
+    this.rules.instanceIsAt(
+      instance,
+      this.phase[instance] < INSTANCE_STARTING ? NONE : host,
+      this.targetOf[instance],
+    );
   }
 
   private hostJoined(host: number): void {
@@ -418,9 +424,9 @@ export class ClusterState extends HostState {
     if (!this.isOpen(host))
       this.freeCapacity.indexes.update(
         host,
-        EXCLUDED_FROM_SEARCH,
-        EXCLUDED_FROM_SEARCH,
-        EXCLUDED_FROM_SEARCH,
+        EXCLUDED_HOST_CAPACITY,
+        EXCLUDED_HOST_CAPACITY,
+        EXCLUDED_HOST_CAPACITY,
       );
     else
       this.freeCapacity.indexes.update(

@@ -3,7 +3,7 @@
  * tracks the minimum and maximum count. Updates take time independent of the number of places.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import type { Journal } from "../../kernel/journal.ts";
+import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
 /**
@@ -46,7 +46,7 @@ export class PlacementTallies {
    * `firstLevel`, is a histogram of how many of them hold 0, 1, 2, ... items.
    */
   private readonly counts: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   private readonly firstPlace: Int32Array;
   private readonly firstLevel: Int32Array;
   /**

@@ -79,16 +79,17 @@ export class ClusterTotals {
   }
 
   /**
-   * Returns how many instances are in the lifecycle phase `phase`, such as `RUNNING`, among the instances of
-   * one cluster that reserve the same CPU and memory. `claim` is the index of that set of instances (see
-   * `claimOf`).
+   * Returns how many instances are in the lifecycle phase `phase`, such as `INSTANCE_RUNNING`, among the
+   * instances of one cluster that reserve the same CPU and memory. `claim` is the index of that set of
+   * instances (see `claimOf`).
    */
   ofClaim(claim: number, phase: number): number {
     return this.byClaim[PHASES * claim + phase];
   }
 
   /**
-   * Returns the number of instances of `cluster` that are in the lifecycle phase `phase`, such as `RUNNING`.
+   * Returns the number of instances of `cluster` that are in the lifecycle phase `phase`, such as
+   * `INSTANCE_RUNNING`.
    */
   ofCluster(cluster: number, phase: number): number {
     return this.byCluster[PHASES * cluster + phase];

@@ -1,13 +1,13 @@
 /** Defines the values of the timeline's "detail" column, and the dictionaries that decode timeline rows. */
 
-import { EFFECTS } from "../../model/effects.ts";
+import { FAILURE_EFFECTS } from "../../model/effects.ts";
 import { NODE_REFUSALS } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
-import { causeNames, partNames } from "../../model/parts.ts";
+import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { TIMELINE } from "../../tables/tables.ts";
-import { OBSTACLES } from "../mechanisms/changes/obstacles.ts";
+import { MAINTENANCE_OBSTACLES } from "../mechanisms/changes/obstacles.ts";
 import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../mechanisms/migration/outcomes.ts";
 import { TIMELINE_EVENTS } from "./table.ts";
 
@@ -17,21 +17,28 @@ export type TimelineColumns = ColumnsOf<typeof TIMELINE>;
  * The reasons why a running instance can be unavailable: its host is unreachable, its host has lost storage,
  * its volume is down, it is paused for migration, or it has failed itself.
  */
-export const REASONS_UNAVAILABLE = ["network", "storage", "volume", "pause", "fault"] as const;
-export type UnavailableReason = (typeof REASONS_UNAVAILABLE)[number];
+export const INSTANCE_UNAVAILABLE_REASONS = ["network", "storage", "volume", "pause", "fault"] as const;
+export type UnavailableReason = (typeof INSTANCE_UNAVAILABLE_REASONS)[number];
 
 /**
  * The reasons why an instance can be lost: its host went down, it was stopped, no host had capacity for it,
  * or its guest hung for too long, got stuck while starting, or crashed.
  */
-export const REASONS_LOST = ["with its host", "stopped", "no room", "hung", "stuck", "crashed"] as const;
-export type LossReason = (typeof REASONS_LOST)[number];
+export const INSTANCE_LOSS_REASONS = [
+  "with its host",
+  "stopped",
+  "no room",
+  "hung",
+  "stuck",
+  "crashed",
+] as const;
+export type InstanceLossReason = (typeof INSTANCE_LOSS_REASONS)[number];
 
 /**
  * The values of the timeline's "detail" column for a quorum group that stops or resumes serving without a
  * change of its leader.
  */
-export const QUORUM_DETAILS = [
+export const QUORUM_TIMELINE_DETAILS = [
   "leader silent",
   "follower stalled",
   "resumed",
@@ -45,24 +52,24 @@ export function timelineDictionaries(model: Model): Record<string, readonly stri
     variants: [model.name],
     causes: causeNames(model),
     events: TIMELINE_EVENTS,
-    parts: [...partNames(model), ...model.stores.map(({ name }) => name)],
+    parts: [...allComponentNames(model), ...model.stores.map(({ name }) => name)],
     hosts: model.hosts.map(({ name }) => name),
-    details: detailNames(model),
+    details: timelineDetailNames(model),
   };
 }
 
 /** Returns the names that the codes in the timeline's "detail" column refer to. */
-export function detailNames(model: Model): string[] {
+export function timelineDetailNames(model: Model): string[] {
   return [
     ...new Set([
       ...model.causes,
-      ...EFFECTS,
+      ...FAILURE_EFFECTS,
       ...MIGRATION_REASONS,
       ...MIGRATION_OUTCOMES,
-      ...REASONS_UNAVAILABLE,
-      ...REASONS_LOST,
-      ...OBSTACLES,
-      ...QUORUM_DETAILS,
+      ...INSTANCE_UNAVAILABLE_REASONS,
+      ...INSTANCE_LOSS_REASONS,
+      ...MAINTENANCE_OBSTACLES,
+      ...QUORUM_TIMELINE_DETAILS,
       ...NODE_REFUSALS,
       ...PLACEMENT_REFUSALS,
     ]),

@@ -1,20 +1,20 @@
 /** Records in the timeline when instances and services are short of CPU or memory. */
 import { NONE } from "../../kernel/none.ts";
-import { RESOURCES } from "../../model/overload.ts";
-import type { Context } from "../mechanisms/context.ts";
+import { OVERLOAD_RESOURCES } from "../../model/overload.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { IsUp } from "../mechanisms/is-up.ts";
 import { incidentOfShortage, resourceOfShortage } from "../mechanisms/overload/shortage.ts";
-import type { Timeline } from "./timeline.ts";
+import type { TimelineRecorder } from "./timeline.ts";
 
 /** Returns a listener that records in `timeline` when instances and services are short of CPU or memory. */
 export function overloadTimelineHandlers(
-  { state, parts }: Context,
-  timeline: Timeline,
+  { state, parts }: MechanismContext,
+  timeline: TimelineRecorder,
   isUp: IsUp,
 ): EventHandlers {
-  const resourceOf = (shortage: number): (typeof RESOURCES)[number] =>
-    RESOURCES[resourceOfShortage(shortage)];
+  const resourceOf = (shortage: number): (typeof OVERLOAD_RESOURCES)[number] =>
+    OVERLOAD_RESOURCES[resourceOfShortage(shortage)];
   return {
     instanceStarved: (instance, shortage) =>
       timeline.note(

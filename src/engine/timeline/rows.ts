@@ -5,16 +5,16 @@
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
-import { ColumnLog } from "../../tables/column-log.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
+import { TableRowCollector } from "../../tables/column-log.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { TIMELINE } from "../../tables/tables.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import { hasHandlerFor, Listener } from "../mechanisms/dispatcher.ts";
 import type { EventName } from "../mechanisms/events.ts";
 import type { ClusterState } from "../state/state.ts";
-import { detailNames } from "./names.ts";
-import { EVENT_TABLE, TIMELINE_EVENTS, type TimelineEvent } from "./table.ts";
+import { timelineDetailNames } from "./names.ts";
+import { TIMELINE_EVENT_TABLE, TIMELINE_EVENTS, type TimelineEvent } from "./table.ts";
 
 const CODES = new Map(TIMELINE_EVENTS.map((name, code) => [name, code]));
 
@@ -22,7 +22,7 @@ const CODES = new Map(TIMELINE_EVENTS.map((name, code) => [name, code]));
 export const NOT_STARTED = -1;
 
 /** Tracks the start time and incident of conditions that begin and end, such as a host being down. */
-export class SpanTracker {
+export class ConditionSpanTracker {
   private readonly engine: Engine;
   private readonly since: Float64Array;
   private readonly incident: Int32Array;
@@ -64,11 +64,11 @@ export class SpanTracker {
 }
 
 export abstract class TimelineRows extends Listener {
-  protected readonly rows = new ColumnLog(TIMELINE);
+  protected readonly rows = new TableRowCollector(TIMELINE);
   protected readonly model: Model;
   protected readonly engine: Engine;
   protected readonly state: ClusterState;
-  protected readonly parts: Parts;
+  protected readonly parts: ComponentNumbering;
   /**
    * The code of the first datastore in the timeline's "part" column, which numbers all components first and
    * the datastores after them.
@@ -81,20 +81,20 @@ export abstract class TimelineRows extends Listener {
    * Tracks the periods in which a host is down or in maintenance, an instance is lost, or another component
    * is down.
    */
-  protected readonly down: SpanTracker;
+  protected readonly down: ConditionSpanTracker;
   private readonly details: ReadonlyMap<string, number>;
 
-  constructor({ model, engine, state, parts }: Context) {
+  constructor({ model, engine, state, parts }: MechanismContext) {
     super();
     this.model = model;
     this.engine = engine;
     this.state = state;
     this.parts = parts;
     this.firstStore = parts.firstCluster + model.clusters.length;
-    this.down = new SpanTracker(engine, parts.count);
-    this.details = new Map(detailNames(model).map((name, code) => [name, code]));
+    this.down = new ConditionSpanTracker(engine, parts.count);
+    this.details = new Map(timelineDetailNames(model).map((name, code) => [name, code]));
     for (const event of TIMELINE_EVENTS) {
-      const on = EVENT_TABLE[event]?.on;
+      const on = TIMELINE_EVENT_TABLE[event]?.on;
       if (on === undefined) continue;
       if (!(on in this) || hasHandlerFor(this, on as EventName))
         throw new Error(`${on} is not an unused event`);
@@ -103,7 +103,7 @@ export abstract class TimelineRows extends Listener {
   }
 
   override noted(event: TimelineEvent, index: number, at?: number): void {
-    const { subject: kind = "host", isPartOfLoss } = EVENT_TABLE[event] ?? {};
+    const { subject: kind = "host", isPartOfLoss } = TIMELINE_EVENT_TABLE[event] ?? {};
     const part = kind === "datastore" ? this.firstStore + index : this.parts.of({ kind, index });
     const other = at ?? (kind === "instance" ? this.state.hostOf[index] : NONE);
     this.note(event, part, other, isPartOfLoss ? this.down.incidentOf(part) : undefined);
@@ -176,7 +176,7 @@ export abstract class TimelineRows extends Listener {
    * Ends the span `index` in `spans`, such as a period of downtime, and adds a row about the component `part`
    * with the span's duration and incident. Returns the new row's index.
    */
-  protected addEnd(event: TimelineEvent, part: number, spans: SpanTracker, index: number): number {
+  protected addEnd(event: TimelineEvent, part: number, spans: ConditionSpanTracker, index: number): number {
     const row = this.add(event, part, spans.incidentOf(index));
     this.rows.columns.duration_s[row] = spans.elapsed(index);
     spans.end(index);

@@ -1,11 +1,11 @@
 /** Records the events of stretched storage, failover and data loss in the timeline. */
 import { NONE } from "../../kernel/none.ts";
-import type { Context } from "../mechanisms/context.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import type { Timeline } from "./timeline.ts";
+import type { TimelineRecorder } from "./timeline.ts";
 
 /** Returns a listener that adds the events of stretched storage, failover and data loss to `timeline`. */
-export function siteTimelineHandlers({ parts }: Context, timeline: Timeline): EventHandlers {
+export function siteTimelineHandlers({ parts }: MechanismContext, timeline: TimelineRecorder): EventHandlers {
   const { firstQuorum, firstService } = parts;
   const { firstStore } = timeline;
   return {

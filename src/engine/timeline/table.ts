@@ -3,7 +3,7 @@
  * event without an `on` field is recorded through `Events.noted`, or by a handler in this folder if its row
  * needs more columns.
  */
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 
 /** The tone of a line: `bad` affects users, `warning` affects infrastructure, and `good` is a recovery. */
 export type EventTone = "bad" | "warning" | "good" | "plain";
@@ -28,7 +28,7 @@ export interface EventPhrase {
   readonly singular: string;
   readonly plural: string;
   /** The kind of component that the event concerns. */
-  readonly subject?: Part["kind"] | "datastore";
+  readonly subject?: ComponentRef["kind"] | "datastore";
   /**
    * The name of the `Events` method that adds the row. Its arguments are the subject's index among components
    * of its kind and, optionally, a second component. If the subject is an instance, the second component
@@ -103,7 +103,7 @@ const QUIET = { isQuiet: true } as const;
 
 /**
  * The table entry of an event whose wording depends on the row's "detail" column. If the event is shown,
- * `PHRASES` holds its wording for each detail.
+ * `TIMELINE_PHRASES` holds its wording for each detail.
  */
 const BY_DETAIL = undefined;
 
@@ -111,7 +111,7 @@ const BY_DETAIL = undefined;
  * All timeline events, with their wording. The position of an event is its stored code, so add new events at
  * the end.
  */
-export const EVENT_TABLE = {
+export const TIMELINE_EVENT_TABLE = {
   "incident opened": BY_DETAIL,
   "process failed": components("{fails|fail}"),
   "process repaired": components("{is|are} repaired", QUIET),
@@ -336,12 +336,12 @@ export const EVENT_TABLE = {
   ),
 };
 
-export type TimelineEvent = keyof typeof EVENT_TABLE;
-export const TIMELINE_EVENTS = Object.keys(EVENT_TABLE) as readonly TimelineEvent[];
+export type TimelineEvent = keyof typeof TIMELINE_EVENT_TABLE;
+export const TIMELINE_EVENTS = Object.keys(TIMELINE_EVENT_TABLE) as readonly TimelineEvent[];
 
 /** The wording of all events, including the forms that depend on a row's detail or context. */
-export const PHRASES = {
-  ...EVENT_TABLE,
+export const TIMELINE_PHRASES = {
+  ...TIMELINE_EVENT_TABLE,
   "effect began down": effects("{loses|lose} power"),
   "effect ended down": effects("{regains|regain} power"),
   "effect began cut-off": effects("{loses|lose} all network connectivity"),
@@ -383,7 +383,7 @@ export const PHRASES = {
   "quorum resumed": quorums("{resumes|resume} under the same {leader|leaders}", GOOD),
 };
 
-type Phrases = typeof PHRASES;
+type Phrases = typeof TIMELINE_PHRASES;
 export type PhraseKey = {
   [Key in keyof Phrases]: Phrases[Key] extends undefined ? never : Key;
 }[keyof Phrases];

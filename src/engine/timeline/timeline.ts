@@ -7,22 +7,26 @@
  */
 
 import { NONE } from "../../kernel/none.ts";
-import type { StorageHostChange } from "../../model/datastores.ts";
-import { EFFECTS, type Effect } from "../../model/effects.ts";
+import type { StorageHostGrayFailureEvent } from "../../model/datastores.ts";
+import { FAILURE_EFFECTS, type FailureEffect } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import type { EvacuationFailure, NotDeclaredDeadReason } from "../../model/policies/recovery.ts";
 import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
-import { NO_TARGET, OBSTACLES, type Obstacle } from "../mechanisms/changes/obstacles.ts";
-import type { Context } from "../mechanisms/context.ts";
+import {
+  MAINTENANCE_OBSTACLES,
+  type MaintenanceObstacle,
+  NO_MIGRATION_TARGET,
+} from "../mechanisms/changes/obstacles.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
 import {
   MIGRATION_OUTCOMES,
   MIGRATION_REASONS,
   type MigrationOutcome,
   type MigrationReason,
 } from "../mechanisms/migration/outcomes.ts";
-import { HOST_UP, RUNNING } from "../state/phases.ts";
-import type { LossReason, QUORUM_DETAILS, UnavailableReason } from "./names.ts";
-import { NOT_STARTED, SpanTracker, TimelineRows } from "./rows.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../state/phases.ts";
+import type { InstanceLossReason, QUORUM_TIMELINE_DETAILS, UnavailableReason } from "./names.ts";
+import { ConditionSpanTracker, NOT_STARTED, TimelineRows } from "./rows.ts";
 import type { TimelineEvent } from "./table.ts";
 
 const DETAIL_OF_WAIT = {
@@ -31,22 +35,22 @@ const DETAIL_OF_WAIT = {
   member: "member silent",
 } as const satisfies Record<UnresponsiveMemberRole, string>;
 
-export class Timeline extends TimelineRows {
+export class TimelineRecorder extends TimelineRows {
   /** Tracks the periods in which the rollout of a change waits. */
-  private readonly waits: SpanTracker;
+  private readonly waits: ConditionSpanTracker;
   /**
    * The value for the "detail" column of the next row that reports a quorum group going down or coming up.
    */
-  private quorumDetail: (typeof QUORUM_DETAILS)[number] | undefined;
+  private quorumDetail: (typeof QUORUM_TIMELINE_DETAILS)[number] | undefined;
 
-  private readonly failed: SpanTracker;
+  private readonly failed: ConditionSpanTracker;
   /** Tracks the periods in which an instance is running but unavailable. */
-  private readonly unavailable: SpanTracker;
+  private readonly unavailable: ConditionSpanTracker;
   /**
    * Tracks the periods in which a host suffers a failure effect such as a network partition. `effectOn` gives
    * the index for a host and effect.
    */
-  private readonly effects: SpanTracker;
+  private readonly effects: ConditionSpanTracker;
   /**
    * Holds 1 for each instance that no host can take, so that repeated placement attempts produce only one
    * row.
@@ -64,13 +68,13 @@ export class Timeline extends TimelineRows {
    * Creates the timeline. It allocates state arrays, so it must be created before the engine is sealed
    * against further allocation.
    */
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     super(context);
     const { model, engine } = context;
-    this.waits = new SpanTracker(engine, model.changes.length);
-    this.failed = new SpanTracker(engine, model.processes.length);
-    this.unavailable = new SpanTracker(engine, model.instances.length);
-    this.effects = new SpanTracker(engine, EFFECTS.length * model.hosts.length);
+    this.waits = new ConditionSpanTracker(engine, model.changes.length);
+    this.failed = new ConditionSpanTracker(engine, model.processes.length);
+    this.unavailable = new ConditionSpanTracker(engine, model.instances.length);
+    this.effects = new ConditionSpanTracker(engine, FAILURE_EFFECTS.length * model.hosts.length);
     this.isStranded = engine.arrays.uint8(model.instances.length);
     this.ranAt = engine.arrays.float64(model.instances.length).fill(NOT_STARTED);
   }
@@ -97,7 +101,7 @@ export class Timeline extends TimelineRows {
   override faultNoticed(process: number): void {
     const { resetBy, subject } = this.model.processes[process];
     if (resetBy === undefined) this.add("fault noticed", this.ownerOf(process));
-    else if (this.state.phase[subject] === RUNNING) this.guestFailure = "crashed";
+    else if (this.state.phase[subject] === INSTANCE_RUNNING) this.guestFailure = "crashed";
   }
 
   override repairBegan(process: number): void {
@@ -125,7 +129,7 @@ export class Timeline extends TimelineRows {
 
   private recordInstanceTransition(instance: number, up: boolean): void {
     if (!up) {
-      if (this.state.phase[instance] !== RUNNING) return;
+      if (this.state.phase[instance] !== INSTANCE_RUNNING) return;
       this.unavailable.begin(instance);
       if (this.state.starved[instance] !== 0) return;
       const row = this.addInstance("instance unavailable", instance, this.engine.queue.incident);
@@ -149,7 +153,7 @@ export class Timeline extends TimelineRows {
     return volumeDown[instance] === 1 ? "volume" : "pause";
   }
 
-  private whyLost(instance: number): LossReason {
+  private whyLost(instance: number): InstanceLossReason {
     const host = this.state.hostOf[instance];
     if (host === NONE) return "no room";
     return this.state.hostPhase[host] === HOST_UP ? "stopped" : "with its host";
@@ -177,17 +181,28 @@ export class Timeline extends TimelineRows {
     this.addLostInstance(`evacuation failed by ${reason}`, instance);
   }
 
-  override drainBlocked(host: number, obstacle: Obstacle, blocker: number): void {
+  override drainBlocked(host: number, obstacle: MaintenanceObstacle, blocker: number): void {
     this.setObstacle(this.add("drain blocked", host), obstacle, blocker);
-    const reason = obstacle === NO_TARGET ? this.whyUnplaced(blocker - this.parts.firstInstance) : undefined;
+    const reason =
+      obstacle === NO_MIGRATION_TARGET ? this.whyUnplaced(blocker - this.parts.firstInstance) : undefined;
     if (reason !== undefined) this.setDetail(this.add("target lacking", blocker), reason);
   }
 
-  override drainGivenUp(host: number, obstacle: Obstacle, blocker: number, isForced: boolean): void {
+  override drainGivenUp(
+    host: number,
+    obstacle: MaintenanceObstacle,
+    blocker: number,
+    isForced: boolean,
+  ): void {
     this.setObstacle(this.add(isForced ? "drain forced" : "drain abandoned", host), obstacle, blocker);
   }
 
-  override rolloutWaiting(change: number, target: number, obstacle: Obstacle, blocker: number): void {
+  override rolloutWaiting(
+    change: number,
+    target: number,
+    obstacle: MaintenanceObstacle,
+    blocker: number,
+  ): void {
     if (!this.waits.isOpen(change)) this.waits.begin(change);
     this.setObstacle(this.add("rollout waiting", target, NONE), obstacle, blocker);
   }
@@ -198,12 +213,12 @@ export class Timeline extends TimelineRows {
     this.waits.end(change);
   }
 
-  private setObstacle(row: number, obstacle: Obstacle, blocker: number): void {
-    this.setDetail(row, OBSTACLES[obstacle]);
+  private setObstacle(row: number, obstacle: MaintenanceObstacle, blocker: number): void {
+    this.setDetail(row, MAINTENANCE_OBSTACLES[obstacle]);
     this.rows.columns.at[row] = blocker;
   }
 
-  override effectBegan(host: number, effect: Effect): void {
+  override effectBegan(host: number, effect: FailureEffect): void {
     // If the host runs inside a starved VM, that VM's row already explains why the host stops responding.
     const { nestedIn } = this.model.hosts[host];
     if (effect === "cut-off" && nestedIn !== undefined && this.state.starved[nestedIn] !== 0) return;
@@ -212,7 +227,7 @@ export class Timeline extends TimelineRows {
     this.setDetail(row, effect);
   }
 
-  override effectEnded(host: number, effect: Effect): void {
+  override effectEnded(host: number, effect: FailureEffect): void {
     if (!this.effects.isOpen(this.effectOn(host, effect))) return;
     const row = this.addEnd("effect ended", host, this.effects, this.effectOn(host, effect));
     this.setDetail(row, effect);
@@ -291,7 +306,7 @@ export class Timeline extends TimelineRows {
     this.rows.columns.at[row] = host;
   }
 
-  override storageHostChanged(host: number, change: StorageHostChange): void {
+  override storageHostChanged(host: number, change: StorageHostGrayFailureEvent): void {
     this.add(`storage host ${change}`, host);
   }
 
@@ -323,7 +338,7 @@ export class Timeline extends TimelineRows {
     return this.parts.ownerOf(this.model.processes[process]);
   }
 
-  private effectOn(host: number, effect: Effect): number {
-    return EFFECTS.indexOf(effect) * this.model.hosts.length + host;
+  private effectOn(host: number, effect: FailureEffect): number {
+    return FAILURE_EFFECTS.indexOf(effect) * this.model.hosts.length + host;
   }
 }

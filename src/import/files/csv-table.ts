@@ -2,9 +2,9 @@
  * Reads a CSV file as a table. Rows are parsed only on demand, because most files of an export are not
  * needed.
  */
-import { type CsvRow, cellAt, parseCsv, walkCsv } from "../../text/csv.ts";
+import { type CsvRow, csvCellTextAt, parseCsv, walkCsv } from "../../text/csv.ts";
 import { UsageError } from "../../usage-error.ts";
-import { positionText } from "./documents.ts";
+import { formatFilePosition } from "./documents.ts";
 import { type InputRow, type InputTable, type IsHeader, normalizeCell } from "./table.ts";
 
 export function csvTable(file: string, text: string, isHeader: IsHeader): InputTable {
@@ -20,7 +20,7 @@ export function csvTable(file: string, text: string, isHeader: IsHeader): InputT
 }
 
 function rowsOf(file: string, text: string, header: readonly string[]): InputRow[] {
-  const where = (offset: number) => positionText(file, text, offset);
+  const where = (offset: number) => formatFilePosition(file, text, offset);
   const heading = header.join();
   const isHeader = (cells: readonly string[]) => cells[0] === header[0] && cells.join() === heading;
   // A row keeps only the positions of its cells, because most columns of a large export are never read.
@@ -28,7 +28,9 @@ function rowsOf(file: string, text: string, header: readonly string[]): InputRow
     line,
     cell(column) {
       const offset = offsets[column];
-      return offset === undefined ? undefined : normalizeCell(cellAt(text, offset, separator)) || undefined;
+      return offset === undefined
+        ? undefined
+        : normalizeCell(csvCellTextAt(text, offset, separator)) || undefined;
     },
     where: (column) => where(offsets[column] ?? offsets[0]),
   });

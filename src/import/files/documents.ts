@@ -4,7 +4,7 @@
  */
 import { isNode, parseDocument } from "yaml";
 import { lineAndColumnAt } from "../../text/csv.ts";
-import { type InputDocument, jsonDocuments } from "../../text/json/documents.ts";
+import { type InputDocument, jsonDocumentsFromText } from "../../text/json/documents.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export type { InputDocument };
@@ -12,15 +12,15 @@ export type { InputDocument };
 /** Returns the JSON documents in `text`. Throws a UsageError with the position of the first syntax error. */
 export function parseJsonDocuments(file: string, text: string): InputDocument[] {
   const advice = "save the complete output of the command, without other text";
-  return jsonDocuments(
+  return jsonDocumentsFromText(
     text,
     (offset) =>
-      new UsageError(`${positionText(file, text, offset)} the JSON is invalid or truncated; ${advice}`),
+      new UsageError(`${formatFilePosition(file, text, offset)} the JSON is invalid or truncated; ${advice}`),
   );
 }
 
 /** Returns `file:line:column` for a character offset in the file's `text`. */
-export function positionText(file: string, text: string, offset: number): string {
+export function formatFilePosition(file: string, text: string, offset: number): string {
   const { line, column } = lineAndColumnAt(text, offset);
   return `${file}:${line}:${column}`;
 }

@@ -1,7 +1,7 @@
 /** Expands the folders among the import's arguments to the files in them. */
 import { type Dirent, readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
-import { RUN_FILE } from "../../storage/run-folder.ts";
+import { RUN_MANIFEST_FILE } from "../../storage/run-folder.ts";
 import { UsageError } from "../../usage-error.ts";
 
 export interface InputPath {
@@ -59,7 +59,10 @@ export function inputPaths(named: readonly string[], entriesMax = ENTRIES_MAX): 
 }
 
 function isResults(entries: readonly Dirent[]): boolean {
-  return entries.some(({ name }) => name === RUN_FILE) && entries.some(({ name }) => name.endsWith(".arrow"));
+  return (
+    entries.some(({ name }) => name === RUN_MANIFEST_FILE) &&
+    entries.some(({ name }) => name.endsWith(".arrow"))
+  );
 }
 
 function entriesOf(folder: string): Dirent[] | undefined {

@@ -3,12 +3,12 @@ import type { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { isPagingKey } from "../../text/json/paging.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type InputDocument, offsetOfPath, positionText } from "./documents.ts";
+import { formatFilePosition, type InputDocument, offsetOfPath } from "./documents.ts";
 import type { ListingPage } from "./pages.ts";
-import { forDisplay } from "./table.ts";
+import { sanitizeForDisplay } from "./table.ts";
 
 /** The objects in one JSON or YAML file. */
-export interface Listing {
+export interface ObjectListing {
   readonly file: string;
   /** The items of all documents in the file. */
   readonly items: readonly RawMap[];
@@ -33,13 +33,13 @@ const LOCATORS = new WeakMap<RawMap, Locate>();
 const SCHEMAS = new WeakMap<RawMap, z.ZodType[]>();
 
 /** Combines the `documents` that were parsed from the file's `text` into one list of objects. */
-export function listingOf(file: string, text: string, documents: readonly InputDocument[]): Listing {
+export function listingOf(file: string, text: string, documents: readonly InputDocument[]): ObjectListing {
   const pages = documents.map((document) => {
     const page = pageOf(file, document.value);
     const locate: Locate = (item, inner) => {
       const index = item === document.value ? [] : [page.items.indexOf(item)];
       const path = [...(page.key === undefined ? [] : [page.key]), ...index, ...inner];
-      return `${positionText(file, text, offsetOfPath(text, document, path))} ${forDisplay(path.join("."))}`;
+      return `${formatFilePosition(file, text, offsetOfPath(text, document, path))} ${sanitizeForDisplay(path.join("."))}`;
     };
     for (const item of page.items) LOCATORS.set(item, locate);
     return page;
@@ -55,7 +55,7 @@ export function listingOf(file: string, text: string, documents: readonly InputD
 }
 
 /** Returns the part of `listing` with the items that `isWanted` accepts. */
-export function filterListing(listing: Listing, isWanted: (item: RawMap) => boolean): Listing {
+export function filterListing(listing: ObjectListing, isWanted: (item: RawMap) => boolean): ObjectListing {
   const pages = listing.pages.map((page) => ({ ...page, items: page.items.filter(isWanted) }));
   return {
     ...listing,
@@ -93,10 +93,10 @@ export function kindOfItem(item: RawMap, envelope: RawMap): string | undefined {
 }
 
 /**
- * Returns the schemas with which `parseMatchingItems` has parsed `item`. An empty list means that no format used the
- * item.
+ * Returns the schemas with which `parseMatchingItems` has parsed `item`. An empty list means that no format
+ * used the item.
  */
-export function schemasOf(item: RawMap): readonly z.ZodType[] {
+export function schemasUsedToParse(item: RawMap): readonly z.ZodType[] {
   return SCHEMAS.get(item) ?? [];
 }
 
@@ -106,14 +106,14 @@ export function schemasOf(item: RawMap): readonly z.ZodType[] {
  * this function never returns, and the fields that no schema declares.
  */
 export function parseMatchingItems<T>(
-  listings: readonly Listing[],
-  isWanted: (item: RawMap, listing: Listing) => boolean,
+  listings: readonly ObjectListing[],
+  isWanted: (item: RawMap, listing: ObjectListing) => boolean,
   shape: z.ZodType<T>,
 ): T[] {
   return listings.flatMap((listing) =>
     listing.items.flatMap((item) => {
       if (!isWanted(item, listing)) return [];
-      if (!schemasOf(item).includes(shape)) SCHEMAS.set(item, [...schemasOf(item), shape]);
+      if (!schemasUsedToParse(item).includes(shape)) SCHEMAS.set(item, [...schemasUsedToParse(item), shape]);
       const { data, error } = shape.safeParse(item);
       if (error === undefined) return [data];
       const [{ path, message }] = error.issues;

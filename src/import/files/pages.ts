@@ -3,7 +3,7 @@
  * to.
  */
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
-import { missingPages, type Paging, pagingOf } from "../../text/json/paging.ts";
+import { detectIncompletePaging, type Paging, pagingOf } from "../../text/json/paging.ts";
 
 /** One JSON or YAML document, such as one response of an API. */
 export interface ListingPage {
@@ -56,13 +56,13 @@ export function incompleteLists(
     lists.find(([first]) => isSameList(first, page))?.push(page);
   return lists.flatMap((list) => {
     const count = new Set(list.flatMap(({ items }) => items.map(identityOf))).size;
-    const missing = missingPages(list, count);
+    const missing = detectIncompletePaging(list, count);
     return missing === undefined ? [] : [{ file: list[0].file, count, ...missing }];
   });
 }
 
 function isPaged(page: PagingFacts): boolean {
-  return missingPages([page], page.items.length) !== undefined;
+  return detectIncompletePaging([page], page.items.length) !== undefined;
 }
 
 function factsOf(page: ListingPage): PagingFacts {

@@ -73,7 +73,7 @@ export function normalizeHeading(text: string): string {
  * Tries each of `headings` in order, and returns the column index in `header` of the first match, or -1 if
  * none matches.
  */
-export function columnOf(header: readonly string[], headings: readonly string[]): number {
+export function findColumnIndex(header: readonly string[], headings: readonly string[]): number {
   const normalized = header.map(normalizeHeading);
   return (
     headings.map((heading) => normalized.indexOf(normalizeHeading(heading))).find((column) => column >= 0) ??
@@ -94,7 +94,7 @@ export function rowReadersOf<K extends string>(
   respell?: SpellingNormalizer,
 ): RowReader<K>[] {
   const keys = Object.keys(columns) as K[];
-  const at = new Map(keys.map((key) => [key, columnOf(table.header, columns[key])]));
+  const at = new Map(keys.map((key) => [key, findColumnIndex(table.header, columns[key])]));
   const missing = needed.filter((key) => at.get(key) === -1).map((key) => JSON.stringify(columns[key][0]));
   if (missing.length > 0) {
     const what = table.sheet === undefined ? "the file has" : `the sheet ${table.sheet} has`;
@@ -169,7 +169,7 @@ export class RowReader<K extends string> {
     const column = this.#column(key);
     const text = JSON.stringify(this.text(key)?.slice(0, 40) ?? "");
     return new UsageError(
-      `${this.#row.where(column)} ${forDisplay(this.#table.header[column])}: ${text} ${problem}`,
+      `${this.#row.where(column)} ${sanitizeForDisplay(this.#table.header[column])}: ${text} ${problem}`,
     );
   }
 
@@ -189,6 +189,6 @@ function numberIn(text: string): number {
 /**
  * Makes text from an input file safe for a terminal or a YAML comment: one escaped line of limited length.
  */
-export function forDisplay(text: string): string {
+export function sanitizeForDisplay(text: string): string {
   return escapeAndTruncate(text, 60);
 }

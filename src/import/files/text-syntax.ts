@@ -73,7 +73,7 @@ const EXPORT_MARK =
  * Returns whether an unparsable file is probably a log or other plain text rather than a damaged export.
  * `head` is the start of the file's text, or undefined if it could not be read.
  */
-export function isLog(name: string, head: string | undefined): boolean {
+export function looksLikePlainText(name: string, head: string | undefined): boolean {
   if (/(\.log(\.\d+)?|\blogs?\.txt)$/i.test(name)) return true;
   return head !== undefined && /\.(txt|out|err|md)$/i.test(name) && !EXPORT_MARK.test(head);
 }

@@ -2,7 +2,7 @@
 import type { InputRow, InputTable } from "./table.ts";
 
 /** Wraps a table, and records which of its columns and rows are read. */
-export class TrackedTable {
+export class ReadTrackingTable {
   /** The table to give to the format. It parses its rows only once. */
   readonly table: InputTable;
   readonly #columns = new Set<number>();

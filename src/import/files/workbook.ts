@@ -10,12 +10,12 @@ import { Parser } from "saxen";
 import { type Entry, fromBufferPromise, type ZipFile } from "yauzl";
 import { UsageError } from "../../usage-error.ts";
 import {
-  forDisplay,
   type InputCell,
   type InputTable,
   type IsHeader,
   normalizeCell,
   normalizeHeading,
+  sanitizeForDisplay,
 } from "./table.ts";
 
 /** The limits on the bytes, values and rows read from a workbook: about five times what 10,000 VMs need. */
@@ -63,7 +63,7 @@ export async function readWorkbook(
             rowsIn(withOnly(onlyColumns, await optional.readEntry(path), texts), texts, optional.budget),
           )
         : rowsIn(await readEntry(path), texts, budget);
-      if (rows !== undefined) tables.push(tableOf(file, forDisplay(name), rows, isHeader));
+      if (rows !== undefined) tables.push(tableOf(file, sanitizeForDisplay(name), rows, isHeader));
     }
     return tables;
   } catch (error) {

@@ -1,7 +1,7 @@
 /** Parses a file with one YAML document or several, in time and memory proportional to its size. */
 import { Composer, isAlias, isMap, isPair, isScalar, Lexer, type Pair, type ParsedNode, Parser } from "yaml";
 import { UsageError } from "../../usage-error.ts";
-import { type InputDocument, positionText } from "./documents.ts";
+import { formatFilePosition, type InputDocument } from "./documents.ts";
 
 /** The maximum length of a YAML file in characters. YAML takes far more time and memory than JSON. */
 const YAML_MAX = 10e6;
@@ -18,7 +18,7 @@ export function yamlDocuments(file: string, text: string): InputDocument[] {
       `${file}: a YAML file may have at most ${YAML_MAX / 1e6} MB; export it as JSON, for example with kubectl -o json`,
     );
   const errorAt = (offset: number, problem: string) =>
-    new UsageError(`${positionText(file, text, offset)} ${problem}`);
+    new UsageError(`${formatFilePosition(file, text, offset)} ${problem}`);
   const converter = new Converter(errorAt);
   const documents: InputDocument[] = [];
   // The library's check for duplicate keys takes quadratic time, so the converter does that check.

@@ -7,16 +7,16 @@ import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { hostFinder } from "../../text/host-names.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import {
   type CephState,
+  type HostLocationAndSupplies,
   type Inventory,
   type LocationLevel,
-  type Place,
   STRETCH_LEVELS,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 
 /** Maps CRUSH bucket types to quorate's location levels, such as "datacenter" to "site". */
 const BUCKET_LEVELS = new Map<string, LocationLevel>([
@@ -63,10 +63,10 @@ const ROOK_CLUSTER = z.object({
 
 const isTree = (item: RawMap): boolean => Array.isArray(item.nodes) && Array.isArray(item.stray);
 const isMonitorMap = (item: RawMap): boolean => "fsid" in item && "mons" in item;
-export const isCephCluster = (item: RawMap, { envelope }: Listing): boolean =>
+export const isCephCluster = (item: RawMap, { envelope }: ObjectListing): boolean =>
   (item.kind ?? String(envelope.kind).replace(/List$/, "")) === "CephCluster";
 
-export const ceph: Format = {
+export const ceph: ImportFormat = {
   title: "Ceph",
   unusedNote: "not-used-ceph",
   knowsListing: (listing) =>
@@ -176,7 +176,7 @@ function addRook(name: string, { mon }: z.infer<typeof ROOK_CLUSTER>["spec"], in
   });
 }
 
-function placeOf(buckets: readonly (readonly string[])[]): Place {
+function placeOf(buckets: readonly (readonly string[])[]): HostLocationAndSupplies {
   return Object.fromEntries(
     buckets.flatMap(([type, name]) => (BUCKET_LEVELS.has(type) ? [[BUCKET_LEVELS.get(type), name]] : [])),
   );

@@ -2,12 +2,12 @@
  * Checks the values of enumerated fields, so that an unknown value is reported instead of being silently
  * treated as the default.
  */
-import { forDisplay } from "../files/table.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 
 /** The values that quorate understands in one field of an export. */
-export interface Enumeration {
+export interface EnumeratedField {
   /** The name of the field in the export. */
   readonly field: string;
   readonly values: readonly string[];
@@ -28,7 +28,7 @@ const NOTE_CODES = {
  * Returns the entry of `values` that `text` names or numbers, ignoring case, spaces, hyphens and underscores.
  * Returns undefined if none matches.
  */
-export function knownValueOf({ values, isNumbered }: Enumeration, text: string): string | undefined {
+export function knownValueOf({ values, isNumbered }: EnumeratedField, text: string): string | undefined {
   if (isNumbered && /^\d+$/.test(text)) return values[Number(text)];
   const plain = (word: string): string => word.toLowerCase().replace(/[\s_-]/g, "");
   return values.find((value) => plain(value) === plain(text));
@@ -42,12 +42,12 @@ export function noteUnknownValues(
   inventory: Pick<Inventory, "notes">,
   type: keyof typeof NOTE_CODES,
   name: string,
-  cells: readonly (readonly [Enumeration, string | undefined])[],
+  cells: readonly (readonly [EnumeratedField, string | undefined])[],
 ): void {
   for (const [enumeration, text] of cells) {
     if (!text || knownValueOf(enumeration, text) !== undefined) continue;
     const { field, values, isMinor } = enumeration;
-    const details = { field, value: forDisplay(text), known: values.join(", ") };
+    const details = { field, value: sanitizeForDisplay(text), known: values.join(", ") };
     addNote(inventory, NOTE_CODES[type], [{ name }], { details, isPreference: isMinor });
   }
 }

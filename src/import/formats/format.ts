@@ -1,6 +1,6 @@
 /** Declares what the reader of an export format must provide. */
 import type { RawMap } from "../../scenario/paths.ts";
-import type { Listing } from "../files/listing.ts";
+import type { ObjectListing } from "../files/listing.ts";
 import type { InputTable } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 import type { UnusedInputCode } from "../notes/unused.ts";
@@ -8,7 +8,7 @@ import type { UnusedInputCode } from "../notes/unused.ts";
 /** The input files that a format recognized, sorted by file name. */
 export interface RecognizedFiles {
   readonly tables: readonly InputTable[];
-  readonly listings: readonly Listing[];
+  readonly listings: readonly ObjectListing[];
   /**
    * The names of the files that hold an empty list. Only the file name can show which kind of object such a
    * file would list.
@@ -19,40 +19,40 @@ export interface RecognizedFiles {
 }
 
 /** An inventory export format that the import can read. Each format recognizes its files by their content. */
-export interface Format {
+export interface ImportFormat {
   /** The name of the format in messages, such as "RVTools". */
   readonly title: string;
   /** The code of the note that lists the parts of the files that `read` skips. */
   readonly unusedNote: UnusedInputCode;
   readonly knowsTable?: (table: Pick<InputTable, "file" | "sheet" | "header">) => boolean;
-  readonly knowsListing?: (listing: Listing) => boolean;
+  readonly knowsListing?: (listing: ObjectListing) => boolean;
   /**
    * Returns true if only the file's name says which object `listing` describes. Two such files with equal
    * content are then not duplicates.
    */
-  readonly isNamedByFile?: (listing: Listing) => boolean;
+  readonly isNamedByFile?: (listing: ObjectListing) => boolean;
   /**
    * Returns true for a companion item: one that is useful only with this format's main objects, as pods are
    * with their workloads. The format takes companions from any file, but only if it recognizes at least one
    * listing of the import.
    */
-  readonly isCompanion?: (item: RawMap, listing: Listing) => boolean;
+  readonly isCompanion?: (item: RawMap, listing: ObjectListing) => boolean;
   /**
    * Returns true if the presence of `listing` lets this format read its companion items (see `isCompanion`),
    * even though another format reads that listing.
    */
-  readonly accompanies?: (listing: Listing) => boolean;
+  readonly accompanies?: (listing: ObjectListing) => boolean;
   /**
    * Adds the content of `files` to what earlier formats put in `inventory`. Throws a UsageError for invalid
    * files.
    */
   readonly read: (files: RecognizedFiles, inventory: Inventory) => void;
   /** The parts of the files that cannot change the result. Any other part that `read` skips is reported. */
-  readonly irrelevant?: readonly IrrelevantParts[];
+  readonly irrelevant?: readonly IgnorableInput[];
 }
 
 /** Parts of a format's files that need no note when they are not read. */
-export interface IrrelevantParts {
+export interface IgnorableInput {
   /** Explains why these parts cannot change the result of a simulation. */
   readonly reason: string;
   /**

@@ -8,7 +8,7 @@ import { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseMatchingItems } from "../files/listing.ts";
-import { forDisplay, normalizeHeading } from "../files/table.ts";
+import { normalizeHeading, sanitizeForDisplay } from "../files/table.ts";
 import {
   type Inventory,
   type InventoryCluster,
@@ -18,7 +18,7 @@ import {
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { knownValueOf, noteUnknownValues } from "./enumerations.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 import {
   applyClusterConfig,
   type ClusterConfig,
@@ -26,7 +26,7 @@ import {
   recordDrsOutageWithoutVcls,
   restartSettings,
 } from "./vsphere.ts";
-import { VSPHERE_VALUES } from "./vsphere-enumerations.ts";
+import { VSPHERE_ENUMERATIONS } from "./vsphere-enumerations.ts";
 
 const text = z.string().optional();
 const flag = z.boolean().optional();
@@ -117,7 +117,7 @@ type Config = z.infer<typeof CONFIG>;
 
 const isConfig = (item: RawMap) => (item.name ?? item.Name) === "configurationEx";
 
-export const govc: Format = {
+export const govc: ImportFormat = {
   title: "govc",
   unusedNote: "not-used-govc",
   knowsListing: ({ items }) => items.some(isConfig),
@@ -128,7 +128,7 @@ export const govc: Format = {
         const cluster = clusterOf(config, listing.file, inventory);
         if (fileOf.has(cluster))
           throw new UsageError(
-            `${fileOf.get(cluster)} and ${listing.file} both describe the cluster ${forDisplay(cluster.name)}; import only the newer file, or rename each to DATACENTER-CLUSTER.json`,
+            `${fileOf.get(cluster)} and ${listing.file} both describe the cluster ${sanitizeForDisplay(cluster.name)}; import only the newer file, or rename each to DATACENTER-CLUSTER.json`,
           );
         fileOf.set(cluster, listing.file);
         noteIgnored(inventory, config, cluster);
@@ -199,7 +199,7 @@ function priorityOf({ dasSettings, restartPriority }: Config["dasVmConfig"][numb
 }
 
 function isKeepApart({ key }: z.infer<typeof OPTION>): boolean {
-  return key.toLowerCase() === VSPHERE_VALUES.keepApart.field.toLowerCase();
+  return key.toLowerCase() === VSPHERE_ENUMERATIONS.keepApart.field.toLowerCase();
 }
 
 function checkValues(inventory: Inventory, config: Config, cluster: InventoryCluster): void {
@@ -207,16 +207,16 @@ function checkValues(inventory: Inventory, config: Config, cluster: InventoryClu
   const settings = clusterConfigOf(config, cluster);
   const keys = ["hostMonitoring", "isolation", "vmMonitoring", "storageLoss", "behavior"] as const;
   noteUnknownValues(inventory, "cluster", cluster.name, [
-    ...keys.map((key) => [VSPHERE_VALUES[key], settings[key]] as const),
-    [VSPHERE_VALUES.priority, dasConfig.defaultVmSettings?.restartPriority],
-    [VSPHERE_VALUES.keepApart, dasConfig.option.find(isKeepApart)?.value],
+    ...keys.map((key) => [VSPHERE_ENUMERATIONS[key], settings[key]] as const),
+    [VSPHERE_ENUMERATIONS.priority, dasConfig.defaultVmSettings?.restartPriority],
+    [VSPHERE_ENUMERATIONS.keepApart, dasConfig.option.find(isKeepApart)?.value],
   ]);
   const priorities = new Map(dasVmConfig.map((override) => [override.key, priorityOf(override)]));
   const behaviors = new Map(drsVmConfig.map(({ key, behavior }) => [key, behavior]));
   for (const { name, ids } of cluster.vms)
     noteUnknownValues(inventory, "VM", name, [
-      [VSPHERE_VALUES.priority, priorities.get(ids[0])],
-      [VSPHERE_VALUES.behavior, behaviors.get(ids[0])],
+      [VSPHERE_ENUMERATIONS.priority, priorities.get(ids[0])],
+      [VSPHERE_ENUMERATIONS.behavior, behaviors.get(ids[0])],
     ]);
 }
 
@@ -334,7 +334,7 @@ function clusterConfigOf(
   cluster: InventoryCluster,
 ): ClusterConfig {
   const { isolationResponse, vmComponentProtectionSettings: protection } = das.defaultVmSettings ?? {};
-  const keepApart = knownValueOf(VSPHERE_VALUES.keepApart, das.option.find(isKeepApart)?.value ?? "");
+  const keepApart = knownValueOf(VSPHERE_ENUMERATIONS.keepApart, das.option.find(isKeepApart)?.value ?? "");
   return {
     keepApart: keepApart === undefined ? undefined : keepApart === "true",
     ha: das.enabled,

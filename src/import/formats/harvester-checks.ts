@@ -14,7 +14,7 @@ const CONTROL_PLANE_NODES = 3;
  * Records what Harvester does to each running VM when its node enters maintenance mode, and Harvester's limit
  * on control plane nodes in maintenance.
  */
-export function checkHarvester(
+export function recordHarvesterDrainBehavior(
   { cluster, nodeOf }: KubevirtCheckContext,
   running: readonly RunningGuest[],
 ): void {

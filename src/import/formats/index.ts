@@ -1,6 +1,6 @@
 /** Lists the export formats that the import reads. */
 import { ceph } from "./ceph.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 import { govc } from "./govc.ts";
 import { kubernetesNodes } from "./kubernetes-nodes.ts";
 import { kubevirt } from "./kubevirt.ts";
@@ -8,7 +8,7 @@ import { netbox } from "./netbox.ts";
 import { nutanix } from "./nutanix.ts";
 import { observedCalls } from "./observed-calls.ts";
 import { openstack } from "./openstack.ts";
-import { places } from "./places.ts";
+import { locationTableFormat } from "./places.ts";
 import { proxmox } from "./proxmox.ts";
 import { rvtools } from "./rvtools.ts";
 import { kubernetesWorkloads, liveKubernetesWorkloads } from "./workloads/format.ts";
@@ -18,7 +18,7 @@ import { kubernetesWorkloads, liveKubernetesWorkloads } from "./workloads/format
  * takes its hosts from the Kubernetes nodes, and workloads run on the remaining nodes and take the observed
  * calls. Of the formats that give locations, a later one overrides an earlier one.
  */
-export const FORMATS: readonly Format[] = [
+export const IMPORT_FORMATS: readonly ImportFormat[] = [
   rvtools,
   govc,
   kubernetesNodes,
@@ -30,14 +30,14 @@ export const FORMATS: readonly Format[] = [
   nutanix,
   ceph,
   netbox,
-  places,
+  locationTableFormat,
 ];
 
 /**
- * The import formats that `whatif` uses. They equal `FORMATS`, except that Kubernetes workloads are read by
- * `liveKubernetesWorkloads`.
+ * The import formats that `whatif` uses. They equal `IMPORT_FORMATS`, except that Kubernetes workloads are
+ * read by `liveKubernetesWorkloads`.
  */
-export const LIVE_FORMATS: readonly Format[] = FORMATS.with(
-  FORMATS.indexOf(kubernetesWorkloads),
+export const WHATIF_IMPORT_FORMATS: readonly ImportFormat[] = IMPORT_FORMATS.with(
+  IMPORT_FORMATS.indexOf(kubernetesWorkloads),
   liveKubernetesWorkloads,
 );

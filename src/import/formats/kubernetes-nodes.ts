@@ -3,19 +3,19 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import { type RawMap, valueAt } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
-import { forDisplay } from "../files/table.ts";
-import type { Inventory, InventoryKubernetes } from "../inventory.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
+import type { Inventory, InventoryKubernetesCluster } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { addNote } from "../notes/add.ts";
 import { clusterNameOfFile, clusterNameOfFolder, folderOf } from "./file-names.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 import {
   IRRELEVANT_FIELDS,
   isKubevirtObject,
-  isOfKind,
+  kubernetesKindPredicate,
   METADATA,
   OPTIONAL_NONZERO_QUANTITY,
   optionalList,
@@ -63,7 +63,7 @@ export interface ListedNode extends KubernetesNode {
 }
 
 /** A Kubernetes cluster, with the folder and the files that its nodes were read from. */
-export interface ListedCluster extends InventoryKubernetes {
+export interface ListedCluster extends InventoryKubernetesCluster {
   readonly nodes: readonly ListedNode[];
   readonly folder: string;
   readonly files: readonly string[];
@@ -72,17 +72,17 @@ export interface ListedCluster extends InventoryKubernetes {
 /** The files that list the nodes of one cluster. */
 interface NodeFiles {
   readonly name: string;
-  readonly listings: readonly Listing[];
+  readonly listings: readonly ObjectListing[];
 }
 
-const isNode = isOfKind("Node");
+const isNode = kubernetesKindPredicate("Node");
 const CLUSTER_NAME = "cluster.x-k8s.io/cluster-name";
 const CLUSTER_NAMESPACE = "cluster.x-k8s.io/cluster-namespace";
 /** The taints that Kubernetes and its installers set for a node's role or state. */
 const BUILT_IN_TAINT =
   /^(node-role\.kubernetes\.io\/(master|control-?plane|etcd)$|node\.kubernetes\.io\/(not-ready|unreachable|unschedulable)$)/;
 
-export const kubernetesNodes: Format = {
+export const kubernetesNodes: ImportFormat = {
   title: "Kubernetes nodes",
   unusedNote: "not-used-kubernetes-nodes",
   knowsListing: (listing) =>
@@ -91,13 +91,13 @@ export const kubernetesNodes: Format = {
   irrelevant: IRRELEVANT_FIELDS,
   read({ listings }, inventory) {
     const read = withoutRepeats(listings);
-    const nodesIn = (some: readonly Listing[]) => some.flatMap((listing) => read.get(listing) ?? []);
+    const nodesIn = (some: readonly ObjectListing[]) => some.flatMap((listing) => read.get(listing) ?? []);
     const [singles, lists] = [true, false].map((is) =>
       [...read.keys()].filter((one) => isSingle(one) === is),
     );
     const sources = [
       ...pagesJoined(lists),
-      ...grouped(singles, folderOf).flatMap(([, same]) => singlesJoined(same, nodesIn, inventory)),
+      ...groupByKey(singles, folderOf).flatMap(([, same]) => singlesJoined(same, nodesIn, inventory)),
     ];
     const clusters = sources.flatMap(({ name, listings: files }) =>
       byAnnotation(nodesIn(files)).map((nodes): ListedCluster => {
@@ -120,18 +120,18 @@ export const kubernetesNodes: Format = {
 const RAW = new WeakMap<Node, RawMap>();
 
 /** Returns the Kubernetes nodes in a listing that may also contain other kinds of objects. */
-export function nodesInListing(listing: Listing): ListedNode[] {
+export function nodesInListing(listing: ObjectListing): ListedNode[] {
   return nodesOf(parsedNodes(listing));
 }
 
-function parsedNodes(listing: Listing): Node[] {
+function parsedNodes(listing: ObjectListing): Node[] {
   const raw = listing.items.filter((item) => isNode(item, listing));
   const nodes = parseMatchingItems([listing], isNode, NODE);
   for (const [i, node] of nodes.entries()) RAW.set(node, raw[i]);
   return nodes;
 }
 
-export function isListedCluster(cluster: InventoryKubernetes): cluster is ListedCluster {
+export function isListedCluster(cluster: InventoryKubernetesCluster): cluster is ListedCluster {
   return "folder" in cluster;
 }
 
@@ -148,7 +148,7 @@ export function noteUnavailableNodes(nodes: readonly ListedNode[], inventory: In
 }
 
 /** Returns true if the file holds one object that is not wrapped in a list. */
-function isSingle({ items, envelope }: Listing): boolean {
+function isSingle({ items, envelope }: ObjectListing): boolean {
   return items.length === 1 && Object.keys(envelope).length === 0;
 }
 
@@ -156,8 +156,8 @@ function isSingle({ items, envelope }: Listing): boolean {
  * Returns the nodes of each listing, skipping a single-node file that exactly repeats a node of another file,
  * as in support bundles. Throws a UsageError for any other node whose UID appears in two files.
  */
-function withoutRepeats(listings: readonly Listing[]): Map<Listing, Node[]> {
-  const read = new Map<Listing, Node[]>();
+function withoutRepeats(listings: readonly ObjectListing[]): Map<ObjectListing, Node[]> {
+  const read = new Map<ObjectListing, Node[]>();
   const seen = new Map<string, { file: string; node: Node }>();
   for (const listing of listings.toSorted((a, b) => Number(isSingle(a)) - Number(isSingle(b)))) {
     const { file } = listing;
@@ -170,7 +170,7 @@ function withoutRepeats(listings: readonly Listing[]): Map<Listing, Node[]> {
       if (isSingle(listing) && JSON.stringify(other.node) === JSON.stringify(node)) return false;
       if (!uid) return true;
       throw new UsageError(
-        `${other.file} and ${file} both list the node ${forDisplay(name)}; import only the newer file`,
+        `${other.file} and ${file} both list the node ${sanitizeForDisplay(name)}; import only the newer file`,
       );
     });
     if (nodes.length > 0) read.set(listing, nodes);
@@ -182,11 +182,11 @@ function withoutRepeats(listings: readonly Listing[]): Map<Listing, Node[]> {
  * Joins the pages of each list. All pages of a list have the same `resourceVersion`, and all but the last
  * have a `continue` token. Without a version, pages are recognized by file names that differ only in numbers.
  */
-function pagesJoined(lists: readonly Listing[]): NodeFiles[] {
-  const at = ({ envelope }: Listing, key: string) => valueAt(envelope, ["metadata", key]);
-  const keyOf = (list: Listing) =>
+function pagesJoined(lists: readonly ObjectListing[]): NodeFiles[] {
+  const at = ({ envelope }: ObjectListing, key: string) => valueAt(envelope, ["metadata", key]);
+  const keyOf = (list: ObjectListing) =>
     String(at(list, "resourceVersion") || `${folderOf(list)}/${basename(list.file).replace(/\d+/g, "")}`);
-  return grouped(lists, keyOf).flatMap(([, same]) =>
+  return groupByKey(lists, keyOf).flatMap(([, same]) =>
     same.length > 1 && same.some((list) => at(list, "continue"))
       ? [
           {
@@ -203,8 +203,8 @@ function pagesJoined(lists: readonly Listing[]): NodeFiles[] {
  * that assumption, which is a warning if the nodes do not look like one cluster.
  */
 function singlesJoined(
-  singles: readonly Listing[],
-  nodesIn: (listings: readonly Listing[]) => Node[],
+  singles: readonly ObjectListing[],
+  nodesIn: (listings: readonly ObjectListing[]) => Node[],
   inventory: Inventory,
 ): NodeFiles[] {
   const separate = singles.map((single) => ({ name: clusterNameOfFile(single.file), listings: [single] }));
@@ -238,7 +238,7 @@ function singlesJoined(
 
 /** Splits `nodes` by their Cluster API annotations if these name more than one cluster. */
 function byAnnotation(nodes: Node[]): Node[][] {
-  const groups = grouped(
+  const groups = groupByKey(
     nodes,
     ({ metadata: { annotations } }) =>
       annotations[CLUSTER_NAME] && `${annotations[CLUSTER_NAMESPACE] ?? ""}/${annotations[CLUSTER_NAME]}`,
@@ -247,7 +247,7 @@ function byAnnotation(nodes: Node[]): Node[][] {
 }
 
 function noteRepeatedNames(nodes: readonly Node[], inventory: Inventory): void {
-  const repeated = grouped(nodes, ({ metadata }) => metadata.name)
+  const repeated = groupByKey(nodes, ({ metadata }) => metadata.name)
     .filter(([, same]) => same.some(({ metadata }) => metadata.uid !== same[0].metadata.uid))
     .map(([name]) => ({ name }));
   addNote(inventory, "conflicting-nodes", repeated);

@@ -29,12 +29,12 @@ export function exactLabelRequirements(labels: Labels): LabelRequirement[] {
   return Object.entries(labels).map(([key, value]) => ({ key, operator: "In", values: [value] }));
 }
 
-export function requirementsOf(selector: z.infer<typeof LABEL_SELECTOR>): LabelRequirement[] {
+export function labelRequirementsOf(selector: z.infer<typeof LABEL_SELECTOR>): LabelRequirement[] {
   return [...exactLabelRequirements(selector.matchLabels), ...selector.matchExpressions];
 }
 
 /** Returns true if `labels` meet all `requirements` (`Requirement.Matches` in apimachinery). */
-export function meetsAll(requirements: readonly LabelRequirement[], labels: Labels): boolean {
+export function meetsLabelRequirements(requirements: readonly LabelRequirement[], labels: Labels): boolean {
   const integer = (text = "") => (/^[+-]?\d+$/.test(text) ? Number(text) : Number.NaN);
   return requirements.every(({ key, operator, values }) => {
     const value = Object.hasOwn(labels, key) ? labels[key] : undefined;
@@ -58,7 +58,7 @@ export function matchesAnyTerm(
   return terms.some(
     ({ matchExpressions, matchFields }) =>
       matchExpressions.length + matchFields.length > 0 &&
-      meetsAll(matchExpressions, labels) &&
-      meetsAll(matchFields, { "metadata.name": name }),
+      meetsLabelRequirements(matchExpressions, labels) &&
+      meetsLabelRequirements(matchFields, { "metadata.name": name }),
   );
 }

@@ -26,7 +26,7 @@ export type Toleration = z.infer<typeof TOLERATION>;
  * Returns true for a taint that reflects a node's temporary state at export time. Such taints are ignored,
  * because every simulated node starts out available.
  */
-export function isStateTaint({ key }: NodeTaint): boolean {
+export function isTemporaryStateTaint({ key }: NodeTaint): boolean {
   return /^(node\.(cloudprovider\.)?kubernetes\.io\/|kubevirt\.io\/drain$|(ToBeDeletedBy|DeletionCandidateOf)ClusterAutoscaler$)/.test(
     key,
   );

@@ -1,8 +1,8 @@
 /** The schemas and helpers that apply to all Kubernetes objects. */
 import { z } from "zod";
 import { isMap, type RawMap, valueAt } from "../../scenario/paths.ts";
-import type { Listing } from "../files/listing.ts";
-import type { IrrelevantParts } from "./format.ts";
+import type { ObjectListing } from "../files/listing.ts";
+import type { IgnorableInput } from "./format.ts";
 
 /** The schema of the labels of a Kubernetes object. */
 export const LABELS = z
@@ -60,7 +60,7 @@ export const OPTIONAL_NONZERO_QUANTITY = RESOURCE_QUANTITY.transform(
 ).optional();
 
 /** The fields of nodes and other Kubernetes objects that cannot change a result. */
-export const IRRELEVANT_FIELDS: readonly IrrelevantParts[] = [
+export const IRRELEVANT_FIELDS: readonly IgnorableInput[] = [
   {
     reason: "The API server's bookkeeping does not affect placement or recovery.",
     fields: [
@@ -92,7 +92,7 @@ const NODE_SPEC_KEYS = /^(podCIDRs?|providerID|unschedulable|taints|configSource
  * Longhorn's Node. The API omits the kind of list items, so it is then taken from the list. Support bundles
  * omit the list's kind too, so it is then inferred from the object's fields.
  */
-export function kindOf(item: RawMap, { envelope }: Listing): string | undefined {
+export function kubernetesKindOf(item: RawMap, { envelope }: ObjectListing): string | undefined {
   const listKind = /^(.+)List$/.exec(String(envelope.kind))?.[1];
   const version = item.apiVersion || (listKind && envelope.apiVersion) || "v1";
   if (!/^(v1$|([\w-]+\.)?kubevirt\.io\/)/.test(String(version))) return undefined;
@@ -117,12 +117,14 @@ function kindFromFields(item: RawMap): string | undefined {
 }
 
 /** Returns a predicate for objects of the given `kinds`. */
-export function isOfKind(...kinds: readonly string[]): (item: RawMap, listing: Listing) => boolean {
-  return (item, listing) => kinds.includes(kindOf(item, listing) ?? "");
+export function kubernetesKindPredicate(
+  ...kinds: readonly string[]
+): (item: RawMap, listing: ObjectListing) => boolean {
+  return (item, listing) => kinds.includes(kubernetesKindOf(item, listing) ?? "");
 }
 
 /** Returns true for the KubeVirt objects that describe VMs or their sizes. */
-export const isKubevirtObject = isOfKind(
+export const isKubevirtObject = kubernetesKindPredicate(
   "VirtualMachine",
   "VirtualMachineInstance",
   "VirtualMachinePool",

@@ -6,13 +6,17 @@ import { platformDefaultsOf } from "../platform-defaults.ts";
 import {
   addVmRestriction,
   findVmRestriction,
-  limitHosts,
-  limitMigration,
   recordMissingCheckInputs,
+  restrictMigrationTargets,
+  restrictVmHosts,
 } from "../restrictions.ts";
-import { isStateTaint, tolerates } from "./kubernetes-taints.ts";
-import type { Guest, RunningGuest } from "./kubevirt-guests.ts";
-import { type KubevirtCheckContext, launcherNeedsOf, limitByLauncher } from "./kubevirt-launchers.ts";
+import { isTemporaryStateTaint, tolerates } from "./kubernetes-taints.ts";
+import type { KubevirtGuest, RunningGuest } from "./kubevirt-guests.ts";
+import {
+  type KubevirtCheckContext,
+  launcherNeedsOf,
+  restrictHostsByLauncherNeeds,
+} from "./kubevirt-launchers.ts";
 
 const ARCHITECTURE = "kubernetes.io/arch";
 const SCHEDULABLE = "kubevirt.io/schedulable";
@@ -25,13 +29,13 @@ const HEARTBEAT_GAP_MAX = 132_000;
 const prefixOf = (kind: string): string => `${kind}.node.kubevirt.io/`;
 
 /** Records whether a running VM can be live-migrated and restarted, and which nodes can take it. */
-export function checkGuest(checked: KubevirtCheckContext, running: RunningGuest): void {
+export function recordKubevirtVmRestrictions(checked: KubevirtCheckContext, running: RunningGuest): void {
   checkMigration(checked, running);
   checkRestart(checked.cluster, running);
   if (checked.nodeOf(running.vm.host) === undefined) return;
   checkNodeState(checked, running);
   checkCpu(checked, running);
-  limitByLauncher(checked, running.vm, launcherNeedsOf(running));
+  restrictHostsByLauncherNeeds(checked, running.vm, launcherNeedsOf(running));
 }
 
 function evictionOf({ platform }: InventoryCluster, { vm }: Pick<RunningGuest, "vm">): string {
@@ -121,7 +125,7 @@ function checkRestart(cluster: InventoryCluster, running: RunningGuest): void {
 
 function checkNodeState({ cluster, nodeOf }: KubevirtCheckContext, { vm, guest }: RunningGuest): void {
   const { tolerations } = guest.spec;
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: "host-state",
     refusal: refusalForState("tainted against it"),
     key: JSON.stringify(tolerations),
@@ -130,12 +134,12 @@ function checkNodeState({ cluster, nodeOf }: KubevirtCheckContext, { vm, guest }
       (nodeOf(host)?.taints ?? []).every(
         (taint) =>
           !taint.effect.startsWith("No") ||
-          isStateTaint(taint) ||
+          isTemporaryStateTaint(taint) ||
           tolerations.some((each) => tolerates(each, taint)),
       ),
   });
   if (nodeOf(vm.host)?.labels[SCHEDULABLE] === undefined) return;
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: "host-state",
     refusal: refusalForLackOf(`the label ${SCHEDULABLE}`),
     accepts: (host) => nodeOf(host) === undefined || nodeOf(host)?.labels[SCHEDULABLE] !== undefined,
@@ -143,7 +147,7 @@ function checkNodeState({ cluster, nodeOf }: KubevirtCheckContext, { vm, guest }
 }
 
 /** Returns the labels that a node needs for the CPU model and features that `guest` names. */
-export function namedCpuLabels({ spec: { domain } }: Guest): string[] {
+export function requiredCpuNodeLabels({ spec: { domain } }: KubevirtGuest): string[] {
   const { model = "host-model", features } = domain.cpu ?? {};
   const required = (features ?? []).filter(({ policy }) => (policy || "require") === "require");
   return [
@@ -158,14 +162,14 @@ function checkCpu(checked: KubevirtCheckContext, running: RunningGuest): void {
   const own = nodeOf(vm.host)?.labels ?? {};
   const architecture = guest.spec.architecture || own[ARCHITECTURE];
   if (architecture !== undefined)
-    limitHosts(cluster, vm, {
+    restrictVmHosts(cluster, vm, {
       check: "cpu",
       refusal: refusalForLackOf(`the architecture ${architecture}`),
       accepts: (host) => (nodeOf(host)?.labels[ARCHITECTURE] ?? architecture) === architecture,
     });
-  for (const label of namedCpuLabels(guest))
+  for (const label of requiredCpuNodeLabels(guest))
     if (label in own)
-      limitHosts(cluster, vm, {
+      restrictVmHosts(cluster, vm, {
         check: "cpu",
         refusal: refusalForLackOf(`the label ${label}`),
         accepts: (host) => nodeOf(host)?.labels[label] === "true",
@@ -198,7 +202,7 @@ function checkCpuOfMigration(
   const cpu = hostModel ?? valuesOf("cpu-vendor").at(0);
   if (cpu === undefined) return;
   const messageSuffix = `uses the CPU of its node (${cpu}), which no other node offers`;
-  const isStuck = limitMigration(
+  const isStuck = restrictMigrationTargets(
     cluster,
     vm,
     {

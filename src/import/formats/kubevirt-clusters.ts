@@ -2,7 +2,7 @@
 
 import { basename } from "node:path";
 import { valueAt } from "../../scenario/paths.ts";
-import type { Listing } from "../files/listing.ts";
+import type { ObjectListing } from "../files/listing.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { clusterNameOfFile, clusterNameOfFolder, folderOf, nearestInFolderTree } from "./file-names.ts";
@@ -14,7 +14,7 @@ export interface HostingCluster {
   readonly folder: string;
   /** The nodes by name. It is empty if no file lists them. */
   readonly nodes: Map<string, ListedNode>;
-  readonly listings: Listing[];
+  readonly listings: ObjectListing[];
   /** The names of the nodes, including those that only the VMs mention. */
   readonly hostNames: Set<string>;
   /** The namespace and name of each object in `listings`. */
@@ -25,7 +25,10 @@ export interface HostingCluster {
  * Returns the clusters that host the VMs in `listings`. They are removed from the inventory's Kubernetes
  * clusters, because they are virtualization platforms and not guests.
  */
-export function takeHostingClusters(listings: readonly Listing[], inventory: Inventory): HostingCluster[] {
+export function extractKubevirtClusters(
+  listings: readonly ObjectListing[],
+  inventory: Inventory,
+): HostingCluster[] {
   const sources = inventory.kubernetes.filter(isListedCluster);
   const clusters = sources.map(({ name, folder, nodes }) => withNodes(emptyCluster(name, folder), nodes));
   const add = (name: string, folder: string) => clusters[clusters.push(emptyCluster(name, folder)) - 1];

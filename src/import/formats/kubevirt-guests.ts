@@ -1,11 +1,17 @@
 /** Parses KubeVirt's VMs, instances, pools and instance types, and merges them into one record per VM. */
 
 import { z } from "zod";
-import { grouped } from "../../text/format/grouped.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import type { Inventory, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import { isOfKind, LABELS, METADATA, OPTIONAL_NONZERO_QUANTITY, optionalList } from "./kubernetes.ts";
+import {
+  kubernetesKindPredicate,
+  LABELS,
+  METADATA,
+  OPTIONAL_NONZERO_QUANTITY,
+  optionalList,
+} from "./kubernetes.ts";
 import { LABEL_SELECTOR, NODE_SELECTOR_TERM } from "./kubernetes-selectors.ts";
 import { TOLERATION } from "./kubernetes-taints.ts";
 
@@ -26,7 +32,7 @@ const POD_TERM = z.object({
   whenUnsatisfiable: text,
 });
 
-export type PodTerm = z.infer<typeof POD_TERM>;
+export type GuestPodAffinityTerm = z.infer<typeof POD_TERM>;
 
 /** Returns the schema of an object that may be missing or null, in which case its fields have defaults. */
 function orEmpty<T>(shape: z.ZodType<T>): z.ZodType<T> {
@@ -144,7 +150,7 @@ type InstanceType = z.infer<typeof TYPE>["spec"];
  * A KubeVirt VM, described by its running VirtualMachineInstance if there is one and otherwise by its
  * template.
  */
-export interface Guest extends z.infer<typeof INSTANCE> {
+export interface KubevirtGuest extends z.infer<typeof INSTANCE> {
   /** The labels of the VM's pod, which are the ones that affinity rules select. */
   readonly podLabels: Readonly<Record<string, string>>;
   readonly runs: boolean;
@@ -158,19 +164,19 @@ export interface Guest extends z.infer<typeof INSTANCE> {
 
 /** A running KubeVirt VM, with its entry in the inventory. */
 export interface RunningGuest {
-  readonly guest: Guest;
+  readonly guest: KubevirtGuest;
   readonly vm: Vm;
 }
 
-const isInstance = isOfKind("VirtualMachineInstance");
+const isInstance = kubernetesKindPredicate("VirtualMachineInstance");
 
 /** Returns the VMs in `listings`, which must all come from one cluster. */
-export function guestsIn(listings: readonly Listing[], inventory: Inventory): Guest[] {
+export function kubevirtGuestsIn(listings: readonly ObjectListing[], inventory: Inventory): KubevirtGuest[] {
   const instances = parseMatchingItems(listings, isInstance, INSTANCE);
-  const listed = parseMatchingItems(listings, isOfKind("VirtualMachine"), MACHINE);
+  const listed = parseMatchingItems(listings, kubernetesKindPredicate("VirtualMachine"), MACHINE);
   noteReplaced([listed, instances], inventory);
   const typeOf = typeFinder(listings);
-  const guests = new Map<string, Guest>();
+  const guests = new Map<string, KubevirtGuest>();
   for (const machine of [...listed, ...poolMembers(listings, [...listed, ...instances])]) {
     const { metadata, spec, status } = machine;
     const type = typeOf(machine);
@@ -205,11 +211,11 @@ export function guestsIn(listings: readonly Listing[], inventory: Inventory): Gu
   return [...guests.values()];
 }
 
-export function namespacedNameOf({ metadata }: Pick<Guest, "metadata">): string {
+export function namespacedNameOf({ metadata }: Pick<KubevirtGuest, "metadata">): string {
   return `${metadata.namespace}/${metadata.name}`;
 }
 
-function podLabelsOf(name: string, labels: Guest["podLabels"]): Guest["podLabels"] {
+function podLabelsOf(name: string, labels: KubevirtGuest["podLabels"]): KubevirtGuest["podLabels"] {
   return { "kubevirt.io": "virt-launcher", "vm.kubevirt.io/name": name, ...labels };
 }
 
@@ -223,7 +229,10 @@ function isRunning({ spec, status: { printableStatus } }: Machine, hasInstances:
 }
 
 /** Returns the VMs of the pools and replica sets whose members are not among the `listed` objects. */
-function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, "metadata">[]): Machine[] {
+function poolMembers(
+  listings: readonly ObjectListing[],
+  listed: readonly Pick<KubevirtGuest, "metadata">[],
+): Machine[] {
   const owners = new Set(
     listed.flatMap(({ metadata: { namespace, name, ownerReferences } }) =>
       [/^(.*)-\d+$/.exec(name)?.[1], ...ownerReferences.map((owner) => owner.name)].map(
@@ -231,7 +240,7 @@ function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, 
       ),
     ),
   );
-  const pools = parseMatchingItems(listings, isOfKind("VirtualMachinePool"), POOL).map(
+  const pools = parseMatchingItems(listings, kubernetesKindPredicate("VirtualMachinePool"), POOL).map(
     ({ metadata, spec }) => ({
       metadata,
       spec: { ...spec.virtualMachineTemplate.spec, replicas: spec.replicas },
@@ -239,7 +248,7 @@ function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, 
   );
   return [
     ...pools,
-    ...parseMatchingItems(listings, isOfKind("VirtualMachineInstanceReplicaSet"), REPLICA_SET),
+    ...parseMatchingItems(listings, kubernetesKindPredicate("VirtualMachineInstanceReplicaSet"), REPLICA_SET),
   ]
     .filter((pool) => !owners.has(namespacedNameOf(pool)))
     .flatMap(({ metadata, spec }) =>
@@ -255,11 +264,19 @@ function poolMembers(listings: readonly Listing[], listed: readonly Pick<Guest, 
  * Returns a function that looks up a VM's instance type. The lookup prefers a cluster-wide type unless the VM
  * asks for a namespaced one.
  */
-function typeFinder(listings: readonly Listing[]): (machine: Machine) => Guest["type"] {
+function typeFinder(listings: readonly ObjectListing[]): (machine: Machine) => KubevirtGuest["type"] {
   const types = new Map<string, InstanceType>();
-  for (const type of parseMatchingItems(listings, isOfKind("VirtualMachineInstancetype"), TYPE))
+  for (const type of parseMatchingItems(
+    listings,
+    kubernetesKindPredicate("VirtualMachineInstancetype"),
+    TYPE,
+  ))
     types.set(namespacedNameOf(type), type.spec);
-  for (const type of parseMatchingItems(listings, isOfKind("VirtualMachineClusterInstancetype"), TYPE))
+  for (const type of parseMatchingItems(
+    listings,
+    kubernetesKindPredicate("VirtualMachineClusterInstancetype"),
+    TYPE,
+  ))
     types.set(type.metadata.name, type.spec);
   return ({ metadata, spec: { instancetype } }) => {
     if (instancetype === undefined) return undefined;
@@ -269,9 +286,12 @@ function typeFinder(listings: readonly Listing[]): (machine: Machine) => Guest["
   };
 }
 
-function noteReplaced(kinds: readonly (readonly Pick<Guest, "metadata">[])[], inventory: Inventory): void {
+function noteReplaced(
+  kinds: readonly (readonly Pick<KubevirtGuest, "metadata">[])[],
+  inventory: Inventory,
+): void {
   const keys = kinds.flatMap((objects) =>
-    grouped(objects, namespacedNameOf)
+    groupByKey(objects, namespacedNameOf)
       .filter(([, same]) => same.some(({ metadata }) => metadata.uid !== same[0].metadata.uid))
       .map(([key]) => key),
   );

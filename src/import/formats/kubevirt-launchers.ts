@@ -2,9 +2,9 @@
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
-import { addVmRestriction, type HostRequirement, limitHosts } from "../restrictions.ts";
+import { addVmRestriction, type HostRequirement, restrictVmHosts } from "../restrictions.ts";
 import type { RunningGuest } from "./kubevirt-guests.ts";
-import { otherRequests } from "./workloads/requests.ts";
+import { requestsBesidesCpuAndMemory } from "./workloads/requests.ts";
 import type { PodManifest, PodTemplateSpec } from "./workloads/schemas.ts";
 
 /** A KubeVirt cluster, with the Kubernetes node behind each of its hosts. */
@@ -60,14 +60,14 @@ export function launcherNeedsFromPod({ metadata }: PodManifest, spec: PodTemplat
   const labels = Object.entries(spec.nodeSelector).filter(
     ([key]) => !hasMigrated || key.includes("kubevirt.io/"),
   );
-  return { labels: Object.fromEntries(labels), resources: otherRequests(spec) };
+  return { labels: Object.fromEntries(labels), resources: requestsBesidesCpuAndMemory(spec) };
 }
 
 /**
  * Restricts `vm` to the nodes that have the labels and resources that its virt-launcher pod needs. A need
  * that the VM's current node does not meet is skipped: an emulated VM, for example, needs no KVM device.
  */
-export function limitByLauncher(
+export function restrictHostsByLauncherNeeds(
   checked: KubevirtCheckContext,
   vm: Vm,
   { labels, resources }: LauncherNeeds,
@@ -76,7 +76,7 @@ export function limitByLauncher(
   const own = nodeOf(vm.host);
   if (own === undefined) return;
   const limit = (test: Omit<HostRequirement, "accepts">, has: (node: KubernetesNode) => boolean): void => {
-    if (has(own)) limitHosts(cluster, vm, { ...test, accepts: (host) => has(nodeOf(host) ?? own) });
+    if (has(own)) restrictVmHosts(cluster, vm, { ...test, accepts: (host) => has(nodeOf(host) ?? own) });
   };
   for (const [label, value] of Object.entries(labels)) {
     if (CHECKED_ELSEWHERE.test(label)) continue;

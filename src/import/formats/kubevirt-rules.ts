@@ -1,6 +1,6 @@
 /** Converts the scheduling constraints of KubeVirt VMs to placement rules, and notes the unused ones. */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster, InventoryRule } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { KUBEVIRT_NOTES } from "../notes/kubevirt.ts";
@@ -10,12 +10,17 @@ import {
   exactLabelRequirements,
   HOSTNAME_LABEL,
   type LabelRequirement,
+  labelRequirementsOf,
   matchesAnyTerm,
-  meetsAll,
-  requirementsOf,
+  meetsLabelRequirements,
 } from "./kubernetes-selectors.ts";
-import { namedCpuLabels } from "./kubevirt-checks.ts";
-import { type Guest, namespacedNameOf, type PodTerm, type RunningGuest } from "./kubevirt-guests.ts";
+import { requiredCpuNodeLabels } from "./kubevirt-checks.ts";
+import {
+  type GuestPodAffinityTerm,
+  type KubevirtGuest,
+  namespacedNameOf,
+  type RunningGuest,
+} from "./kubevirt-guests.ts";
 
 type KubevirtNoteCode = keyof typeof KUBEVIRT_NOTES;
 
@@ -33,7 +38,7 @@ interface RuleSource {
 /** A pod affinity, anti-affinity or spread term, with the VMs that have it and the VMs that it selects. */
 interface SharedTerm {
   readonly name: string;
-  readonly term: PodTerm;
+  readonly term: GuestPodAffinityTerm;
   readonly must: boolean;
   readonly owners: ReadonlySet<RunningGuest>;
   readonly targets: ReadonlySet<RunningGuest>;
@@ -45,7 +50,10 @@ const ZONE_LABEL = /^(topology|failure-domain\.beta)\.kubernetes\.io\/zone$/;
 const PAIRWISE_MAX = 50;
 
 /** The settings that affect where or whether a VM restarts, but that the import does not convert. */
-const UNUSED_SETTINGS: readonly (readonly [code: KubevirtNoteCode, applies: (guest: Guest) => unknown])[] = [
+const UNUSED_SETTINGS: readonly (readonly [
+  code: KubevirtNoteCode,
+  applies: (guest: KubevirtGuest) => unknown,
+])[] = [
   [
     "preferred-node-affinity",
     ({ spec }) => spec.affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution.length > 0,
@@ -85,10 +93,11 @@ export function kubevirtRules(
   };
   const source = { running, nodes, cluster, leaveOut };
   const rules = [...apartRules(source), ...togetherRules(source), ...nodeRules(source)];
-  const having = (applies: (guest: Guest) => unknown) => running.filter(({ guest }) => applies(guest));
+  const having = (applies: (guest: KubevirtGuest) => unknown) =>
+    running.filter(({ guest }) => applies(guest));
   for (const [code, applies] of UNUSED_SETTINGS) leaveOut(having(applies), code);
   leaveOutUnchecked(source);
-  for (const [code, same] of grouped(unused, (each) => each.code)) {
+  for (const [code, same] of groupByKey(unused, (each) => each.code)) {
     const names = [...new Set(same.map(({ member }) => namespacedNameOf(member.guest)))].map((name) => ({
       name,
     }));
@@ -103,8 +112,8 @@ export function kubevirtRules(
 }
 
 /**
- * Adds notes about the VM settings that could not be checked against the nodes, because `checkGuest` needs
- * the VM's current node and its labels.
+ * Adds notes about the VM settings that could not be checked against the nodes, because
+ * `recordKubevirtVmRestrictions` needs the VM's current node and its labels.
  */
 function leaveOutUnchecked({ running, nodes, leaveOut }: RuleSource): void {
   const labelsOf = new Map<string | undefined, ListedNode["labels"]>(
@@ -117,7 +126,7 @@ function leaveOutUnchecked({ running, nodes, leaveOut }: RuleSource): void {
   );
   leaveOut(
     running.filter(({ guest, vm }) =>
-      namedCpuLabels(guest).some((label) => !labelsOf.get(vm.host?.name)?.[label]),
+      requiredCpuNodeLabels(guest).some((label) => !labelsOf.get(vm.host?.name)?.[label]),
     ),
     "required-cpu-model",
   );
@@ -137,7 +146,7 @@ function apartRules(source: RuleSource): InventoryRule[] {
     return { required, preferred: soft };
   });
   const termsByOwner = new Map(
-    grouped(
+    groupByKey(
       terms.flatMap((shared) => [...shared.owners].map((owner) => ({ owner, shared }))),
       ({ owner }) => owner,
     ),
@@ -204,8 +213,8 @@ function togetherRules(source: RuleSource): InventoryRule[] {
 }
 
 function termsOf(
-  affinity: Guest["spec"]["affinity"]["podAffinity"],
-): Record<"required" | "preferred", PodTerm[]> {
+  affinity: KubevirtGuest["spec"]["affinity"]["podAffinity"],
+): Record<"required" | "preferred", GuestPodAffinityTerm[]> {
   return {
     required: affinity.requiredDuringSchedulingIgnoredDuringExecution,
     preferred: affinity.preferredDuringSchedulingIgnoredDuringExecution.map((it) => it.podAffinityTerm),
@@ -216,9 +225,9 @@ function termsOf(
 function sharedTerms(
   { running, leaveOut }: RuleSource,
   unmatchedNote: KubevirtNoteCode,
-  termsOfGuest: (guest: Guest) => ReturnType<typeof termsOf>,
+  termsOfGuest: (guest: KubevirtGuest) => ReturnType<typeof termsOf>,
 ): SharedTerm[] {
-  const byNamespace = grouped(running, ({ guest }) => guest.metadata.namespace);
+  const byNamespace = groupByKey(running, ({ guest }) => guest.metadata.namespace);
   const uses = running.flatMap((owner) => {
     const { required, preferred } = termsOfGuest(owner.guest);
     return [...required, ...preferred].map((term, i) => ({
@@ -240,10 +249,10 @@ function sharedTerms(
         ?.map(({ key, operator, values }) => JSON.stringify([key, operator, values.toSorted()]))
         .sort(),
     ]);
-  return grouped(uses, identity).flatMap(([, same]) => {
+  return groupByKey(uses, identity).flatMap(([, same]) => {
     const [{ owner, term, must, requirements, namespaces }] = same;
     const owners = new Set(same.map((use) => use.owner));
-    const scope = term.namespaceSelector ? requirementsOf(term.namespaceSelector) : undefined;
+    const scope = term.namespaceSelector ? labelRequirementsOf(term.namespaceSelector) : undefined;
     // The exports lack namespace labels. If a selector uses any label other than the namespace's name, assume
     // that it matches the namespaces of the term's owners.
     const isOpaque = scope?.some(({ key }) => key !== NAMESPACE_LABEL);
@@ -251,10 +260,10 @@ function sharedTerms(
     const own = new Set([...owners].map(({ guest }) => guest.metadata.namespace));
     const isInScope = (name: string) =>
       namespaces.includes(name) ||
-      (isOpaque ? own.has(name) : scope && meetsAll(scope, { [NAMESPACE_LABEL]: name }));
+      (isOpaque ? own.has(name) : scope && meetsLabelRequirements(scope, { [NAMESPACE_LABEL]: name }));
     const targets = byNamespace.flatMap(([namespace, members]) =>
       requirements && isInScope(namespace)
-        ? members.filter(({ guest }) => meetsAll(requirements, guest.podLabels))
+        ? members.filter(({ guest }) => meetsLabelRequirements(requirements, guest.podLabels))
         : [],
     );
     if (targets.length === 0) {
@@ -271,14 +280,17 @@ function sharedTerms(
  * labels. Returns undefined if the term has no selector and so matches no pod. An empty selector matches all
  * pods.
  */
-function requirementsFor(term: PodTerm, { podLabels }: Guest): LabelRequirement[] | undefined {
+function requirementsFor(
+  term: GuestPodAffinityTerm,
+  { podLabels }: KubevirtGuest,
+): LabelRequirement[] | undefined {
   const own = (keys: readonly string[], operator: "In" | "NotIn") =>
     keys
       .filter((key) => Object.hasOwn(podLabels, key))
       .map((key) => ({ key, operator, values: [podLabels[key]] }));
   return term.labelSelector
     ? [
-        ...requirementsOf(term.labelSelector),
+        ...labelRequirementsOf(term.labelSelector),
         ...own(term.matchLabelKeys, "In"),
         ...own(term.mismatchLabelKeys, "NotIn"),
       ]
@@ -303,7 +315,7 @@ function levelOf(key: string, nodes: readonly ListedNode[]): "host" | "zone" | u
  * Returns true for the anti-affinity term that Harvester adds to every VM. That term is Harvester's placement
  * policy, not a user's rule.
  */
-function isHarvesterDefault({ labelSelector }: PodTerm): boolean {
+function isHarvesterDefault({ labelSelector }: GuestPodAffinityTerm): boolean {
   return Boolean(labelSelector?.matchExpressions.some(({ key }) => key === "harvesterhci.io/creator"));
 }
 
@@ -314,7 +326,7 @@ function nodeRules({ running, nodes, cluster, leaveOut }: RuleSource): Inventory
     terms: spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms,
   });
   const labelsOf = new Map(nodes.map(({ name, labels }) => [name, labels]));
-  return grouped(running, (member) => JSON.stringify(constraintOf(member))).flatMap(([, members]) => {
+  return groupByKey(running, (member) => JSON.stringify(constraintOf(member))).flatMap(([, members]) => {
     const { selector, terms } = constraintOf(members[0]);
     if (selector.length === 0 && terms === undefined) return [];
     const requirements = [...selector, ...(terms ?? []).flatMap(({ matchExpressions }) => matchExpressions)];
@@ -324,7 +336,10 @@ function nodeRules({ running, nodes, cluster, leaveOut }: RuleSource): Inventory
     }
     const hosts = cluster.hosts.filter(({ name }) => {
       const labels = { [HOSTNAME_LABEL]: name, ...labelsOf.get(name) };
-      return meetsAll(selector, labels) && (terms === undefined || matchesAnyTerm(terms, name, labels));
+      return (
+        meetsLabelRequirements(selector, labels) &&
+        (terms === undefined || matchesAnyTerm(terms, name, labels))
+      );
     });
     if (hosts.length === 0) {
       leaveOut(members, "unsatisfied-node-selector");

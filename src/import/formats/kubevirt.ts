@@ -16,18 +16,18 @@ import {
 import type { KubernetesNode } from "../node.ts";
 import { addNote } from "../notes/add.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
-import { type Enumeration, noteUnknownValues } from "./enumerations.ts";
+import { type EnumeratedField, noteUnknownValues } from "./enumerations.ts";
 import { clusterNameOfFolder } from "./file-names.ts";
-import type { Format } from "./format.ts";
-import { checkHarvester } from "./harvester-checks.ts";
+import type { ImportFormat } from "./format.ts";
+import { recordHarvesterDrainBehavior } from "./harvester-checks.ts";
 import { IRRELEVANT_FIELDS, isKubevirtObject } from "./kubernetes.ts";
 import { noteUnavailableNodes } from "./kubernetes-nodes.ts";
-import { checkGuest, checkVirtHandlers } from "./kubevirt-checks.ts";
-import { type HostingCluster, takeHostingClusters } from "./kubevirt-clusters.ts";
-import { type Guest, guestsIn, namespacedNameOf } from "./kubevirt-guests.ts";
+import { checkVirtHandlers, recordKubevirtVmRestrictions } from "./kubevirt-checks.ts";
+import { extractKubevirtClusters, type HostingCluster } from "./kubevirt-clusters.ts";
+import { type KubevirtGuest, kubevirtGuestsIn, namespacedNameOf } from "./kubevirt-guests.ts";
 import { kubevirtRules } from "./kubevirt-rules.ts";
 
-export const kubevirt: Format = {
+export const kubevirt: ImportFormat = {
   title: "KubeVirt",
   unusedNote: "not-used-kubevirt",
   knowsListing: (listing) => listing.items.some((item) => isKubevirtObject(item, listing)),
@@ -54,13 +54,13 @@ export const kubevirt: Format = {
     },
   ],
   read({ listings }, inventory) {
-    const clusters = takeHostingClusters(listings, inventory);
+    const clusters = extractKubevirtClusters(listings, inventory);
     for (const cluster of clusters) addKubevirtCluster(cluster, clusters.length > 1, inventory);
   },
 };
 
 function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inventory: Inventory): void {
-  const guests = guestsIn(source.listings, inventory);
+  const guests = kubevirtGuestsIn(source.listings, inventory);
   const nodes = [...source.nodes.values()];
   if (source.hostNames.size === 0)
     throw new UsageError(
@@ -98,13 +98,13 @@ function addKubevirtCluster(source: HostingCluster, isOneOfSeveral: boolean, inv
     return guest.runs ? [{ guest, vm }] : [];
   });
   const checked = { cluster, nodeOf: (host?: InventoryHost) => host && source.nodes.get(host.name) };
-  for (const each of running) checkGuest(checked, each);
+  for (const each of running) recordKubevirtVmRestrictions(checked, each);
   for (const { guest } of running)
     noteUnknownValues(inventory, "VM", namespacedNameOf(guest), [
       [EVICTION_STRATEGIES, guest.spec.evictionStrategy],
       [RUN_STRATEGIES, guest.runStrategy],
     ]);
-  if (platform === "harvester") checkHarvester(checked, running);
+  if (platform === "harvester") recordHarvesterDrainBehavior(checked, running);
   if (inventory.keepsLiveState) checkVirtHandlers(cluster);
   const [hasNodes, hasNoClaims] = [nodes.length > 0, cluster.vms.every(({ claims }) => !claims?.length)];
   // The inputs that are marked as missing here can still be supplied by the reader of workloads, which runs
@@ -142,11 +142,11 @@ const EVICTIONS = new Map([
   ["LiveMigrateIfPossible", "migrate-if-possible"],
   ["None", "restart"],
 ]);
-const EVICTION_STRATEGIES: Enumeration = {
+const EVICTION_STRATEGIES: EnumeratedField = {
   field: "evictionStrategy",
   values: [...EVICTIONS.keys(), "External"],
 };
-const RUN_STRATEGIES: Enumeration = {
+const RUN_STRATEGIES: EnumeratedField = {
   field: "runStrategy",
   values: ["Always", "RerunOnFailure", "Manual", "Once", "Halted"],
 };
@@ -155,7 +155,7 @@ const RUN_STRATEGIES: Enumeration = {
  * Converts a KubeVirt VM to an inventory VM. A running VirtualMachineInstance already has the sizes of its
  * instance type filled in. A VM that specifies no CPUs gets one.
  */
-function vmOf(guest: Guest, cluster: InventoryCluster): Vm {
+function vmOf(guest: KubevirtGuest, cluster: InventoryCluster): Vm {
   const { metadata, spec, status, runs, uids, type } = guest;
   const { cpu, memory, resources: { requests, limits } = {}, firmware } = spec.domain;
   const topology = [cpu?.sockets, cpu?.cores, cpu?.threads].filter(
@@ -193,7 +193,7 @@ function vmOf(guest: Guest, cluster: InventoryCluster): Vm {
 }
 
 /** Returns the run strategy for the estate, or undefined for the default, Always. */
-function runStrategyOf({ isUnmanaged, runStrategy }: Guest): string | undefined {
+function runStrategyOf({ isUnmanaged, runStrategy }: KubevirtGuest): string | undefined {
   // A VirtualMachineInstance without a VirtualMachine is never restarted, which the strategy Once expresses.
   if (isUnmanaged) return runStrategy ?? "Once";
   return runStrategy === "RerunOnFailure" ? runStrategy : undefined;

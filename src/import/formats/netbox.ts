@@ -5,13 +5,13 @@
 
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseMatchingItems } from "../files/listing.ts";
 import type { Inventory } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 
 const named = z.object({ id: z.number(), name: z.string() });
 const status = z.object({ value: z.string() }).nullish();
@@ -46,7 +46,7 @@ type Named = z.infer<typeof named>;
 
 const roleOf = (device: Device) => (device.role ?? device.device_role)?.name ?? "";
 
-export const netbox: Format = {
+export const netbox: ImportFormat = {
   title: "NetBox",
   unusedNote: "not-used-netbox",
   knowsListing: ({ items }) => items.some((item) => isDevice(item) || isRack(item) || isFeed(item)),
@@ -130,7 +130,7 @@ export const netbox: Format = {
 
 function byRack<T extends Pick<Device, "rack">>(items: readonly T[]): Map<number | undefined, T[]> {
   return new Map(
-    grouped(
+    groupByKey(
       items.filter(({ rack }) => rack),
       ({ rack }) => rack?.id,
     ),
@@ -148,7 +148,7 @@ function distinctNames(
 ): (device: Device) => string | undefined {
   const keyOf = (device: Device) => JSON.stringify([scopeOf(device), placeOf(device)?.name.toLowerCase()]);
   const counts = new Map(
-    grouped(devices, keyOf).map(([key, same]) => [
+    groupByKey(devices, keyOf).map(([key, same]) => [
       key,
       new Set(same.map((device) => placeOf(device)?.id)).size,
     ]),
@@ -180,7 +180,7 @@ function withoutNamesakes(
   inventory: Inventory,
 ): Device[] {
   const ambiguous: { name: string }[] = [];
-  const kept = grouped(devices, ({ name }) => name?.toLowerCase() ?? "").flatMap(([name, same]) => {
+  const kept = groupByKey(devices, ({ name }) => name?.toLowerCase() ?? "").flatMap(([name, same]) => {
     const candidates = same.some(isActive) ? same.filter(isActive) : same;
     if (new Set(candidates.map(({ site, rack }) => `${site?.id} ${rack?.id}`)).size === 1) return candidates;
     if (isHost(same[0])) ambiguous.push({ name });

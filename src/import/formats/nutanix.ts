@@ -5,7 +5,7 @@
 
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import {
   addCluster,
   addVm,
@@ -17,8 +17,8 @@ import {
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { addVmRestriction, recordMissingCheckInputs } from "../restrictions.ts";
-import { type Enumeration, noteUnknownValues } from "./enumerations.ts";
-import type { Format } from "./format.ts";
+import { type EnumeratedField, noteUnknownValues } from "./enumerations.ts";
+import type { ImportFormat } from "./format.ts";
 
 const text = z.string().optional();
 const number = z.number().positive().optional();
@@ -77,12 +77,12 @@ const VALUES = {
   },
   connection: { field: "acropolisConnectionState", values: ["CONNECTED", "DISCONNECTED"] },
   gpuMode: { field: "gpus.mode", values: ["VIRTUAL", "PASSTHROUGH_GRAPHICS", "PASSTHROUGH_COMPUTE"] },
-} satisfies Record<string, Enumeration>;
+} satisfies Record<string, EnumeratedField>;
 
 const isHost = (item: RawMap) => "extId" in item && "hostName" in item;
 const isVm = (item: RawMap) => "extId" in item && "numSockets" in item;
 
-export const nutanix: Format = {
+export const nutanix: ImportFormat = {
   title: "Nutanix",
   unusedNote: "not-used-nutanix",
   knowsListing: ({ items }) => items.some((item) => isHost(item) || isVm(item)),
@@ -244,7 +244,7 @@ function checkHost(cluster: InventoryCluster, host: z.infer<typeof HOST>): void 
 
 /** Returns the matching items of all pages without duplicates. */
 function allPages<T extends { extId: string }>(
-  listings: readonly Listing[],
+  listings: readonly ObjectListing[],
   isWanted: (item: RawMap) => boolean,
   shape: z.ZodType<T>,
 ): T[] {

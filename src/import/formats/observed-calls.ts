@@ -6,10 +6,10 @@ import { type RawMap, valueAt } from "../../scenario/paths.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { CallEndpoint, ObservedCall } from "../applications.ts";
 import { parseMatchingItems } from "../files/listing.ts";
-import { columnOf, type InputTable, rowReadersOf } from "../files/table.ts";
+import { findColumnIndex, type InputTable, rowReadersOf } from "../files/table.ts";
 import { INVENTORY_LEVELS, type Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 
 /**
  * For each field of a call, the column headings and Prometheus labels that may hold it, in order of
@@ -62,15 +62,15 @@ const QUERY_RESULT = z.object({
 });
 const DEPENDENCY = z.object({ parent: z.string(), child: z.string() });
 
-export const observedCalls: Format = {
+export const observedCalls: ImportFormat = {
   title: "observed calls",
   unusedNote: "not-used-observed-calls",
   // A table of host locations can also have the columns "client" and "server", so a table with a location
   // column is rejected.
   knowsTable: ({ header }) =>
-    columnOf(header, FIELDS.caller) >= 0 &&
-    columnOf(header, FIELDS.callee) >= 0 &&
-    columnOf(header, [...INVENTORY_LEVELS, "zone"]) < 0,
+    findColumnIndex(header, FIELDS.caller) >= 0 &&
+    findColumnIndex(header, FIELDS.callee) >= 0 &&
+    findColumnIndex(header, [...INVENTORY_LEVELS, "zone"]) < 0,
   knowsListing: ({ items }) => items.some((item) => isQueryResult(item) || isDependency(item)),
   irrelevant: [
     {

@@ -1,11 +1,11 @@
 /** Runs the checks of OpenStack on the servers, server groups and aggregates of a cloud. */
 import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { type InventoryCluster, type InventoryHost, type InventoryRule, MIB, type Vm } from "../inventory.ts";
-import { addVmRestriction, limitHosts } from "../restrictions.ts";
-import type { PlacementInventory } from "./openstack-inventories.ts";
+import { addVmRestriction, restrictVmHosts } from "../restrictions.ts";
+import type { ComputeNodeInventory } from "./openstack-inventories.ts";
 import type { Flavor, Hypervisor, Server } from "./openstack-lists.ts";
 
 /** A server in the export. `host` holds the resources of the server, even while the server is stopped. */
@@ -32,7 +32,7 @@ export const STOPPED_STATES = /^(SHUTOFF|SUSPENDED|SHELVED(_OFFLOADED)?|(SOFT_)?
  * Records what an OpenStack server's state and flavor mean for its live migration: whether they prevent it,
  * or leave it uncertain.
  */
-export function checkServer(
+export function recordServerMigrationObstacles(
   { facts }: InventoryCluster,
   { server, flavor, vm, host, runs }: ListedServer,
 ): void {
@@ -79,13 +79,13 @@ export function checkServer(
  * missing from the export. A hypervisor's reported usage includes the host's reserved capacity, whereas the
  * usage in a Placement inventory does not.
  */
-export function recordHeldCapacity(
+export function recordCapacityHeldByOtherServers(
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
-  inventories: ReadonlyMap<InventoryHost, PlacementInventory>,
+  inventories: ReadonlyMap<InventoryHost, ComputeNodeInventory>,
   servers: readonly ListedServer[],
   defaultReserve: number,
 ): void {
-  const serversOn = new Map(grouped(servers, ({ host }) => host));
+  const serversOn = new Map(groupByKey(servers, ({ host }) => host));
   for (const host of new Set([...hypervisors.keys(), ...serversOn.keys()])) {
     if (host === undefined) continue;
     const own = serversOn.get(host) ?? [];
@@ -109,7 +109,7 @@ export function recordHeldCapacity(
 }
 
 /** Restricts each server to hosts with the same hypervisor type as its current host. */
-export function limitByHypervisorType(
+export function restrictHostsByHypervisorType(
   cluster: InventoryCluster,
   hypervisors: ReadonlyMap<InventoryHost | undefined, Hypervisor>,
 ): void {
@@ -117,7 +117,7 @@ export function limitByHypervisorType(
   for (const vm of cluster.vms) {
     const type = typeOf(vm.host);
     if (type === undefined) continue;
-    limitHosts(cluster, vm, {
+    restrictVmHosts(cluster, vm, {
       check: "host-state",
       refusal: refusalForState(`not of the hypervisor type ${type}`),
       accepts: (host) => (typeOf(host) ?? type) === type,
@@ -129,14 +129,14 @@ export function limitByHypervisorType(
  * Records the servers that cannot leave their host: running ones on a host whose compute service is down, and
  * stopped ones. Call this once the states of the hosts are known.
  */
-export function checkSourceHosts({ facts }: InventoryCluster, servers: readonly ListedServer[]): void {
+export function recordImmovableServers({ facts }: InventoryCluster, servers: readonly ListedServer[]): void {
   const namesOf = (some: readonly ListedServer[]): string =>
-    nameList(
+    formatAbridgedNameList(
       some.map(({ vm }) => vm.name),
       NAMES_MAX,
       " or ",
     );
-  for (const [host, own] of grouped(servers, (each) => each.host)) {
+  for (const [host, own] of groupByKey(servers, (each) => each.host)) {
     if (host === undefined) continue;
     const running = own.filter(({ runs }) => runs);
     if (host.state === "offline" && running.length > 0)
@@ -180,7 +180,7 @@ export const AGGREGATE_SPEC_PREFIX = "aggregate_instance_extra_specs:";
  * server's flavor asks for, and is in the same restrictive aggregates as the server's current host. Whether
  * any other host accepts it depends on the scheduler's configuration.
  */
-export function limitByAggregates(
+export function restrictHostsByAggregates(
   cluster: InventoryCluster,
   servers: readonly ListedServer[],
   aggregatesOf: ReadonlyMap<InventoryHost | undefined, readonly HostAggregate[]>,
@@ -203,7 +203,7 @@ export function limitByAggregates(
   const keys = new Set([...aggregatesOf.keys()].flatMap((host) => propertiesOf(host).map(([key]) => key)));
   for (const { vm, flavor } of servers.filter(({ runs }) => runs)) {
     const key = filteredOf(vm.host);
-    limitHosts(cluster, vm, {
+    restrictVmHosts(cluster, vm, {
       check: "aggregates",
       refusal: refusalForState("not in the same host aggregates"),
       key,
@@ -215,7 +215,7 @@ export function limitByAggregates(
       if (name === spec && !keys.has(name)) continue;
       const accepted = [value, ...valuesOf(vm.host, name)];
       const required = accepted.lastIndexOf(value) > 0 ? [value] : accepted;
-      limitHosts(cluster, vm, {
+      restrictVmHosts(cluster, vm, {
         check: "aggregates",
         refusal: refusalForLackOf(`the aggregate property ${name}=${value} of its flavor`),
         key: String(required),
@@ -230,7 +230,7 @@ export function limitByAggregates(
  * Applies the restrictions of a mandatory server group that a placement rule cannot express. Affinity ties
  * servers to the group's current hosts, and anti-affinity also counts stopped members.
  */
-export function checkServerGroup(
+export function applyServerGroupRestrictions(
   cluster: InventoryCluster,
   { name, kind, mostPerHost = 1, isLimitUnknown }: InventoryRule,
   members: readonly ListedServer[],
@@ -244,14 +244,14 @@ export function checkServerGroup(
     // Nova counts a server's current host as a host of the server group, even if the group has no other
     // member.
     for (const vm of running)
-      limitHosts(cluster, vm, { check: "rules", refusal, key, accepts: (host) => hosts.has(host) });
+      restrictVmHosts(cluster, vm, { check: "rules", refusal, key, accepts: (host) => hosts.has(host) });
     return;
   }
   const stopped = members.filter(({ runs, host }) => !runs && host !== undefined);
   if (stopped.length === 0) return;
-  const stoppedOn = new Map(grouped(stopped, ({ host }) => host));
+  const stoppedOn = new Map(groupByKey(stopped, ({ host }) => host));
   for (const vm of running)
-    limitHosts(cluster, vm, {
+    restrictVmHosts(cluster, vm, {
       check: "rules",
       refusal: refusalForState(`taken by a stopped member of its group ${name}`),
       key: members[0].server.ID,

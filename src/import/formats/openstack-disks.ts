@@ -4,26 +4,26 @@
  */
 import { refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { GIB, type InventoryCluster, type InventoryHost } from "../inventory.ts";
-import { limitHosts } from "../restrictions.ts";
-import type { PlacementInventory } from "./openstack-inventories.ts";
+import { restrictVmHosts } from "../restrictions.ts";
+import type { ComputeNodeInventory } from "./openstack-inventories.ts";
 
 /**
  * Keeps each server off the hosts that lack space for its disks. If a host has room for the server but not
  * for all servers from the same source host, its eligibility is recorded as unknown.
  */
-export function limitByDiskSpace(
+export function restrictHostsByDiskSpace(
   cluster: InventoryCluster,
-  inventories: ReadonlyMap<InventoryHost, PlacementInventory>,
+  inventories: ReadonlyMap<InventoryHost, ComputeNodeInventory>,
 ): void {
   if (![...inventories.values()].some(({ disk }) => disk)) return;
-  for (const [source, servers] of grouped(cluster.vms, ({ host }) => host)) {
+  for (const [source, servers] of groupByKey(cluster.vms, ({ host }) => host)) {
     const total = sumBy(servers, ({ disk }) => disk);
     for (const vm of servers) {
       const { disk } = vm;
       if (!disk) continue;
-      limitHosts(cluster, vm, {
+      restrictVmHosts(cluster, vm, {
         check: "capacity",
         refusal: refusalForState("short of DISK_GB in Placement"),
         key: `${source?.name} ${disk}`,
@@ -38,7 +38,7 @@ export function limitByDiskSpace(
 }
 
 /** Returns the bytes that Placement can still allocate, or Infinity if no inventory limits them. */
-function freeDiskOf({ disk }: Partial<PlacementInventory> = {}): number {
+function freeDiskOf({ disk }: Partial<ComputeNodeInventory> = {}): number {
   if (disk === undefined) return Infinity;
   const { total, reserved, allocation_ratio, used = 0 } = disk;
   return ((total - reserved) * allocation_ratio - used) * GIB;

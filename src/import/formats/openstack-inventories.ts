@@ -6,8 +6,8 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import { type Inventory, type InventoryHost, MIB } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { RecognizedFiles } from "./format.ts";
@@ -26,13 +26,13 @@ type Row = z.infer<typeof ROW>;
 const RESOURCE_CLASSES = ["VCPU", "MEMORY_MB", "DISK_GB"];
 
 /** The inventory of one compute node. Memory is in MiB, and disk space in GiB. */
-export interface PlacementInventory {
+export interface ComputeNodeInventory {
   readonly cpu: Row;
   readonly memory: Row;
   readonly disk?: Row;
 }
 
-interface ListedInventory extends PlacementInventory {
+interface ListedInventory extends ComputeNodeInventory {
   readonly file: string;
 }
 
@@ -48,8 +48,8 @@ export function applyPlacementInventories(
   { listings, unused }: RecognizedFiles,
   hypervisors: ReadonlyMap<InventoryHost, Hypervisor>,
   inventory: Inventory,
-): Map<InventoryHost, PlacementInventory> {
-  const found = new Map<InventoryHost, PlacementInventory>();
+): Map<InventoryHost, ComputeNodeInventory> {
+  const found = new Map<InventoryHost, ComputeNodeInventory>();
   const unnamed: ListedInventory[] = [];
   for (const listing of listings) {
     const listed = inventoriesIn(listing, unused);
@@ -58,7 +58,7 @@ export function applyPlacementInventories(
     else found.set(host, listed[0]);
   }
   const others = [...hypervisors.keys()].filter((host) => !found.has(host));
-  const unmatched = grouped(unnamed, ({ cpu, memory }) => `${cpu.total} ${memory.total}`).flatMap(
+  const unmatched = groupByKey(unnamed, ({ cpu, memory }) => `${cpu.total} ${memory.total}`).flatMap(
     ([size, same]) => {
       // Inventories that name no host are still usable if there are exactly as many as hosts of that size,
       // and their allocation ratios and reserves agree. It then does not matter which belongs to which host.
@@ -94,9 +94,9 @@ function limitsOf({ allocation_ratio, reserved }: Row): string {
 }
 
 /** Returns the inventories in a file, each of which has one row for vCPUs and one for memory. */
-function inventoriesIn(listing: Listing, unused: RecognizedFiles["unused"]): ListedInventory[] {
+function inventoriesIn(listing: ObjectListing, unused: RecognizedFiles["unused"]): ListedInventory[] {
   const rows = new Map(
-    grouped(parseMatchingItems([listing], isPlacementInventoryRow, ROW), (row) => row.resource_class),
+    groupByKey(parseMatchingItems([listing], isPlacementInventoryRow, ROW), (row) => row.resource_class),
   );
   const [cpus, memories, disks] = RESOURCE_CLASSES.map((name) => rows.get(name) ?? []);
   const isComplete = cpus.length === memories.length;

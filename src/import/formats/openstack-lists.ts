@@ -1,8 +1,8 @@
 /** Recognizes and parses the lists that the OpenStack client prints with `-f json`. */
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
-import type { Enumeration } from "./enumerations.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
+import type { EnumeratedField } from "./enumerations.ts";
 
 const id = z.union([z.string(), z.number()]).transform(String);
 const text = z
@@ -35,7 +35,10 @@ const properties = z
 function listOf<T>(mark: (item: RawMap) => boolean, shape: z.ZodType<T>) {
   // Remove duplicates, because lists that were requested by page or by project can overlap.
   const distinct = (items: T[]) => [...new Map(items.map((item) => [JSON.stringify(item), item])).values()];
-  return { mark, in: (listings: readonly Listing[]) => distinct(parseMatchingItems(listings, mark, shape)) };
+  return {
+    mark,
+    in: (listings: readonly ObjectListing[]) => distinct(parseMatchingItems(listings, mark, shape)),
+  };
 }
 
 export const HYPERVISORS = listOf(
@@ -112,11 +115,11 @@ export const COMPUTE_SERVICES = listOf(
  * The values that quorate understands in OpenStack's enumerated fields. The status of a server is not among
  * them, because openstack-checks.ts handles unknown ones.
  */
-export const OPENSTACK_VALUES = {
+export const OPENSTACK_ENUMERATIONS = {
   state: { field: "State", values: ["up", "down"] },
   status: { field: "Status", values: ["enabled", "disabled"] },
   policy: { field: "Policy", values: ["affinity", "anti-affinity", "soft-affinity", "soft-anti-affinity"] },
-} satisfies Record<string, Enumeration>;
+} satisfies Record<string, EnumeratedField>;
 
 export type Hypervisor = ReturnType<typeof HYPERVISORS.in>[number];
 export type Server = ReturnType<typeof SERVERS.in>[number];

@@ -5,10 +5,10 @@
 
 import { basename } from "node:path";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
-import type { Listing } from "../files/listing.ts";
+import type { ObjectListing } from "../files/listing.ts";
 import {
   addCluster,
   addVm,
@@ -26,20 +26,20 @@ import { addGeneralNote, addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
 import { noteUnknownValues } from "./enumerations.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 import {
   AGGREGATE_SPEC_PREFIX,
-  checkServer,
-  checkServerGroup,
-  checkSourceHosts,
+  applyServerGroupRestrictions,
   type HostAggregate,
   type ListedServer,
-  limitByAggregates,
-  limitByHypervisorType,
-  recordHeldCapacity,
+  recordCapacityHeldByOtherServers,
+  recordImmovableServers,
+  recordServerMigrationObstacles,
+  restrictHostsByAggregates,
+  restrictHostsByHypervisorType,
   STOPPED_STATES,
 } from "./openstack-checks.ts";
-import { limitByDiskSpace } from "./openstack-disks.ts";
+import { restrictHostsByDiskSpace } from "./openstack-disks.ts";
 import { applyPlacementInventories, isPlacementInventoryRow } from "./openstack-inventories.ts";
 import {
   AGGREGATES,
@@ -48,7 +48,7 @@ import {
   type Flavor,
   HYPERVISORS,
   type Hypervisor,
-  OPENSTACK_VALUES,
+  OPENSTACK_ENUMERATIONS,
   SERVER_GROUPS,
   SERVERS,
   type Server,
@@ -63,14 +63,14 @@ const PLACEMENT_SPEC =
 
 /** The cloud that is being read. */
 interface Cloud {
-  readonly listings: readonly Listing[];
+  readonly listings: readonly ObjectListing[];
   readonly cluster: InventoryCluster;
   readonly inventory: Inventory;
   /** Returns the hypervisor that a host name denotes, with or without its DNS domain. */
   readonly listed: (name: string) => InventoryHost | undefined;
 }
 
-export const openstack: Format = {
+export const openstack: ImportFormat = {
   title: "OpenStack",
   unusedNote: "not-used-openstack",
   knowsListing: ({ items }) =>
@@ -133,13 +133,13 @@ export const openstack: Format = {
     );
     const inventories = applyPlacementInventories(files, hypervisors, inventory);
     const defaultReserve = platformDefaultsOf("openstack").hosts.any.reserved?.memory ?? 0;
-    recordHeldCapacity(hypervisors, inventories, servers, defaultReserve);
-    limitByDiskSpace(cluster, inventories);
+    recordCapacityHeldByOtherServers(hypervisors, inventories, servers, defaultReserve);
+    restrictHostsByDiskSpace(cluster, inventories);
     noteRatios(cloud);
     noteStoppedServers(cloud, servers);
-    limitByHypervisorType(cluster, hypervisors);
+    restrictHostsByHypervisorType(cluster, hypervisors);
     addServices(cloud);
-    checkSourceHosts(cluster, servers);
+    recordImmovableServers(cluster, servers);
     addAggregates(cloud, servers);
     unpinZones(cloud);
     cluster.rules = rulesOf(cloud, servers);
@@ -208,14 +208,14 @@ function lastOfEach<T>(
   noun: string,
   inventory: Inventory,
 ): T[] {
-  const groups = grouped(entries, keyOf);
+  const groups = groupByKey(entries, keyOf);
   const conflicting = groups.filter(([, same]) => same.length > 1).map(([name]) => ({ name }));
   addNote(inventory, "conflicting-openstack-entries", conflicting, { noun });
   return groups.map(([, same]) => same[same.length - 1]);
 }
 
 function addHosts(
-  listings: readonly Listing[],
+  listings: readonly ObjectListing[],
   cluster: InventoryCluster,
   inventory: Inventory,
 ): Map<InventoryHost, Hypervisor> {
@@ -257,8 +257,8 @@ function addServices({ listings, inventory, listed }: Cloud): void {
   ];
   for (const { Host, State, Status } of states)
     noteUnknownValues(inventory, "host", listed(Host)?.name ?? Host, [
-      [OPENSTACK_VALUES.state, State],
-      [OPENSTACK_VALUES.status, Status],
+      [OPENSTACK_ENUMERATIONS.state, State],
+      [OPENSTACK_ENUMERATIONS.status, Status],
     ]);
   const hostsOf = (some: typeof states) => [...new Set(some.flatMap(({ Host }) => listed(Host) ?? []))];
   for (const host of hostsOf(states.filter(({ Status }) => Status === "disabled"))) host.state = "disabled";
@@ -301,12 +301,12 @@ function addAggregates(
         text: `The exports do not list the hosts of the aggregate ${name}.`,
       });
   }
-  limitByAggregates(cluster, servers, aggregatesOf);
+  restrictHostsByAggregates(cluster, servers, aggregatesOf);
   addNote(inventory, "missing-aggregate-hosts", withoutHosts);
   addNote(
     inventory,
     "unlisted-aggregate-hosts",
-    grouped(unlisted, ({ name }) => name).map(([name]) => ({ name })),
+    groupByKey(unlisted, ({ name }) => name).map(([name]) => ({ name })),
   );
   addNote(inventory, "host-aggregates", filters);
 }
@@ -348,7 +348,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
     const entry = { server, flavor, vm, host, runs };
     all.push(entry);
     addVm(inventory, cluster, vm, runs ? undefined : "powered off");
-    checkServer(cluster, entry);
+    recordServerMigrationObstacles(cluster, entry);
     if (!runs && !STOPPED_STATES.test(server.Status)) unsettled.push(vm);
     if (runs && flavor?.Properties?.some(([key, value]) => isUnmodeled(key) && value !== "shared"))
       restricted.push(vm);
@@ -400,7 +400,7 @@ function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly List
     const members = Members.flatMap((id) => serverWithId.get(id) ?? []);
     if (members.length < Members.length) incomplete.push({ name });
     const [policy = ""] = [...Policy, ...Policies];
-    noteUnknownValues(inventory, "rule", name, [[OPENSTACK_VALUES.policy, policy]]);
+    noteUnknownValues(inventory, "rule", name, [[OPENSTACK_ENUMERATIONS.policy, policy]]);
     const stated = new Map(Rules).get("max_server_per_host");
     const isLimitUnknown = policy === "anti-affinity" && stated === undefined && shareHosts(members);
     const mostPerHost = Number(stated ?? 1);
@@ -415,9 +415,9 @@ function rulesOf({ listings, cluster, inventory }: Cloud, servers: readonly List
       ...(isLimitUnknown && { isLimitUnknown }),
       vms: members.filter(({ runs }) => runs).map(({ vm }) => vm),
     };
-    if (!isSoft) checkServerGroup(cluster, rule, members);
-    // A mandatory affinity needs no rule, because `checkServerGroup` has already expressed it in full by
-    // limiting the hosts of its servers.
+    if (!isSoft) applyServerGroupRestrictions(cluster, rule, members);
+    // A mandatory affinity needs no rule, because `applyServerGroupRestrictions` has already expressed it in
+    // full by limiting the hosts of its servers.
     return rule.kind === "together" && rule.must ? [] : [rule];
   });
   addNote(inventory, "openstack-missing-rule-members", withoutMembers);

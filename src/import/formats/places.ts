@@ -4,23 +4,23 @@
  */
 
 import { basename } from "node:path";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import {
   type ColumnHeadings,
-  columnOf,
+  findColumnIndex,
   type InputTable,
   normalizeHeading,
   rowReadersOf,
 } from "../files/table.ts";
 import {
+  type HostLocationAndSupplies,
   type HostSupplyKind,
   INVENTORY_LEVELS,
   type Inventory,
   type LocationLevel,
-  type Place,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 
 /** Returns the headings, followed by their variants such as "rack name", in order of preference. */
 function withSuffixes(
@@ -82,12 +82,12 @@ const NOT_A_FEED = /^((powered ?)?(on|off)|[\d.,]+ ?k?(w|va|watts?)|\d{3,})$/i;
 
 const PLACES = [...INVENTORY_LEVELS, "zone"] as const;
 
-export const places: Format = {
+export const locationTableFormat: ImportFormat = {
   title: "a location table",
   unusedNote: "not-used-location-table",
   knowsTable: ({ header }) =>
-    columnOf(header, COLUMNS.host) >= 0 &&
-    (PLACES.some((level) => columnOf(header, COLUMNS[level]) >= 0) ||
+    findColumnIndex(header, COLUMNS.host) >= 0 &&
+    (PLACES.some((level) => findColumnIndex(header, COLUMNS[level]) >= 0) ||
       header.some((heading) =>
         Object.values(SUPPLY_HEADINGS)
           .flat()
@@ -99,7 +99,7 @@ export const places: Format = {
 };
 
 function addPlaces(table: InputTable, inventory: Inventory): void {
-  const known = new Map<string, Place>();
+  const known = new Map<string, HostLocationAndSupplies>();
   const rows = table.rows();
   addNote(inventory, "empty-files", rows.length === 0 ? [{ name: basename(table.file) }] : []);
   const [switches, feeds] = [supplyColumns(table, "switch"), supplyColumns(table, "feed")];
@@ -142,11 +142,11 @@ function addPlaces(table: InputTable, inventory: Inventory): void {
 }
 
 /** Returns the location names that differ from another only in punctuation, spaces or leading zeros. */
-function similarNames(locations: readonly Place[]): string[] {
+function similarNames(locations: readonly HostLocationAndSupplies[]): string[] {
   const wordsOf = (name: string) => name.match(/\p{L}+|[1-9]\d*|0(?!\d)/gu)?.join(" ") ?? name;
   return PLACES.flatMap((level) => {
     const names = new Set(locations.flatMap((place) => place[level]?.toLowerCase() ?? []));
-    return grouped([...names], wordsOf).flatMap(([, same]) => (same.length > 1 ? same : []));
+    return groupByKey([...names], wordsOf).flatMap(([, same]) => (same.length > 1 ? same : []));
   });
 }
 

@@ -1,9 +1,9 @@
 /** Runs the checks of Proxmox VE on the guests of a cluster. */
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
-import { addVmRestriction, limitHosts } from "../restrictions.ts";
-import type { Enumeration } from "./enumerations.ts";
+import { addVmRestriction, restrictVmHosts } from "../restrictions.ts";
+import type { EnumeratedField } from "./enumerations.ts";
 
 export interface GuestState {
   readonly status?: string;
@@ -23,7 +23,7 @@ export interface NodeStorage {
  * The values that quorate understands in Proxmox VE's enumerated fields. The HA states come from
  * pve-ha-manager (Manager.pm, NodeStatus.pm and the status API).
  */
-export const PROXMOX_VALUES = {
+export const PROXMOX_ENUMERATIONS = {
   guestHaState: {
     field: "hastate",
     values: `started stopped disabled ignored request_start request_start_balance request_stop fence recovery
@@ -33,7 +33,7 @@ export const PROXMOX_VALUES = {
   nodeHaState: { field: "hastate", values: ["online", "maintenance"] },
   nodeStatus: { field: "status", values: ["online", "offline", "unknown"] },
   affinity: { field: "affinity", values: ["positive", "negative"] },
-} satisfies Record<string, Enumeration>;
+} satisfies Record<string, EnumeratedField>;
 
 /** The states in which the HA manager is acting on a guest, or has given up on it. */
 const UNSETTLED = /^(request_\w+|fence|recovery|migrate|relocate|freeze|error)$/;
@@ -47,7 +47,7 @@ export function isManagedByHa({ hastate }: GuestState): boolean {
  * Records what can keep a Proxmox guest from migrating: its status, a lock, its HA state, or not being
  * managed by HA.
  */
-export function checkGuest({ facts }: InventoryCluster, vm: Vm, guest: GuestState): void {
+export function recordGuestMigrationObstacles({ facts }: InventoryCluster, vm: Vm, guest: GuestState): void {
   const { status = "unknown", lock, hastate = "" } = guest;
   if (status === "stopped" || vm.host === undefined || vm.host.state === "offline") return;
   if (status !== "running") {
@@ -65,8 +65,8 @@ export function checkGuest({ facts }: InventoryCluster, vm: Vm, guest: GuestStat
  * Restricts each guest to the nodes that have the same storages as its current node. The export does not say
  * which storage a guest uses, so the restriction is certain only if the cluster has just one storage.
  */
-export function checkStorage(cluster: InventoryCluster, storages: readonly NodeStorage[]): void {
-  const byName = grouped(storages, ({ storage }) => storage);
+export function restrictNodesByStorage(cluster: InventoryCluster, storages: readonly NodeStorage[]): void {
+  const byName = groupByKey(storages, ({ storage }) => storage);
   for (const [name, same] of byName) {
     if (name === undefined) continue;
     const nodes = new Set(
@@ -80,7 +80,7 @@ export function checkStorage(cluster: InventoryCluster, storages: readonly NodeS
     // nothing.
     else if (storages.some(({ shared }) => shared)) continue;
     for (const vm of users)
-      limitHosts(cluster, vm, {
+      restrictVmHosts(cluster, vm, {
         check: "datastores",
         refusal: refusalForLackOf(`the storage ${name}`),
         // A node that is offline reports no storage, but will have it again.

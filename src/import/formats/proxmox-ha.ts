@@ -5,11 +5,11 @@
 
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import type { Inventory, InventoryCluster, InventoryRule } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { noteUnknownValues } from "./enumerations.ts";
-import { PROXMOX_VALUES } from "./proxmox-checks.ts";
+import { PROXMOX_ENUMERATIONS } from "./proxmox-checks.ts";
 
 const text = z.string().optional();
 /** The schema of an optional Proxmox flag, which is a number or a boolean. */
@@ -29,13 +29,13 @@ const RESOURCE = z.object({ sid: z.string(), group: text });
 
 type Rule = z.infer<typeof RULE>;
 
-export function isOfType(...types: readonly string[]): (item: RawMap) => boolean {
+export function proxmoxTypePredicate(...types: readonly string[]): (item: RawMap) => boolean {
   return (item) => types.includes(String(item.type));
 }
 
-const isRule = isOfType("node-affinity", "resource-affinity");
+const isRule = proxmoxTypePredicate("node-affinity", "resource-affinity");
 const isGroup = (item: RawMap) => item.type === "group" && "group" in item && "nodes" in item;
-const isHaResource = (item: RawMap) => isOfType("vm", "ct")(item) && "sid" in item;
+const isHaResource = (item: RawMap) => proxmoxTypePredicate("vm", "ct")(item) && "sid" in item;
 
 export function isHaEntry(item: RawMap): boolean {
   return isRule(item) || isGroup(item) || isHaResource(item);
@@ -43,7 +43,7 @@ export function isHaEntry(item: RawMap): boolean {
 
 /** Returns the placement rules for a Proxmox cluster's enabled HA rules and its HA groups. */
 export function haRules(
-  listings: readonly Listing[],
+  listings: readonly ObjectListing[],
   cluster: InventoryCluster,
   inventory: Inventory,
 ): InventoryRule[] {
@@ -60,12 +60,12 @@ export function haRules(
     ranked.map(({ rule }) => ({ name: rule })),
   );
   for (const { rule, affinity } of rules)
-    noteUnknownValues(inventory, "rule", rule, [[PROXMOX_VALUES.affinity, affinity]]);
+    noteUnknownValues(inventory, "rule", rule, [[PROXMOX_ENUMERATIONS.affinity, affinity]]);
   return rules.map((rule) => ruleOf(rule, cluster));
 }
 
 /** Converts HA groups to the node affinity rules that replace them in Proxmox VE 9. */
-function groupRules(listings: readonly Listing[], inventory: Inventory): Rule[] {
+function groupRules(listings: readonly ObjectListing[], inventory: Inventory): Rule[] {
   const groups = parseMatchingItems(listings, isGroup, GROUP);
   const resources = parseMatchingItems(listings, isHaResource, RESOURCE);
   const usable = resources.length > 0 ? groups : [];

@@ -5,9 +5,9 @@
 
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type Listing, parseMatchingItems } from "../files/listing.ts";
+import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import {
   addCluster,
   addVm,
@@ -20,9 +20,14 @@ import { addGeneralNote, addNote } from "../notes/add.ts";
 import { addVmRestriction, recordMissingCheckInputs } from "../restrictions.ts";
 import { noteUnknownValues } from "./enumerations.ts";
 import { clusterNameOfFile, folderOf, nearestInFolderTree } from "./file-names.ts";
-import type { Format } from "./format.ts";
-import { checkGuest, checkStorage, isManagedByHa, PROXMOX_VALUES } from "./proxmox-checks.ts";
-import { haRules, isHaEntry, isOfType, PROXMOX_FLAG } from "./proxmox-ha.ts";
+import type { ImportFormat } from "./format.ts";
+import {
+  isManagedByHa,
+  PROXMOX_ENUMERATIONS,
+  recordGuestMigrationObstacles,
+  restrictNodesByStorage,
+} from "./proxmox-checks.ts";
+import { haRules, isHaEntry, PROXMOX_FLAG, proxmoxTypePredicate } from "./proxmox-ha.ts";
 
 const text = z.string().optional();
 const number = z.number().nonnegative().optional();
@@ -56,9 +61,10 @@ const STORAGE = z.object({
   shared: PROXMOX_FLAG,
 });
 
-const isResource = (item: RawMap) => isOfType("node", "qemu", "lxc", "storage")(item) && "node" in item;
+const isResource = (item: RawMap) =>
+  proxmoxTypePredicate("node", "qemu", "lxc", "storage")(item) && "node" in item;
 
-export const proxmox: Format = {
+export const proxmox: ImportFormat = {
   title: "Proxmox VE",
   unusedNote: "not-used-proxmox-ve",
   knowsListing: ({ items }) => items.some((item) => isResource(item) || isHaEntry(item)),
@@ -84,7 +90,7 @@ export const proxmox: Format = {
       clusters.map(({ cluster }) => cluster),
       inventory,
     );
-    const clusterFor = (listing: Listing) => {
+    const clusterFor = (listing: ObjectListing) => {
       const nearest = nearestInFolderTree(folderOf(listing), clusters);
       if (nearest.length === 1) return nearest[0].cluster;
       throw new UsageError(
@@ -92,7 +98,7 @@ export const proxmox: Format = {
       );
     };
     const haListings = listings.filter(({ items }) => items.some(isHaEntry));
-    for (const [cluster, same] of grouped(haListings, clusterFor))
+    for (const [cluster, same] of groupByKey(haListings, clusterFor))
       cluster.rules = haRules(same, cluster, inventory);
     const withRules = new Set(haListings.map(clusterFor));
     for (const { cluster } of clusters) {
@@ -109,12 +115,12 @@ export const proxmox: Format = {
  * Groups the files by cluster. Each file is a cluster, except that files of one folder are joined if they
  * list different types of resources on the same nodes, as the option `--type` produces.
  */
-function byCluster(listings: readonly Listing[]): Listing[][] {
-  const valuesOf = (some: readonly Listing[], key: string) =>
+function byCluster(listings: readonly ObjectListing[]): ObjectListing[][] {
+  const valuesOf = (some: readonly ObjectListing[], key: string) =>
     new Set(some.flatMap(({ items }) => items.filter(isResource).map((item) => item[key])));
-  const clusters: Listing[][] = [];
+  const clusters: ObjectListing[][] = [];
   for (const listing of listings.toSorted((a, b) => Number(listsNodes(b)) - Number(listsNodes(a)))) {
-    const overlaps = (same: readonly Listing[], key: string) => {
+    const overlaps = (same: readonly ObjectListing[], key: string) => {
       const known = valuesOf(same, key);
       return [...valuesOf([listing], key)].some((value) => known.has(value));
     };
@@ -130,8 +136,8 @@ function byCluster(listings: readonly Listing[]): Listing[][] {
   return clusters;
 }
 
-function listsNodes({ items }: Listing): boolean {
-  return items.some(isOfType("node"));
+function listsNodes({ items }: ObjectListing): boolean {
+  return items.some(proxmoxTypePredicate("node"));
 }
 
 /**
@@ -139,7 +145,7 @@ function listsNodes({ items }: Listing): boolean {
  * names and share at least one guest.
  */
 function noteRepeatedClusters(clusters: readonly InventoryCluster[], inventory: Inventory): void {
-  const repeated = grouped(clusters, ({ hosts }) => String(hosts.map(({ name }) => name).sort())).flatMap(
+  const repeated = groupByKey(clusters, ({ hosts }) => String(hosts.map(({ name }) => name).sort())).flatMap(
     ([, same]) => {
       const guests = same.flatMap(({ vms }) => vms.map(({ ids, name }) => `${ids[0]} ${name}`));
       return new Set(guests).size < guests.length ? same : [];
@@ -148,12 +154,12 @@ function noteRepeatedClusters(clusters: readonly InventoryCluster[], inventory: 
   addNote(inventory, "repeated-proxmox-clusters", repeated);
 }
 
-function clusterOf(listings: readonly Listing[], name: string, inventory: Inventory): InventoryCluster {
+function clusterOf(listings: readonly ObjectListing[], name: string, inventory: Inventory): InventoryCluster {
   const sizesIn = {
     hosts: 'the output of "pvesh get /cluster/resources", run without --type while all nodes are online',
   };
   const cluster = addCluster(inventory, { name, platform: "proxmox", sizesIn });
-  const nodes = parseMatchingItems(listings, isOfType("node"), NODE);
+  const nodes = parseMatchingItems(listings, proxmoxTypePredicate("node"), NODE);
   for (const { node, maxcpu, maxmem, mem } of nodes)
     Object.assign(findOrAddHost(cluster, node), {
       cores: maxcpu || undefined,
@@ -162,8 +168,8 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     });
   for (const { node, status = "online", hastate } of nodes)
     noteUnknownValues(inventory, "host", node, [
-      [PROXMOX_VALUES.nodeStatus, status],
-      [PROXMOX_VALUES.nodeHaState, status === "online" ? hastate : undefined],
+      [PROXMOX_ENUMERATIONS.nodeStatus, status],
+      [PROXMOX_ENUMERATIONS.nodeHaState, status === "online" ? hastate : undefined],
     ]);
   const unavailable = nodes.filter(
     ({ status = "online", hastate }) => status !== "online" || hastate === "maintenance",
@@ -175,12 +181,12 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     "offline-hosts",
     unavailable.map(({ node }) => ({ name: node })),
   );
-  const storages = parseMatchingItems(listings, isOfType("storage"), STORAGE).filter(
+  const storages = parseMatchingItems(listings, proxmoxTypePredicate("storage"), STORAGE).filter(
     ({ content = "images" }) => /images|rootdir/.test(content),
   );
   const storage = storageOf(storages, inventory);
   const unsettled: Vm[] = [];
-  for (const guest of parseMatchingItems(listings, isOfType("qemu", "lxc"), GUEST)) {
+  for (const guest of parseMatchingItems(listings, proxmoxTypePredicate("qemu", "lxc"), GUEST)) {
     const { vmid, maxcpu, cpu } = guest;
     const vm: Vm = {
       name: guest.name ?? String(vmid),
@@ -211,11 +217,11 @@ function clusterOf(listings: readonly Listing[], name: string, inventory: Invent
     );
     if (!guest.template && !/^(running|stopped)$/.test(guest.status ?? "")) unsettled.push(vm);
     if (guest.status === "running")
-      noteUnknownValues(inventory, "VM", vm.name, [[PROXMOX_VALUES.guestHaState, guest.hastate]]);
-    if (!guest.template) checkGuest(cluster, vm, guest);
+      noteUnknownValues(inventory, "VM", vm.name, [[PROXMOX_ENUMERATIONS.guestHaState, guest.hastate]]);
+    if (!guest.template) recordGuestMigrationObstacles(cluster, vm, guest);
     if (guest.type === "lxc") addVmRestriction(vm, "vm-state", "restarts", "is a container");
   }
-  checkStorage(cluster, storages);
+  restrictNodesByStorage(cluster, storages);
   recordMissingCheckInputs(cluster, { datastores: storages.length > 0 });
   addNote(inventory, "proxmox-vms-not-running", unsettled);
   addNote(

@@ -1,27 +1,27 @@
 /** Runs the checks of vSphere on the running VMs of an RVTools export. */
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { RowReader } from "../files/table.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
-import { addVmRestriction, limitMigration, recordMissingCheckInputs } from "../restrictions.ts";
+import { addVmRestriction, recordMissingCheckInputs, restrictMigrationTargets } from "../restrictions.ts";
 import { DatastoreChecks } from "./rvtools-datastores.ts";
-import { checkHardware, type HostRows } from "./rvtools-hardware.ts";
+import { type HostRows, restrictHostsByCpuAndEsxiRelease } from "./rvtools-hardware.ts";
 import type { VmRowsLookup } from "./rvtools-joins.ts";
 import { NetworkChecks } from "./rvtools-networks.ts";
 import {
   type HostReference,
   isCellSet,
-  SHEETS,
+  RVTOOLS_SHEETS,
   type Sheet,
-  type SheetRecord,
+  type SheetRowReader,
   type VmColumn,
 } from "./rvtools-sheets.ts";
-import { datastoreNameInPath, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
+import { datastoreNameInPath, type RvtoolsVm, type VmDetailsReader } from "./rvtools-vms.ts";
 
 /** The parts of an RVTools export that the checks of VMs read. */
 export interface RvtoolsCheckContext {
   readonly clusters: readonly InventoryCluster[];
   readonly vms: readonly RvtoolsVm[];
-  readonly details: VmDetails;
+  readonly details: VmDetailsReader;
   readonly hostRows: HostRows;
   readonly rowsOf: <K extends string>(sheet: Sheet<K>) => RowReader<K>[];
   readonly rowsOfVm: <K extends string>(sheet: Sheet<K | VmColumn>) => VmRowsLookup<RowReader<K | VmColumn>>;
@@ -33,27 +33,30 @@ export interface RvtoolsCheckContext {
   readonly hostIn: (row: HostReference) => InventoryHost | undefined;
 }
 
-export function checkVms(checked: RvtoolsCheckContext): void {
+export function recordVsphereVmRestrictions(checked: RvtoolsCheckContext): void {
   const { clusters, vms, details, hostRows, rowsOf, rowsOfVm, has, hostIn } = checked;
   const datastores = new DatastoreChecks(details);
   const networks = new NetworkChecks({
-    portGroups: new Map(grouped(rowsOf(SHEETS.vPort), hostIn)),
-    uplinks: new Map(grouped(rowsOf(SHEETS.vNIC), hostIn)),
-    switches: rowsOf(SHEETS.dvSwitch),
-    distributedGroups: rowsOf(SHEETS.dvPort),
+    portGroups: new Map(groupByKey(rowsOf(RVTOOLS_SHEETS.vPort), hostIn)),
+    uplinks: new Map(groupByKey(rowsOf(RVTOOLS_SHEETS.vNIC), hostIn)),
+    switches: rowsOf(RVTOOLS_SHEETS.dvSwitch),
+    distributedGroups: rowsOf(RVTOOLS_SHEETS.dvPort),
   });
-  const disksOf = rowsOfVm(SHEETS.vDisk);
-  const adaptersOf = rowsOfVm(SHEETS.vNetwork);
-  const [cdsOf, floppiesOf] = [rowsOfVm(SHEETS.vCD), rowsOfVm(SHEETS.vFloppy)];
-  const usbDevicesOf = rowsOfVm(SHEETS.vUSB);
-  const [hasDisks, hasAdapters] = [has(SHEETS.vDisk, "path"), has(SHEETS.vNetwork, "network")];
+  const disksOf = rowsOfVm(RVTOOLS_SHEETS.vDisk);
+  const adaptersOf = rowsOfVm(RVTOOLS_SHEETS.vNetwork);
+  const [cdsOf, floppiesOf] = [rowsOfVm(RVTOOLS_SHEETS.vCD), rowsOfVm(RVTOOLS_SHEETS.vFloppy)];
+  const usbDevicesOf = rowsOfVm(RVTOOLS_SHEETS.vUSB);
+  const [hasDisks, hasAdapters] = [
+    has(RVTOOLS_SHEETS.vDisk, "path"),
+    has(RVTOOLS_SHEETS.vNetwork, "network"),
+  ];
   for (const running of vms) {
     const { row, vm } = running;
     const [disks, adapters] = [disksOf(row), adaptersOf(row)];
     datastores.check(running, disks);
     for (const adapter of adapters) networks.check(running, adapter);
     for (const drive of [...cdsOf(row), ...floppiesOf(row)]) checkDrive(running, drive, datastores);
-    checkHardware(running, hostRows);
+    restrictHostsByCpuAndEsxiRelease(running, hostRows);
     if (disks.some((disk) => /^virtual/i.test(disk.text("sharedBus") ?? "")))
       addVmRestriction(vm, "shared-buses", "immovable", "has a SCSI controller with virtual bus sharing");
     if (usbDevicesOf(row).some((device) => isCellSet(device.text("connected"))))
@@ -75,11 +78,11 @@ export function checkVms(checked: RvtoolsCheckContext): void {
     if (hasAdapters && adapters.length === 0 && isCellSet(row.text("adapterCount")))
       addVmRestriction(vm, "networks", "doubt", "has network adapters that the vNetwork sheet omits");
   }
-  if (clusters.length > 0) datastores.addUnused(clusters[0], rowsOf(SHEETS.vDatastore));
+  if (clusters.length > 0) datastores.addUnused(clusters[0], rowsOf(RVTOOLS_SHEETS.vDatastore));
   for (const cluster of clusters) recordSheets(cluster, checked);
 }
 
-function checkDrive(running: RvtoolsVm, drive: SheetRecord<"vCD">, datastores: DatastoreChecks): void {
+function checkDrive(running: RvtoolsVm, drive: SheetRowReader<"vCD">, datastores: DatastoreChecks): void {
   if (!isCellSet(drive.text("connected"))) return;
   const { vm, cluster } = running;
   const backing = drive.text("backing") ?? "";
@@ -87,7 +90,8 @@ function checkDrive(running: RvtoolsVm, drive: SheetRecord<"vCD">, datastores: D
   if (datastore !== "") {
     const test = datastores.mountTest(running, datastore, "media");
     const messageSuffix = `has a connected image on ${datastore}, which no other host mounts`;
-    if (test !== undefined) limitMigration(cluster, vm, { ...test, only: "migration" }, messageSuffix);
+    if (test !== undefined)
+      restrictMigrationTargets(cluster, vm, { ...test, only: "migration" }, messageSuffix);
   } else if (/remote|client/i.test(backing))
     addVmRestriction(vm, "media", "immovable", "has a drive that is connected to a client device");
   else if (backing.includes("[]"))
@@ -115,18 +119,18 @@ function recordSheets(cluster: InventoryCluster, { has, hostRows }: RvtoolsCheck
     rows.every((row) => row?.text(key) !== undefined);
   const hasOneCpuModel = allHave("cpuModel") && new Set(rows.map((row) => row?.text("cpuModel"))).size === 1;
   recordMissingCheckInputs(cluster, {
-    disks: has(SHEETS.vDisk, "path"),
-    "shared-buses": has(SHEETS.vDisk, "sharedBus"),
-    media: has(SHEETS.vCD, "connected", "backing"),
-    usb: has(SHEETS.vUSB, "connected"),
-    networks: has(SHEETS.vNetwork, "network"),
-    uplinks: has(SHEETS.vNetwork, "network"),
+    disks: has(RVTOOLS_SHEETS.vDisk, "path"),
+    "shared-buses": has(RVTOOLS_SHEETS.vDisk, "sharedBus"),
+    media: has(RVTOOLS_SHEETS.vCD, "connected", "backing"),
+    usb: has(RVTOOLS_SHEETS.vUSB, "connected"),
+    networks: has(RVTOOLS_SHEETS.vNetwork, "network"),
+    uplinks: has(RVTOOLS_SHEETS.vNetwork, "network"),
     cpu: allHave("maxEvc") || allHave("currentEvc") || hasOneCpuModel,
     migration: allHave("vmotion"),
     "host-state": allHave("maintenance"),
-    "vm-state": has(SHEETS.vInfo, "connection", "faultTolerance"),
-    rules: has(SHEETS.vInfo, "ruleKinds", "ruleNames"),
-    "data-copies": has(SHEETS.vDatastore),
+    "vm-state": has(RVTOOLS_SHEETS.vInfo, "connection", "faultTolerance"),
+    rules: has(RVTOOLS_SHEETS.vInfo, "ruleKinds", "ruleNames"),
+    "data-copies": has(RVTOOLS_SHEETS.vDatastore),
     // VM-host rules are missing from RVTools. The reader of govc's output, which runs later, can supply them.
     "host-rules": false,
   });

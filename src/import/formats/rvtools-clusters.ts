@@ -1,20 +1,20 @@
 /** Checks the state of the hosts of a vSphere cluster, and compares the counts that its sheets report. */
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
 import type { HostRows } from "./rvtools-hardware.ts";
 import { checkVclsVms } from "./rvtools-recovery.ts";
-import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
+import { isCellSet, type SheetRowReader } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
 export interface ClusterRows {
   readonly hostRows: HostRows;
   /** The rows in vInfo of the VMs on each host, including those that do not run. */
-  readonly vmRows: ReadonlyMap<InventoryHost | undefined, readonly SheetRecord<"vInfo">[]>;
-  readonly clusterRow: SheetRecord<"vCluster"> | undefined;
+  readonly vmRows: ReadonlyMap<InventoryHost | undefined, readonly SheetRowReader<"vInfo">[]>;
+  readonly clusterRow: SheetRowReader<"vCluster"> | undefined;
 }
 
-export function checkCluster(cluster: InventoryCluster, rows: ClusterRows): void {
+export function checkHostStatesAndCounts(cluster: InventoryCluster, rows: ClusterRows): void {
   for (const host of cluster.hosts) checkHost(cluster, host, rows);
   const { clusterRow, vmRows } = rows;
   checkVclsVms(
@@ -46,14 +46,14 @@ function checkHost(cluster: InventoryCluster, host: InventoryHost, { hostRows, v
   cluster.facts.doubts.push({
     check: "inventory",
     text: isRemark
-      ? `${host.name} reports ${pluralize(reported, "VM")}, but the vInfo sheet lists only ${running} as running on it. Any others are not checked.`
-      : `${host.name} runs ${pluralize(reported, "VM")}, but the vInfo sheet lists only ${vms.length} on it.`,
+      ? `${host.name} reports ${formatCountWithNoun(reported, "VM")}, but the vInfo sheet lists only ${running} as running on it. Any others are not checked.`
+      : `${host.name} runs ${formatCountWithNoun(reported, "VM")}, but the vInfo sheet lists only ${vms.length} on it.`,
     hosts: [host],
     isRemark,
   });
 }
 
-function checkHostCounts({ name, hosts, facts }: InventoryCluster, row: SheetRecord<"vCluster">): void {
+function checkHostCounts({ name, hosts, facts }: InventoryCluster, row: SheetRowReader<"vCluster">): void {
   const total = row.number("hosts") ?? 0;
   if (total > hosts.length)
     facts.doubts.push({

@@ -4,15 +4,15 @@
  */
 
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import type { SheetRecord } from "./rvtools-sheets.ts";
-import type { VmDetails } from "./rvtools-vms.ts";
+import type { SheetRowReader } from "./rvtools-sheets.ts";
+import type { VmDetailsReader } from "./rvtools-vms.ts";
 
 /** A VM with the row that reports its used space. */
 export interface VmWithStorageRow {
-  readonly row: SheetRecord<"vInfo">;
+  readonly row: SheetRowReader<"vInfo">;
   readonly vm: Vm;
   cluster: InventoryCluster | undefined;
 }
@@ -34,15 +34,15 @@ const RAW_SHARE = 0.7;
 /**
  * Reduces the disk size of each VM on vSAN to the size of its data, and records the remainder as its copies.
  */
-export function removeVsanCopies(
+export function separateVsanCopiesFromDiskSize(
   inventory: Inventory,
   vms: readonly VmWithStorageRow[],
-  details: VmDetails,
+  details: VmDetailsReader,
 ): void {
   const onVsan = vms.filter(
     ({ row, vm }) => vm.settings.storage === "vsan" && (row.number("disk") ?? row.number("provisioned")),
   );
-  for (const [cluster, own] of grouped(onVsan, (each) => each.cluster)) {
+  for (const [cluster, own] of groupByKey(onVsan, (each) => each.cluster)) {
     const usual = usualFactor(own, details);
     for (const { row, vm } of own) {
       const raw = vm.disk ?? 0;
@@ -64,7 +64,7 @@ export function removeVsanCopies(
  * Returns the raw space per byte of data that is typical of a cluster's VMs, or undefined if the export does
  * not show it.
  */
-function usualFactor(vms: readonly VmWithStorageRow[], details: VmDetails): number | undefined {
+function usualFactor(vms: readonly VmWithStorageRow[], details: VmDetailsReader): number | undefined {
   const [{ row: first, cluster }] = vms;
   const factors = vms.flatMap(({ row }) => factorOf(row) ?? []).sort((a, b) => a - b);
   if (factors.length === 0) {
@@ -83,7 +83,7 @@ function usualFactor(vms: readonly VmWithStorageRow[], details: VmDetails): numb
  * lacks the figures. The provisioned space covers the disks with their copies, and a swap file as large as
  * the memory.
  */
-function factorOf(row: SheetRecord<"vInfo">): number | undefined {
+function factorOf(row: SheetRowReader<"vInfo">): number | undefined {
   const [provisioned, capacity] = [row.number("provisioned"), row.number("capacity")];
   if (!provisioned || !capacity) return undefined;
   const [whole, withoutSwap] = [provisioned, provisioned - (row.number("memory") ?? 0)].map(

@@ -1,31 +1,31 @@
 /** Restricts the VMs of an RVTools export to the hosts that mount their datastores. */
-import type { CheckName } from "../../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
 import {
   addVmRestriction,
   type HostRequirement,
-  limitHosts,
   recordMissingCheckInputs,
+  restrictVmHosts,
 } from "../restrictions.ts";
-import { isCellSet, isTotalsRow, type SheetRecord } from "./rvtools-sheets.ts";
-import { datastoreNameInPath, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
+import { isCellSet, isTotalsRow, type SheetRowReader } from "./rvtools-sheets.ts";
+import { datastoreNameInPath, type RvtoolsVm, type VmDetailsReader } from "./rvtools-vms.ts";
 
-type DatastoreRow = SheetRecord<"vDatastore">;
+type DatastoreRow = SheetRowReader<"vDatastore">;
 
 export class DatastoreChecks {
-  readonly #details: VmDetails;
+  readonly #details: VmDetailsReader;
   readonly #finders = new Map<DatastoreRow, (host: string) => readonly string[]>();
   readonly #datastores = new Map<string, InventoryDatastore>();
 
-  constructor(details: VmDetails) {
+  constructor(details: VmDetailsReader) {
     this.#details = details;
   }
 
   /** Checks the datastore of each file of a VM. `disks` are its rows in the vDisk sheet. */
-  check(running: RvtoolsVm, disks: readonly SheetRecord<"vDisk">[]): void {
+  check(running: RvtoolsVm, disks: readonly SheetRowReader<"vDisk">[]): void {
     const { row, vm, cluster } = running;
     const home = datastoreNameInPath(row.text("path"));
     for (const name of new Set([home, ...disks.map((disk) => datastoreNameInPath(disk.text("path")))])) {
@@ -42,7 +42,7 @@ export class DatastoreChecks {
       // A VM on local storage is already tied to its host, so it needs no further restriction.
       if (vm.settings.storage === "local") continue;
       const test = this.mountTest(running, name, check);
-      if (test !== undefined) limitHosts(cluster, vm, test);
+      if (test !== undefined) restrictVmHosts(cluster, vm, test);
     }
     if (disks.some((disk) => isCellSet(disk.text("raw"))))
       addVmRestriction(
@@ -70,7 +70,11 @@ export class DatastoreChecks {
    * identify these hosts, it records the missing input and returns undefined. It also records a doubt if too
    * few hosts mount the datastore to cover the cluster.
    */
-  mountTest({ row, vm, cluster }: RvtoolsVm, name: string, check: CheckName): HostRequirement | undefined {
+  mountTest(
+    { row, vm, cluster }: RvtoolsVm,
+    name: string,
+    check: PlatformCheckName,
+  ): HostRequirement | undefined {
     const rows = this.#details.datastoreRows(row, name);
     const count = rows.length === 1 ? rows[0].number("hosts") : undefined;
     const refusal = refusalForLackOf(`its datastore ${name}`);
@@ -83,7 +87,7 @@ export class DatastoreChecks {
       return { check, refusal, key: vm.host.name, accepts: (host) => host === vm.host };
     recordMissingCheckInputs(cluster, { datastores: false });
     if (count !== undefined && count < cluster.hosts.length) {
-      const messageSuffix = `uses the datastore ${name}, and the export does not say which ${pluralize(count, "host")} mount it`;
+      const messageSuffix = `uses the datastore ${name}, and the export does not say which ${formatCountWithNoun(count, "host")} mount it`;
       addVmRestriction(vm, check, check === "media" ? "migration doubt" : "doubt", messageSuffix);
     }
     return undefined;

@@ -1,15 +1,20 @@
 /** Restricts the VMs of an RVTools export to the hosts whose CPU and ESXi release can run them. */
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import type { InventoryHost } from "../inventory.ts";
-import { addVmRestriction, limitHosts, limitMigration, recordMissingCheckInputs } from "../restrictions.ts";
-import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
+import {
+  addVmRestriction,
+  recordMissingCheckInputs,
+  restrictMigrationTargets,
+  restrictVmHosts,
+} from "../restrictions.ts";
+import { isCellSet, type SheetRowReader } from "./rvtools-sheets.ts";
 import type { RvtoolsVm } from "./rvtools-vms.ts";
-import { coversEvcMode, esxiRelease, newestHardwareVersion } from "./vsphere-compatibility.ts";
+import { coversEvcMode, newestHardwareVersion, parseEsxiRelease } from "./vsphere-compatibility.ts";
 
 /** The row of each host in the sheet vHost. */
-export type HostRows = ReadonlyMap<InventoryHost | undefined, SheetRecord<"vHost">>;
+export type HostRows = ReadonlyMap<InventoryHost | undefined, SheetRowReader<"vHost">>;
 
-export function checkHardware(running: RvtoolsVm, hostRows: HostRows): void {
+export function restrictHostsByCpuAndEsxiRelease(running: RvtoolsVm, hostRows: HostRows): void {
   checkVendor(running, hostRows);
   checkEvcMode(running, hostRows);
   checkHardwareVersion(running);
@@ -20,11 +25,11 @@ export function checkHardware(running: RvtoolsVm, hostRows: HostRows): void {
  * Returns the EVC mode that a host offers to VMs: the cluster's mode if one is set, and otherwise the newest
  * that the host supports.
  */
-function evcModeOf(row: SheetRecord<"vHost"> | undefined): string | undefined {
+function evcModeOf(row: SheetRowReader<"vHost"> | undefined): string | undefined {
   return (row?.text("currentEvc") ?? row?.text("maxEvc"))?.toLowerCase();
 }
 
-function vendorOf(row: SheetRecord<"vHost"> | undefined): string | undefined {
+function vendorOf(row: SheetRowReader<"vHost"> | undefined): string | undefined {
   const [vendor] = /intel|amd/i.exec(evcModeOf(row) ?? row?.text("cpuModel") ?? "") ?? [];
   return vendor && (/intel/i.test(vendor) ? "Intel" : "AMD");
 }
@@ -32,7 +37,7 @@ function vendorOf(row: SheetRecord<"vHost"> | undefined): string | undefined {
 function checkVendor({ vm, cluster }: RvtoolsVm, hostRows: HostRows): void {
   const vendor = vendorOf(hostRows.get(vm.host));
   if (vendor === undefined) return;
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: "cpu",
     refusal: refusalForLackOf(`an ${vendor} CPU`),
     accepts: (host) => (vendorOf(hostRows.get(host)) ?? vendor) === vendor,
@@ -45,7 +50,7 @@ function checkEvcMode({ row, vm, cluster }: RvtoolsVm, hostRows: HostRows): void
   // current host's mode is only an upper bound.
   const mode = required ?? evcModeOf(hostRows.get(vm.host));
   if (mode === undefined) return;
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: "cpu",
     refusal: refusalForLackOf(`the CPU features of ${mode}`),
     key: String(required),
@@ -61,17 +66,17 @@ function checkEvcMode({ row, vm, cluster }: RvtoolsVm, hostRows: HostRows): void
 
 function checkHardwareVersion({ row, vm, cluster }: RvtoolsVm): void {
   const version = Number(/\d+/.exec(row.text("hardwareVersion") ?? "")?.[0]);
-  const own = esxiRelease(vm.host?.version);
+  const own = parseEsxiRelease(vm.host?.version);
   if (Number.isNaN(version) || own === undefined) {
     recordMissingCheckInputs(cluster, { "hardware-version": false });
     return;
   }
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: "hardware-version",
     refusal: refusalForLackOf(`support for hardware version ${version}`),
     key: String(own),
     accepts: (host) => {
-      const release = esxiRelease(host.version) ?? own;
+      const release = parseEsxiRelease(host.version) ?? own;
       const newest = newestHardwareVersion(release);
       return release >= own || (newest === undefined ? undefined : newest >= version);
     },
@@ -92,5 +97,5 @@ function checkVmotion({ vm, cluster }: RvtoolsVm, hostRows: HostRows): void {
     accepts: hasVmotion,
     only: "migration",
   } as const;
-  limitMigration(cluster, vm, test, "has no other host with vMotion support");
+  restrictMigrationTargets(cluster, vm, test, "has no other host with vMotion support");
 }

@@ -1,10 +1,10 @@
 /** Joins the rows of the other sheets of an RVTools export to the VMs in vInfo. */
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { RowReader } from "../files/table.ts";
 import { narrowCandidates } from "./narrowed.ts";
-import type { SheetRecord, VmColumn } from "./rvtools-sheets.ts";
+import type { SheetRowReader, VmColumn } from "./rvtools-sheets.ts";
 
-type VmRow = SheetRecord<"vInfo">;
+type VmRow = SheetRowReader<"vInfo">;
 export type RowOfVm = Pick<RowReader<VmColumn>, "text">;
 export type VmRowsLookup<R> = (vm: VmRow) => readonly R[];
 
@@ -21,15 +21,15 @@ function agrees(row: RowOfVm, vm: VmRow): boolean {
   });
 }
 
-export class VmJoins {
+export class VmRowJoiner {
   /** The rows that have matched no VM so far. */
   readonly unmatched = new Set<RowOfVm>();
   readonly #byId: ReadonlyMap<string | undefined, readonly VmRow[]>;
   readonly #byName: ReadonlyMap<string | undefined, readonly VmRow[]>;
 
   constructor(vms: readonly VmRow[]) {
-    this.#byId = new Map(grouped(vms, (vm) => vm.text("id")));
-    this.#byName = new Map(grouped(vms, (vm) => vm.text("name")));
+    this.#byId = new Map(groupByKey(vms, (vm) => vm.text("id")));
+    this.#byName = new Map(groupByKey(vms, (vm) => vm.text("name")));
   }
 
   /**
@@ -42,7 +42,7 @@ export class VmJoins {
       if (vms.length === 0) this.unmatched.add(row);
       return vms.map((vm) => ({ vm, row }));
     });
-    const byVm = new Map(grouped(matches, ({ vm }) => vm));
+    const byVm = new Map(groupByKey(matches, ({ vm }) => vm));
     return (vm) => byVm.get(vm)?.map(({ row }) => row) ?? [];
   }
 

@@ -1,19 +1,19 @@
 /** Restricts the VMs of an RVTools export to the hosts that have their networks. */
 
 import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { InventoryHost } from "../inventory.ts";
-import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../restrictions.ts";
+import { addVmRestriction, recordMissingCheckInputs, restrictVmHosts } from "../restrictions.ts";
 import { narrowCandidates } from "./narrowed.ts";
-import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
+import { isCellSet, type SheetRowReader } from "./rvtools-sheets.ts";
 import { LIST_SEPARATOR, type RvtoolsVm } from "./rvtools-vms.ts";
 
 export interface NetworkSheets {
-  readonly portGroups: ReadonlyMap<InventoryHost | undefined, readonly SheetRecord<"vPort">[]>;
-  readonly uplinks: ReadonlyMap<InventoryHost | undefined, readonly SheetRecord<"vNIC">[]>;
-  readonly switches: readonly SheetRecord<"dvSwitch">[];
-  readonly distributedGroups: readonly SheetRecord<"dvPort">[];
+  readonly portGroups: ReadonlyMap<InventoryHost | undefined, readonly SheetRowReader<"vPort">[]>;
+  readonly uplinks: ReadonlyMap<InventoryHost | undefined, readonly SheetRowReader<"vNIC">[]>;
+  readonly switches: readonly SheetRowReader<"dvSwitch">[];
+  readonly distributedGroups: readonly SheetRowReader<"dvPort">[];
 }
 
 interface PortGroup {
@@ -26,23 +26,23 @@ export class NetworkChecks {
   readonly #portGroups: ReadonlyMap<InventoryHost | undefined, Map<string | undefined, PortGroup>>;
   /** For each host, the names of the switches that have one of the host's physical adapters as an uplink. */
   readonly #uplinked: ReadonlyMap<InventoryHost | undefined, ReadonlySet<string>>;
-  readonly #switches: ReadonlyMap<string | undefined, readonly SheetRecord<"dvSwitch">[]>;
+  readonly #switches: ReadonlyMap<string | undefined, readonly SheetRowReader<"dvSwitch">[]>;
   readonly #switchOfGroup: ReadonlyMap<string | undefined, string | undefined>;
-  readonly #members = new Map<SheetRecord<"dvSwitch">, (host: string) => readonly string[]>();
+  readonly #members = new Map<SheetRowReader<"dvSwitch">, (host: string) => readonly string[]>();
 
   constructor({ portGroups, uplinks, switches, distributedGroups }: NetworkSheets) {
-    const byName = (rows: readonly SheetRecord<"vPort">[]): Map<string | undefined, PortGroup> =>
+    const byName = (rows: readonly SheetRowReader<"vPort">[]): Map<string | undefined, PortGroup> =>
       new Map(rows.map((row) => [row.text("name"), { switch: row.text("switch"), vlan: row.text("vlan") }]));
     this.#portGroups = new Map([...portGroups].map(([host, rows]) => [host, byName(rows)]));
     this.#uplinked = new Map(
       [...uplinks].map(([host, rows]) => [host, new Set(rows.flatMap((row) => row.text("switch") ?? []))]),
     );
-    this.#switches = new Map(grouped(switches, (row) => row.text("name")));
+    this.#switches = new Map(groupByKey(switches, (row) => row.text("name")));
     this.#switchOfGroup = new Map(distributedGroups.map((row) => [row.text("name"), row.text("switch")]));
   }
 
   /** Checks the network of one adapter of a VM. */
-  check(running: RvtoolsVm, adapter: SheetRecord<"vNetwork">): void {
+  check(running: RvtoolsVm, adapter: SheetRowReader<"vNetwork">): void {
     const { vm, cluster } = running;
     const network = adapter.text("network");
     const isStandard = vm.host !== undefined && this.#portGroups.get(vm.host)?.has(network);
@@ -61,7 +61,7 @@ export class NetworkChecks {
    * returns false if the export does not list the VM's own host in a switch of that name.
    */
   #checkDistributed({ row, vm, cluster }: RvtoolsVm, name: string): boolean {
-    const hasHost = (candidate: SheetRecord<"dvSwitch">, host?: InventoryHost): boolean => {
+    const hasHost = (candidate: SheetRowReader<"dvSwitch">, host?: InventoryHost): boolean => {
       const finder =
         this.#members.get(candidate) ?? hostFinder(candidate.text("hostNames")?.split(LIST_SEPARATOR) ?? []);
       this.#members.set(candidate, finder);
@@ -72,7 +72,7 @@ export class NetworkChecks {
       [(candidate) => candidate.text("server") === row.text("server")],
     );
     if (found === undefined) return false;
-    limitHosts(cluster, vm, {
+    restrictVmHosts(cluster, vm, {
       check: "networks",
       refusal: refusalForState(`not in its distributed switch ${name}`),
       accepts: (host) => hasHost(found, host),
@@ -81,7 +81,7 @@ export class NetworkChecks {
   }
 
   #checkStandard({ vm, cluster }: RvtoolsVm, network: string): void {
-    limitHosts(cluster, vm, {
+    restrictVmHosts(cluster, vm, {
       check: "networks",
       refusal: refusalForLackOf(`its port group ${network}`),
       accepts: (host) => this.#portGroups.get(host)?.has(network) ?? false,

@@ -1,11 +1,11 @@
 /** Detects signs in the vInfo sheet that HA or DRS is enabled but would not currently act. */
 import type { InventoryCluster } from "../inventory.ts";
 import { addVmRestriction } from "../restrictions.ts";
-import { isCellSet, type SheetRecord } from "./rvtools-sheets.ts";
+import { isCellSet, type SheetRowReader } from "./rvtools-sheets.ts";
 import { isPoweredOn, isVclsVm, type RvtoolsVm } from "./rvtools-vms.ts";
 import { recordDrsOutageWithoutVcls } from "./vsphere.ts";
 
-export function checkRestarts(vms: readonly RvtoolsVm[]): void {
+export function recordInactiveHaAndDrs(vms: readonly RvtoolsVm[]): void {
   for (const { row, vm, cluster } of vms) {
     // If HA is turned off for the VM or its cluster, `whatif` already reports that responders restart it, so
     // only an unexpected lack of protection is recorded.
@@ -28,7 +28,7 @@ export function checkRestarts(vms: readonly RvtoolsVm[]): void {
  * Records that DRS has stopped if all vCLS VMs among `rows` are off (Broadcom, article 317709). If none is
  * listed, nothing is recorded, because many users lack permission to see them.
  */
-export function checkVclsVms(cluster: InventoryCluster, rows: readonly SheetRecord<"vInfo">[]): void {
+export function checkVclsVms(cluster: InventoryCluster, rows: readonly SheetRowReader<"vInfo">[]): void {
   const agents = rows.filter(isVclsVm);
   if (agents.length > 0 && !agents.some(isPoweredOn))
     recordDrsOutageWithoutVcls(cluster, "its vCLS VMs are off");

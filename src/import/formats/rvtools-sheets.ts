@@ -9,7 +9,7 @@ import { basename } from "node:path";
 import { mapValues } from "../../scenario/paths.ts";
 import {
   type ColumnHeadings,
-  columnOf,
+  findColumnIndex,
   type InputTable,
   normalizeHeading,
   type RowReader,
@@ -63,7 +63,7 @@ const DRIVE_COLUMNS = { ...DEVICE_COLUMNS, startsConnected: ["Starts Connected",
  * The RVTools sheets that the import reads. The last argument of each `sheet` call lists the columns that
  * identify the sheet. A CSV file is treated as the first sheet whose identifying columns are all present.
  */
-export const SHEETS = {
+export const RVTOOLS_SHEETS = {
   vInfo: sheet(
     "vInfo",
     {
@@ -232,13 +232,13 @@ export const SHEETS = {
 
 export type Sheet<K extends string = string> = ReturnType<typeof sheet<K>>;
 
-export type SheetRecord<S extends keyof typeof SHEETS> =
-  (typeof SHEETS)[S] extends Sheet<infer K> ? RowReader<K> : never;
+export type SheetRowReader<S extends keyof typeof RVTOOLS_SHEETS> =
+  (typeof RVTOOLS_SHEETS)[S] extends Sheet<infer K> ? RowReader<K> : never;
 
 /** A row that names a host. */
 export type HostReference = Pick<RowReader<"host" | keyof typeof SCOPE>, "text">;
 
-const ALL: readonly Sheet[] = Object.values(SHEETS);
+const ALL: readonly Sheet[] = Object.values(RVTOOLS_SHEETS);
 
 /**
  * Returns the sheet that a sheet name or file name denotes. RVTools 3 uses sheet names such as tabvInfo, and
@@ -267,7 +267,9 @@ type Head = Pick<InputTable, "file" | "sheet" | "header">;
  * recognized by its file name, so that an error can name the missing columns.
  */
 export function sheetOf({ file, sheet, header }: Head): Sheet | undefined {
-  const byColumns = ALL.find(({ marks }) => marks.every((headings) => columnOf(header, headings) >= 0));
+  const byColumns = ALL.find(({ marks }) =>
+    marks.every((headings) => findColumnIndex(header, headings) >= 0),
+  );
   const byName = sheetCalled(basename(file));
   // The sheets of CD, floppy and USB devices have nearly the same columns, so their file names decide.
   if (sheet === undefined && byName?.isDetail) return byName;

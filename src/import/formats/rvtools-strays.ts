@@ -1,12 +1,12 @@
 /** Recognizes the rows of an RVTools export that belong to no VM or host. */
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { forDisplay } from "../files/table.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
 import type { Inventory } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { RvtoolsCheckContext } from "./rvtools-checks.ts";
 import type { RowOfVm } from "./rvtools-joins.ts";
-import { isTotalsRow, SHEETS } from "./rvtools-sheets.ts";
+import { isTotalsRow, RVTOOLS_SHEETS } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
 const NAMES_MAX = 3;
@@ -23,7 +23,9 @@ export function reportUnmatchedRows(
   const ofVms = [...unmatched].filter(
     (row) => row.text("name") && !isTotalsRow(row, "power", "host", "cluster"),
   );
-  const ofHosts = [...rowsOf(SHEETS.vNIC), ...rowsOf(SHEETS.vPort)].filter((row) => !hostIn(row));
+  const ofHosts = [...rowsOf(RVTOOLS_SHEETS.vNIC), ...rowsOf(RVTOOLS_SHEETS.vPort)].filter(
+    (row) => !hostIn(row),
+  );
   const distinct = (names: readonly (string | undefined)[]): string[] => [
     ...new Set(names.flatMap((name) => name ?? [])),
   ];
@@ -44,14 +46,14 @@ export function reportUnmatchedRows(
   );
   // An unmatched row of a running VM means that vInfo lacks the VM, or lists it under another name. Either
   // way its host has more to move than the model shows.
-  for (const [host, rows] of grouped(ofVms.filter(isPoweredOn), hostIn))
+  for (const [host, rows] of groupByKey(ofVms.filter(isPoweredOn), hostIn))
     for (const { name, hosts, facts } of clusters) {
       const own = host
         ? rows.filter(() => hosts.includes(host))
         : rows.filter((row) => (row.text("cluster") ?? name) === name);
       if (own.length === 0) continue;
-      const names = nameList(
-        distinct(own.map((row) => row.text("name"))).map(forDisplay),
+      const names = formatAbridgedNameList(
+        distinct(own.map((row) => row.text("name"))).map(sanitizeForDisplay),
         NAMES_MAX,
         " and ",
       );

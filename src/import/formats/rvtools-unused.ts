@@ -3,26 +3,26 @@
  * named if they differ from their defaults, and parts that cannot change a result are declared irrelevant.
  */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
-import type { IrrelevantParts } from "./format.ts";
-import { isCellSet, isEmptyOrOneOf, type SheetRecord } from "./rvtools-sheets.ts";
-import { datastoreOf, type RvtoolsVm, type VmDetails } from "./rvtools-vms.ts";
+import type { IgnorableInput } from "./format.ts";
+import { isCellSet, isEmptyOrOneOf, type SheetRowReader } from "./rvtools-sheets.ts";
+import { configDatastoreNameOf, type RvtoolsVm, type VmDetailsReader } from "./rvtools-vms.ts";
 
 interface RvtoolsContent {
   readonly vms: readonly RvtoolsVm[];
-  readonly details: VmDetails;
-  readonly hosts: readonly SheetRecord<"vHost">[];
-  readonly clusterRows: ReadonlyMap<InventoryCluster, SheetRecord<"vCluster">>;
+  readonly details: VmDetailsReader;
+  readonly hosts: readonly SheetRowReader<"vHost">[];
+  readonly clusterRows: ReadonlyMap<InventoryCluster, SheetRowReader<"vCluster">>;
 }
 
 /** Adds notes on the VMs, hosts and clusters whose state or settings the estate does not reflect. */
-export function noteUnmodeled(
+export function noteUnmodeledVsphereSettings(
   inventory: Inventory,
   { vms, details, hosts, clusterRows }: RvtoolsContent,
 ): void {
-  const vmsWhere = (test: (row: SheetRecord<"vInfo">, cluster: InventoryCluster) => unknown) =>
+  const vmsWhere = (test: (row: SheetRowReader<"vInfo">, cluster: InventoryCluster) => unknown) =>
     vms.filter(({ row, cluster }) => test(row, cluster)).map(({ vm }) => vm);
   const hostsWith = (key: "maintenance" | "quarantine") =>
     hosts.filter((row) => isCellSet(row.text(key))).map((row) => ({ name: row.text("name") ?? "" }));
@@ -91,17 +91,20 @@ export function noteUnmodeled(
     "ambiguous-datastores",
     vmsWhere((row) => details.storageKinds(row).length > 1),
   );
-  const unknown = vms.filter(({ row }) => datastoreOf(row) && details.storageKinds(row).length === 0);
+  const unknown = vms.filter(
+    ({ row }) => configDatastoreNameOf(row) && details.storageKinds(row).length === 0,
+  );
   addNote(
     inventory,
     "missing-datastores",
-    grouped(unknown, ({ row }) => datastoreOf(row)).map(([name]) => ({ name })),
+    groupByKey(unknown, ({ row }) => configDatastoreNameOf(row)).map(([name]) => ({ name })),
   );
-  const merged = grouped(vms, ({ cluster }) => cluster).filter(([, own]) =>
+  const merged = groupByKey(vms, ({ cluster }) => cluster).filter(([, own]) =>
     ["shared", "vsan"].some(
       (kind) =>
-        new Set(own.filter(({ vm }) => vm.settings.storage === kind).map(({ row }) => datastoreOf(row)))
-          .size > 1,
+        new Set(
+          own.filter(({ vm }) => vm.settings.storage === kind).map(({ row }) => configDatastoreNameOf(row)),
+        ).size > 1,
     ),
   );
   addNote(
@@ -122,7 +125,7 @@ function headings(list: string): RegExp[] {
   });
 }
 
-export const IRRELEVANT_RVTOOLS_PARTS: readonly IrrelevantParts[] = [
+export const IGNORABLE_RVTOOLS_INPUT: readonly IgnorableInput[] = [
   {
     reason:
       "Guest file systems, tools, snapshots and export details refuse no migration or restart. The sheets of licenses and VMkernel adapters do not say which ones vMotion uses.",

@@ -1,7 +1,7 @@
 /** Reads the VMs of an RVTools export: their sizes, reservations, storage and rules. */
 
 import { VMWARE_APPLIANCE_MARKERS } from "../../catalog/appliances.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { normalizeHeading, type RowReader } from "../files/table.ts";
 import {
@@ -13,40 +13,40 @@ import {
 } from "../inventory.ts";
 import { narrowCandidates } from "./narrowed.ts";
 import type { VmRowsLookup } from "./rvtools-joins.ts";
-import { SHEETS, type SheetRecord } from "./rvtools-sheets.ts";
+import { RVTOOLS_SHEETS, type SheetRowReader } from "./rvtools-sheets.ts";
 import { restartSettings } from "./vsphere.ts";
 
 export const LIST_SEPARATOR = /\s*[,;\n]\s*/;
 
 /** A running VM with its row in the vInfo sheet. */
 export interface RvtoolsVm {
-  readonly row: SheetRecord<"vInfo">;
+  readonly row: SheetRowReader<"vInfo">;
   readonly vm: Vm;
   readonly cluster: InventoryCluster;
 }
 
 /** Combines a VM's vInfo row with its data from the vCPU, vMemory and vDatastore sheets. */
-export class VmDetails {
-  readonly cpu: (row: SheetRecord<"vInfo">) => SheetRecord<"vCPU"> | undefined;
-  readonly memory: (row: SheetRecord<"vInfo">) => SheetRecord<"vMemory"> | undefined;
-  readonly #datastores: Map<string, SheetRecord<"vDatastore">[]>;
-  readonly #mounts = new Map<SheetRecord<"vDatastore">, readonly string[]>();
+export class VmDetailsReader {
+  readonly cpu: (row: SheetRowReader<"vInfo">) => SheetRowReader<"vCPU"> | undefined;
+  readonly memory: (row: SheetRowReader<"vInfo">) => SheetRowReader<"vMemory"> | undefined;
+  readonly #datastores: Map<string, SheetRowReader<"vDatastore">[]>;
+  readonly #mounts = new Map<SheetRowReader<"vDatastore">, readonly string[]>();
 
   constructor(
-    cpuRowsOf: VmRowsLookup<SheetRecord<"vCPU">>,
-    memoryRowsOf: VmRowsLookup<SheetRecord<"vMemory">>,
-    datastores: SheetRecord<"vDatastore">[],
+    cpuRowsOf: VmRowsLookup<SheetRowReader<"vCPU">>,
+    memoryRowsOf: VmRowsLookup<SheetRowReader<"vMemory">>,
+    datastores: SheetRowReader<"vDatastore">[],
   ) {
     this.cpu = (row) => cpuRowsOf(row).at(0);
     this.memory = (row) => memoryRowsOf(row).at(0);
-    this.#datastores = new Map(grouped(datastores, (row) => row.text("name") ?? ""));
+    this.#datastores = new Map(groupByKey(datastores, (row) => row.text("name") ?? ""));
   }
 
   /**
    * Returns the VM in `row`. `clock` is its host's clock speed in MHz, which converts the VM's CPU usage and
    * reservation from MHz to cores.
    */
-  vmOf(row: SheetRecord<"vInfo">, host: InventoryHost | undefined, clock: number | undefined): Vm {
+  vmOf(row: SheetRowReader<"vInfo">, host: InventoryHost | undefined, clock: number | undefined): Vm {
     const name = row.text("name") ?? "";
     const cores = (key: "busy" | "reserved") => {
       const mhz = this.cpu(row)?.number(key);
@@ -85,20 +85,20 @@ export class VmDetails {
    * Returns the kinds of storage that a VM's datastore can be. There are several if datastores of different
    * kinds share its name and the export does not list their hosts.
    */
-  storageKinds(row: SheetRecord<"vInfo">): string[] {
-    const name = datastoreOf(row);
+  storageKinds(row: SheetRowReader<"vInfo">): string[] {
+    const name = configDatastoreNameOf(row);
     const datastores = this.datastoreRows(row);
     if (datastores.length === 0) return /vsan/i.test(name) ? ["vsan"] : [];
     return [...new Set(datastores.map(kindOf))].sort();
   }
 
   /** Returns the MiB that are in use on a VM's datastore. */
-  datastoreUse(row: SheetRecord<"vInfo">): number | undefined {
+  datastoreUse(row: SheetRowReader<"vInfo">): number | undefined {
     return this.datastoreRows(row).at(0)?.number("used");
   }
 
-  #datastoreOf(row: SheetRecord<"vInfo">): Vm["datastore"] {
-    const [name, rows] = [datastoreOf(row), this.datastoreRows(row)];
+  #datastoreOf(row: SheetRowReader<"vInfo">): Vm["datastore"] {
+    const [name, rows] = [configDatastoreNameOf(row), this.datastoreRows(row)];
     if (name === "") return undefined;
     if (rows.length !== 1) return { name, mountedBy: [] };
     const capacity = kindOf(rows[0]) === "vsan" ? mebibytesToBytes(rows[0].number("capacity")) : undefined;
@@ -109,7 +109,10 @@ export class VmDetails {
    * Returns the vDatastore rows that may describe the datastore `name` of the VM in `row`. If several have
    * that name, those of the VM's vCenter and host are preferred.
    */
-  datastoreRows(row: SheetRecord<"vInfo">, name = datastoreOf(row)): readonly SheetRecord<"vDatastore">[] {
+  datastoreRows(
+    row: SheetRowReader<"vInfo">,
+    name = configDatastoreNameOf(row),
+  ): readonly SheetRowReader<"vDatastore">[] {
     return narrowCandidates(this.#datastores.get(name) ?? [], [
       (candidate) => candidate.text("server") === row.text("server"),
       (candidate) => hostFinder(this.hostsOf(candidate))(row.text("host") ?? "").length > 0,
@@ -117,7 +120,7 @@ export class VmDetails {
   }
 
   /** Returns the hosts that mount a datastore. The list is cached, because thousands of VMs can share it. */
-  hostsOf(datastore: SheetRecord<"vDatastore">): readonly string[] {
+  hostsOf(datastore: SheetRowReader<"vDatastore">): readonly string[] {
     const hosts = this.#mounts.get(datastore) ?? datastore.text("hostNames")?.split(LIST_SEPARATOR) ?? [];
     this.#mounts.set(datastore, hosts);
     return hosts;
@@ -128,7 +131,7 @@ export class VmDetails {
  * Returns the bytes that ESXi holds for a VM, in memory or swapped. It returns undefined if the consumed
  * memory is 0, which for a running VM means that it was not measured.
  */
-function usedMemoryOf(row: SheetRecord<"vMemory"> | undefined): number | undefined {
+function usedMemoryOf(row: SheetRowReader<"vMemory"> | undefined): number | undefined {
   const consumed = row?.number("consumed");
   return consumed ? mebibytesToBytes(consumed + (row?.number("swapped") ?? 0)) : undefined;
 }
@@ -139,7 +142,7 @@ export function datastoreNameInPath(path = ""): string {
 }
 
 /** Returns the name of the datastore that holds a VM's configuration. */
-export function datastoreOf(row: SheetRecord<"vInfo">): string {
+export function configDatastoreNameOf(row: SheetRowReader<"vInfo">): string {
   return datastoreNameInPath(row.text("path"));
 }
 
@@ -167,7 +170,7 @@ function tagsOf(row: Pick<RowReader<"annotation" | "datacenter">, "between" | "t
 }
 
 const KNOWN_HEADINGS = new Set(
-  [SHEETS.vInfo, SHEETS.vCPU, SHEETS.vMemory]
+  [RVTOOLS_SHEETS.vInfo, RVTOOLS_SHEETS.vCPU, RVTOOLS_SHEETS.vMemory]
     .flatMap(({ columns }) => Object.values(columns).flat())
     .map(normalizeHeading),
 );
@@ -176,13 +179,13 @@ function isKnownHeading(heading: string): boolean {
   return KNOWN_HEADINGS.has(normalizeHeading(heading));
 }
 
-function kindOf(datastore: SheetRecord<"vDatastore">): string {
+function kindOf(datastore: SheetRowReader<"vDatastore">): string {
   const type = datastore.text("type");
   if (/vsan/i.test(type ?? datastore.text("name") ?? "")) return "vsan";
   return datastore.number("hosts") === 1 && !/nfs/i.test(type ?? "") ? "local" : "shared";
 }
 
-export function namedItemOfRow(row: SheetRecord<"vInfo">): { name: string } {
+export function namedItemOfRow(row: SheetRowReader<"vInfo">): { name: string } {
   return { name: row.text("name") ?? "" };
 }
 
@@ -191,7 +194,7 @@ export function mebibytesToBytes(mebibytes: number | undefined): number | undefi
 }
 
 /** Returns true for a VM of vSphere Cluster Services (vCLS). */
-export function isVclsVm(row: SheetRecord<"vInfo">): boolean {
+export function isVclsVm(row: SheetRowReader<"vInfo">): boolean {
   return /^vCLS\b/.test(row.text("name") ?? "");
 }
 
@@ -203,7 +206,7 @@ export function isPoweredOn(row: Pick<RowReader<"power">, "text">): boolean {
  * Returns why the VM in `row` is left out of the import, or undefined if it is included. Throws a UsageError
  * for an invalid power state.
  */
-export function exclusionReasonOf(row: SheetRecord<"vInfo">): ExclusionReason | undefined {
+export function exclusionReasonOf(row: SheetRowReader<"vInfo">): ExclusionReason | undefined {
   if (row.flag("template")) return "template";
   if (row.flag("placeholder")) return "placeholder";
   const power = row.text("power") ?? "on";
@@ -217,7 +220,9 @@ export function exclusionReasonOf(row: SheetRecord<"vInfo">): ExclusionReason | 
 /**
  * Returns the rules that apply to a VM. RVTools lists their kinds and their names in two parallel columns.
  */
-export function rulesOf(row: SheetRecord<"vInfo">): { name: string; kind: "apart" | "together" }[] {
+export function affinityRulesOfVmRow(
+  row: SheetRowReader<"vInfo">,
+): { name: string; kind: "apart" | "together" }[] {
   const kinds = row.text("ruleKinds")?.split(LIST_SEPARATOR) ?? [];
   const nameCell = row.text("ruleNames");
   const names = (kinds.length > 1 ? nameCell?.split(LIST_SEPARATOR) : nameCell && [nameCell]) || [];
@@ -228,7 +233,7 @@ export function rulesOf(row: SheetRecord<"vInfo">): { name: string; kind: "apart
 }
 
 /** Returns true if a VM's rule names cannot be paired with their kinds, as when a name contains a comma. */
-export function hasUnpairedRules(row: SheetRecord<"vInfo">): boolean {
+export function hasUnpairedRules(row: SheetRowReader<"vInfo">): boolean {
   const kinds = row.text("ruleKinds")?.split(LIST_SEPARATOR) ?? [];
-  return row.text("ruleNames") !== undefined && kinds.length !== rulesOf(row).length;
+  return row.text("ruleNames") !== undefined && kinds.length !== affinityRulesOfVmRow(row).length;
 }

@@ -2,10 +2,16 @@
 
 import { dirname } from "node:path";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
-import { columnOf, forDisplay, type InputTable, type RowReader, rowReadersOf } from "../files/table.ts";
+import {
+  findColumnIndex,
+  type InputTable,
+  type RowReader,
+  rowReadersOf,
+  sanitizeForDisplay,
+} from "../files/table.ts";
 import {
   addCluster,
   addVm,
@@ -16,47 +22,47 @@ import {
   type Vm,
 } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
-import type { Format } from "./format.ts";
+import type { ImportFormat } from "./format.ts";
 import { narrowCandidates } from "./narrowed.ts";
-import { checkVms, type RvtoolsCheckContext } from "./rvtools-checks.ts";
-import { checkCluster } from "./rvtools-clusters.ts";
-import { removeVsanCopies, type VmWithStorageRow } from "./rvtools-copies.ts";
-import { VmJoins } from "./rvtools-joins.ts";
-import { checkRestarts } from "./rvtools-recovery.ts";
+import { type RvtoolsCheckContext, recordVsphereVmRestrictions } from "./rvtools-checks.ts";
+import { checkHostStatesAndCounts } from "./rvtools-clusters.ts";
+import { separateVsanCopiesFromDiskSize, type VmWithStorageRow } from "./rvtools-copies.ts";
+import { VmRowJoiner } from "./rvtools-joins.ts";
+import { recordInactiveHaAndDrs } from "./rvtools-recovery.ts";
 import {
   type HostReference,
   isCellSet,
   isIgnoredRvtoolsSheet,
   isTotalsRow,
-  SHEETS,
+  RVTOOLS_SHEETS,
   type Sheet,
-  type SheetRecord,
+  type SheetRowReader,
   sheetOf,
 } from "./rvtools-sheets.ts";
 import { reportUnmatchedRows } from "./rvtools-strays.ts";
-import { IRRELEVANT_RVTOOLS_PARTS, noteUnmodeled } from "./rvtools-unused.ts";
+import { IGNORABLE_RVTOOLS_INPUT, noteUnmodeledVsphereSettings } from "./rvtools-unused.ts";
 import { noteUnknownRvtoolsValues, toVsphereSpelling } from "./rvtools-values.ts";
 import {
+  affinityRulesOfVmRow,
   exclusionReasonOf,
   hasUnpairedRules,
   mebibytesToBytes,
   namedItemOfRow,
   type RvtoolsVm,
-  rulesOf,
-  VmDetails,
+  VmDetailsReader,
 } from "./rvtools-vms.ts";
 import { applyClusterConfig, type ClusterConfig, clusterSettings, restartSettings } from "./vsphere.ts";
 
-export const rvtools: Format = {
+export const rvtools: ImportFormat = {
   title: "RVTools",
   unusedNote: "not-used-rvtools",
   knowsTable: (table) => sheetOf(table) !== undefined || isIgnoredRvtoolsSheet(table),
   read({ tables }, inventory) {
-    const exports = grouped(tables, ({ file, sheet }) => (sheet === undefined ? dirname(file) : file));
+    const exports = groupByKey(tables, ({ file, sheet }) => (sheet === undefined ? dirname(file) : file));
     for (const [source, exportTables] of exports) new RvtoolsExport(source, exportTables, inventory).read();
     checkRepeatedNames(inventory, new Map(exports.map(([source, [{ file }]]) => [source, file])));
   },
-  irrelevant: IRRELEVANT_RVTOOLS_PARTS,
+  irrelevant: IGNORABLE_RVTOOLS_INPUT,
 };
 
 /**
@@ -67,9 +73,11 @@ function checkRepeatedNames(inventory: Inventory, files: ReadonlyMap<string, str
   const clusters = inventory.clusters.filter(({ scope }) => scope !== undefined);
   const hosts = clusters.flatMap((cluster) => cluster.hosts.map(({ name }) => ({ name, cluster })));
   const repeated = <T extends { name: string }>(items: readonly T[]) =>
-    grouped(items, ({ name }) => name.toLowerCase()).flatMap(([, same]) => (same.length > 1 ? [same] : []));
+    groupByKey(items, ({ name }) => name.toLowerCase()).flatMap(([, same]) =>
+      same.length > 1 ? [same] : [],
+    );
   for (const same of repeated(hosts))
-    for (const [, [first, ...others]] of grouped(same, ({ cluster }) => cluster.name)) {
+    for (const [, [first, ...others]] of groupByKey(same, ({ cluster }) => cluster.name)) {
       const { scope: a } = first.cluster;
       const b = others
         .map(({ cluster }) => cluster.scope)
@@ -79,7 +87,7 @@ function checkRepeatedNames(inventory: Inventory, files: ReadonlyMap<string, str
         );
       if (a && b)
         throw new UsageError(
-          `${files.get(a.source)} and ${files.get(b.source)} both list the host ${forDisplay(first.name)}; import only the newer export`,
+          `${files.get(a.source)} and ${files.get(b.source)} both list the host ${sanitizeForDisplay(first.name)}; import only the newer export`,
         );
     }
   addNote(
@@ -107,7 +115,7 @@ const CLUSTER_KEY = ["cluster", "datacenter", "server"] as const;
 
 interface ListedHost {
   readonly host: InventoryHost;
-  readonly row: SheetRecord<"vHost">;
+  readonly row: SheetRowReader<"vHost">;
   cluster?: InventoryCluster;
 }
 
@@ -129,29 +137,29 @@ class RvtoolsExport {
     this.#source = source;
     this.#tables = tables;
     this.#inventory = inventory;
-    const rows = this.#rows(SHEETS.vHost, "name").filter(
+    const rows = this.#rows(RVTOOLS_SHEETS.vHost, "name").filter(
       (row) => row.text("name") !== undefined && !isTotalsRow(row, "id", "version", ...CLUSTER_KEY),
     );
-    const byIdentity = grouped(rows, (row) => keyOf(row, "name", "id", ...CLUSTER_KEY).toLowerCase());
+    const byIdentity = groupByKey(rows, (row) => keyOf(row, "name", "id", ...CLUSTER_KEY).toLowerCase());
     this.#hosts = byIdentity.map(([, [row]]) => ({ host: hostOf(row), row }));
     addNote(
       inventory,
       "duplicate-vhost-rows",
       byIdentity.flatMap(([, same]) => same.slice(1).map(hostOf)),
     );
-    this.#named = new Map(grouped(this.#hosts, ({ host }) => host.name));
+    this.#named = new Map(groupByKey(this.#hosts, ({ host }) => host.name));
     this.#spellings = hostFinder(this.#named.keys());
   }
 
   read(): void {
-    if (!this.#tables.some((table) => sheetOf(table) === SHEETS.vInfo))
+    if (!this.#tables.some((table) => sheetOf(table) === RVTOOLS_SHEETS.vInfo))
       throw new UsageError(
         `${this.#tables[0].file}: the RVTools export has no vInfo sheet with the columns VM, CPUs and Memory; export all sheets`,
       );
-    const namedRows = this.#rows(SHEETS.vInfo, "name", "cpu", "memory").filter(
+    const namedRows = this.#rows(RVTOOLS_SHEETS.vInfo, "name", "cpu", "memory").filter(
       (row) => row.text("name") !== undefined,
     );
-    const rowsByVm = grouped(namedRows, (row) =>
+    const rowsByVm = groupByKey(namedRows, (row) =>
       row.text("uuid")
         ? keyOf(row, "name", "id", "server", "uuid")
         : keyOf(row, "name", "id", "host", ...CLUSTER_KEY),
@@ -160,11 +168,11 @@ class RvtoolsExport {
     addNote(this.#inventory, "duplicate-vinfo-rows", duplicates);
     const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotalsRow(row, "power", "host", "cluster"));
     this.#addHosts(rows);
-    const joins = new VmJoins(rows);
-    const details = new VmDetails(
-      joins.join(this.#rows(SHEETS.vCPU)),
-      joins.join(this.#rows(SHEETS.vMemory)),
-      this.#rows(SHEETS.vDatastore),
+    const joins = new VmRowJoiner(rows);
+    const details = new VmDetailsReader(
+      joins.join(this.#rows(RVTOOLS_SHEETS.vCPU)),
+      joins.join(this.#rows(RVTOOLS_SHEETS.vMemory)),
+      this.#rows(RVTOOLS_SHEETS.vDatastore),
     );
     const vms = this.#addVms(rows, details);
     const clusterRows = this.#clusterRows();
@@ -172,9 +180,14 @@ class RvtoolsExport {
     for (const { row, vm, cluster } of vms)
       if (/^(clusterRestartPriority)?$/i.test(row.text("priority") ?? ""))
         Object.assign(vm.settings, restartSettings(clusterRows.get(cluster)?.text("priority")));
-    noteUnmodeled(this.#inventory, { vms, details, hosts: this.#hosts.map(({ row }) => row), clusterRows });
+    noteUnmodeledVsphereSettings(this.#inventory, {
+      vms,
+      details,
+      hosts: this.#hosts.map(({ row }) => row),
+      clusterRows,
+    });
     this.#noteGaps(rows);
-    for (const row of this.#rows(SHEETS.vNIC)) {
+    for (const row of this.#rows(RVTOOLS_SHEETS.vNIC)) {
       const { host } = this.#findHost(row) ?? {};
       if (host !== undefined)
         host.network = Math.max(host.network ?? 0, (row.number("speed") ?? 0) / 1000) || undefined;
@@ -182,9 +195,9 @@ class RvtoolsExport {
     const clusters = [...this.#clusters.keys()];
     const hostRows = new Map(this.#hosts.map(({ host, row }) => [host, row]));
     const hostIn = (row: HostReference): InventoryHost | undefined => this.#findHost(row)?.host;
-    const vmRows = new Map(grouped(rows, hostIn));
+    const vmRows = new Map(groupByKey(rows, hostIn));
     for (const cluster of clusters)
-      checkCluster(cluster, { hostRows, vmRows, clusterRow: clusterRows.get(cluster) });
+      checkHostStatesAndCounts(cluster, { hostRows, vmRows, clusterRow: clusterRows.get(cluster) });
     const checked: RvtoolsCheckContext = {
       clusters,
       vms,
@@ -195,15 +208,15 @@ class RvtoolsExport {
       rowsOfVm: (sheet) => joins.join(this.#rows(sheet)),
       has: (sheet, ...columns) => this.#has(sheet, columns),
     };
-    checkVms(checked);
-    checkRestarts(vms);
+    recordVsphereVmRestrictions(checked);
+    recordInactiveHaAndDrs(vms);
     noteUnknownRvtoolsValues(this.#inventory, checked, clusterRows);
     reportUnmatchedRows(this.#inventory, checked, joins.unmatched);
   }
 
-  #noteGaps(rows: readonly SheetRecord<"vInfo">[]): void {
+  #noteGaps(rows: readonly SheetRowReader<"vInfo">[]): void {
     const running = rows.filter((row) => exclusionReasonOf(row) === undefined);
-    const vmsWhere = (applies: (row: SheetRecord<"vInfo">) => boolean): { name: string }[] =>
+    const vmsWhere = (applies: (row: SheetRowReader<"vInfo">) => boolean): { name: string }[] =>
       running.filter(applies).map(namedItemOfRow);
     addNote(
       this.#inventory,
@@ -223,16 +236,18 @@ class RvtoolsExport {
    * Returns each cluster's row in the vCluster sheet. That sheet has no datacenters, so clusters with the
    * same name in one vCenter are identified by their numbers of hosts and cores, and then by their order.
    */
-  #clusterRows(): Map<InventoryCluster, SheetRecord<"vCluster">> {
-    const rows = this.#rows(SHEETS.vCluster).filter(
+  #clusterRows(): Map<InventoryCluster, SheetRowReader<"vCluster">> {
+    const rows = this.#rows(RVTOOLS_SHEETS.vCluster).filter(
       (row) => row.text("name") !== undefined && !isTotalsRow(row, "ha", "drs", "server"),
     );
-    const like = (row: SheetRecord<"vCluster">) =>
+    const like = (row: SheetRowReader<"vCluster">) =>
       this.#clustersLike([row.text("name"), row.text("datacenter"), row.text("server")]);
-    const rowOf = new Map<InventoryCluster, SheetRecord<"vCluster">>();
+    const rowOf = new Map<InventoryCluster, SheetRowReader<"vCluster">>();
     const guessed = new Set<InventoryCluster>();
     const unused: { name: string }[] = [];
-    for (const [, same] of grouped(rows, (row) => keyOf(row, "name", "datacenter", "server").toLowerCase())) {
+    for (const [, same] of groupByKey(rows, (row) =>
+      keyOf(row, "name", "datacenter", "server").toLowerCase(),
+    )) {
       const differ = new Set(same.map((row) => JSON.stringify(clusterSettings(configOf(row))))).size > 1;
       for (const row of same) {
         const clusters = narrowCandidates(
@@ -252,7 +267,7 @@ class RvtoolsExport {
     return rowOf;
   }
 
-  #addSettings(clusterRows: ReadonlyMap<InventoryCluster, SheetRecord<"vCluster">>): void {
+  #addSettings(clusterRows: ReadonlyMap<InventoryCluster, SheetRowReader<"vCluster">>): void {
     const withoutHaSetting = new Set([...this.#clusters.keys()].filter(({ hosts }) => hosts.length > 1));
     for (const [cluster, row] of clusterRows) {
       applyClusterConfig(cluster, configOf(row));
@@ -279,7 +294,7 @@ class RvtoolsExport {
    */
   #has<K extends string>(sheet: Sheet<K>, columns: readonly K[]): boolean {
     const hasColumns = ({ header }: InputTable): boolean =>
-      header.length === 0 || columns.every((key) => columnOf(header, sheet.columns[key]) >= 0);
+      header.length === 0 || columns.every((key) => findColumnIndex(header, sheet.columns[key]) >= 0);
     return this.#tables.some((table) => sheetOf(table) === sheet && hasColumns(table));
   }
 
@@ -287,7 +302,7 @@ class RvtoolsExport {
    * Adds the hosts of the vHost sheet to their clusters. A host whose row names no cluster joins the cluster
    * of its VMs, or else becomes a standalone cluster.
    */
-  #addHosts(vms: readonly SheetRecord<"vInfo">[]): void {
+  #addHosts(vms: readonly SheetRowReader<"vInfo">[]): void {
     const inClusters = vms.filter((row) => row.text("cluster") !== undefined);
     const vmOn = new Map(inClusters.map((row) => [this.#findHost(row), row]));
     for (const listed of this.#hosts) {
@@ -300,7 +315,7 @@ class RvtoolsExport {
   }
 
   /** Adds the VMs and their rules to the clusters. Returns the running VMs. */
-  #addVms(rows: readonly SheetRecord<"vInfo">[], details: VmDetails): RvtoolsVm[] {
+  #addVms(rows: readonly SheetRowReader<"vInfo">[], details: VmDetailsReader): RvtoolsVm[] {
     const running: RvtoolsVm[] = [];
     const all: VmWithStorageRow[] = [];
     const withHosts = new Set(this.#clusters.keys());
@@ -321,7 +336,7 @@ class RvtoolsExport {
       if (cluster === undefined || why !== undefined) continue;
       running.push({ row, vm, cluster });
       if (host === undefined && name !== undefined) withUnknownHost.push(vm);
-      members.push(...rulesOf(row).map((rule) => ({ cluster, vm, ...rule })));
+      members.push(...affinityRulesOfVmRow(row).map((rule) => ({ cluster, vm, ...rule })));
     }
     for (const each of all) {
       // Only running VMs create clusters, so the other VMs are assigned to clusters last, once all clusters
@@ -329,10 +344,10 @@ class RvtoolsExport {
       each.cluster ??= this.#clustersLike([each.row.text("cluster")]).at(0);
       addVm(this.#inventory, each.cluster, each.vm, exclusionReasonOf(each.row));
     }
-    removeVsanCopies(this.#inventory, all, details);
+    separateVsanCopiesFromDiskSize(this.#inventory, all, details);
     addNote(this.#inventory, "missing-hosts", withUnknownHost);
-    for (const [cluster, clusterMembers] of grouped(members, (member) => member.cluster))
-      cluster.rules = grouped(clusterMembers, ({ name, kind }) => `${kind} ${name}`).map(
+    for (const [cluster, clusterMembers] of groupByKey(members, (member) => member.cluster))
+      cluster.rules = groupByKey(clusterMembers, ({ name, kind }) => `${kind} ${name}`).map(
         ([, ruleMembers]) => ({
           name: ruleMembers[0].name,
           kind: ruleMembers[0].kind,
@@ -347,7 +362,7 @@ class RvtoolsExport {
    * Finds or adds the cluster of a VM whose host is not in the vHost sheet. A unique cluster name is enough
    * to match, because a partly anonymized export can also have mismatched datacenter names.
    */
-  #clusterOf(row: SheetRecord<"vInfo">): InventoryCluster | undefined {
+  #clusterOf(row: SheetRowReader<"vInfo">): InventoryCluster | undefined {
     const identity = CLUSTER_KEY.map((key) => row.text(key));
     if (identity[0] === undefined) {
       if (row.text("host") === undefined) return undefined;
@@ -396,7 +411,7 @@ function keyOf<K extends string>(row: RowReader<K>, ...keys: NoInfer<K>[]): stri
   return JSON.stringify(keys.map((key) => row.text(key)));
 }
 
-function hostOf(row: SheetRecord<"vHost">): InventoryHost {
+function hostOf(row: SheetRowReader<"vHost">): InventoryHost {
   const cores =
     row.number("cores") || (row.number("sockets") ?? 0) * (row.number("coresEach") ?? 0) || undefined;
   const usage = row.number("usage");
@@ -423,7 +438,7 @@ function hostOf(row: SheetRecord<"vHost">): InventoryHost {
   };
 }
 
-function configOf(row: SheetRecord<"vCluster">): ClusterConfig {
+function configOf(row: SheetRowReader<"vCluster">): ClusterConfig {
   return {
     ha: row.flag("ha"),
     hostMonitoring: row.text("hostMonitoring"),

@@ -22,7 +22,7 @@ export function coversEvcMode(offered: string, required: string): boolean | unde
 }
 
 /** Returns the release in a text such as "VMware ESXi 7.0.3 build-20328353" as one number, such as 703. */
-export function esxiRelease(version = ""): number | undefined {
+export function parseEsxiRelease(version = ""): number | undefined {
   const [, major, minor, update] = /\b(\d\d?)\.(\d)(?:(?:\.| ?U(?:pdate)? ?)(\d))?/i.exec(version) ?? [];
   return major === undefined ? undefined : Number(`${major}${minor}${update ?? 0}`);
 }
@@ -48,7 +48,7 @@ const HARDWARE_VERSIONS = [
 ] as const;
 const LAST_KNOWN_RELEASE = 900;
 
-/** Returns the newest hardware version that a `release` from `esxiRelease` runs, if that is known. */
+/** Returns the newest hardware version that a `release` from `parseEsxiRelease` runs, if that is known. */
 export function newestHardwareVersion(release: number): number | undefined {
   if (release > LAST_KNOWN_RELEASE) return undefined;
   return HARDWARE_VERSIONS.findLast(([first]) => first <= release)?.[1];

@@ -2,18 +2,18 @@
  * The values of vSphere's enumerated fields (govmomi, vim25/types/enum.go), with their RVTools headings. For
  * fields that are enums in the API, some workbooks hold a value's zero-based index instead of its name.
  */
-import type { Enumeration } from "./enumerations.ts";
+import type { EnumeratedField } from "./enumerations.ts";
 
 const BOOLEANS = "True False yes no 1 0 wahr falsch vrai faux verdadero falso vero waar onwaar - n/a";
 
-function words(field: string, list: string, traits: Partial<Enumeration> = {}): Enumeration {
+function words(field: string, list: string, traits: Partial<EnumeratedField> = {}): EnumeratedField {
   return { field, values: list.split(" "), ...traits };
 }
 
 const NUMBERED = { isNumbered: true };
 const MINOR = { isMinor: true };
 
-export const VSPHERE_VALUES = {
+export const VSPHERE_ENUMERATIONS = {
   power: words("Powerstate", "poweredOff poweredOn suspended", NUMBERED),
   connection: words("Connection state", "connected disconnected orphaned inaccessible invalid", NUMBERED),
   faultTolerance: words(
@@ -43,4 +43,4 @@ export const VSPHERE_VALUES = {
   vmotion: words("VMotion support", BOOLEANS),
   hyperthreading: words("HT Active", BOOLEANS),
   accessible: words("Accessible", BOOLEANS),
-} satisfies Record<string, Enumeration>;
+} satisfies Record<string, EnumeratedField>;

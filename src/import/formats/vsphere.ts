@@ -4,7 +4,7 @@
  */
 import type { RawMap } from "../../scenario/paths.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
-import { esxiRelease } from "./vsphere-compatibility.ts";
+import { parseEsxiRelease } from "./vsphere-compatibility.ts";
 
 /** The HA and DRS settings of a vSphere cluster, with the values of the vSphere API. */
 export interface ClusterConfig {
@@ -50,7 +50,7 @@ const WITHOUT_VCLS_RELEASE = 900;
 export function recordDrsOutageWithoutVcls(cluster: InventoryCluster, cause: string): void {
   // The need for vCLS depends on the vCenter release, which is at least as new as the newest host's ESXi
   // release.
-  if (cluster.hosts.some(({ version }) => (esxiRelease(version) ?? 0) >= WITHOUT_VCLS_RELEASE)) return;
+  if (cluster.hosts.some(({ version }) => (parseEsxiRelease(version) ?? 0) >= WITHOUT_VCLS_RELEASE)) return;
   cluster.drsOutage = `DRS does not work in ${cluster.name} while ${cause}`;
   applyDrsOutage(cluster);
 }

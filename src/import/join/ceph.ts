@@ -1,6 +1,6 @@
 /** Finds the hypervisors that also run Ceph, and records how many of them Ceph needs. */
-import { majority } from "../../model/structure/terms.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import type { CephState, Inventory, InventoryCluster, InventoryHost } from "../inventory.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
@@ -44,7 +44,8 @@ function addOsdReserves(
     osdHosts.filter(applies).map(({ name }) => name);
   const [working, whole] = [namesWhere(({ up }) => up > 0), namesWhere(({ up, osds }) => up === osds)];
   const impaired = namesWhere(({ up, osds }) => up < osds);
-  const already = impaired.length > 0 ? ` (OSDs are already down on ${nameList(impaired, NAMES_MAX)})` : "";
+  const already =
+    impaired.length > 0 ? ` (OSDs are already down on ${formatAbridgedNameList(impaired, NAMES_MAX)})` : "";
   const hosts = hostsNamed(working);
   facts.areCopiesLocated ||= hostsNamed(namesWhere(() => true)).length > 0;
   facts.reserves.push({
@@ -76,7 +77,7 @@ function addMonitorReserve(
   facts.reserves.push({
     check: "data-copies",
     hosts: hostsNamed(monitors),
-    spare: monitors.length - majority(monitors.length),
+    spare: monitors.length - majoritySize(monitors.length),
     outcome: "interrupted",
     subject: "The quorum of Ceph's monitors",
     messageSuffix: "is lost",

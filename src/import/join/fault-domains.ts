@@ -3,7 +3,7 @@
  * gives the racks, a row that contains them. The two halves of a stretched cluster also become sites.
  */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import {
   datacenterKey,
   INVENTORY_LEVELS,
@@ -50,11 +50,11 @@ export function joinFaultDomains(inventory: Inventory): Set<LocationLevel> {
       host.place = { ...host.place, rack: domain.name };
       located.add(domain);
     }
-  for (const [cluster, own] of grouped(domains, (domain) => domain.cluster)) {
+  for (const [cluster, own] of groupByKey(domains, (domain) => domain.cluster)) {
     const level = own.length > 1 && usesVsan(cluster) ? enclose(own, hosts) : undefined;
     if (level !== undefined) for (const domain of own) located.add(domain);
   }
-  const joined = grouped([...located], keyOf).filter(([, same]) => same.length > 1);
+  const joined = groupByKey([...located], keyOf).filter(([, same]) => same.length > 1);
   addNote(
     inventory,
     "shared-fault-domain-names",
@@ -65,7 +65,7 @@ export function joinFaultDomains(inventory: Inventory): Set<LocationLevel> {
 
 /** Returns a cluster's fault domains. vSAN treats a host that is in none as a fault domain of its own. */
 function faultDomainsOf(inventory: Inventory, cluster: InventoryCluster): VsanFaultDomain[] {
-  const named = grouped(
+  const named = groupByKey(
     cluster.hosts.filter(({ faultDomain }) => faultDomain !== undefined),
     ({ faultDomain }) => faultDomain?.toLowerCase(),
   ).map(([, hosts]) => ({ name: hosts[0].faultDomain ?? "", cluster, hosts }));
@@ -96,8 +96,8 @@ function separateNamesakes(domains: readonly VsanFaultDomain[]): void {
     ({ name }: InventoryCluster) => name,
     ({ scope }: InventoryCluster) => scope?.vcenter?.replace(/^([^.]*[a-z][^.]*)\..*/i, "$1"),
   ];
-  for (const [, same] of grouped(domains, keyOf)) {
-    const scopes = grouped(same, scopeOf).map(([, inScope]) =>
+  for (const [, same] of groupByKey(domains, keyOf)) {
+    const scopes = groupByKey(same, scopeOf).map(([, inScope]) =>
       inScope.toSorted((a, b) => (a.cluster.name < b.cluster.name ? -1 : 1)),
     );
     if (scopes.length === 1) continue;
@@ -182,7 +182,7 @@ function pathOf({ place }: InventoryHost, level: LocationLevel): string {
  * new enclosing row would change.
  */
 function hasRepeatedRackNames(hosts: readonly InventoryHost[]): boolean {
-  return grouped(hosts, ({ place }) => place.rack?.toLowerCase()).some(
+  return groupByKey(hosts, ({ place }) => place.rack?.toLowerCase()).some(
     ([name, same]) => name !== undefined && new Set(same.map((host) => pathOf(host, "rack"))).size > 1,
   );
 }
@@ -197,7 +197,7 @@ function noteSharedRacks(inventory: Inventory): void {
       rack && !site && !room && scope?.datacenter ? [{ name: rack, datacenter: scope.datacenter }] : [],
     ),
   );
-  const shared = grouped(racked, ({ name }) => name.toLowerCase()).filter(
+  const shared = groupByKey(racked, ({ name }) => name.toLowerCase()).filter(
     ([, same]) => new Set(same.map(({ datacenter }) => datacenter.toLowerCase())).size > 1,
   );
   addNote(

@@ -1,7 +1,7 @@
 /** Fills in the values that a scenario requires but the exports lack, and adds a note for each assumption. */
 
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import {
   addVm,
   GIB,
@@ -26,13 +26,13 @@ export function fillMissingSizes(inventory: Inventory): void {
     for (const vm of cluster.vms) addVm(inventory, undefined, vm);
     addNote(inventory, "clusters-without-hosts", cluster.vms);
   }
-  for (const [source, sameSource] of grouped(clusters, ({ sizesIn }) => sizesIn?.vms)) {
+  for (const [source, sameSource] of groupByKey(clusters, ({ sizesIn }) => sizesIn?.vms)) {
     const vms = sameSource.flatMap((cluster) => cluster.vms).filter(({ cpu, memory }) => !cpu || !memory);
     for (const vm of vms)
       Object.assign(vm, { cpu: vm.cpu ?? DEFAULT_VM.cpu, memory: vm.memory ?? DEFAULT_VM.memory });
     addNote(inventory, "missing-vm-sizes", vms, { details: source, machines: vms });
   }
-  for (const [source, sameSource] of grouped(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
+  for (const [source, sameSource] of groupByKey(clusters, ({ sizesIn }) => sizesIn?.hosts)) {
     const hosts = sameSource
       .flatMap((cluster) => cluster.hosts)
       // For `whatif`, the size of an offline host is irrelevant, so it is not reported as missing.
@@ -85,7 +85,7 @@ function sizeHosts({ hosts, vms, platform }: InventoryCluster): void {
  * hypervisors for the control plane.
  */
 function addControllers({ hosts }: InventoryCluster, { notes }: Inventory): void {
-  const places = grouped(hosts, ({ place }) =>
+  const places = groupByKey(hosts, ({ place }) =>
     JSON.stringify([place.site, place.zone, place.room, place.row, place.rack]).toLowerCase(),
   );
   const sorted = places.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, [host]]) => host);

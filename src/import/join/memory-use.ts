@@ -3,7 +3,7 @@
  * without a limit.
  */
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster } from "../inventory.ts";
 
 /**
@@ -11,12 +11,12 @@ import type { InventoryCluster } from "../inventory.ts";
  * unexplained memory use is divided among its unmeasured VMs in proportion to their sizes. If that amount is
  * unknown or not positive, they are assumed to use all their memory.
  */
-export function completeMemoryUse({ platform, hosts, vms, facts }: InventoryCluster): void {
+export function fillMissingMemoryUse({ platform, hosts, vms, facts }: InventoryCluster): void {
   if (platform !== "vsphere" && platform !== "proxmox") return;
   const isMeasured = ({ usedMemory }: { usedMemory?: number }): boolean => usedMemory !== undefined;
   const usable = hosts.filter(({ state }) => state === undefined);
   facts.isMemoryUseKnown = usable.every(isMeasured) || vms.every(isMeasured);
-  for (const [host, own] of grouped(vms, (vm) => vm.host)) {
+  for (const [host, own] of groupByKey(vms, (vm) => vm.host)) {
     const unmeasured = own.filter((vm) => !isMeasured(vm));
     const rest = (host?.usedMemory ?? Infinity) - sumBy(own, ({ usedMemory }) => usedMemory);
     const share = rest > 0 ? Math.min(1, rest / sumBy(unmeasured, ({ memory }) => memory)) : 1;

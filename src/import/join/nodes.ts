@@ -1,13 +1,13 @@
 /** Matches Kubernetes nodes to the VMs of the inventory. A node without a VM becomes a bare-metal host. */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { isListedCluster, noteUnavailableNodes } from "../formats/kubernetes-nodes.ts";
 import {
   addCluster,
   type Inventory,
   type InventoryCluster,
-  type InventoryKubernetes,
+  type InventoryKubernetesCluster,
   type Vm,
 } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
@@ -60,7 +60,7 @@ export function joinNodes(inventory: Inventory): void {
   for (const cluster of inventory.clusters) addZones(cluster);
 }
 
-function noteSchedulingState(kubernetes: InventoryKubernetes, inventory: Inventory): void {
+function noteSchedulingState(kubernetes: InventoryKubernetesCluster, inventory: Inventory): void {
   if (!isListedCluster(kubernetes)) return;
   noteUnavailableNodes(kubernetes.nodes, inventory);
   if (inventory.workloads.has(kubernetes)) return;
@@ -79,7 +79,7 @@ function addZones({ hosts, vms }: InventoryCluster): void {
   const nodes = vms.filter(({ node, zone }) => node !== undefined && zone !== undefined);
   const agreed = (group: readonly Vm[] = []) =>
     group.every(({ zone }) => zone === group[0].zone) ? group[0]?.zone : undefined;
-  const onHosts = new Map(grouped(nodes, ({ host }) => host));
+  const onHosts = new Map(groupByKey(nodes, ({ host }) => host));
   // If all Kubernetes nodes are in one zone, assume that all hosts are in it too. Skip this if any host
   // already has a zone. The hosts may then span several zones, of which Kubernetes uses only one.
   const clusterZone = hosts.some(({ place }) => place.zone !== undefined) ? undefined : agreed(nodes);
@@ -93,7 +93,7 @@ function addZones({ hosts, vms }: InventoryCluster): void {
  */
 function vmFinder(vms: readonly Vm[], keysOf: (vm: Vm) => string[], running: ReadonlySet<Vm>) {
   const keyed = vms.flatMap((vm) => [...new Set(keysOf(vm))].map((key) => ({ key, vm })));
-  const byKey = new Map(grouped(keyed, ({ key }) => key));
+  const byKey = new Map(groupByKey(keyed, ({ key }) => key));
   return (keys: readonly string[]): Vm | undefined => {
     const matches = keys.flatMap((key) => byKey.get(key) ?? []).map(({ vm }) => vm);
     const best = matches.some((vm) => running.has(vm)) ? matches.filter((vm) => running.has(vm)) : matches;
@@ -121,7 +121,11 @@ function byteSwapped(id: string): string {
   );
 }
 
-function addMachines(inventory: Inventory, of: InventoryKubernetes, nodes: readonly KubernetesNode[]): void {
+function addMachines(
+  inventory: Inventory,
+  of: InventoryKubernetesCluster,
+  nodes: readonly KubernetesNode[],
+): void {
   const name = inventory.kubernetes.length > 1 ? `${of.name}-metal` : "metal";
   const { hosts } = addCluster(inventory, { name, platform: "bare-metal" });
   for (const object of nodes) {

@@ -3,16 +3,16 @@
  * differences in how host names are spelled.
  */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import {
   HOST_SUPPLY_KINDS,
+  type HostLocationAndSupplies,
   INVENTORY_LEVELS,
   type Inventory,
   type InventoryHost,
   type LocationLevel,
-  type Place,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 
@@ -22,12 +22,12 @@ export function assignHostLocations(inventory: Inventory): InventoryHost[] {
   const { clusters } = inventory;
   const hosts = clusters.flatMap((cluster) => cluster.hosts);
   const witnessHosts = clusters.flatMap(({ witness }) => witness?.hosts ?? []);
-  const named = new Map(grouped([...new Set([...hosts, ...witnessHosts])], ({ name }) => name));
+  const named = new Map(groupByKey([...new Set([...hosts, ...witnessHosts])], ({ name }) => name));
   const spellings = hostFinder(named.keys());
   const scopeOf = new Map(
     clusters.flatMap(({ hosts, scope }) => hosts.map((host) => [host, scope] as const)),
   );
-  const placeByHost = new Map<InventoryHost, Place>();
+  const placeByHost = new Map<InventoryHost, HostLocationAndSupplies>();
   const ambiguous: { name: string }[] = [];
   for (const { host: name, place } of inventory.places) {
     const names = spellings(name);
@@ -46,7 +46,9 @@ export function assignHostLocations(inventory: Inventory): InventoryHost[] {
   }
   for (const [host, place] of placeByHost) host.place = mergePlaces(host.place, place);
   for (const level of INVENTORY_LEVELS.toReversed())
-    for (const [name, same] of grouped([...placeByHost.keys()], ({ place }) => place[level]?.toLowerCase()))
+    for (const [name, same] of groupByKey([...placeByHost.keys()], ({ place }) =>
+      place[level]?.toLowerCase(),
+    ))
       if (name !== undefined)
         fillSharedLocations(same, [...INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level)), "zone"]);
   addNote(inventory, "ambiguous-location-hosts", ambiguous);
@@ -63,7 +65,7 @@ export function assignHostLocations(inventory: Inventory): InventoryHost[] {
  * It skips the `omitted` hosts, which another note lists, and the `inferred` levels, which no export was
  * expected to provide.
  */
-export function notePartialPlaces(
+export function noteIncompleteHostLocations(
   inventory: Inventory,
   omitted: readonly InventoryHost[],
   inferred: ReadonlySet<LocationLevel>,
@@ -80,7 +82,7 @@ export function notePartialPlaces(
     const lacking = hosts.flatMap((host, i) => (host.place[kind]?.length || skipped.has(host) ? [] : [i]));
     return [{ noun: kind === "feed" ? "power feed" : kind, lacking }];
   });
-  for (const [, same] of grouped(gaps, ({ lacking }) => String(lacking))) {
+  for (const [, same] of groupByKey(gaps, ({ lacking }) => String(lacking))) {
     const nouns = joined(same.map(({ noun }) => noun)).replace(" and ", " or ");
     addNote(
       inventory,
@@ -95,7 +97,10 @@ export function notePartialPlaces(
  * Merges two location records of one host. `later` wins for the site, room, rack and so on, while the
  * switches and power feeds of both are combined.
  */
-function mergePlaces(earlier: Place, later: Place): Place {
+function mergePlaces(
+  earlier: HostLocationAndSupplies,
+  later: HostLocationAndSupplies,
+): HostLocationAndSupplies {
   const specified = Object.entries(later).filter(([, value]) => value !== undefined);
   const supplies = HOST_SUPPLY_KINDS.map((kind) => [
     kind,

@@ -1,10 +1,10 @@
 /** Maps the priority classes of KubeVirt VMs onto the five priorities of a scenario, in the same order. */
-import { PRIORITIES } from "../../scenario/schema/instances.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { INSTANCE_PRIORITIES } from "../../scenario/schema/instances.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { Inventory, InventoryCluster, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 
-const MEDIUM = PRIORITIES.indexOf("medium");
+const MEDIUM = INSTANCE_PRIORITIES.indexOf("medium");
 /**
  * The value assumed for a priority class that is missing from the exports. Most classes are above the default
  * of 0.
@@ -19,14 +19,14 @@ export function assignScenarioPriorities({ vms }: InventoryCluster, inventory: I
   // The class value 0 maps to the priority "medium", unless there are too many higher or lower values to fit
   // on one side of "medium".
   const above = values.filter((value) => value > 0).length;
-  const first = Math.max(0, Math.min(MEDIUM - above, PRIORITIES.length - values.length));
+  const first = Math.max(0, Math.min(MEDIUM - above, INSTANCE_PRIORITIES.length - values.length));
   const rankOf = (vm: Vm): number =>
-    Math.min(first + values.indexOf(classValueOf(vm)), PRIORITIES.length - 1);
+    Math.min(first + values.indexOf(classValueOf(vm)), INSTANCE_PRIORITIES.length - 1);
   const approximated: Vm[] = [];
-  for (const [rank, same] of grouped(vms, rankOf)) {
+  for (const [rank, same] of groupByKey(vms, rankOf)) {
     const isMerged = new Set(same.map(classValueOf)).size > 1;
     for (const vm of same) {
-      if (rank !== MEDIUM) vm.settings.priority = PRIORITIES[rank];
+      if (rank !== MEDIUM) vm.settings.priority = INSTANCE_PRIORITIES[rank];
       const { name, value, preempts } = vm.priorityClass ?? {};
       if (preempts === false) vm.settings.preemptionPolicy = "Never";
       if (isMerged || (name !== undefined && value === undefined)) approximated.push(vm);

@@ -3,7 +3,7 @@
  * locations. Stretched vSAN is found earlier, in witnesses.ts, because its fault domains define locations.
  */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import {
   type CephStretchMode,
@@ -24,7 +24,7 @@ export function joinStretchedStorage(inventory: Inventory): void {
 
 /** Returns the hosts of each location at `level`, if all of `hosts` are in exactly two such locations. */
 function halvesOf(hosts: readonly InventoryHost[], level: LocationLevel): InventoryHost[][] | undefined {
-  const places = grouped(hosts, ({ place }) => place[level]?.toLowerCase());
+  const places = groupByKey(hosts, ({ place }) => place[level]?.toLowerCase());
   const isSplit = places.length === 2 && places.every(([name]) => name !== undefined);
   return isSplit ? places.map(([, own]) => own) : undefined;
 }
@@ -43,7 +43,7 @@ function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void 
     return;
   }
   const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
-  const spanning = grouped(shared, ({ datastore }) => datastore?.name).flatMap(([name, vms]) => {
+  const spanning = groupByKey(shared, ({ datastore }) => datastore?.name).flatMap(([name, vms]) => {
     const mounts = new Set([
       ...(vms[0].datastore?.mountedBy ?? []).flatMap(spellings),
       ...vms.flatMap(({ host }) => host?.name ?? []),
@@ -70,7 +70,7 @@ function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void 
  * exactly one of them.
  */
 function hasTwoHostGroups({ rules, hosts }: InventoryCluster): boolean {
-  const groups = grouped(
+  const groups = groupByKey(
     rules.flatMap((rule) => (rule.kind === "on" && !rule.must && rule.hosts?.length ? [rule.hosts] : [])),
     (group) => String(group.map(({ name }) => name)),
   ).map(([, [group]]) => group);

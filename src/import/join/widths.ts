@@ -1,10 +1,10 @@
 /** Records the real sizes that decide whether a VM is too large for a host. */
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
-import { type HostSize, hostSizeRefusal, minimumHostOf } from "../../model/host-size.ts";
+import { type HostSize, hostSizeRefusal, minimumHostSizeForVm } from "../../model/host-size.ts";
 import type { Inventory, InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
-import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../restrictions.ts";
+import { addVmRestriction, recordMissingCheckInputs, restrictVmHosts } from "../restrictions.ts";
 
 /** The platforms whose exports count each hardware thread as a core. */
 const COUNTS_THREADS = ["openstack", "proxmox"];
@@ -28,7 +28,7 @@ export function recordHostSizeLimits(cluster: InventoryCluster, inventory: Inven
   for (const vm of cluster.vms) {
     // A Proxmox VE container also starts on a host with fewer cores, where it gets only as many as the host
     // has.
-    const minimum = minimumHostOf(placement, vm.resource?.startsWith("ct:") ? {} : vm);
+    const minimum = minimumHostSizeForVm(placement, vm.resource?.startsWith("ct:") ? {} : vm);
     vm.minimumHost = minimum;
     if (hostSizeRefusal(smallest, minimum) === undefined) continue;
     if (sizes.some(({ least, most }) => hostSizeRefusal(least, minimum) && !hostSizeRefusal(most, minimum)))
@@ -67,7 +67,7 @@ function isTooSmall(host: InventoryHost | undefined, minimum: HostSize): boolean
  * knows only the mean size of the VM's group.
  */
 function confineToLargeHosts(cluster: InventoryCluster, vm: Vm, minimum: HostSize): void {
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: cluster.hosts.some((host) => isTooSmall(host, { ...minimum, memory: 0 })) ? "width" : "capacity",
     refusal: refusalForLackOf("the size of the VM"),
     key: JSON.stringify(minimum),

@@ -3,7 +3,7 @@
  * cluster, so witness hosts are recognized by their names and sizes, and by running no VMs.
  */
 
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { normalizeHeading } from "../files/table.ts";
 import {
@@ -31,7 +31,7 @@ export function joinWitnesses(inventory: Inventory): void {
   const vsphere = inventory.clusters.filter(({ platform }) => platform === "vsphere");
   for (const cluster of vsphere) assumeVsan(inventory, cluster);
   const hostOfAppliance = applianceFinder(vsphere.flatMap(({ vms }) => vms));
-  for (const [, clusters] of grouped(vsphere, vcenterKey)) {
+  for (const [, clusters] of groupByKey(vsphere, vcenterKey)) {
     const { named, likely, idle } = candidatesIn(clusters);
     const known = new Set([...named, ...likely]);
     const needy = byName(clusters.filter((cluster) => needsWitness(cluster, known)));
@@ -105,7 +105,7 @@ function candidatesIn(
 
 /** Returns a function that finds the host that runs a witness appliance, which is a VM of the same name. */
 function applianceFinder(vms: readonly Vm[]): (witness: InventoryHost) => InventoryHost[] {
-  const named = new Map(grouped(vms, ({ name }) => name));
+  const named = new Map(groupByKey(vms, ({ name }) => name));
   const spellings = hostFinder(named.keys());
   return ({ name }) => {
     const matches = spellings(name).flatMap((spelling) => named.get(spelling) ?? []);

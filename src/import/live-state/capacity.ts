@@ -3,15 +3,15 @@
  * and assumed limits, which suit a yearly estimate but not one drain.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
-import { PAGE_TABLE_SHARE } from "../../catalog/platforms/kubevirt.ts";
+import { PAGE_TABLE_OVERHEAD_SHARE } from "../../catalog/platforms/kubevirt.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { memoryOverheadOf } from "../../scenario/compile/overhead.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { type CpuAndMemory, type InventoryHost, maxOf, type Vm } from "../inventory.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 /**
  * One estimate of the capacity of a cluster's hosts and the reservations of its VMs. Each function receives
@@ -59,8 +59,8 @@ const AS_IN_ESTATE: Claims = { ofHost: () => ({}), ofVm: () => ({}) };
  * Applies the cautious estimate of a cluster's capacity to the draft, and records each lenient estimate as an
  * alternative for `whatif` to try. Returns the phrases that describe a full host.
  */
-export function addCapacity(
-  draft: SiteDraft,
+export function addCapacityEstimates(
+  draft: LiveSiteDraft,
   cluster: ClusterDraft,
 ): Pick<Capacity, "whyFull" | "whyCpuFull"> {
   const capacity = capacityOf(draft.model, cluster);
@@ -140,7 +140,7 @@ function capacityOf(model: Model, cluster: ClusterDraft): Capacity | undefined {
  * so a VM fits on a host that has room for the memory that the VM really uses.
  */
 function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
-  const vmsOn = new Map(grouped(vms, ({ host }) => host));
+  const vmsOn = new Map(groupByKey(vms, ({ host }) => host));
   // The memory that a host uses beyond its listed VMs is its own overhead, plus any VMs that the exports
   // omit.
   const otherUse = (host: InventoryHost, modeled: Host): number =>
@@ -185,7 +185,7 @@ function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
  * allocation ratios are the highest that any such host has reached now, and at least 1.
  */
 function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capacity {
-  const vmsOn = new Map(grouped(source.vms, ({ host }) => host));
+  const vmsOn = new Map(groupByKey(source.vms, ({ host }) => host));
   const allocatedOn = (host: InventoryHost, { stopped = [] }: Host, kind: keyof CpuAndMemory): number =>
     sumBy([...(vmsOn.get(host) ?? []), ...stopped], (vm) => vm[kind]);
   const offeredBy = (host: InventoryHost, modeled: Host, kind: keyof CpuAndMemory): number =>
@@ -238,7 +238,10 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
  */
 function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
   const { placement } = model.clusters[index];
-  const withPageTables = { ...placement, overheadShare: placement.overheadShare || PAGE_TABLE_SHARE };
+  const withPageTables = {
+    ...placement,
+    overheadShare: placement.overheadShare || PAGE_TABLE_OVERHEAD_SHARE,
+  };
   const exact: Claims = {
     ofHost: ({ allocatable, podRequests }, modeled) => ({
       cores: (allocatable?.cpu ?? modeled.cores) - (podRequests?.cpu ?? 0),

@@ -3,10 +3,10 @@
  * lists them all.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 export function addControlPlaneAssumptions(
-  { assumptions }: SiteDraft,
+  { assumptions }: LiveSiteDraft,
   { source, hosts }: ClusterDraft,
 ): void {
   const indexes = new Set(hosts.values());

@@ -8,6 +8,7 @@ import type {
   GapComponents,
   HostLossLimit,
   LiveSite,
+  QuestionTarget,
   SiteAssumption,
   SiteClusterFacts,
   SiteGap,
@@ -15,7 +16,6 @@ import type {
   SiteHostExclusion,
   SiteInstance,
   SiteQuota,
-  SiteTarget,
 } from "../../analysis/whatif/site.ts";
 import { KUBERNETES_CHECKS } from "../../catalog/checks/kubernetes.ts";
 import type { Domain } from "../../model/domains.ts";
@@ -23,9 +23,9 @@ import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import type { Quorum } from "../../model/quorums.ts";
-import type { AffinityGroup, Rule } from "../../model/rules.ts";
-import type { Service, Term } from "../../model/services.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import type { AffinityGroup, PlacementRule } from "../../model/rules.ts";
+import type { Service, ServiceRequirement } from "../../model/services.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import type { NoteObjectType } from "../notes/definition.ts";
 
@@ -41,13 +41,13 @@ export interface ClusterDraft {
  * A mutable `LiveSite` that starts as a copy of the compiled estate, and to which the readers add the live
  * state.
  */
-export class SiteDraft implements LiveSite {
+export class LiveSiteDraft implements LiveSite {
   readonly model: Omit<Model, "groups" | "clusters"> & {
     clusters: Model["clusters"];
     hosts: Host[];
     groups: InstanceGroup[];
     instances: Instance[];
-    rules: Rule[];
+    rules: PlacementRule[];
     affinityGroups: AffinityGroup[];
     domains: Domain[];
     quorums: Quorum[];
@@ -56,7 +56,7 @@ export class SiteDraft implements LiveSite {
   readonly hosts: SiteHost[];
   readonly instances: (SiteInstance | undefined)[];
   readonly clusters: SiteClusterFacts[];
-  targets: SiteTarget[] = [];
+  targets: QuestionTarget[] = [];
   readonly limits: SiteHostExclusion[] = [];
   readonly quotas: SiteQuota[] = [];
   readonly reserves: HostLossLimit[] = [];
@@ -87,7 +87,7 @@ export class SiteDraft implements LiveSite {
     this.instances = instances.map(() => undefined);
     this.#hostByName = new Map(hosts.map(({ name }, host) => [name, host]));
     this.#members = new Map(
-      grouped([...instances.keys()], (instance) => groups[instances[instance].group].name),
+      groupByKey([...instances.keys()], (instance) => groups[instances[instance].group].name),
     );
   }
 
@@ -147,7 +147,7 @@ export class SiteDraft implements LiveSite {
    * Adds a service that the estate lacks, and returns its index. An interruption of it is reported as a
    * finding only once it is registered in `services`.
    */
-  defineService(name: string, terms: readonly Term[]): number {
+  defineService(name: string, terms: readonly ServiceRequirement[]): number {
     return (
       this.model.services.push({
         name: `${name}|${this.model.services.length}`,

@@ -1,23 +1,27 @@
 /** Gives the hosts and VMs of one cluster their live state. */
 import type { SiteHost } from "../../analysis/whatif/site.ts";
-import { CHECK_TABLES } from "../../catalog/checks/index.ts";
+import { PLATFORM_CHECK_TABLES } from "../../catalog/checks/index.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { isStateTaint } from "../formats/kubernetes-taints.ts";
+import { isTemporaryStateTaint } from "../formats/kubernetes-taints.ts";
 import type { InventoryCluster, InventoryHost } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { WrittenCluster } from "../write/cluster.ts";
-import type { EstateNames } from "../write/names.ts";
-import { addCapacity } from "./capacity.ts";
+import type { EstateNameAllocator } from "../write/names.ts";
+import { addCapacityEstimates } from "./capacity.ts";
 import { addControlPlaneAssumptions } from "./control-planes.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
-import { addRules } from "./rules.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
+import { addVmAffinityRules } from "./rules.ts";
 import { addStoppedServerAssumption } from "./stopped-servers.ts";
 import { addDatastoreReplicas } from "./storage.ts";
-import { addVms } from "./vms.ts";
+import { addVmLiveState } from "./vms.ts";
 import { addHostSizeLimits } from "./widths.ts";
 
-export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names: EstateNames): ClusterDraft {
+export function addHypervisorLiveState(
+  draft: LiveSiteDraft,
+  written: WrittenCluster,
+  names: EstateNameAllocator,
+): ClusterDraft {
   const { name, source } = written;
   const cluster: ClusterDraft = {
     source,
@@ -30,21 +34,21 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
     ),
   };
   addHosts(draft, cluster, names);
-  addVms(draft, cluster);
+  addVmLiveState(draft, cluster);
   addHostSizeLimits(draft, cluster);
-  addRules(draft, cluster);
+  addVmAffinityRules(draft, cluster);
   addClusterFacts(draft, cluster);
   addControlPlaneAssumptions(draft, cluster);
   addStoppedServerAssumption(draft, cluster);
   draft.clusters[cluster.index] = {
-    table: CHECK_TABLES[source.platform],
+    table: PLATFORM_CHECK_TABLES[source.platform],
     name: source.name,
     missingInputs: missingInputsOf(source),
     // The migration order is known only on platforms that overcommit memory without a limit. There, the
     // imported scenario already lists the VMs in the order that DRS or HA uses.
     isOrderUnknown: platformDefaultsOf(source.platform).overcommit.memory < Infinity,
     ...addDatastoreReplicas(draft, cluster),
-    ...addCapacity(draft, cluster),
+    ...addCapacityEstimates(draft, cluster),
   };
   return cluster;
 }
@@ -55,10 +59,10 @@ export function addHypervisors(draft: SiteDraft, written: WrittenCluster, names:
  */
 function missingInputsOf({ platform, hosts, facts }: ClusterDraft["source"]): ReadonlySet<string> {
   if (!hosts.some(({ node }) => node !== undefined)) return facts.missingInputs;
-  return new Set(Object.keys(CHECK_TABLES[platform].checks).filter((name) => name !== "fields"));
+  return new Set(Object.keys(PLATFORM_CHECK_TABLES[platform].checks).filter((name) => name !== "fields"));
 }
 
-function addHosts(draft: SiteDraft, { source, hosts }: ClusterDraft, names: EstateNames): void {
+function addHosts(draft: LiveSiteDraft, { source, hosts }: ClusterDraft, names: EstateNameAllocator): void {
   const all = [...hosts.values()];
   const nodeNamed = new Map(source.nodes?.map((node) => [node.name, node]));
   draft.addScope("cluster", source.name, { hosts: all });
@@ -98,7 +102,7 @@ function whyClosed(host: InventoryHost, node: KubernetesNode | undefined): SiteH
   if (node?.isInMaintenance) return "in maintenance";
   if (node?.isCordoned) return "cordoned";
   if (node?.labels["kubevirt.io/schedulable"] === "false") return "unschedulable for VMs";
-  const taint = node?.taints.find((each) => each.effect.startsWith("No") && isStateTaint(each));
+  const taint = node?.taints.find((each) => each.effect.startsWith("No") && isTemporaryStateTaint(each));
   if (taint && !host.node && !node?.isNotReady) return `tainted with ${taint.key}`;
   return host.state === "offline" ? undefined : host.state;
 }
@@ -108,7 +112,7 @@ function whyBroken(host: InventoryHost, node: KubernetesNode | undefined): SiteH
   return host.state === "offline" ? host.state : undefined;
 }
 
-function addClusterFacts(draft: SiteDraft, { source, hosts }: ClusterDraft): void {
+function addClusterFacts(draft: LiveSiteDraft, { source, hosts }: ClusterDraft): void {
   const indexesOf = (some: readonly InventoryHost[] = source.hosts): number[] =>
     some.flatMap((host) => hosts.get(host) ?? []);
   for (const doubt of source.facts.doubts) draft.gaps.push({ ...doubt, hosts: indexesOf(doubt.hosts) });

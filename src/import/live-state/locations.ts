@@ -2,17 +2,22 @@
  * Makes each failure domain a target that a `whatif` question can name, and reports the hosts whose location
  * the exports omit.
  */
-import { nameList } from "../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { hostFinder } from "../../text/host-names.ts";
 import { mostSimilarName } from "../../text/nearest.ts";
-import { INVENTORY_LEVELS, type Inventory, type InventoryHost, type Place } from "../inventory.ts";
+import {
+  type HostLocationAndSupplies,
+  INVENTORY_LEVELS,
+  type Inventory,
+  type InventoryHost,
+} from "../inventory.ts";
 import type { EstateLayout } from "../write/estate.ts";
-import type { SiteDraft } from "./draft.ts";
+import type { LiveSiteDraft } from "./draft.ts";
 
 const NAMES_MAX = 3;
 
-export function addLocations(
-  draft: SiteDraft,
+export function addFailureDomainTargets(
+  draft: LiveSiteDraft,
   { clusters, domains, names }: EstateLayout,
   inventory: Inventory,
 ): void {
@@ -50,8 +55,12 @@ export function addLocations(
  * That is the case if the host has no domain of that kind, and no enclosing location shows that it is
  * elsewhere.
  */
-function mayBeIn(place: Place, kind: string, member: Place = {}): boolean {
-  if (place[kind as keyof Place]?.length) return false;
+function mayBeIn(
+  place: HostLocationAndSupplies,
+  kind: string,
+  member: HostLocationAndSupplies = {},
+): boolean {
+  if (place[kind as keyof HostLocationAndSupplies]?.length) return false;
   const differs = (level: (typeof INVENTORY_LEVELS)[number]): boolean =>
     Boolean(place[level] && member[level] && place[level].toLowerCase() !== member[level].toLowerCase());
   const depth = INVENTORY_LEVELS.indexOf(kind as (typeof INVENTORY_LEVELS)[number]);
@@ -70,7 +79,7 @@ function unplacedText(
   unmatched: readonly string[],
 ): string {
   const names = hosts.map(({ name }) => name);
-  const problem = `The exports give no ${kind} for ${nameList(names, NAMES_MAX)}, which may belong to ${called}.`;
+  const problem = `The exports give no ${kind} for ${formatAbridgedNameList(names, NAMES_MAX)}, which may belong to ${called}.`;
   // An inventory such as NetBox also lists many devices that are not hosts, so a long list is narrowed to the
   // most similar names.
   const suspects =
@@ -79,5 +88,5 @@ function unplacedText(
       : names.slice(0, NAMES_MAX).flatMap((name) => mostSimilarName(name, unmatched) ?? []);
   return suspects.length === 0
     ? problem
-    : `${problem} No host matches ${nameList(suspects, NAMES_MAX)} in the location data.`;
+    : `${problem} No host matches ${formatAbridgedNameList(suspects, NAMES_MAX)} in the location data.`;
 }

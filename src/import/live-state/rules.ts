@@ -4,10 +4,10 @@
  */
 import type { LiveSite, SiteInstance } from "../../analysis/whatif/site.ts";
 import type { Model } from "../../model/model.ts";
-import type { AffinityGroup, Rule } from "../../model/rules.ts";
+import type { AffinityGroup, PlacementRule } from "../../model/rules.ts";
 import { affinityGroupsOf } from "../affinity-groups.ts";
 import type { InventoryRule } from "../inventory.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 /**
  * The condition under which a VM-VM rule of vSphere would not hold. DRS enforces such rules during
@@ -19,7 +19,7 @@ const UNLESS_HA_YIELDS =
 const UNLESS_SERVERS_SHARE =
   'its group has a max_server_per_host, as two members on one host suggest and "openstack server group show" would tell';
 
-export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
+export function addVmAffinityRules(draft: LiveSiteDraft, cluster: ClusterDraft): void {
   const { platform, rules } = cluster.source;
   const isAssumed = ({ must }: InventoryRule): boolean => platform === "vsphere" && !must;
   if (platform === "vsphere") assumeSeparateRestarts(draft, cluster);
@@ -40,7 +40,7 @@ export function addRules(draft: SiteDraft, cluster: ClusterDraft): void {
  * Assumes that vSphere HA leaves a VM down rather than break an anti-affinity rule, if the exports omit that
  * setting. Its default differs between releases (see `keepApart` in the catalog).
  */
-function assumeSeparateRestarts(draft: SiteDraft, { source, index }: ClusterDraft): void {
+function assumeSeparateRestarts(draft: LiveSiteDraft, { source, index }: ClusterDraft): void {
   const { recovery } = draft.model.clusters[index];
   const hasRules = source.rules.some(({ kind }) => kind === "apart");
   if (source.keepsApartOnRestart !== undefined || recovery.respectSeparation || !hasRules) return;
@@ -58,7 +58,7 @@ function assumeSeparateRestarts(draft: SiteDraft, { source, index }: ClusterDraf
 
 /** Adds what the estate does not say about a VM-host rule: its name and its priorities. */
 function describeHostRule(
-  draft: SiteDraft,
+  draft: LiveSiteDraft,
   cluster: ClusterDraft,
   { name, must, hosts = [], priorities = [] }: InventoryRule,
   instances: readonly number[],
@@ -73,7 +73,7 @@ function describeHostRule(
 }
 
 function addAntiAffinity(
-  { model, assumptions }: SiteDraft,
+  { model, assumptions }: LiveSiteDraft,
   { source, hosts, index: cluster }: ClusterDraft,
   { name, must, byZone, domainOf, selectsOwnPod, mostPerHost, isLimitUnknown }: InventoryRule,
   instances: readonly number[],
@@ -86,7 +86,7 @@ function addAntiAffinity(
     ]),
   );
   const places: (string | undefined)[] = [...new Set(placeOf.values())];
-  const rule: Rule = {
+  const rule: PlacementRule = {
     name,
     kind: "separate",
     must: must || isAssumed || mostPerHost !== undefined,
@@ -109,7 +109,11 @@ function addAntiAffinity(
     assumptions.push({ check: "rules", unless: UNLESS_SERVERS_SHARE, lift, hasRemedy: true });
 }
 
-function addAffinityGroup({ model, assumptions }: SiteDraft, group: AffinityGroup, isAssumed: boolean): void {
+function addAffinityGroup(
+  { model, assumptions }: LiveSiteDraft,
+  group: AffinityGroup,
+  isAssumed: boolean,
+): void {
   model.affinityGroups.push(group);
   const lift = (site: LiveSite): LiveSite => {
     const affinityGroups = site.model.affinityGroups?.filter((other) => other !== group);

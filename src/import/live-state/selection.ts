@@ -2,11 +2,11 @@
  * Selects the nodes and hosts for `whatif` to drain in turn (a roll), by name, wildcard, location, cluster or
  * label selector.
  */
-import type { LiveSite, SiteTarget } from "../../analysis/whatif/site.ts";
+import type { LiveSite, QuestionTarget } from "../../analysis/whatif/site.ts";
 import { NODE_PREFIX, targetNamed, targetsMatchingName } from "../../analysis/whatif/targets.ts";
 import { matchesWildcard } from "../../text/wildcard.ts";
 import { UsageError } from "../../usage-error.ts";
-import { type LabelRequirement, meetsAll } from "../formats/kubernetes-selectors.ts";
+import { type LabelRequirement, meetsLabelRequirements } from "../formats/kubernetes-selectors.ts";
 import { sortByName } from "../write/names.ts";
 
 const SELECTOR_SIGN = /[=(!]/;
@@ -18,7 +18,7 @@ const REQUIREMENT =
  * Returns the machines that the `selections` match, in the order of the selections. The matches of a single
  * pattern are sorted by name.
  */
-export function selectedMachines(site: LiveSite, selections: readonly string[]): SiteTarget[] {
+export function selectedMachines(site: LiveSite, selections: readonly string[]): QuestionTarget[] {
   const machines = sortByName(site.targets.filter(isMachine), ({ name }) => name);
   const selected = selections.flatMap((selection) => {
     if (targetsMatchingName(site, selection).length > 0) return named(site, machines, selection);
@@ -37,11 +37,11 @@ export function selectedMachines(site: LiveSite, selections: readonly string[]):
   return [...new Set(selected)];
 }
 
-function isMachine({ domain, datastore }: SiteTarget): boolean {
+function isMachine({ domain, datastore }: QuestionTarget): boolean {
   return domain === undefined && datastore === undefined;
 }
 
-function named(site: LiveSite, machines: readonly SiteTarget[], word: string): SiteTarget[] {
+function named(site: LiveSite, machines: readonly QuestionTarget[], word: string): QuestionTarget[] {
   if (word.includes("*")) {
     const pattern = word.replace(NODE_PREFIX, "").toLowerCase();
     const among = machines.filter(({ labels }) => labels !== undefined || !NODE_PREFIX.test(word));
@@ -72,9 +72,9 @@ function named(site: LiveSite, machines: readonly SiteTarget[], word: string): S
  */
 function ofCluster(
   { model, clusters }: LiveSite,
-  machines: readonly SiteTarget[],
+  machines: readonly QuestionTarget[],
   name: string,
-): SiteTarget[] {
+): QuestionTarget[] {
   const found = [...clusters.keys()].filter(
     (index) => clusters[index].name?.toLowerCase() === name.toLowerCase(),
   );
@@ -85,16 +85,18 @@ function ofCluster(
   return machines.filter(({ hosts }) => model.hosts[hosts[0]].cluster === found[0]);
 }
 
-function labeled(machines: readonly SiteTarget[], selector: string): SiteTarget[] {
+function labeled(machines: readonly QuestionTarget[], selector: string): QuestionTarget[] {
   const requirements = requirementsIn(selector);
-  const found = machines.filter(({ labels }) => labels !== undefined && meetsAll(requirements, labels));
+  const found = machines.filter(
+    ({ labels }) => labels !== undefined && meetsLabelRequirements(requirements, labels),
+  );
   if (found.length > 0) return found;
   throw new UsageError(
     `no node has the labels ${JSON.stringify(selector)}; "kubectl get nodes --show-labels" lists them`,
   );
 }
 
-function orRefused(found: SiteTarget[], problem: string): SiteTarget[] {
+function orRefused(found: QuestionTarget[], problem: string): QuestionTarget[] {
   if (found.length === 0) throw new UsageError(`${problem}; run whatif without a question to list the names`);
   return found;
 }

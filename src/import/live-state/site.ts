@@ -6,15 +6,15 @@
 import type { LiveSite, SiteAssumption, SiteGap } from "../../analysis/whatif/site.ts";
 import type { LiveApplications } from "../formats/workloads/convert.ts";
 import { compileEstate, readInventory } from "../import.ts";
-import type { Note } from "../inventory.ts";
-import { printedText, remedyOf } from "../notes/wording.ts";
+import type { ImportNote } from "../inventory.ts";
+import { noteProblemAndRemedy, remedyOf } from "../notes/wording.ts";
 import { type EstateLayout, writeEstate } from "../write/estate.ts";
-import { type ClusterDraft, SiteDraft } from "./draft.ts";
-import { addHypervisors } from "./hypervisors.ts";
-import { addKubernetes } from "./kubernetes/cluster.ts";
-import { addLocations } from "./locations.ts";
-import { addDatastores } from "./storage.ts";
-import { dropBrokenCalls } from "./working-services.ts";
+import { type ClusterDraft, LiveSiteDraft } from "./draft.ts";
+import { addHypervisorLiveState } from "./hypervisors.ts";
+import { addKubernetesLiveState } from "./kubernetes/cluster.ts";
+import { addFailureDomainTargets } from "./locations.ts";
+import { addDatastoreTargets } from "./storage.ts";
+import { dropCallsToDownServices } from "./working-services.ts";
 
 /**
  * The assumption about the order in which a drain migrates VMs. No export gives that order, although one VM
@@ -33,20 +33,20 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
   const estate = writeEstate(inventory, titles, false);
   const layout = estate.layout as EstateLayout;
   const { clusters, withPods, names, notes, apis } = layout;
-  const draft = new SiteDraft(compileEstate(estate.text));
+  const draft = new LiveSiteDraft(compileEstate(estate.text));
   const hypervisors = clusters
     .filter((cluster) => !withPods.some(({ name }) => name === cluster.name))
-    .map((cluster) => addHypervisors(draft, cluster, names));
+    .map((cluster) => addHypervisorLiveState(draft, cluster, names));
   for (const cluster of withPods) {
-    addKubernetes(draft, cluster, inventory.workloads.get(cluster.source) as LiveApplications);
+    addKubernetesLiveState(draft, cluster, inventory.workloads.get(cluster.source) as LiveApplications);
     const sameMachines = hypervisors.find(({ source }) => source === cluster.source.hypervisors);
     if (sameMachines !== undefined)
       joinNodesToHypervisors(draft, sameMachines, draft.clusterNamed(cluster.name));
   }
   for (const api of apis) draft.addService(api, api);
-  dropBrokenCalls(draft);
-  addLocations(draft, layout, inventory);
-  addDatastores(draft, hypervisors);
+  dropCallsToDownServices(draft);
+  addFailureDomainTargets(draft, layout, inventory);
+  addDatastoreTargets(draft, hypervisors);
   for (const note of notes) for (const gap of gapsOf(draft, note)) draft.gaps.push(gap);
   draft.assumptions.push(ORDER_OF_MIGRATIONS);
   return draft;
@@ -56,7 +56,7 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
  * Merges the two targets of each KubeVirt machine into one. The model has each such machine twice: as a
  * hypervisor for its VMs, and as a node for its pods.
  */
-function joinNodesToHypervisors(draft: SiteDraft, { hosts }: ClusterDraft, podCluster: number): void {
+function joinNodesToHypervisors(draft: LiveSiteDraft, { hosts }: ClusterDraft, podCluster: number): void {
   const nodes = new Map(draft.model.clusters[podCluster].hosts.map((node) => [draft.hosts[node].name, node]));
   const nodeOf = new Map([...hosts].map(([{ name }, host]) => [host, nodes.get(name)]));
   for (const [host, node] of nodeOf) draft.hosts[host] = { ...draft.hosts[host], node };
@@ -66,11 +66,11 @@ function joinNodesToHypervisors(draft: SiteDraft, { hosts }: ClusterDraft, podCl
 }
 
 /** Returns one gap for each object of `note`, or no gaps if the note cannot affect a drain. */
-function gapsOf(draft: SiteDraft, note: Note): SiteGap[] {
+function gapsOf(draft: LiveSiteDraft, note: ImportNote): SiteGap[] {
   if (!note.affects.includes("drain")) return [];
   const { check } = note.definition;
   const describe = (subject: string): string =>
-    (note.kind === "left out" ? "Not simulated: " : "") + printedText(note, subject);
+    (note.kind === "left out" ? "Not simulated: " : "") + noteProblemAndRemedy(note, subject);
   const hasRemedy = !note.definition.isRemedyUnprinted && remedyOf(note) !== null;
   if (note.names.length === 0) return [{ text: describe(""), check, hasRemedy }];
   return note.names.map((name) => ({

@@ -1,9 +1,9 @@
 /** Assumes that the stopped servers of a failed OpenStack host are evacuated first, as Masakari may do. */
 import type { Cluster } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
-export function addStoppedServerAssumption(draft: SiteDraft, { source, index }: ClusterDraft): void {
+export function addStoppedServerAssumption(draft: LiveSiteDraft, { source, index }: ClusterDraft): void {
   if (!source.facts.hasStoppedServers) return;
   const evacuating = ({ clusters }: Model, evacuatesStopped: boolean): Cluster[] =>
     clusters.with(index, { ...clusters[index], recovery: { ...clusters[index].recovery, evacuatesStopped } });

@@ -3,14 +3,14 @@
 import type { LiveSite } from "../../analysis/whatif/site.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 /**
  * Returns a predicate that is true for the groups of the cluster `index` whose data is in a replicated
  * datastore on the cluster's own hosts.
  */
-export function copiesOnHostsPredicate(
+export function hostReplicatedDataPredicate(
   { stores }: Pick<Model, "stores">,
   index: number,
 ): (group: InstanceGroup) => boolean {
@@ -33,11 +33,11 @@ export function withNeverFailingStorage(
  * host that enters maintenance.
  */
 export function addDatastoreReplicas(
-  draft: SiteDraft,
+  draft: LiveSiteDraft,
   { source, index, hosts }: ClusterDraft,
 ): { movesCopies: boolean } {
   const { model } = draft;
-  const isOnHosts = copiesOnHostsPredicate(model, index);
+  const isOnHosts = hostReplicatedDataPredicate(model, index);
   if (!model.groups.some(isOnHosts)) return { movesCopies: false };
   const lift = (site: LiveSite): LiveSite => withNeverFailingStorage(site, isOnHosts);
   // The exports say where the copies really are, and `facts.reserves` enforces that, so the simulated
@@ -65,7 +65,7 @@ export function addDatastoreReplicas(
  * Makes each datastore a target that a `whatif` question can name. Datastores with the same name count as
  * one, unless they are local to a host.
  */
-export function addDatastores(draft: SiteDraft, clusters: readonly ClusterDraft[]): void {
+export function addDatastoreTargets(draft: LiveSiteDraft, clusters: readonly ClusterDraft[]): void {
   const placeOf = new Map(
     clusters.flatMap(({ instances, index }) =>
       [...instances].map(([vm, instance]) => [vm, { instance, index }]),
@@ -74,7 +74,9 @@ export function addDatastores(draft: SiteDraft, clusters: readonly ClusterDraft[
   const all = clusters.flatMap(({ source, index }) =>
     source.facts.datastores.map((each) => ({ ...each, index })),
   );
-  for (const [label, same] of grouped(all, ({ name, localTo }) => (localTo ? `${localTo}/${name}` : name))) {
+  for (const [label, same] of groupByKey(all, ({ name, localTo }) =>
+    localTo ? `${localTo}/${name}` : name,
+  )) {
     const users = same.flatMap(({ vms = [] }) => vms.flatMap((vm) => placeOf.get(vm) ?? []));
     draft.targets.push({
       name: same[0].name,

@@ -2,11 +2,11 @@
 import type { SiteInstance } from "../../analysis/whatif/site.ts";
 import { refusalForState } from "../../catalog/checks/refusal.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { HostExclusion, Vm } from "../inventory.ts";
-import { findVmRestriction, limitHosts } from "../restrictions.ts";
+import { findVmRestriction, restrictVmHosts } from "../restrictions.ts";
 import type { VmFact } from "../vm-fact.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 /** For each kind of doubt about a VM, whether it matters in a drain or in a failure. Undefined means both. */
 const DOUBTED_STEPS: ReadonlyMap<VmFact["effect"], "drain" | "failure" | undefined> = new Map([
@@ -15,13 +15,13 @@ const DOUBTED_STEPS: ReadonlyMap<VmFact["effect"], "drain" | "failure" | undefin
   ["restart doubt", "failure"],
 ]);
 
-export function addVms(draft: SiteDraft, cluster: ClusterDraft): void {
+export function addVmLiveState(draft: LiveSiteDraft, cluster: ClusterDraft): void {
   for (const [vm, instance] of cluster.instances) addVm(draft, cluster, vm, instance);
   limitToZones(cluster);
   const limited = [...cluster.instances].flatMap(([{ limits = [] }, instance]) =>
     limits.map((limit) => ({ limit, instance })),
   );
-  for (const [limit, same] of grouped(limited, (each) => each.limit))
+  for (const [limit, same] of groupByKey(limited, (each) => each.limit))
     addLimit(
       draft,
       cluster,
@@ -30,7 +30,7 @@ export function addVms(draft: SiteDraft, cluster: ClusterDraft): void {
     );
 }
 
-function addVm(draft: SiteDraft, { source, hosts }: ClusterDraft, vm: Vm, instance: number): void {
+function addVm(draft: LiveSiteDraft, { source, hosts }: ClusterDraft, vm: Vm, instance: number): void {
   const { groups, instances } = draft.model;
   const { group } = instances[instance];
   const name = vm.namespace ? `${vm.namespace}/${vm.name}` : vm.name;
@@ -90,7 +90,7 @@ function limitToZones({ source }: ClusterDraft): void {
   for (const vm of source.vms) {
     const { zone, isPinnedToZone } = vm;
     if (!zones.has(zone) || isPinnedToZone === false) continue;
-    limitHosts(source, vm, {
+    restrictVmHosts(source, vm, {
       check: "zones",
       refusal: refusalForState(`outside its zone ${zone}`),
       key: String(isPinnedToZone),
@@ -102,7 +102,7 @@ function limitToZones({ source }: ClusterDraft): void {
 }
 
 function addLimit(
-  draft: SiteDraft,
+  draft: LiveSiteDraft,
   { hosts }: ClusterDraft,
   { check, refusal, excluded, unless, only }: HostExclusion,
   instances: readonly number[],

@@ -3,10 +3,10 @@
  * for a host.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
-import type { ClusterDraft, SiteDraft } from "./draft.ts";
+import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 export function addHostSizeLimits(
-  { model, assumptions }: SiteDraft,
+  { model, assumptions }: LiveSiteDraft,
   { hosts, instances }: ClusterDraft,
 ): void {
   for (const [{ minimumHost }, instance] of instances) {

@@ -1,13 +1,13 @@
 /** Corrects a model that starts with a service down, although the exports show that it works. */
-import type { Part } from "../../model/services.ts";
-import { availabilityTest } from "../../model/structure/terms.ts";
-import type { SiteDraft } from "./draft.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { componentUpPredicate } from "../../model/structure/terms.ts";
+import type { LiveSiteDraft } from "./draft.ts";
 
 /**
  * Returns a predicate that tests whether a component is up at export time, according to the live state added
  * to the draft so far.
  */
-export function upAtExportPredicate(draft: SiteDraft): (part: Part) => boolean {
+export function upAtExportPredicate(draft: LiveSiteDraft): (part: ComponentRef) => boolean {
   const { model, hosts, instances, brokenStaticPods } = draft;
   const brokenNodeVms = new Set(
     hosts.flatMap(({ broken }, host) => (broken ? model.hosts[host].nestedIn : [])),
@@ -21,7 +21,7 @@ export function upAtExportPredicate(draft: SiteDraft): (part: Part) => boolean {
     if (brokenNodeVms.has(instance) || instances[instance]?.state !== undefined) return false;
     return beginsOn === undefined || beginsOn.some(isHostUp);
   };
-  return availabilityTest(model, ({ kind, index }) => {
+  return componentUpPredicate(model, ({ kind, index }) => {
     if (kind === "domain") return !brokenStaticPods.some(({ domain }) => domain === index);
     return kind === "host" ? isHostUp(index) : isInstanceUp(index);
   });
@@ -31,10 +31,10 @@ export function upAtExportPredicate(draft: SiteDraft): (part: Part) => boolean {
  * Removes the calls from a service with a ready pod to services that are down. With these calls, it would be
  * down from the start, and the loss of its own pods would go unnoticed.
  */
-export function dropBrokenCalls(draft: SiteDraft): void {
+export function dropCallsToDownServices(draft: LiveSiteDraft): void {
   const { services } = draft.model;
   const isUp = upAtExportPredicate(draft);
-  const isReadyPod = ({ kind, index }: Part): boolean =>
+  const isReadyPod = ({ kind, index }: ComponentRef): boolean =>
     kind === "instance" && draft.instances[index]?.workload !== undefined && !draft.instances[index].state;
   const visited = new Set<number>();
   const visit = (index: number): void => {

@@ -1,5 +1,5 @@
 /** Adds notes from the catalog to an inventory. */
-import type { Inventory, Note, NoteScope } from "../inventory.ts";
+import type { ImportNote, Inventory, NoteScope } from "../inventory.ts";
 import { NOTE_CATALOG, type NoteCode, type NoteDetails } from "./catalog.ts";
 import type { NoteDefinition } from "./definition.ts";
 
@@ -46,7 +46,7 @@ export function addGeneralNote<Code extends NoteCode>(
   notes.push(createNote(code, ...options));
 }
 
-export function createNote<Code extends NoteCode>(code: Code, ...[options]: NoteArguments<Code>): Note {
+export function createNote<Code extends NoteCode>(code: Code, ...[options]: NoteArguments<Code>): ImportNote {
   const definition: NoteDefinition = NOTE_CATALOG[code];
   const { isWarning, isPreference, noun, details, ...scope }: NoteOptions & { details?: unknown } =
     options ?? {};

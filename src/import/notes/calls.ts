@@ -1,6 +1,6 @@
 /** Defines the notes on services and the calls between them. */
 
-import { ASSUMED_CALLS_GAP_KEY } from "../../scenario/schema/gaps.ts";
+import { ASSUMED_CALLS_IMPORT_GAP_KEY } from "../../scenario/schema/gaps.ts";
 import { formatCount } from "../../text/format/format.ts";
 import type { NoteDefinitions } from "./definition.ts";
 
@@ -60,7 +60,7 @@ export const CALL_NOTES = {
     rank: 2,
     text: (subject) => `Assumed calls from ${subject} to nearby Services that no setting names.`,
     remedy: 'Set each to "required" or "optional", or import observed calls.',
-    key: ASSUMED_CALLS_GAP_KEY,
+    key: ASSUMED_CALLS_IMPORT_GAP_KEY,
   },
   "gateway-routes": {
     kind: "check",
@@ -70,7 +70,7 @@ export const CALL_NOTES = {
     rank: 2,
     text: (subject) => `Assumed that users need every backend of ${subject}.`,
     remedy: 'Set each of its calls to "required" or "optional".',
-    key: ASSUMED_CALLS_GAP_KEY,
+    key: ASSUMED_CALLS_IMPORT_GAP_KEY,
   },
   "workers-without-services": {
     kind: "assumed",

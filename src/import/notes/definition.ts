@@ -5,10 +5,10 @@
  * the same fact after the import: the estate stores it under a name, and later commands show it beside their
  * answers until the user closes or accepts it.
  */
-import type { CheckName } from "../../catalog/checks/index.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 
 /** The heading under which the import prints a note. `check` means inconsistent or incomplete exports. */
-export type NoteKind = "check" | "assumed" | "left out" | "rounded";
+export type NoteHeading = "check" | "assumed" | "left out" | "rounded";
 
 /**
  * The type of the objects that a note is about. It selects the components that the gap concerns; if the
@@ -48,7 +48,7 @@ export interface NoteDefinition {
    * get the suffixes -2, -3 and so on.
    */
   readonly variant?: number;
-  readonly kind: NoteKind;
+  readonly kind: NoteHeading;
   readonly objects: NoteObjectType;
   /**
    * The singular noun for the objects, if it differs from their type. With null, the text only names them.
@@ -59,7 +59,7 @@ export interface NoteDefinition {
    * The `whatif` check that the note leaves undecided. It defaults to the check that the exports are
    * complete.
    */
-  readonly check?: CheckName;
+  readonly check?: PlatformCheckName;
   /**
    * The gap's sort position, lowest first. Only the gaps that can change an answer most have a rank, and they
    * are listed before all others.

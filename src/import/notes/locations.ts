@@ -1,5 +1,5 @@
 /** Defines the notes on the locations of hosts and on failure domains. */
-import { SITE_LINK } from "../../model/sites.ts";
+import { SITE_LINK_DOMAIN_KIND } from "../../model/sites.ts";
 import type { NoteDefinitions } from "./definition.ts";
 
 export const LOCATION_NOTES = {
@@ -133,6 +133,6 @@ export const LOCATION_NOTES = {
     affects: ["estimate"],
     text: () => "The exports describe no links between sites, so these never fail.",
     remedy: 'Add them under "domains", and connect the hosts to them.',
-    key: `domains.${SITE_LINK}`,
+    key: `domains.${SITE_LINK_DOMAIN_KIND}`,
   },
 } satisfies NoteDefinitions;

@@ -1,6 +1,6 @@
 /** Defines the notes on Kubernetes workloads and their volumes. */
-import { pluralize } from "../../text/format/format.ts";
-import { EXPORT_COMMAND } from "../formats/workloads/export-command.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { KUBECTL_EXPORT_COMMAND } from "../formats/workloads/export-command.ts";
 import type { NoteDefinitions } from "./definition.ts";
 
 export const WORKLOAD_NOTES = {
@@ -187,7 +187,7 @@ export const WORKLOAD_NOTES = {
     objects: "workload",
     affects: ["estimate", "sizing"],
     text: (subject, { copies }: { copies: number }) =>
-      `The ceph volumes of ${subject} all get ${pluralize(copies, "copy", "copies")}, on any of the nodes.`,
+      `The ceph volumes of ${subject} all get ${formatCountWithNoun(copies, "copy", "copies")}, on any of the nodes.`,
     remedy: null,
     key: "storage",
   },
@@ -196,7 +196,7 @@ export const WORKLOAD_NOTES = {
     objects: "workload",
     affects: ["estimate", "sizing"],
     text: (subject, { copies }: { copies: number }) =>
-      `The longhorn volumes of ${subject} all get ${pluralize(copies, "copy", "copies")}, on any of the nodes.`,
+      `The longhorn volumes of ${subject} all get ${formatCountWithNoun(copies, "copy", "copies")}, on any of the nodes.`,
     remedy: null,
     key: "storage",
   },
@@ -224,7 +224,7 @@ export const WORKLOAD_NOTES = {
     noun: "release",
     affects: ["estimate", "sizing", "drain"],
     text: (subject) => `Flux or Argo CD installs ${subject}, whose pods are not in the files.`,
-    remedy: `Import the output of "helm template", or of "${EXPORT_COMMAND}".`,
+    remedy: `Import the output of "helm template", or of "${KUBECTL_EXPORT_COMMAND}".`,
     namesMax: 50,
   },
 } satisfies NoteDefinitions;

@@ -1,19 +1,19 @@
 /** Generates the YAML of one cluster in estate.yaml: its settings, host groups and instance groups. */
 
 import type { RawMap } from "../../scenario/paths.ts";
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import type { InventoryCluster } from "../inventory.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
-import { demandOf } from "./demand.ts";
+import { demandSettingOf } from "./demand.ts";
 import { type HostGroup, hostGroups, stoppedSettingOf } from "./hosts.ts";
 import { instanceGroups, type WrittenInstanceGroup } from "./instances.ts";
 import { overcommitSettingsOf, platformSettingOf } from "./limits.ts";
 import { yamlEntryLines } from "./lines.ts";
-import { type ClusterDiskStorage, storageOf } from "./storage.ts";
+import { type ClusterDiskStorage, clusterDiskStorageOf } from "./storage.ts";
 import { corosyncWithQuorumDevice } from "./stretched.ts";
-import { noteUnsimulatedChecks } from "./unsimulated.ts";
+import { noteUnsimulatedVmRestrictions } from "./unsimulated.ts";
 
 export interface WrittenCluster {
   readonly name: string;
@@ -37,7 +37,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
   const { cluster, names } = context;
   const hosts = hostGroups(context);
   const { open, hasControllers } = eligibleHosts(context, hosts);
-  const storage = storageOf(context);
+  const storage = clusterDiskStorageOf(context);
   const vcenter = isFirst ? cluster.vms.find((vm) => vm.isVcenter && vm.node === undefined) : undefined;
   const management = isFirst && vcenter === undefined ? assumedVcenter(context, open) : [];
   // If no listed node belongs to the control plane, the control plane runs elsewhere, so no `whatif` question
@@ -59,9 +59,9 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
     ...Object.entries(cluster.settings).filter(([key]) => !limits.some(([other]) => other === key)),
     ...limits,
     ...stoppedSettingOf(context, hosts),
-    ...demandOf(cluster, open),
+    ...demandSettingOf(cluster, open),
   ];
-  noteUnsimulatedChecks(context);
+  noteUnsimulatedVmRestrictions(context);
   addNote(context, "peak-load", cluster.vms.length > 0 ? [cluster] : []);
   const name = names.of(cluster);
   const lines = [
@@ -69,7 +69,7 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
       1,
       name,
       undefined,
-      `${pluralize(cluster.hosts.length, "host")}, ${pluralize(cluster.vms.length, "VM")}`,
+      `${formatCountWithNoun(cluster.hosts.length, "host")}, ${formatCountWithNoun(cluster.vms.length, "VM")}`,
     ),
     ...settings.flatMap(([key, value, remark]) => yamlEntryLines(2, key, value, remark)),
     ...Object.entries({ hosts, instances }).flatMap(([key, groups]) =>

@@ -3,7 +3,7 @@
  * instance group.
  */
 
-import { CHECK_TABLES } from "../../catalog/checks/index.ts";
+import { PLATFORM_CHECK_TABLES } from "../../catalog/checks/index.ts";
 import { joined } from "../../text/format/joined.ts";
 import type { HostExclusion, InventoryHost, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
@@ -107,7 +107,9 @@ export function whyRestricted({ cluster }: ClusterWriteContext, member: Classifi
   if (compatible === undefined && settings.migration === vm.settings.migration) return undefined;
   const { limits = [], facts = [] } = vm;
   const reasons = [...limits.filter(isInEstate), ...facts.filter(({ effect }) => effect === "immovable")];
-  const topics = new Set(reasons.map(({ check }) => CHECK_TABLES[cluster.platform].checks[check].topic));
+  const topics = new Set(
+    reasons.map(({ check }) => PLATFORM_CHECK_TABLES[cluster.platform].checks[check].topic),
+  );
   return `restricted by ${joined([...topics])}`;
 }
 

@@ -1,9 +1,9 @@
 /** Declares the state that the writers of estate.yaml share. */
 import type { RawMap } from "../../scenario/paths.ts";
 import type { InventoryApplications } from "../applications.ts";
-import type { InventoryCluster, InventoryKubernetes, NodeRole, Note } from "../inventory.ts";
+import type { ImportNote, InventoryCluster, InventoryKubernetesCluster, NodeRole } from "../inventory.ts";
 import type { EstateDomains } from "./domains.ts";
-import type { EstateNames } from "./names.ts";
+import type { EstateNameAllocator } from "./names.ts";
 import type { StretchedStorageDomains } from "./sites.ts";
 
 /** The state shared by the functions that generate the YAML of one cluster. */
@@ -12,9 +12,9 @@ export interface ClusterWriteContext {
   readonly domains: EstateDomains;
   readonly sites: StretchedStorageDomains;
   /** The names that all clusters, hosts and failure domains have in estate.yaml. */
-  readonly names: EstateNames;
+  readonly names: EstateNameAllocator;
   /** Assigns names to the host groups and instance groups that the import generates for this cluster. */
-  readonly groupNames: EstateNames;
+  readonly groupNames: EstateNameAllocator;
   /**
    * Returns the prefix for the names of the groups and services that are generated for a node's Kubernetes
    * cluster. The prefix is empty if the inventory has only one Kubernetes cluster.
@@ -24,7 +24,7 @@ export interface ClusterWriteContext {
    * The names, with their numbers removed, of the nodes that run workloads, such as `worker` for worker-3.
    */
   readonly nodeStems: ReadonlySet<string>;
-  readonly notes: Note[];
+  readonly notes: ImportNote[];
   /** True for `whatif`, which gives each VM a group of its own and each host its exact size. */
   readonly keepsLiveState?: boolean;
 }
@@ -33,7 +33,7 @@ export interface ClusterWriteContext {
 export interface KubernetesWriteContext
   extends Pick<ClusterWriteContext, "domains" | "sites" | "names" | "notes">,
     InventoryApplications {
-  readonly kubernetes: InventoryKubernetes;
+  readonly kubernetes: InventoryKubernetesCluster;
   /**
    * The prefix for the names of the cluster and its services. It is empty if the inventory has only one
    * Kubernetes cluster.

@@ -1,15 +1,15 @@
 /** Writes the counted resources, such as GPUs, that workloads request and nodes offer. */
 import type { RawMap } from "../../scenario/paths.ts";
 import type { InventoryWorkload } from "../applications.ts";
-import { EstateNames } from "./names.ts";
+import { EstateNameAllocator } from "./names.ts";
 import type { NodeGroup } from "./nodes.ts";
 
-export class CountedResources {
+export class CountedResourceWriter {
   /** Maps the name of each resource in Kubernetes to its name in the estate. */
   readonly #names = new Map<string, string>();
 
   constructor(workloads: readonly InventoryWorkload[], groups: readonly NodeGroup[], isAnonymous: boolean) {
-    const names = new EstateNames(isAnonymous);
+    const names = new EstateNameAllocator(isAnonymous);
     const nodes = groups.flatMap((group) => [...group.nodes.keys()]);
     for (const resource of [...new Set(workloads.flatMap(({ resources }) => [...resources.keys()]))].sort())
       if (nodes.some(({ allocatable }) => allocatable[resource]))

@@ -17,7 +17,7 @@ const BUSY_MAX = 0.5;
  * The mean is estimated from one snapshot: the cores busy at export time, divided by the number of vCPUs. If
  * the exports report no CPU usage, a value is assumed.
  */
-export function demandOf(
+export function demandSettingOf(
   { vms, hosts, platform }: InventoryCluster,
   open: readonly HostGroup[],
 ): ClusterSetting[] {

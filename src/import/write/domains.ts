@@ -4,8 +4,8 @@
  */
 
 import type { RawMap } from "../../scenario/paths.ts";
-import { NO_PLACE } from "../../scenario/schema/places.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { UNKNOWN_LOCATION } from "../../scenario/schema/places.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import {
   HOST_SUPPLY_KINDS,
   type HostSupplyKind,
@@ -14,7 +14,7 @@ import {
   type LocationLevel,
 } from "../inventory.ts";
 import { kOfNText, scalarOrList } from "./lines.ts";
-import { type EstateNames, sortByName, toNameRanges } from "./names.ts";
+import { type EstateNameAllocator, sortByName, toNameRanges } from "./names.ts";
 
 interface InventoryDomain {
   readonly kind: LocationLevel | HostSupplyKind;
@@ -28,7 +28,7 @@ interface InventoryDomain {
  * hosts.
  */
 export class EstateDomains {
-  readonly #names: EstateNames;
+  readonly #names: EstateNameAllocator;
   readonly #levels: readonly LocationLevel[];
   /** The locations that contain each host, from the outermost to the innermost. */
   readonly #places = new Map<InventoryHost, InventoryDomain[]>();
@@ -43,7 +43,7 @@ export class EstateDomains {
    */
   readonly #nearest: readonly HostSupplyKind[];
 
-  constructor(hosts: readonly InventoryHost[], names: EstateNames) {
+  constructor(hosts: readonly InventoryHost[], names: EstateNameAllocator) {
     this.#names = names;
     this.#levels = levelsOf(hosts);
     const places = this.#placesByKey;
@@ -71,7 +71,7 @@ export class EstateDomains {
     );
     // Racks with the same name in different rooms are different racks, so their names need a prefix.
     const byKindAndName = new Map(
-      grouped(this.#all, ({ kind, called }) => `${kind} ${called.toLowerCase()}`),
+      groupByKey(this.#all, ({ kind, called }) => `${kind} ${called.toLowerCase()}`),
     );
     for (const domain of this.#all) {
       const { kind, called, within } = domain;
@@ -160,9 +160,9 @@ export class EstateDomains {
 
   /** Returns the entries of the scenario key `domains`. */
   written(): [string, RawMap][] {
-    return grouped(this.#all, ({ kind }) => kind).map(([kind, ofKind]) => {
-      const namesByParent = grouped(ofKind, ({ within }) => within).map(([within, siblings]) => [
-        within === undefined ? NO_PLACE : this.#names.of(within),
+    return groupByKey(this.#all, ({ kind }) => kind).map(([kind, ofKind]) => {
+      const namesByParent = groupByKey(ofKind, ({ within }) => within).map(([within, siblings]) => [
+        within === undefined ? UNKNOWN_LOCATION : this.#names.of(within),
         toNameRanges(siblings.map((domain) => this.#names.of(domain))),
       ]);
       // By default, an availability zone has the failures of a server room. If the inventory has real rooms
@@ -186,7 +186,7 @@ export class EstateDomains {
    */
   #addSupplies(hosts: readonly InventoryHost[], kind: HostSupplyKind): InventoryDomain[] {
     const uses = hosts.flatMap((host) => (host.place[kind] ?? []).map((called) => ({ host, called })));
-    return grouped(uses, ({ host, called }) => `${keyOf(host, ["site"])} ${called.toLowerCase()}`).map(
+    return groupByKey(uses, ({ host, called }) => `${keyOf(host, ["site"])} ${called.toLowerCase()}`).map(
       ([, supplyUses]) => {
         const users = [...new Set(supplyUses.map(({ host }) => host))];
         const within = this.#aroundRack(users[0]).findLast((place) =>
@@ -244,7 +244,7 @@ function levelsOf(hosts: readonly InventoryHost[]): LocationLevel[] {
   if (new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size < 2)
     return [...INVENTORY_LEVELS];
   const isCut = (level: LocationLevel, i: number) =>
-    grouped(
+    groupByKey(
       hosts.filter(({ place }) => place[level] !== undefined),
       (host) => keyOf(host, INVENTORY_LEVELS.slice(0, i + 1)),
     ).some(([, same]) => new Set(same.map((host) => keyOf(host, ["zone"]))).size > 1);

@@ -1,38 +1,38 @@
 /** Generates the text of estate.yaml from an inventory, along with a summary for the user. */
 
-import { MODEL_LIMITS } from "../../scenario/compile/limits.ts";
-import { ESTATE_MARK, type RealNames } from "../../scenario/real-names.ts";
+import { MODEL_SIZE_LIMITS } from "../../scenario/compile/limits.ts";
+import { IMPORTED_FILE_MARKER, type RealObjectsByCluster } from "../../scenario/real-names.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import type { InventoryWorkload } from "../applications.ts";
 import {
-  EXCLUSION_PLURALS,
   GIB,
+  type ImportNote,
   type Inventory,
   type InventoryCluster,
   type InventoryHost,
   type NodeRole,
-  type Note,
+  VM_EXCLUSION_REASON_PLURALS,
 } from "../inventory.ts";
 import { createNote } from "../notes/add.ts";
-import type { NoteKind } from "../notes/definition.ts";
+import type { NoteHeading } from "../notes/definition.ts";
 import { noteSentencesOfKind } from "../notes/wording.ts";
 import { type WrittenCluster, writeCluster } from "./cluster.ts";
 import { EstateDomains } from "./domains.ts";
-import { exportedLines } from "./exported.ts";
-import { gapLines } from "./gaps.ts";
+import { exportedTotalsYamlLines } from "./exported.ts";
+import { importGapYamlLines } from "./gaps.ts";
 import { yamlCommentLines, yamlEntryLines } from "./lines.ts";
-import { type MissingDomains, missingDomainsIn, missingNotes } from "./missing.ts";
-import { EstateNames, groupNameOf, sortByName } from "./names.ts";
+import { type MissingDomains, missingDomainsIn, notesOnMissingDomains } from "./missing.ts";
+import { EstateNameAllocator, groupNameOf, sortByName } from "./names.ts";
 import type { WrittenService } from "./pod-services.ts";
-import { realNamesOf } from "./real-names.ts";
+import { realObjectsByEstateName } from "./real-names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
 import { StretchedStorageDomains } from "./sites.ts";
-import { noteUnwrittenStretches } from "./stretched.ts";
-import { vmLines } from "./vms.ts";
-import { type WrittenKubernetes, writeKubernetes } from "./workloads.ts";
+import { noteOmittedStretchedStorage } from "./stretched.ts";
+import { vmYamlLines } from "./vms.ts";
+import { type GeneratedKubernetesCluster, generateKubernetesCluster } from "./workloads.ts";
 
 export const ESTATE_FILE = "estate.yaml";
 
@@ -43,7 +43,7 @@ export interface Estate {
   readonly layout?: EstateLayout;
   readonly text: string;
   /** The real objects behind the names in `text`. An anonymous import has none. */
-  readonly realNames?: RealNames;
+  readonly realNames?: RealObjectsByCluster;
   /** The size of the inventory in words, such as "4 clusters, 34 hosts, 763 VMs". */
   readonly summary: string;
   /** The excluded VMs in words, such as "42 powered off, 3 templates". It is empty if none was excluded. */
@@ -63,10 +63,10 @@ export interface Estate {
 /** The mapping from the objects of an inventory to the components of its estate. */
 export interface EstateLayout {
   readonly clusters: readonly WrittenCluster[];
-  readonly withPods: readonly WrittenKubernetes[];
-  readonly names: EstateNames;
+  readonly withPods: readonly GeneratedKubernetesCluster[];
+  readonly names: EstateNameAllocator;
   readonly domains: EstateDomains;
-  readonly notes: readonly Note[];
+  readonly notes: readonly ImportNote[];
   /** The names of the services that are Kubernetes APIs. */
   readonly apis: readonly string[];
 }
@@ -80,7 +80,7 @@ const SERVICES_FREE = 100;
  */
 export function writeEstate(inventory: Inventory, titles: readonly string[], isAnonymous: boolean): Estate {
   const { keepsLiveState } = inventory;
-  const names = new EstateNames(isAnonymous);
+  const names = new EstateNameAllocator(isAnonymous);
   const clusters = inOrder(inventory.clusters);
   for (const cluster of clusters) names.assign(cluster, "cluster", cluster.name);
   const hosts = clusters.flatMap((cluster) => sortByName(cluster.hosts, ({ name }) => name));
@@ -119,13 +119,16 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ([kubernetes, applications]) => {
       const prefix = prefixOf({ of: kubernetes });
       const context = { kubernetes, ...applications, prefix, domains, sites, names, notes };
-      return writeKubernetes(context, written, basic.find(([, , apiOf]) => apiOf === kubernetes)?.[0]) ?? [];
+      return (
+        generateKubernetesCluster(context, written, basic.find(([, , apiOf]) => apiOf === kubernetes)?.[0]) ??
+        []
+      );
     },
   );
-  noteUnwrittenStretches({ domains, sites, notes }, clusters);
+  noteOmittedStretchedStorage({ domains, sites, notes }, clusters);
   // The workloads may define as many services as remain within the scenario's limit. One is set aside for
   // each cluster, because its platform may add one.
-  let room = MODEL_LIMITS.services - clusters.length - SERVICES_FREE - basic.length;
+  let room = MODEL_SIZE_LIMITS.services - clusters.length - SERVICES_FREE - basic.length;
   const withPods = unfinished.map((finish) => {
     const cluster = finish(room);
     room -= cluster.services.length;
@@ -141,13 +144,13 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     clusters,
     withPods.flatMap(({ workloads }) => workloads),
   );
-  const vms = isAnonymous || keepsLiveState ? [] : vmLines(written, names, notes);
+  const vms = isAnonymous || keepsLiveState ? [] : vmYamlLines(written, names, notes);
   if (sites.linkNames.length > 0)
     notes.unshift(
       createNote("single-links", { settings: sites.linkNames.map((name) => `domains.${name}.count`) }),
     );
   const leftOut = leftOutOf(inventory);
-  const sentences = (kind: NoteKind) => noteSentencesOfKind(notes, kind, isAnonymous);
+  const sentences = (kind: NoteHeading) => noteSentencesOfKind(notes, kind, isAnonymous);
   const lines = [
     ...headerLines({ summary, leftOut, missing, clusters }, titles, written, sentences),
     ...block("domains", [
@@ -165,17 +168,19 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
         services.flatMap(({ role, lines }) => (role === wanted ? lines : [])),
       ),
     ),
-    ...block("exported", exportedLines(written, inventory, names)),
+    ...block("exported", exportedTotalsYamlLines(written, inventory, names)),
     ...block(
       "gaps",
-      keepsLiveState ? [] : gapLines([...notes, ...missingNotes(missing)], written, withPods, isAnonymous),
+      keepsLiveState
+        ? []
+        : importGapYamlLines([...notes, ...notesOnMissingDomains(missing)], written, withPods, isAnonymous),
     ),
     ...block("vms", vms),
   ];
   const apis = basic.flatMap(([name, , apiOf]) => (apiOf ? name : []));
   return {
     text: `${lines.join("\n")}\n`,
-    realNames: isAnonymous ? undefined : realNamesOf(written, withPods, names),
+    realNames: isAnonymous ? undefined : realObjectsByEstateName(written, withPods, names),
     summary,
     leftOut,
     checks: sentences("check"),
@@ -193,13 +198,13 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
  * such nodes without their trailing numbers.
  */
 function nameMachines(
-  names: EstateNames,
+  names: EstateNameAllocator,
   clusters: readonly InventoryCluster[],
   hosts: readonly InventoryHost[],
   runsPods: (machine: Pick<InventoryHost, "node">) => boolean,
 ): Set<string> {
   const isRepeated = new Map(
-    grouped(hosts, ({ name }) => shortName(name)).map(([name, same]) => [name, same.length > 1]),
+    groupByKey(hosts, ({ name }) => shortName(name)).map(([name, same]) => [name, same.length > 1]),
   );
   for (const host of hosts) {
     if (runsPods(host)) names.keep(host, "host", host.name);
@@ -220,7 +225,7 @@ function kubernetesPrefixes(
   inventory: Inventory,
   isAnonymous: boolean,
 ): (node: Pick<NodeRole, "of">) => string {
-  const prefixes = new EstateNames(isAnonymous);
+  const prefixes = new EstateNameAllocator(isAnonymous);
   for (const kubernetes of sortByName(inventory.kubernetes, ({ name }) => name))
     prefixes.assign(kubernetes, "kubernetes", kubernetes.name);
   return ({ of }) => (inventory.kubernetes.length > 1 ? `${prefixes.of(of)}-` : "");
@@ -231,10 +236,10 @@ function headerLines(
   { summary, leftOut, missing, clusters }: Pick<Estate, "summary" | "leftOut" | "missing" | "clusters">,
   titles: readonly string[],
   written: readonly WrittenCluster[],
-  sentences: (kind: NoteKind) => string[],
+  sentences: (kind: NoteHeading) => string[],
 ): string[] {
   return [
-    `${ESTATE_MARK}. Every import overwrites this file, so make changes in the scenario that includes it.`,
+    `${IMPORTED_FILE_MARKER}. Every import overwrites this file, so make changes in the scenario that includes it.`,
     ...yamlCommentLines(0, `Sources: ${joined(titles)}. Contents: ${summary}.`),
     ...section("Warnings", sentences("check")),
     ...section("Excluded", [...(leftOut === "" ? [] : [`VMs: ${leftOut}.`]), ...sentences("left out")]),
@@ -276,21 +281,23 @@ function summaryOf(clusters: readonly InventoryCluster[], workloads: readonly In
   const daemons = workloads.filter(({ kind }) => kind === "DaemonSet").length;
   const nodes = [...hosts, ...vms].filter(({ node }) => node !== undefined).length;
   return [
-    pluralize(clusters.length, "cluster"),
-    pluralize(hosts.length, "host"),
-    ...(vms.length > 0 ? [pluralize(vms.length, "VM")] : []),
-    ...(nodes > 0 ? [pluralize(nodes, "Kubernetes node")] : []),
-    ...(workloads.length > daemons ? [pluralize(workloads.length - daemons, "workload")] : []),
-    ...(daemons > 0 ? [pluralize(daemons, "DaemonSet")] : []),
+    formatCountWithNoun(clusters.length, "cluster"),
+    formatCountWithNoun(hosts.length, "host"),
+    ...(vms.length > 0 ? [formatCountWithNoun(vms.length, "VM")] : []),
+    ...(nodes > 0 ? [formatCountWithNoun(nodes, "Kubernetes node")] : []),
+    ...(workloads.length > daemons ? [formatCountWithNoun(workloads.length - daemons, "workload")] : []),
+    ...(daemons > 0 ? [formatCountWithNoun(daemons, "DaemonSet")] : []),
   ].join(", ");
 }
 
 function leftOutOf({ leftOut }: Inventory): string {
   const counted = sortByName(
-    grouped(leftOut, ({ why }) => why),
+    groupByKey(leftOut, ({ why }) => why),
     ([why]) => why,
   );
-  return counted.map(([why, { length }]) => pluralize(length, why, EXCLUSION_PLURALS[why])).join(", ");
+  return counted
+    .map(([why, { length }]) => formatCountWithNoun(length, why, VM_EXCLUSION_REASON_PLURALS[why]))
+    .join(", ");
 }
 
 /** Describes how host and VM sizes were averaged, and compares the resulting totals with the exports. */

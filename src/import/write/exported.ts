@@ -2,16 +2,16 @@
 
 import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
-import type { ExportedTotalKind } from "../../scenario/schema/exported.ts";
+import type { ExportedVmKind } from "../../scenario/schema/exported.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { forDisplay } from "../files/table.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
 import { type ExclusionReason, type Inventory, MIB, type Vm } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { roundToThreeDigits, yamlEntryLines } from "./lines.ts";
-import { type EstateNames, sortByName } from "./names.ts";
+import { type EstateNameAllocator, sortByName } from "./names.ts";
 
-const KINDS: Readonly<Record<ExclusionReason, ExportedTotalKind>> = {
+const KINDS: Readonly<Record<ExclusionReason, ExportedVmKind>> = {
   "powered off": "stopped",
   template: "templates",
   placeholder: "placeholders",
@@ -28,17 +28,17 @@ const ROUNDING = 0.01;
  * Returns the YAML lines of the key `exported`, with the totals of each cluster. VMs without a known cluster
  * count toward the cluster with the most VMs.
  */
-export function exportedLines(
+export function exportedTotalsYamlLines(
   clusters: readonly WrittenCluster[],
   { leftOut }: Inventory,
-  names: EstateNames,
+  names: EstateNameAllocator,
 ): string[] {
   const sources = clusters.map(({ source }) => source);
   const [largest] = sources.toSorted((a, b) => b.vms.length - a.vms.length);
   const known = new Set(sources);
   const isAppliance = vmwareAppliancePredicate(sources.flatMap(({ vms }) => vms));
   const idleIn = new Map(
-    grouped(leftOut, ({ cluster }) => (cluster && known.has(cluster) ? cluster : largest)),
+    groupByKey(leftOut, ({ cluster }) => (cluster && known.has(cluster) ? cluster : largest)),
   );
   const diskByName = new Map(sources.flatMap(({ vms }) => vms.map(({ name, disk }) => [name, disk])));
   return clusters.flatMap((cluster) => {
@@ -53,12 +53,12 @@ export function exportedLines(
         const lost = whole - size[kind] * vms.length;
         return lost > ROUNDING * whole ? lost : 0;
       });
-    const totals: [ExportedTotalKind, RawMap][] = [
+    const totals: [ExportedVmKind, RawMap][] = [
       ["running", { ...totalOf(source.vms, cluster), onArrays: undefined }],
       ...sortByName(
-        grouped(idle, ({ why }) => KINDS[why]),
+        groupByKey(idle, ({ why }) => KINDS[why]),
         ([kind]) => kind,
-      ).map(([kind, same]): [ExportedTotalKind, RawMap] => [
+      ).map(([kind, same]): [ExportedVmKind, RawMap] => [
         kind,
         totalOf(
           same.map(({ vm }) => vm),
@@ -89,13 +89,13 @@ function copiesOf(vms: readonly Vm[]): RawMap {
   return { disk: inMib(copies), factor };
 }
 
-function largestOf(vms: readonly Vm[], { isAnonymous }: EstateNames): [ExportedTotalKind, RawMap][] {
+function largestOf(vms: readonly Vm[], { isAnonymous }: EstateNameAllocator): [ExportedVmKind, RawMap][] {
   if (vms.length === 0) return [];
   const byName = sortByName(vms, ({ name }) => name);
   const [largest, widest] = (["memory", "cpu"] as const).map((kind) =>
     byName.reduce((best, vm) => ((vm[kind] ?? 0) > (best[kind] ?? 0) ? vm : best)),
   );
-  const nameOf = ({ name }: Vm): string | undefined => (isAnonymous ? undefined : forDisplay(name));
+  const nameOf = ({ name }: Vm): string | undefined => (isAnonymous ? undefined : sanitizeForDisplay(name));
   return [
     ["largest", { name: nameOf(largest), memory: inMib(largest.memory ?? 0) }],
     ["widest", { name: nameOf(widest), cpu: widest.cpu }],

@@ -1,10 +1,10 @@
 /** Finds the components of an estate that a gap concerns, and the settings that close it. */
 import type { ImportGap } from "../../scenario/schema/gaps.ts";
-import type { InventoryHost, Note, Vm } from "../inventory.ts";
+import type { ImportNote, InventoryHost, Vm } from "../inventory.ts";
 import type { NoteObjectType } from "../notes/definition.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { distinctNames } from "./names.ts";
-import type { WrittenKubernetes } from "./workloads.ts";
+import type { GeneratedKubernetesCluster } from "./workloads.ts";
 
 /**
  * The maximum length of a list in a gap, which keeps the estate within its size limits. A gap with a longer
@@ -18,8 +18,8 @@ interface GapScope extends Pick<ImportGap, "services" | "groups" | "clusters" | 
   readonly isSubject?: boolean;
 }
 
-export class GapScopes {
-  readonly #withPods: readonly WrittenKubernetes[];
+export class GapScopeResolver {
+  readonly #withPods: readonly GeneratedKubernetesCluster[];
   /**
    * Maps an object's type and exported name to its place in the estate: the instance group of a workload, or
    * the clusters that contain any other object.
@@ -28,7 +28,7 @@ export class GapScopes {
   /** The dotted path of the group of each host and VM. */
   readonly #groupPaths = new Map<Vm | InventoryHost, string>();
 
-  constructor(clusters: readonly WrittenCluster[], withPods: readonly WrittenKubernetes[]) {
+  constructor(clusters: readonly WrittenCluster[], withPods: readonly GeneratedKubernetesCluster[]) {
     this.#withPods = withPods;
     for (const { name, workloads, groupNames } of withPods)
       for (const [i, { label }] of workloads.entries())
@@ -48,7 +48,7 @@ export class GapScopes {
    * Returns the components that a group of similar notes concerns. Services that the notes state explicitly
    * take precedence over the notes' objects.
    */
-  of(notes: readonly Note[]): GapScope {
+  of(notes: readonly ImportNote[]): GapScope {
     const services = this.#serviceNames(notes, "services");
     const concerned = this.#serviceNames(notes, "concerns");
     const callees = this.#serviceNames(notes, "callees");
@@ -61,7 +61,7 @@ export class GapScopes {
    * Returns the dotted scenario paths that close the gap once all are set, or an empty list if there are too
    * many.
    */
-  settingsOf(notes: readonly Note[]): string[] {
+  settingsOf(notes: readonly ImportNote[]): string[] {
     const paths = notes.flatMap(({ settings = [], machines = [], definition: { groupKeys = [] } }) => {
       const groups = distinctNames(machines.flatMap((machine) => this.#groupPaths.get(machine) ?? []));
       return [...settings, ...groups.flatMap((group) => groupKeys.map((key) => `${group}.${key}`))];
@@ -69,7 +69,7 @@ export class GapScopes {
     return paths.length > SCOPE_MAX ? [] : distinctNames(paths);
   }
 
-  #scopeOfObjects(notes: readonly Note[]): GapScope {
+  #scopeOfObjects(notes: readonly ImportNote[]): GapScope {
     const type = notes[0].definition.objects;
     const owners: string[] = [];
     for (const name of notes.flatMap(({ names }) => names)) {
@@ -84,7 +84,10 @@ export class GapScopes {
     return { clusters: names, isSubject: type === "cluster" };
   }
 
-  #serviceNames(notes: readonly Note[], field: "services" | "concerns" | "callees"): string[] | undefined {
+  #serviceNames(
+    notes: readonly ImportNote[],
+    field: "services" | "concerns" | "callees",
+  ): string[] | undefined {
     const services = notes.flatMap((note) => note[field] ?? []);
     return withinLimit(
       services.flatMap((service) =>

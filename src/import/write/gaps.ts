@@ -1,23 +1,29 @@
 /**
  * Writes the notes of an import into the estate as `gaps`, which later commands show beside their answers.
  */
-import { GAP_NAMES_PLACEHOLDER } from "../../scenario/schema/gaps.ts";
+import { IMPORT_GAP_NAMES_PLACEHOLDER } from "../../scenario/schema/gaps.ts";
 import { escapeAndTruncate } from "../../text/visible.ts";
-import { forDisplay } from "../files/table.ts";
-import type { Note } from "../inventory.ts";
-import type { NoteKind } from "../notes/definition.ts";
-import { groupSimilarNotes, printedText, problemOf, remedyOf, subjectOf } from "../notes/wording.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
+import type { ImportNote } from "../inventory.ts";
+import type { NoteHeading } from "../notes/definition.ts";
+import {
+  describeNoteObjects,
+  groupSimilarNotes,
+  noteProblemAndRemedy,
+  noteProblemSentence,
+  remedyOf,
+} from "../notes/wording.ts";
 import type { WrittenCluster } from "./cluster.ts";
-import { GapScopes } from "./gap-scopes.ts";
+import { GapScopeResolver } from "./gap-scopes.ts";
 import { yamlEntryLines, yamlQuotedEntryLines, yamlQuotedListLines } from "./lines.ts";
 import { distinctNames, sortByName } from "./names.ts";
-import type { WrittenKubernetes } from "./workloads.ts";
+import type { GeneratedKubernetesCluster } from "./workloads.ts";
 
 const GENERAL_REMEDY =
   "If this matters at your site, correct the exports or override the estate in your scenario.";
 
 /** The kinds of notes, from the most to the least urgent. */
-const KINDS: readonly NoteKind[] = ["check", "assumed", "left out", "rounded"];
+const KINDS: readonly NoteHeading[] = ["check", "assumed", "left out", "rounded"];
 /** The base rank for gaps that have no `rank` in the catalog. It sorts them after the ranked gaps. */
 const UNRANKED = 100;
 const OBJECTS_MAX = 50;
@@ -27,15 +33,17 @@ const TEXT_MAX = 900;
  * Returns the YAML lines of the entries under `gaps`. The most important come first, because an answer names
  * only the first few.
  */
-export function gapLines(
-  notes: readonly Note[],
+export function importGapYamlLines(
+  notes: readonly ImportNote[],
   clusters: readonly WrittenCluster[],
-  withPods: readonly WrittenKubernetes[],
+  withPods: readonly GeneratedKubernetesCluster[],
   isAnonymous: boolean,
 ): string[] {
-  const scopes = new GapScopes(clusters, withPods);
+  const scopes = new GapScopeResolver(clusters, withPods);
   const relevant = notes.filter(({ affects }) => affects.includes("estimate") || affects.includes("sizing"));
-  const gaps = groupSimilarNotes(sortByName(relevant, (note) => `${rankOf(note)} ${printedText(note, "")}`));
+  const gaps = groupSimilarNotes(
+    sortByName(relevant, (note) => `${rankOf(note)} ${noteProblemAndRemedy(note, "")}`),
+  );
   const names = publicNames(gaps.map(([first]) => first));
   return gaps.flatMap((same) => [
     ...yamlEntryLines(1, names.get(same[0]) as string),
@@ -43,7 +51,7 @@ export function gapLines(
   ]);
 }
 
-function rankOf({ kind, definition }: Note): number {
+function rankOf({ kind, definition }: ImportNote): number {
   if (definition.rank !== undefined) return definition.rank;
   return UNRANKED + (definition.isListedLate ? KINDS.length : 0) + KINDS.indexOf(kind);
 }
@@ -52,13 +60,13 @@ function rankOf({ kind, definition }: Note): number {
  * Names each gap. Gaps that share a name are numbered in an order that does not depend on their wording,
  * because users store these names.
  */
-function publicNames(gaps: readonly Note[]): Map<Note, string> {
+function publicNames(gaps: readonly ImportNote[]): Map<ImportNote, string> {
   const ordered = sortByName(
     gaps,
     (note) => `${rankOf(note)} ${note.definition.variant ?? 1} ${JSON.stringify(note.details) ?? ""}`,
   );
   const counts = new Map<string, number>();
-  const names = new Map<Note, string>();
+  const names = new Map<ImportNote, string>();
   for (const note of ordered) {
     const name = note.definition.gapName ?? note.code;
     const count = (counts.get(name) ?? 0) + 1;
@@ -69,15 +77,15 @@ function publicNames(gaps: readonly Note[]): Map<Note, string> {
 }
 
 /** Returns the YAML lines for the fields of one gap, which combines the similar notes in `same`. */
-function fieldLines(same: readonly Note[], scopes: GapScopes, isAnonymous: boolean): string[] {
+function fieldLines(same: readonly ImportNote[], scopes: GapScopeResolver, isAnonymous: boolean): string[] {
   const [first] = same;
   const { isSubject, ...scope } = scopes.of(same);
   // If the text names exactly the affected components, it gets a placeholder for them, so that a later
   // command can name only those that the user has not yet fixed.
-  const subject = isSubject ? GAP_NAMES_PLACEHOLDER : subjectOf(same, isAnonymous);
-  const objects = isSubject || isAnonymous ? [] : same.flatMap(({ names }) => names.map(forDisplay));
+  const subject = isSubject ? IMPORT_GAP_NAMES_PLACEHOLDER : describeNoteObjects(same, isAnonymous);
+  const objects = isSubject || isAnonymous ? [] : same.flatMap(({ names }) => names.map(sanitizeForDisplay));
   const texts = {
-    text: problemOf(first, subject),
+    text: noteProblemSentence(first, subject),
     remedy: remedyOf(first) ?? GENERAL_REMEDY,
     key: first.definition.key,
   };

@@ -3,9 +3,9 @@
  * streams, so a new import does not change its simulated failures.
  */
 
-import { NO_PLACE } from "../../scenario/schema/places.ts";
+import { UNKNOWN_LOCATION } from "../../scenario/schema/places.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { type CpuAndMemory, GIB, type InventoryCluster, type InventoryHost, maxOf } from "../inventory.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext, WrittenGroup } from "./context.ts";
@@ -43,7 +43,7 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
   };
   const disk = vsanShare(cluster);
   const sorted = sortByName(cluster.hosts, (host) => `${wanted(host)} ${names.of(host)}`);
-  return grouped(sorted, (host) =>
+  return groupByKey(sorted, (host) =>
     JSON.stringify([
       wanted(host),
       host.network,
@@ -66,7 +66,7 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       memory: Math.max(Math.min(usual.memory ?? 0, memory / 2) + extraReserve, withheld("memory")),
     };
     const isUnusual = kept.cpu !== (usual.cpu ?? 0) || kept.memory !== (usual.memory ?? 0);
-    const places = grouped(hosts, (host) => domains.placeOf(host) ?? NO_PLACE);
+    const places = groupByKey(hosts, (host) => domains.placeOf(host) ?? UNKNOWN_LOCATION);
     const written = {
       count: hosts.length,
       cpu,

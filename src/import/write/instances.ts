@@ -5,9 +5,9 @@
 
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { forDisplay } from "../files/table.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
 import { GIB, VM_SETTINGS, type Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
@@ -24,8 +24,8 @@ import type { ClusterWriteContext, WrittenGroup } from "./context.ts";
 import { type CpuMemorySize, type HostGroup, shrinkToFitHost } from "./hosts.ts";
 import { formatGib, roundToThreeDigits } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
-import { type HostsByZone, hostsByZoneOf, placementOf } from "./placement.ts";
-import { constraintsOf, noteSplitRules, type VmConstraints } from "./rules.ts";
+import { type HostsByZone, hostsByZoneOf, instanceGroupPlacement } from "./placement.ts";
+import { noteSplitRules, placementConstraintsByVm, type VmConstraints } from "./rules.ts";
 import type { ClusterDiskStorage } from "./storage.ts";
 
 export interface WrittenInstanceGroup extends WrittenGroup {
@@ -39,7 +39,7 @@ export interface WrittenInstanceGroup extends WrittenGroup {
 }
 
 /** The hosts and storage that all instance groups of a cluster share. */
-export interface ClusterResources {
+export interface ClusterHostsAndStorage {
   /** The host groups that can run instances. */
   readonly open: readonly HostGroup[];
   /**
@@ -56,9 +56,9 @@ const NAMES_MAX = 3;
 
 export function instanceGroups(
   context: ClusterWriteContext,
-  resources: ClusterResources,
+  resources: ClusterHostsAndStorage,
 ): WrittenInstanceGroup[] {
-  const bounds = constraintsOf(context);
+  const bounds = placementConstraintsByVm(context);
   const open = resources.open.flatMap(({ hosts }) => hosts);
   const sorted = sortByName(context.cluster.vms, ({ name }) => name);
   const classified = sorted.map((vm) => memberOf(context, resources, vm, bounds.get(vm)));
@@ -72,7 +72,7 @@ export function instanceGroups(
   const compatibleWith = compatibleHostFinder(open);
   const members = classified.map((member) => withVmRestrictions(member, compatibleWith(member.vm), zones));
   noteCpuRestrictedVms(context, members);
-  const keyed = grouped(members, (member) => keyOf(context, member, zones));
+  const keyed = groupByKey(members, (member) => keyOf(context, member, zones));
   // Large VMs are placed first, because small ones fit anywhere.
   const groups = sortByName(keyed, ([key]) => key)
     .map(([, same]) => same)
@@ -111,7 +111,7 @@ function inDrainOrder({ cluster }: ClusterWriteContext, members: ClassifiedVm[])
 
 function memberOf(
   { prefixOf }: ClusterWriteContext,
-  { storage, vcenter }: ClusterResources,
+  { storage, vcenter }: ClusterHostsAndStorage,
   vm: Vm,
   bounds: VmConstraints = {},
 ): ClassifiedVm {
@@ -163,7 +163,7 @@ function isBySize(kind: ClassifiedVm["kind"]): boolean {
 
 function groupOf(
   context: ClusterWriteContext,
-  resources: ClusterResources,
+  resources: ClusterHostsAndStorage,
   members: readonly ClassifiedVm[],
   zones: HostsByZone,
   fixedName?: string,
@@ -174,7 +174,7 @@ function groupOf(
   const vms = members.map(({ vm }) => vm);
   const { hasControllers } = resources;
   const open = resources.open.flatMap((group) => group.hosts);
-  const placement = placementOf(context, {
+  const placement = instanceGroupPlacement(context, {
     vms,
     apart,
     hosts,
@@ -214,13 +214,14 @@ function groupOf(
   const distinct = context.nodeStems.has(wanted) ? `${wanted}-vm` : wanted;
   const name = kind === "vcenter" ? kind : context.groupNames.reserve(distinct);
   const isNamed = !context.names.isAnonymous && (vms.length <= NAMES_MAX || !isBySize(kind));
-  const vmNames = vms.map((vm) => forDisplay(vm.name));
+  const vmNames = vms.map((vm) => sanitizeForDisplay(vm.name));
   return {
     name,
     written,
     remark:
-      [isNamed && nameList(vmNames, NAMES_MAX), whyRestricted(context, first)].filter(Boolean).join("; ") ||
-      undefined,
+      [isNamed && formatAbridgedNameList(vmNames, NAMES_MAX), whyRestricted(context, first)]
+        .filter(Boolean)
+        .join("; ") || undefined,
     node: first.vm.node,
     vms,
     size,

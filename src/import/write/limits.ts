@@ -1,7 +1,7 @@
 /** Chooses a cluster's admission control and overcommit limits so that every running VM can run. */
 
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { type InventoryCluster, maxOf } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
@@ -14,7 +14,7 @@ import { roundToThreeDigits } from "./lines.ts";
  * If the imported VMs do not all fit on the hosts, the import retries with higher overcommit limits. Entry i
  * is the factor applied to the limits after i failed attempts.
  */
-export const RELAXATION_FACTORS = [1, 1.05, 1.2, 2];
+export const OVERCOMMIT_RETRY_FACTORS = [1, 1.05, 1.2, 2];
 
 const RATIOS = [1.5, 2, 3, 4, 6, 8, 12, 16, 24, 32];
 const HEADROOM = 1.25;
@@ -27,7 +27,7 @@ export function platformSettingOf(
   const usual = Number(platformDefaultsOf(platform).on.options.maxPods?.otherwise.value ?? Infinity);
   const used = Math.max(
     maxOf(
-      grouped(vms, ({ host }) => host),
+      groupByKey(vms, ({ host }) => host),
       ([host, hostVms]) => (host === undefined ? 0 : hostVms.length),
     ),
     vms.length /
@@ -55,7 +55,8 @@ export function overcommitSettingsOf(
   const raised = (["cpu", "memory"] as const).flatMap((kind) => {
     const usual = platformDefaultsOf(cluster.platform).overcommit[kind];
     const used = overcommitRatio(cluster, hosts, instances, kind);
-    const limit = overcommitLimitOf(cluster, kind, usual, used) * RELAXATION_FACTORS[cluster.relaxations];
+    const limit =
+      overcommitLimitOf(cluster, kind, usual, used) * OVERCOMMIT_RETRY_FACTORS[cluster.relaxations];
     return limit === usual ? [] : [[kind, Number.isFinite(limit) ? roundToThreeDigits(limit) : "unlimited"]];
   });
   const limitsUse = cluster.facts.isMemoryUseKnown && cluster.vms.length > 0 && !context.keepsLiveState;
@@ -119,7 +120,7 @@ function overcommitRatio(
   kind: "cpu" | "memory",
 ): number {
   const requested = new Map(
-    grouped(vms, ({ host }) => host).map(([host, hostVms]) => [host, sumBy(hostVms, (vm) => vm[kind])]),
+    groupByKey(vms, ({ host }) => host).map(([host, hostVms]) => [host, sumBy(hostVms, (vm) => vm[kind])]),
   );
   const fullest = maxOf(
     groups,

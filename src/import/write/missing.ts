@@ -4,9 +4,9 @@
  */
 
 import { valueAt } from "../../scenario/paths.ts";
-import { NO_PLACE } from "../../scenario/schema/places.ts";
+import { UNKNOWN_LOCATION } from "../../scenario/schema/places.ts";
 import { expandNameRange } from "../../scenario/schema/reference.ts";
-import type { Note } from "../inventory.ts";
+import type { ImportNote } from "../inventory.ts";
 import { createNote } from "../notes/add.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { EstateDomains } from "./domains.ts";
@@ -54,7 +54,8 @@ export function missingDomainsIn(
   ].filter((line) => isBare || !racks || !line.startsWith("  rack:"));
   const clusterLines = clusters.flatMap(({ name, hosts, isShared }) => {
     const hostLines = hosts.flatMap(({ name: group, written }) => {
-      if (isBare) return yamlEntryLines(3, group, { in: inTwoRacks(valueAt(written, ["in", NO_PLACE])) });
+      if (isBare)
+        return yamlEntryLines(3, group, { in: inTwoRacks(valueAt(written, ["in", UNKNOWN_LOCATION])) });
       return racks && (switches || feeds)
         ? yamlEntryLines(3, group, { needs: scalarOrList([written.needs ?? [], needs].flat()) })
         : [];
@@ -100,7 +101,7 @@ type MissingKind = keyof typeof MISSING_NOTES;
  * Returns an import note for each missing kind of failure domain. The note applies until the user adds such a
  * domain to the scenario.
  */
-export function missingNotes({ kinds }: MissingDomains): Note[] {
+export function notesOnMissingDomains({ kinds }: MissingDomains): ImportNote[] {
   return kinds.map((kind) => createNote(MISSING_NOTES[kind]));
 }
 

@@ -5,7 +5,7 @@
 
 import { normalizeName } from "../../scenario/compile/names.ts";
 import { nameProblem } from "../../scenario/schema/type.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 
 /** The words that have a special meaning in a scenario wherever a name can appear. */
 const RESERVED_WORDS =
@@ -13,14 +13,14 @@ const RESERVED_WORDS =
 const LENGTH_MAX = 60;
 
 /** A namespace that assigns valid, unique names to the objects in estate.yaml. */
-export class EstateNames {
+export class EstateNameAllocator {
   readonly isAnonymous: boolean;
-  readonly #outer: EstateNames | undefined;
+  readonly #outer: EstateNameAllocator | undefined;
   readonly #taken = new Set<string>();
   readonly #assigned = new Map<unknown, string>();
   readonly #counts = new Map<string, number>();
 
-  constructor(isAnonymous: boolean, outer?: EstateNames) {
+  constructor(isAnonymous: boolean, outer?: EstateNameAllocator) {
     this.isAnonymous = isAnonymous;
     this.#outer = outer;
     if (outer === undefined) for (const word of RESERVED_WORDS.split(" ")) this.#taken.add(word);
@@ -29,8 +29,8 @@ export class EstateNames {
   /**
    * Returns a nested namespace for the groups of one cluster. Other clusters can use the same group names.
    */
-  inner(): EstateNames {
-    return new EstateNames(this.isAnonymous, this);
+  inner(): EstateNameAllocator {
+    return new EstateNameAllocator(this.isAnonymous, this);
   }
 
   /**
@@ -150,7 +150,7 @@ export function toNameRanges(names: readonly string[]): string | string[] {
 
 /** Returns the most frequent of `values`. Ties go to the first in alphabetical order. */
 export function mostCommon(values: readonly (string | undefined)[]): string | undefined {
-  const counted = grouped(values, (value) => value);
+  const counted = groupByKey(values, (value) => value);
   return sortByName(counted, ([value]) => value ?? "").sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }
 

@@ -1,9 +1,9 @@
 /** Generates the node groups of a Kubernetes cluster with workloads: their sizes, names and labels. */
 
 import type { RawMap } from "../../scenario/paths.ts";
-import { NO_PLACE } from "../../scenario/schema/places.ts";
+import { UNKNOWN_LOCATION } from "../../scenario/schema/places.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryWorkload } from "../applications.ts";
 import { HOSTNAME_LABEL } from "../formats/kubernetes-selectors.ts";
 import { GIB, type InventoryHost, MIB, type Vm } from "../inventory.ts";
@@ -12,7 +12,7 @@ import { addNote } from "../notes/add.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import type { CpuMemorySize } from "./hosts.ts";
-import { EstateNames, sortByName, toNameRanges } from "./names.ts";
+import { EstateNameAllocator, sortByName, toNameRanges } from "./names.ts";
 
 export interface NodeGroup {
   readonly name: string;
@@ -61,13 +61,13 @@ export function nodeGroupsOf(
       .map(({ name, vms, size: vmSize }) => {
         // The group's instances start on its hosts in the order of the hosts' names.
         const hostOf = ({ host }: Vm): string => (host ? names.of(host) : "");
-        const placed = grouped(sortByName(vms.filter(hostOf), hostOf), hostOf).flatMap(([, same]) => same);
+        const placed = groupByKey(sortByName(vms.filter(hostOf), hostOf), hostOf).flatMap(([, same]) => same);
         const nodes = nodesOf([...placed, ...vms.filter((vm) => !hostOf(vm))]);
         const size = allocatableOf(context, nodes, vmSize, true);
         const written = {
           instances: `${cluster.name}/${name}`,
           ...sizeYamlOf(size),
-          in: { [NO_PLACE]: [...nodes.values()] },
+          in: { [UNKNOWN_LOCATION]: [...nodes.values()] },
         };
         return { name: groupNames.reserve(`${name.replace(/-vm$/, "")}-nodes`), nodes, size, written };
       }),
@@ -140,7 +140,7 @@ export class TopologyLabels {
     const nodes = groups.flatMap((group) => [...group.nodes.keys()]);
     this.#nodes = nodes;
     this.#isAnonymous = names.isAnonymous;
-    const keyNames = new EstateNames(names.isAnonymous);
+    const keyNames = new EstateNameAllocator(names.isAnonymous);
     const used = workloads.flatMap(({ apart, near, preferApart, spread }) =>
       [...apart, ...near, ...preferApart, ...spread].map(({ over }) => over),
     );
@@ -186,7 +186,7 @@ export class TopologyLabels {
     const labels = [...this.#values].flatMap(([label, values]) => {
       const labeled = [...nodes].filter(([node]) => values.has(node));
       const members = sortByName(
-        grouped(labeled, ([node]) => values.get(node) ?? ""),
+        groupByKey(labeled, ([node]) => values.get(node) ?? ""),
         ([value]) => value,
       ).map(([value, same]) => [value, toNameRanges(same.map(([, name]) => name))]);
       return labeled.length === 0 ? [] : [[label, Object.fromEntries(members)]];
@@ -195,9 +195,9 @@ export class TopologyLabels {
   }
 
   #add(label: string, valueAt: (node: KubernetesNode) => string | undefined): void {
-    const names = new EstateNames(this.#isAnonymous);
+    const names = new EstateNameAllocator(this.#isAnonymous);
     const values = new Map<KubernetesNode, string>();
-    for (const [value, nodes] of sortByName(grouped(this.#nodes, valueAt), ([each]) => each ?? "")) {
+    for (const [value, nodes] of sortByName(groupByKey(this.#nodes, valueAt), ([each]) => each ?? "")) {
       if (value === undefined) continue;
       const name = names.assign(value, label, value);
       for (const node of nodes) values.set(node, name);

@@ -1,7 +1,7 @@
 /** Generates the placement keys of an instance group: its allowed hosts, anti-affinity and current hosts. */
 
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryHost, InventoryRule, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ClusterWriteContext } from "./context.ts";
@@ -20,7 +20,7 @@ export function hostsByZoneOf(
   { cluster, domains }: ClusterWriteContext,
   open: readonly InventoryHost[],
 ): HostsByZone {
-  const zones = new Map(grouped(open, ({ place }) => place.zone));
+  const zones = new Map(groupByKey(open, ({ place }) => place.zone));
   return zones.size > 1 && cluster.hosts.every((host) => domains.placeOf(host, "zone")) ? zones : new Map();
 }
 
@@ -43,7 +43,7 @@ export interface GroupPlacementInput extends VmConstraints {
  * Returns an instance group's allowed hosts, the zone that all its VMs are in (if any), and the
  * scenario keys that express its placement.
  */
-export function placementOf(
+export function instanceGroupPlacement(
   context: ClusterWriteContext,
   input: GroupPlacementInput,
 ): { allowed: readonly InventoryHost[]; zone?: string; written: RawMap } {
@@ -127,6 +127,6 @@ function currentHosts(
   const hosts = vms.flatMap(({ host }) =>
     host === undefined || bound?.includes(host) === false ? [] : names.of(host),
   );
-  const counts = grouped(sortByName(hosts, String), String).map(([host, same]) => [host, same.length]);
+  const counts = groupByKey(sortByName(hosts, String), String).map(([host, same]) => [host, same.length]);
   return hosts.length === 0 ? [] : [Object.fromEntries(counts)];
 }

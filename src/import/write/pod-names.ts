@@ -5,20 +5,20 @@
 
 import { normalizeName } from "../../scenario/compile/names.ts";
 import { sharedTagName } from "../../scenario/load/imported-names.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryWorkload } from "../applications.ts";
-import { type EstateNames, groupNameOf } from "./names.ts";
+import { type EstateNameAllocator, groupNameOf } from "./names.ts";
 import type { NodeGroup } from "./nodes.ts";
 
-export class WorkloadNames {
-  readonly #names: EstateNames;
+export class WorkloadNameAllocator {
+  readonly #names: EstateNameAllocator;
   readonly #taken: Set<string>;
   readonly #ofWorkload = new Map<number, string>();
   readonly #ofList = new Map<readonly number[], string | undefined>();
   readonly #ofSet = new Map<string, string>();
   readonly #tags = new Map<number, string[]>();
 
-  constructor(names: EstateNames, groups: readonly NodeGroup[]) {
+  constructor(names: EstateNameAllocator, groups: readonly NodeGroup[]) {
     this.#names = names;
     const nodes = groups.flatMap((group) => [...group.nodes.values()]);
     const stems = nodes.flatMap((name) => groupNameOf(name) ?? []);
@@ -45,7 +45,7 @@ export class WorkloadNames {
           [name, `${namespace}-${name}`, `${namespace}-${name}-${kind.toLowerCase()}`][level],
         );
       const open = workloads.filter(({ id }) => !chosen.has(id));
-      for (const [key, same] of grouped(open, (workload) => normalizeName(spelled(workload))))
+      for (const [key, same] of groupByKey(open, (workload) => normalizeName(spelled(workload))))
         if (level === 2 || (same.length === 1 && !taken.has(key) && !isAvoided(key)))
           for (const workload of same) chosen.set(workload.id, this.#take(spelled(workload)));
     }

@@ -1,21 +1,21 @@
 /** Names and writes the services that are proposed for the workloads of one cluster. */
 
 import { stronglyConnectedComponents } from "../../kernel/cycles.ts";
-import { CHAIN_DEPTH_MAX, MODEL_LIMITS } from "../../scenario/compile/limits.ts";
+import { CHAIN_DEPTH_MAX, MODEL_SIZE_LIMITS } from "../../scenario/compile/limits.ts";
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import {
   type InventoryCall,
   type InventoryService,
   type InventoryWorkload,
   isEntryPoint,
 } from "../applications.ts";
-import { forDisplay } from "../files/table.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
 import { addNote } from "../notes/add.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
 import { groupNameOf, sortByName } from "./names.ts";
-import type { WorkloadNames } from "./pod-names.ts";
+import type { WorkloadNameAllocator } from "./pod-names.ts";
 
 export interface WrittenService {
   readonly name: string;
@@ -40,7 +40,7 @@ const DEPTH_MAX = CHAIN_DEPTH_MAX - 10;
 
 export class WorkloadServiceWriter {
   readonly #context: KubernetesWriteContext;
-  readonly #pods: WorkloadNames;
+  readonly #pods: WorkloadNameAllocator;
   readonly #names = new Map<InventoryService, string>();
   readonly #applications = new Map<string, string>();
 
@@ -48,7 +48,11 @@ export class WorkloadServiceWriter {
    * Names the services of the workloads in `first`, which get their names before all others. `pods` must
    * already have named these workloads.
    */
-  constructor(context: KubernetesWriteContext, pods: WorkloadNames, first: readonly InventoryWorkload[]) {
+  constructor(
+    context: KubernetesWriteContext,
+    pods: WorkloadNameAllocator,
+    first: readonly InventoryWorkload[],
+  ) {
     this.#context = context;
     this.#pods = pods;
     const { names, prefix, services } = context;
@@ -57,7 +61,7 @@ export class WorkloadServiceWriter {
         service.members.length === 1 && !service.namesLast ? [[service.members[0], service]] : [],
       ),
     );
-    const namesakes = new Map(grouped(first, ({ name }) => name));
+    const namesakes = new Map(groupByKey(first, ({ name }) => name));
     for (const { id, name } of first) {
       // A service can be named `worker` even if nodes such as worker-1 prevent its workload's group from
       // having that name.
@@ -85,7 +89,7 @@ export class WorkloadServiceWriter {
       [...callees].filter((called) => !isRunning(called)),
     );
     const others = services.filter((service) => !this.#names.has(service) && isRunning(service));
-    const namesakes = new Map(grouped(others, ({ name }) => name));
+    const namesakes = new Map(groupByKey(others, ({ name }) => name));
     const sorted = sortByName(
       others,
       ({ name, namespace, namesLast }) => `${namesLast ? 1 : 0} ${namespace} ${name}`,
@@ -111,9 +115,9 @@ export class WorkloadServiceWriter {
       if (kept.size + needed.size <= room) for (const service of needed) kept.add(service);
     }
     const omitted = all.filter((service) => !kept.has(service));
-    for (const [isEntry, same] of grouped(omitted, ({ role }) => role === "entry"))
+    for (const [isEntry, same] of groupByKey(omitted, ({ role }) => role === "entry"))
       addNote(this.#context, isEntry ? "too-many-entry-points" : "too-many-services", same, {
-        details: { limit: MODEL_LIMITS.services },
+        details: { limit: MODEL_SIZE_LIMITS.services },
       });
     for (const service of omitted) this.#names.delete(service);
   }
@@ -134,7 +138,7 @@ export class WorkloadServiceWriter {
         name: this.#names.get(called) as string,
         source: this.#context.names.isAnonymous
           ? undefined
-          : forDisplay(service.calls.get(called)?.source ?? ""),
+          : sanitizeForDisplay(service.calls.get(called)?.source ?? ""),
         need: tooDeep.has(service) ? "optional" : (service.calls.get(called) as InventoryCall).need,
       }));
       const keys = {

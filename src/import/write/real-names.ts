@@ -1,17 +1,17 @@
 /**
  * Maps the names in estate.yaml to the real objects that they stand for, such as hosts and Kubernetes nodes.
  */
-import type { RealCluster, RealHost, RealNames } from "../../scenario/real-names.ts";
+import type { RealCluster, RealHost, RealObjectsByCluster } from "../../scenario/real-names.ts";
 import type { KubernetesNode } from "../node.ts";
 import type { WrittenCluster } from "./cluster.ts";
-import { type EstateNames, sortByName } from "./names.ts";
-import type { WrittenKubernetes } from "./workloads.ts";
+import { type EstateNameAllocator, sortByName } from "./names.ts";
+import type { GeneratedKubernetesCluster } from "./workloads.ts";
 
-export function realNamesOf(
+export function realObjectsByEstateName(
   clusters: readonly WrittenCluster[],
-  withPods: readonly WrittenKubernetes[],
-  names: EstateNames,
-): RealNames {
+  withPods: readonly GeneratedKubernetesCluster[],
+  names: EstateNameAllocator,
+): RealObjectsByCluster {
   const hostOfNode = new Map(
     clusters.flatMap(({ name, source }) =>
       source.vms.flatMap(({ node, host }) =>
@@ -19,7 +19,7 @@ export function realNamesOf(
       ),
     ),
   );
-  const ofKubernetes = ({ nodeNames, workloads, groupNames }: WrittenKubernetes): RealCluster => ({
+  const ofKubernetes = ({ nodeNames, workloads, groupNames }: GeneratedKubernetesCluster): RealCluster => ({
     hosts: inOrder(
       [...nodeNames].map(([node, name]) => [name, { name: node.name, on: hostOfNode.get(node) }]),
     ),
@@ -35,7 +35,7 @@ export function realNamesOf(
 function ofHypervisors(
   { source, instances }: WrittenCluster,
   all: readonly WrittenCluster[],
-  names: EstateNames,
+  names: EstateNameAllocator,
 ): RealCluster {
   const hasNamesake = all.some((other) => other.source !== source && other.source.name === source.name);
   const hosts = source.hosts.filter(({ isAssumed }) => !isAssumed);

@@ -21,7 +21,7 @@ export interface VmConstraints {
  * Returns the constraints on each VM, and adds notes on the rules that are ignored. Among a VM's
  * anti-affinity rules, a mandatory one takes precedence, and then the one with the most VMs.
  */
-export function constraintsOf(context: ClusterWriteContext): Map<Vm, VmConstraints> {
+export function placementConstraintsByVm(context: ClusterWriteContext): Map<Vm, VmConstraints> {
   const { rules, hosts: clusterHosts } = context.cluster;
   const constraints = new Map<Vm, VmConstraints>();
   const [idle, together, softHostRules, unsatisfiable]: InventoryRule[][] = [[], [], [], []];

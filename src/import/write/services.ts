@@ -4,8 +4,8 @@
  */
 
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import type { InventoryKubernetes, NodeRole } from "../inventory.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import type { InventoryKubernetesCluster, NodeRole } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { ClusterWriteContext } from "./context.ts";
 import { kOfNText, scalarOrList } from "./lines.ts";
@@ -17,7 +17,7 @@ const WORKERS = "80%";
  * The name and scenario keys of a proposed service. If the service is a Kubernetes API, `apiOf` is its
  * cluster.
  */
-export type ProposedService = [name: string, service: RawMap, apiOf?: InventoryKubernetes];
+export type ProposedService = [name: string, service: RawMap, apiOf?: InventoryKubernetesCluster];
 
 export function proposedServices(
   clusters: readonly WrittenCluster[],
@@ -37,7 +37,7 @@ export function proposedServices(
         : [names.reserve(`${name}-vms`), { needs: needsOf("all", groups) }];
     });
   return sortByName(
-    grouped(nodes, ({ node }) => prefixOf(node)),
+    groupByKey(nodes, ({ node }) => prefixOf(node)),
     ([prefix]) => prefix,
   ).flatMap(([prefix, nodeGroups]) => {
     const groupsOf = (...roles: NodeRole["role"][]) =>

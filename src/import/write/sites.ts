@@ -1,10 +1,10 @@
 /** Generates the failure domains that stretched storage adds: witnesses, arrays and links between sites. */
 import { LINKED_SITES_MAX } from "../../model/sites.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, LocationLevel, StorageWitness } from "../inventory.ts";
 import type { EstateDomains } from "./domains.ts";
 import { yamlEntryLines } from "./lines.ts";
-import { type EstateNames, sortByName } from "./names.ts";
+import { type EstateNameAllocator, sortByName } from "./names.ts";
 
 /** The largest number of sites of one cluster for which a link between each pair is proposed. */
 const MESH_MAX = 4;
@@ -12,7 +12,7 @@ const MESH_MAX = 4;
 /** Collects the witnesses, arrays and links that stretched storage adds to the estate's domains. */
 export class StretchedStorageDomains {
   readonly #domains: EstateDomains;
-  readonly #names: EstateNames;
+  readonly #names: EstateNameAllocator;
   /**
    * The YAML lines that declare each witness and each pair of arrays in use, keyed by its name under
    * `domains`.
@@ -36,7 +36,7 @@ export class StretchedStorageDomains {
    * Names the witnesses of `clusters` before any group is named, so that the witness keeps its name if the
    * two clash.
    */
-  constructor(clusters: readonly InventoryCluster[], domains: EstateDomains, names: EstateNames) {
+  constructor(clusters: readonly InventoryCluster[], domains: EstateDomains, names: EstateNameAllocator) {
     this.#domains = domains;
     this.#names = names;
     const witnesses = clusters.flatMap(({ witness, stretched }) => [witness, stretched?.witness]);
@@ -113,7 +113,7 @@ export class StretchedStorageDomains {
       for (const site of sites) this.#ends.add(site);
       return pairsOf(sites);
     });
-    return grouped(pairs, ([a, b]) => keyOfLink(a, b))
+    return groupByKey(pairs, ([a, b]) => keyOfLink(a, b))
       .filter(([key]) => !this.#links.has(key))
       .flatMap(([, [[a, b]]]) => yamlEntryLines(1, this.#linkName(a, b), { between: [a, b] }));
   }

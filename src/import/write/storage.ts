@@ -6,8 +6,8 @@ import { addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { ClusterSetting, ClusterWriteContext } from "./context.ts";
 import { mostCommon } from "./names.ts";
-import { stretchedStorage } from "./stretched.ts";
-import { vsanStorage } from "./vsan.ts";
+import { stretchedStorageSetting } from "./stretched.ts";
+import { vsanStorageSetting } from "./vsan.ts";
 
 export interface ClusterDiskStorage {
   /** The storage that most VMs use, which becomes the cluster's `storage` setting. */
@@ -19,7 +19,7 @@ export interface ClusterDiskStorage {
 }
 
 /** Returns true if `storage` is a distributed datastore on the cluster's hosts, such as vSAN. */
-export function isDistributed(storage: string): boolean {
+export function isDistributedStorage(storage: string): boolean {
   return !["shared", "local", "empty"].includes(storage);
 }
 
@@ -27,19 +27,21 @@ export function isDistributed(storage: string): boolean {
  * Returns the storage of a cluster and of each of its VMs. Distributed storage needs three hosts (Longhorn
  * needs two, and so does vSAN with a witness), so smaller clusters fall back to shared or local storage.
  */
-export function storageOf(context: ClusterWriteContext): ClusterDiskStorage {
+export function clusterDiskStorageOf(context: ClusterWriteContext): ClusterDiskStorage {
   const { vms, hosts, platform, witness, stretched } = context.cluster;
   const platformDefault = platformDefaultsOf(platform).storage.name;
   const exported = mostCommon(vms.flatMap(({ settings }) => settings.storage ?? [])) ?? platformDefault;
   const instead = hosts.length === 1 ? "local" : "shared";
   const possible = (storage = exported) =>
-    isDistributed(storage) && hosts.length < (storage === "longhorn" || witness ? 2 : 3) ? instead : storage;
+    isDistributedStorage(storage) && hosts.length < (storage === "longhorn" || witness ? 2 : 3)
+      ? instead
+      : storage;
   const changed = vms.filter(({ settings: { storage = exported } }) => possible(storage) !== storage);
   addNote(context, "replaced-storage", changed, { details: { instead } });
   const usual = possible();
   const isUsed = (kind?: string): boolean => vms.some((vm) => possible(vm.settings.storage) === kind);
-  const vsan = isUsed("vsan") ? vsanStorage(context) : "vsan";
-  const spanning = isUsed(stretched?.storage) ? stretchedStorage(context, context.cluster) : undefined;
+  const vsan = isUsed("vsan") ? vsanStorageSetting(context) : "vsan";
+  const spanning = isUsed(stretched?.storage) ? stretchedStorageSetting(context, context.cluster) : undefined;
   const written = (storage: string): string | RawMap =>
     storage === "vsan" ? vsan : ((storage === stretched?.storage ? spanning : undefined) ?? storage);
   return {

@@ -15,7 +15,10 @@ const PREFERRED_NAME = /preferred|primary/i;
 /**
  * Returns the value of the scenario key `storage` for the `stretched` storage of `cluster`, if it has any.
  */
-export function stretchedStorage(context: StretchContext, cluster: InventoryCluster): RawMap | undefined {
+export function stretchedStorageSetting(
+  context: StretchContext,
+  cluster: InventoryCluster,
+): RawMap | undefined {
   if (cluster.stretched === undefined || !isInTwoPlaces(context, cluster.stretched)) return undefined;
   const { storage, level, halves, witness } = cluster.stretched;
   const witnessName = context.sites.witness(
@@ -45,7 +48,10 @@ function isInTwoPlaces({ domains }: StretchContext, { halves, level }: Stretched
  * Adds notes that explain why the stretched storage of some `clusters` is not in the estate. Call it after
  * the clusters are written.
  */
-export function noteUnwrittenStretches(context: StretchContext, clusters: readonly InventoryCluster[]): void {
+export function noteOmittedStretchedStorage(
+  context: StretchContext,
+  clusters: readonly InventoryCluster[],
+): void {
   const divided = clusters.filter(({ stretched }) => stretched && !isInTwoPlaces(context, stretched));
   addNote(context, "divided-storage-site", divided);
   const unused = clusters.filter(

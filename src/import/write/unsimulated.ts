@@ -3,7 +3,7 @@
  */
 
 import { WHATIF_ONLY_TREATMENT } from "../../catalog/checks/definition.ts";
-import { CHECK_TABLES, type CheckName } from "../../catalog/checks/index.ts";
+import { PLATFORM_CHECK_TABLES, type PlatformCheckName } from "../../catalog/checks/index.ts";
 import { joined } from "../../text/format/joined.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
@@ -12,12 +12,12 @@ import type { ClusterWriteContext } from "./context.ts";
 
 const DOUBTS: readonly VmFact["effect"][] = ["doubt", "migration doubt", "restart doubt"];
 
-export function noteUnsimulatedChecks(context: ClusterWriteContext): void {
+export function noteUnsimulatedVmRestrictions(context: ClusterWriteContext): void {
   const { cluster } = context;
-  const { checks } = CHECK_TABLES[cluster.platform];
+  const { checks } = PLATFORM_CHECK_TABLES[cluster.platform];
   // Report only the checks for permanent restrictions. The other checks concern the state at export time, or
   // have their own notes.
-  const isReported = (name: CheckName): boolean =>
+  const isReported = (name: PlatformCheckName): boolean =>
     checks[name]?.simulation === "obeyed" || checks[name]?.simulation === WHATIF_ONLY_TREATMENT;
   const ofCluster = clusterChecksOf(cluster).filter(
     (name) => checks[name]?.simulation === WHATIF_ONLY_TREATMENT,
@@ -35,13 +35,16 @@ export function noteUnsimulatedChecks(context: ClusterWriteContext): void {
 }
 
 /** Returns the checks that can block the drain of a host, whichever VMs it has. */
-function clusterChecksOf({ facts, hosts }: InventoryCluster): CheckName[] {
+function clusterChecksOf({ facts, hosts }: InventoryCluster): PlatformCheckName[] {
   const hasPods = hosts.some(({ podRequests }) => podRequests !== undefined);
   return [...facts.reserves.map(({ check }) => check), ...(hasPods ? (["pods"] as const) : [])];
 }
 
-function checksOf({ limits = [], facts = [], isAgent }: Vm, { platform }: InventoryCluster): CheckName[] {
-  const { checks } = CHECK_TABLES[platform];
+function checksOf(
+  { limits = [], facts = [], isAgent }: Vm,
+  { platform }: InventoryCluster,
+): PlatformCheckName[] {
+  const { checks } = PLATFORM_CHECK_TABLES[platform];
   const isOmitted = ({ check, effect }: VmFact): boolean =>
     DOUBTS.includes(effect) || checks[check]?.simulation === WHATIF_ONLY_TREATMENT;
   return [

@@ -4,11 +4,11 @@ import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { isMap } from "../../scenario/paths.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { escapeAndTruncate } from "../../text/visible.ts";
-import type { Note, Vm } from "../inventory.ts";
+import type { ImportNote, Vm } from "../inventory.ts";
 import { addGeneralNote } from "../notes/add.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { formatGib, yamlEntryLines } from "./lines.ts";
-import type { EstateNames } from "./names.ts";
+import type { EstateNameAllocator } from "./names.ts";
 import { sortByName } from "./names.ts";
 
 /**
@@ -21,7 +21,11 @@ const VALUES_MAX = 40_000;
  * Returns the YAML lines of the key `vms`. If the list would be too long, it returns no lines and adds a
  * note.
  */
-export function vmLines(clusters: readonly WrittenCluster[], names: EstateNames, notes: Note[]): string[] {
+export function vmYamlLines(
+  clusters: readonly WrittenCluster[],
+  names: EstateNameAllocator,
+  notes: ImportNote[],
+): string[] {
   const all = clusters.flatMap(({ source }) => source.vms);
   if (sumBy(all, ({ tags = [] }) => 2 + tags.length) > VALUES_MAX) {
     addGeneralNote({ notes }, "too-many-vms-to-list");

@@ -1,8 +1,8 @@
 /** Generates the settings of a cluster's vSAN datastore. */
 
 import type { RawMap } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { esxiRelease } from "../formats/vsphere-compatibility.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { parseEsxiRelease } from "../formats/vsphere-compatibility.ts";
 import { type LocationLevel, STRETCH_LEVELS } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ClusterWriteContext } from "./context.ts";
@@ -12,10 +12,10 @@ import { addStretchedClusterLinks, preferredSite } from "./stretched.ts";
 const SEPARATORS: readonly LocationLevel[] = ["rack", "site", "room", "zone", "row"];
 
 /** Returns the value of the scenario key `storage` that keeps vSAN's replicas in separate fault domains. */
-export function vsanStorage(context: ClusterWriteContext): string | RawMap {
+export function vsanStorageSetting(context: ClusterWriteContext): string | RawMap {
   const { cluster, domains, sites } = context;
   const { hosts, witness } = cluster;
-  const faultDomains = grouped(hosts, (host) => host.faultDomain?.toLowerCase() ?? host).map(
+  const faultDomains = groupByKey(hosts, (host) => host.faultDomain?.toLowerCase() ?? host).map(
     ([, own]) => own,
   );
   const needed = witness ? 2 : 3;
@@ -55,7 +55,7 @@ export function vsanStorage(context: ClusterWriteContext): string | RawMap {
  */
 function hasAdaptiveQuorum(context: ClusterWriteContext): boolean {
   const { cluster } = context;
-  const releases = cluster.hosts.flatMap(({ version }) => esxiRelease(version) ?? []);
+  const releases = cluster.hosts.flatMap(({ version }) => parseEsxiRelease(version) ?? []);
   const isOld = releases.some((release) => release < 703);
   if (isOld) addNote(context, "no-adaptive-quorum", [cluster]);
   else if (releases.length === 0 && cluster.hosts.length > 2)

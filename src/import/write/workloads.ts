@@ -1,30 +1,30 @@
 /** Generates the YAML of a Kubernetes cluster with its workloads. */
 import type { RawMap } from "../../scenario/paths.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryPodRule, InventoryWorkload } from "../applications.ts";
-import { forDisplay } from "../files/table.ts";
-import type { InventoryKubernetes } from "../inventory.ts";
+import { sanitizeForDisplay } from "../files/table.ts";
+import type { InventoryKubernetesCluster } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";
 import { addGeneralNote, addNote } from "../notes/add.ts";
 import { platformDefaultsOf } from "../platform-defaults.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import type { KubernetesWriteContext } from "./context.ts";
-import { CountedResources } from "./counted-resources.ts";
+import { CountedResourceWriter } from "./counted-resources.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
 import { formatExactBytes, type NodeGroup, nodeGroupsOf, sizeYamlOf, TopologyLabels } from "./nodes.ts";
 import { fitWorkloadsToNodes } from "./pod-capacity.ts";
-import { WorkloadNames } from "./pod-names.ts";
+import { WorkloadNameAllocator } from "./pod-names.ts";
 import { WorkloadServiceWriter, type WrittenService } from "./pod-services.ts";
-import { stretchedStorage } from "./stretched.ts";
+import { stretchedStorageSetting } from "./stretched.ts";
 
 /** The number of copies that Longhorn and the example pools of Rook keep. */
 const DEFAULT_COPIES = 3;
 
-export interface WrittenKubernetes {
-  readonly source: InventoryKubernetes;
+export interface GeneratedKubernetesCluster {
+  readonly source: InventoryKubernetesCluster;
   /**
    * The Kubernetes cluster's name. If some nodes are physical hosts, this cluster replaces their bare-metal
    * cluster and takes its name.
@@ -45,11 +45,11 @@ export interface WrittenKubernetes {
  * given how many more services the estate may have. This second step lets all clusters name their Deployments
  * and StatefulSets first.
  */
-export function writeKubernetes(
+export function generateKubernetesCluster(
   context: KubernetesWriteContext,
   clusters: readonly WrittenCluster[],
   api: string | undefined,
-): ((room: number) => WrittenKubernetes) | undefined {
+): ((room: number) => GeneratedKubernetesCluster) | undefined {
   const { kubernetes, names, prefix } = context;
   const groups = nodeGroupsOf(context, clusters);
   const workloads = sortByName(
@@ -60,8 +60,8 @@ export function writeKubernetes(
   const metal = clusters.find(({ hosts }) => hosts.some(({ node }) => node?.of === kubernetes));
   const name = metal?.name ?? names.reserve(`${prefix}kubernetes`);
   const labels = new TopologyLabels(context, groups, workloads);
-  const resources = new CountedResources(workloads, groups, names.isAnonymous);
-  const pods = new WorkloadNames(names, groups);
+  const resources = new CountedResourceWriter(workloads, groups, names.isAnonymous);
+  const pods = new WorkloadNameAllocator(names, groups);
   const first = workloads.filter(({ namesFirst }) => namesFirst);
   pods.assign(first);
   const proposals = new WorkloadServiceWriter(context, pods, first);
@@ -71,14 +71,14 @@ export function writeKubernetes(
   const used = new Set([...machines, ...first.map(({ id }) => pods.of([id]))]);
   const isAvoided = (wanted: string): boolean => used.has(wanted) || names.isTaken(wanted);
   const nodeNames = new Map(groups.flatMap(({ nodes }) => [...nodes]));
-  const size = `${pluralize(nodeNames.size, "node")}, ${pluralize(
+  const size = `${formatCountWithNoun(nodeNames.size, "node")}, ${formatCountWithNoun(
     sumBy(workloads, ({ count }) => count),
     "pod",
   )}`;
   const isOnCeph = workloads.some(({ volume }) => volume?.isOnCeph);
   const ceph =
     metal && isOnCeph && groups.every(({ hosts }) => hosts)
-      ? stretchedStorage(context, metal.source)
+      ? stretchedStorageSetting(context, metal.source)
       : undefined;
   const storageOf = storageChooser(context, workloads, ceph, nodeNames.size);
   const lines = [
@@ -127,7 +127,12 @@ export function writeKubernetes(
         in: scalarOrList(places),
       };
       const isRenamed = !names.isAnonymous && groupNames[i] !== workload.name;
-      return yamlEntryLines(3, groupNames[i], keys, isRenamed ? forDisplay(workload.label) : undefined);
+      return yamlEntryLines(
+        3,
+        groupNames[i],
+        keys,
+        isRenamed ? sanitizeForDisplay(workload.label) : undefined,
+      );
     });
     return {
       name,
@@ -156,7 +161,7 @@ function storageChooser(
     ({ volume }) => volume?.onNodes && volume.scope !== "node" && !(stretched && volume.isOnCeph),
   );
   const stores = new Map(
-    grouped(onNodes, ({ volume }) => volume?.onNodes?.software).map(([software = "ceph", users]) => {
+    groupByKey(onNodes, ({ volume }) => volume?.onNodes?.software).map(([software = "ceph", users]) => {
       const stated = users.map(({ volume }) => volume?.onNodes?.copies ?? DEFAULT_COPIES);
       const copies = Math.min(nodes, ...stated);
       addNote(
@@ -218,7 +223,11 @@ function platformOf(context: KubernetesWriteContext, nodes: readonly KubernetesN
 
 function settingsOf(
   workload: InventoryWorkload,
-  { labels, pods, groups }: { labels: TopologyLabels; pods: WorkloadNames; groups: readonly NodeGroup[] },
+  {
+    labels,
+    pods,
+    groups,
+  }: { labels: TopologyLabels; pods: WorkloadNameAllocator; groups: readonly NodeGroup[] },
   storage: unknown,
 ): RawMap {
   const { id, kind, count, priority, preempts, volume, budget } = workload;

@@ -5,11 +5,11 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type {
-  Assumptions,
+  AssumptionScalingIndex,
+  AssumptionScalings,
   CascadeScalings,
   FailureScalings,
   RecoveryScalings,
-  Scaling,
   ServiceDataScalings,
 } from "../../model/uncertainty/assumptions.ts";
 import type {
@@ -40,9 +40,9 @@ const STANDBY_FAILED_AFTER = 300;
 class Product {
   seconds = 0;
   squares = 0;
-  readonly #extensions = new Map<Scaling, Product>();
+  readonly #extensions = new Map<AssumptionScalingIndex, Product>();
 
-  times(scaling: Scaling): Product {
+  times(scaling: AssumptionScalingIndex): Product {
     if (scaling === NONE) return this;
     let product = this.#extensions.get(scaling);
     if (product === undefined) {
@@ -56,14 +56,14 @@ class Product {
    * Returns the node for this product times all of `scalings`. They are sorted in place first, so that equal
    * products share a node.
    */
-  timesAll(scalings: Scaling[]): Product {
+  timesAll(scalings: AssumptionScalingIndex[]): Product {
     let product: Product = this;
     if (scalings.some((scaling, i) => i > 0 && scaling < scalings[i - 1])) scalings.sort((a, b) => a - b);
     for (const scaling of scalings) product = product.times(scaling);
     return product;
   }
 
-  terms(factors: readonly Scaling[] = []): DowntimeTerm[] {
+  terms(factors: readonly AssumptionScalingIndex[] = []): DowntimeTerm[] {
     const longer = [...this.#extensions].flatMap(([scaling, product]) =>
       product.terms([...factors, scaling]),
     );
@@ -77,7 +77,7 @@ class Product {
 interface TracedIncident {
   /** The failure mode that determines how long the incident lasts. */
   readonly failure: FailureScalings;
-  readonly frequencies: readonly Scaling[];
+  readonly frequencies: readonly AssumptionScalingIndex[];
   /**
    * The recovery scalings of the first instance in the chain that went down with its host. Undefined if there
    * is no such instance.
@@ -87,8 +87,8 @@ interface TracedIncident {
    * The assumed value that determines how long the incident keeps the last component of its chain down,
    * taking restarts into account.
    */
-  readonly exposure: Scaling;
-  readonly restore: Scaling;
+  readonly exposure: AssumptionScalingIndex;
+  readonly restore: AssumptionScalingIndex;
   readonly isOfHost: boolean;
   /**
    * The scalings of the first service in the chain that holds data. Such a service has its own scalings
@@ -117,8 +117,8 @@ const UNTRACED: TracedIncident = {
   data: undefined,
 };
 
-export class DowntimeByAssumption {
-  readonly #assumptions: Assumptions;
+export class AssumptionDowntimeAccumulator {
+  readonly #assumptions: AssumptionScalings;
   /** The failure modes by cause and then by component, where -1 stands for any component. */
   readonly #failures = new Map<number, Map<number, FailureScalings>>();
   readonly #cascades: ReadonlyMap<number, CascadeScalings>;
@@ -128,10 +128,10 @@ export class DowntimeByAssumption {
    * each kind of outage that ends with either a repair or a manual failover, whichever comes first.
    */
   readonly #dependences: SettingDependence[];
-  readonly #races = new Map<ServiceDataScalings, Map<FailureScalings["times"], Scaling>>();
+  readonly #races = new Map<ServiceDataScalings, Map<FailureScalings["times"], AssumptionScalingIndex>>();
   readonly #byService: Product[] = [];
 
-  constructor(assumptions: Assumptions) {
+  constructor(assumptions: AssumptionScalings) {
     this.#assumptions = assumptions;
     this.#withData = new Map(assumptions.withData.map((data) => [data.part, data]));
     this.#dependences = [...assumptions.dependences];
@@ -161,7 +161,7 @@ export class DowntimeByAssumption {
     to: number,
     incidents: TableRows<typeof INCIDENTS>,
   ): void {
-    const frequencies: Scaling[] = [];
+    const frequencies: AssumptionScalingIndex[] = [];
     const earlier: TracedIncident[] = [];
     let last = UNTRACED;
     for (let first = from, end = from; first < to; first = end) {
@@ -258,10 +258,10 @@ export class DowntimeByAssumption {
    * Returns the scaling of the time until either responders complete a manual failover or the primary is
    * repaired, whichever comes first.
    */
-  #raceOf(data: ServiceDataScalings, { times }: FailureScalings): Scaling {
+  #raceOf(data: ServiceDataScalings, { times }: FailureScalings): AssumptionScalingIndex {
     if (times === undefined || times.length === 0) return data.response;
     if ([times, data.failover].every(([longest]) => longest.mean === Infinity)) return NONE;
-    const races = this.#races.get(data) ?? new Map<FailureScalings["times"], Scaling>();
+    const races = this.#races.get(data) ?? new Map<FailureScalings["times"], AssumptionScalingIndex>();
     const race = races.get(times) ?? this.#dependences.push({ rivals: [times, data.failover] }) - 1;
     this.#races.set(data, races.set(times, race));
     return race;

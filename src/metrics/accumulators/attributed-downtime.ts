@@ -3,33 +3,33 @@
  * by recovery phase (such as detection). Only replications with outages take up space.
  */
 
-import { PHASES } from "../../engine/attribution/phases.ts";
+import { RECOVERY_PHASES } from "../../engine/attribution/phases.ts";
 import type { Levels } from "../../model/structure/levels.ts";
 import { rowRangesByReplication, type TableRows } from "../../tables/batch-rows.ts";
 import type { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
-import { Breakdown } from "./breakdown.ts";
-import { DegradedCauses } from "./degraded-causes.ts";
-import { DURATION_ROUNDING } from "./exceedances.ts";
+import { CategoryTotalsAccumulator } from "./breakdown.ts";
+import { DegradedTimeAccumulator } from "./degraded-causes.ts";
+import { DURATION_RELATIVE_TOLERANCE } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
-import { replicationsOf } from "./service-accumulators.ts";
+import { distinctReplicationNumbers } from "./service-accumulators.ts";
 
 /** The minimum duration of a long outage, in seconds. It excludes brief outages such as leader elections. */
 const LONG_OUTAGE_MIN = 60;
 
-export class AttributedDowntime {
+export class DowntimeAttributionAccumulator {
   /** The service's total downtime in each replication that had an outage, in seconds. */
   readonly downtimes = new NumberList();
-  readonly byCause = new Breakdown();
+  readonly byCause = new CategoryTotalsAccumulator();
   /** The downtime by the level (such as host or rack) of the component whose failure caused it. */
-  readonly byLevel = new Breakdown();
-  readonly byPhase = new Breakdown();
+  readonly byLevel = new CategoryTotalsAccumulator();
+  readonly byPhase = new CategoryTotalsAccumulator();
   /** The number of outages by root cause. */
-  readonly outages = new Breakdown();
+  readonly outages = new CategoryTotalsAccumulator();
   /** The number of long outages (a minute or more) by root cause. */
-  readonly longOutages = new Breakdown();
+  readonly longOutages = new CategoryTotalsAccumulator();
   /** The downtime of long outages (a minute or more) by root cause, in seconds. */
-  readonly longDowntime = new Breakdown();
-  readonly degraded = new DegradedCauses();
+  readonly longDowntime = new CategoryTotalsAccumulator();
+  readonly degraded = new DegradedTimeAccumulator();
   /** The indexes of the replications in which the service had an outage. */
   readonly #down = new NumberList();
   #replications = 0;
@@ -54,7 +54,7 @@ export class AttributedDowntime {
    * Returns, for every replication including those without outages, the downtime or outage count that
    * `breakdown` attributes to the category `code`, such as a root cause.
    */
-  of(breakdown: Breakdown, code: number): Float64Array {
+  of(breakdown: CategoryTotalsAccumulator, code: number): Float64Array {
     return this.expand(breakdown.of(code));
   }
 
@@ -75,7 +75,7 @@ export class AttributedDowntime {
   addOutage(duration: number, cause: number, level: number, weight = 1): void {
     const last = this.downtimes.length - 1;
     this.outages.add(cause, weight, last);
-    if (duration >= LONG_OUTAGE_MIN * (1 - DURATION_ROUNDING)) {
+    if (duration >= LONG_OUTAGE_MIN * (1 - DURATION_RELATIVE_TOLERANCE)) {
       this.longOutages.add(cause, weight, last);
       this.longDowntime.add(cause, weight * duration, last);
     }
@@ -94,16 +94,16 @@ export class AttributedDowntime {
  * service.
  */
 export function addAttributedDowntime(
-  attributed: readonly AttributedDowntime[],
+  attributed: readonly DowntimeAttributionAccumulator[],
   levels: Levels,
   totals: TableRows<typeof REPLICATIONS>,
   { rows, columns }: TableRows<typeof OUTAGES>,
 ): void {
   const { downtime_s, outages } = totals.columns;
   const { service, duration_s, cause, part, weight } = columns;
-  const phases = PHASES.map((phase) => columns[`${phase}_s`]);
+  const phases = RECOVERY_PHASES.map((phase) => columns[`${phase}_s`]);
   let row = 0;
-  const replications = replicationsOf(totals, attributed.length);
+  const replications = distinctReplicationNumbers(totals, attributed.length);
   for (const { first, end } of rowRangesByReplication(replications, { rows, columns })) {
     for (const downtime of attributed) {
       downtime.addReplication(downtime_s[row], outages[row]);

@@ -5,7 +5,7 @@ import { NumberList } from "./number-list.ts";
  * Totals of downtime or outages per replication, keyed by the integer code of a category, such as a root
  * cause.
  */
-export class Breakdown {
+export class CategoryTotalsAccumulator {
   readonly #byCode = new Map<number, NumberList>();
 
   /**

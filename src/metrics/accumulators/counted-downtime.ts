@@ -4,30 +4,30 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import { intervalsWithinHours, secondsWithinHours } from "../../model/hours.ts";
-import type { BudgetObjective } from "../../model/services.ts";
-import { type DowntimeSpan, downtimeOf } from "../../statistics/windows/breaches.ts";
-import type { SampledHistory, WeightedEpisode } from "../../statistics/windows/synthesis.ts";
-import { Breakdown } from "./breakdown.ts";
+import type { ErrorBudgetSlo } from "../../model/services.ts";
+import { type DowntimeSpan, totalDowntimeOfSpans } from "../../statistics/windows/breaches.ts";
+import type { ReplicationDowntime, WeightedEpisode } from "../../statistics/windows/synthesis.ts";
+import { CategoryTotalsAccumulator } from "./breakdown.ts";
 import { NumberList } from "./number-list.ts";
-import type { OutageLog, PlannedTime } from "./outage-log.ts";
+import type { PlannedDowntime, SimulatedOutageStore } from "./outage-log.ts";
 
 /** The shortest unplanned part of an outage, in seconds. Anything shorter is a rounding error. */
 const UNPLANNED_MIN = 1e-5;
 
 export class SloDowntimeAccumulator {
-  readonly slo: BudgetObjective;
+  readonly slo: ErrorBudgetSlo;
   /** The weighted share of the SLO's hours in which counted downtime occurred, per replication. */
   readonly shares = new NumberList();
   /**
    * `shares` broken down by root cause, indexed by replication. Replications without outages are included in
    * the numbering.
    */
-  readonly byCause = new Breakdown();
+  readonly byCause = new CategoryTotalsAccumulator();
   /** The observed time of one replication that lies within the SLO's hours, in seconds. */
   readonly covered: number;
 
   /** `warmUp` and `horizon` delimit the observed time of each replication, in seconds. */
-  constructor(slo: BudgetObjective, warmUp: number, horizon: number) {
+  constructor(slo: ErrorBudgetSlo, warmUp: number, horizon: number) {
     this.slo = slo;
     this.covered = secondsWithinHours(slo.hours, warmUp, horizon);
   }
@@ -37,7 +37,7 @@ export class SloDowntimeAccumulator {
   }
 
   /** Adds an outage to the latest replication. `start` is in seconds since the start of the replication. */
-  addOutage(start: number, duration: number, weight: number, cause: number, planned: PlannedTime): void {
+  addOutage(start: number, duration: number, weight: number, cause: number, planned: PlannedDowntime): void {
     const [from, to] = countedPart(this.slo, start, duration, planned);
     const share = (weight * secondsWithinHours(this.slo.hours, from, to)) / this.covered;
     if (!(share > 0)) return;
@@ -47,14 +47,19 @@ export class SloDowntimeAccumulator {
 }
 
 /** The properties of an SLO that decide which downtime counts. */
-type Scope = Pick<BudgetObjective, "hours" | "excludesMaintenance" | "longest">;
+type Scope = Pick<ErrorBudgetSlo, "hours" | "excludesMaintenance" | "longest">;
 
 /**
  * Returns the start and end of the part of an outage that counts against the SLO. If `scope` excludes
  * maintenance, planned time at the beginning of the outage delays the start, and any other planned time is
  * cut from the end.
  */
-function countedPart(scope: Scope, start: number, duration: number, planned: PlannedTime): [number, number] {
+function countedPart(
+  scope: Scope,
+  start: number,
+  duration: number,
+  planned: PlannedDowntime,
+): [number, number] {
   if (!scope.excludesMaintenance) return [start, start + duration];
   const [from, length] = [start + planned.atStart, duration - planned.total];
   return [from, length < UNPLANNED_MIN ? from : from + length];
@@ -64,7 +69,10 @@ function countedPart(scope: Scope, start: number, duration: number, planned: Pla
  * Returns the spans of counted downtime for each replication in `log`. Times are in seconds since the end of
  * the warm-up.
  */
-export function countedHistories(log: OutageLog, scope: Scope): SampledHistory[] {
+export function sloDowntimeSpansByReplication(
+  log: SimulatedOutageStore,
+  scope: Scope,
+): ReplicationDowntime[] {
   const [starts, durations, weights, branches, previous, replications] = [
     log.starts,
     log.durations,
@@ -89,7 +97,7 @@ export function countedHistories(log: OutageLog, scope: Scope): SampledHistory[]
         isFatal: false,
       }));
       if (spans.length === 0) continue;
-      if (downtimeOf(spans) > (scope.longest ?? Infinity) + UNPLANNED_MIN)
+      if (totalDowntimeOfSpans(spans) > (scope.longest ?? Infinity) + UNPLANNED_MIN)
         spans[0] = { ...spans[0], isFatal: true };
       if (branches[outage] === NONE) for (const span of spans) nominal.push(span);
       else episodes.set(outage, extended(earlierEpisodes(outage), { spans, weight: weights[outage] }));

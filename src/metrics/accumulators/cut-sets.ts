@@ -44,7 +44,7 @@ interface ObservedSet {
   downtime: number;
 }
 
-export class CutSets {
+export class CutSetAccumulator {
   /** The observed sets, in the order in which they first occurred. */
   readonly #seen: ObservedSet[] = [];
   /** The observed sets by the hash of their failures, which is much cheaper to compute than a string key. */

@@ -1,11 +1,11 @@
 /** Accumulates a service's degraded time by cause and by the resource that was lacking. */
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { DEGRADED } from "../../tables/tables.ts";
-import { Breakdown } from "./breakdown.ts";
+import { CategoryTotalsAccumulator } from "./breakdown.ts";
 
-export class DegradedCauses {
-  readonly byCause = new Breakdown();
-  readonly byResource = new Breakdown();
+export class DegradedTimeAccumulator {
+  readonly byCause = new CategoryTotalsAccumulator();
+  readonly byResource = new CategoryTotalsAccumulator();
 
   /** Adds one row of degraded.arrow. `replication` counts from 0, and must never decrease between calls. */
   add({ cause, resource, degraded_s }: ColumnsOf<typeof DEGRADED>, row: number, replication: number): void {

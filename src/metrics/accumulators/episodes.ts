@@ -3,17 +3,17 @@
  * simulation, and the outages that follow on one path form an episode, even if further failures are injected.
  */
 import { NONE } from "../../kernel/none.ts";
-import { withDeadTime } from "../../statistics/blocking.ts";
-import type { Episodes } from "../../statistics/periods.ts";
-import { DURATION_ROUNDING } from "./exceedances.ts";
+import { withDeadTimeCorrection } from "../../statistics/blocking.ts";
+import type { ImportanceSampledEpisodes } from "../../statistics/periods.ts";
+import { DURATION_RELATIVE_TOLERANCE } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
-import type { OutageLog } from "./outage-log.ts";
+import type { SimulatedOutageStore } from "./outage-log.ts";
 
 /**
  * Returns the downtime of each outage in seconds, multiplied by its importance-sampling weight. The outages
  * of one branch are summed into one entry, and any other outage has its own.
  */
-export function episodeDowntimes(outages: OutageLog): Float64Array {
+export function weightedOutageDowntimes(outages: SimulatedOutageStore): Float64Array {
   const downtimes = new NumberList();
   const duration = outages.durations.values();
   const weight = outages.weights.values();
@@ -33,38 +33,38 @@ export function episodeDowntimes(outages: OutageLog): Float64Array {
  * A function that adds an outage of `duration` to the running total `amount`, such as the downtime of a year,
  * and returns the new total. The total starts at 0.
  */
-export type CombineOutage = (amount: number, duration: number) => number;
+export type OutageReducer = (amount: number, duration: number) => number;
 
 /**
- * The `CombineOutage` that sums downtime. It is the only one for which `forEachOutagePartByPeriod` divides an
- * outage among the periods that the outage spans.
+ * The `OutageReducer` that sums downtime. It is the only one for which `forEachPeriodSliceOfOutage` divides
+ * an outage among the periods that the outage spans.
  */
-export const addDowntime: CombineOutage = (downtime, duration) => downtime + duration;
+export const sumDowntimeReducer: OutageReducer = (downtime, duration) => downtime + duration;
 
 /**
- * Returns a `CombineOutage` that checks two limits, in seconds. An outage longer than `longest` makes the
+ * Returns a `OutageReducer` that checks two limits, in seconds. An outage longer than `longest` makes the
  * total Infinity. Any other outage adds its duration, but only if a `downtime` limit is given.
  */
-export function combinerForOutageLimits(longest: number, downtime?: number): CombineOutage {
-  const limit = longest * (1 + DURATION_ROUNDING);
+export function reducerForOutageLimits(longest: number, downtime?: number): OutageReducer {
+  const limit = longest * (1 + DURATION_RELATIVE_TOLERANCE);
   return (amount, duration) =>
     duration > limit ? Infinity : amount + (downtime === undefined ? 0 : duration);
 }
 
 /**
  * Calls `visit` for each part of an outage, with the index of its period of `span` seconds. The outage is
- * split at the ends of periods only if `combine` is `addDowntime`, and otherwise counts whole in the period
- * in which it starts.
+ * split at the ends of periods only if `combine` is `sumDowntimeReducer`, and otherwise counts whole in the
+ * period in which it starts.
  */
-export function forEachOutagePartByPeriod(
+export function forEachPeriodSliceOfOutage(
   start: number,
   duration: number,
   span: number,
-  combine: CombineOutage,
+  combine: OutageReducer,
   visit: (period: number, start: number, duration: number) => void,
 ): void {
   let [period, from, left] = [Math.floor(start / span), start, duration];
-  for (; combine === addDowntime && from + left > (period + 1) * span * (1 + ROUNDING); period++) {
+  for (; combine === sumDowntimeReducer && from + left > (period + 1) * span * (1 + ROUNDING); period++) {
     const end = (period + 1) * span;
     visit(period, from, end - from);
     [from, left] = [end, left - (end - from)];
@@ -101,11 +101,11 @@ interface EpisodeSoFar {
  * example, an outage of weight w raises the downtime from 10 s to 30 s. Its entries are 30 s with weight w,
  * and 10 s with weight -w. They sum to 20 s * w, the outage's own weighted duration.
  */
-export function branchEpisodes(
-  outages: OutageLog,
-  combine: CombineOutage,
+export function episodeTotalsOfBranches(
+  outages: SimulatedOutageStore,
+  combine: OutageReducer,
   { span, periods }: { readonly span: number; readonly periods: number },
-): Episodes {
+): ImportanceSampledEpisodes {
   const [amounts, weights, replicationOf, lengths] = Array.from({ length: 4 }, () => new NumberList());
   const add = ({ amount, start, end }: EpisodeSoFar, weight: number, replication: number): void => {
     if (amount === 0) return;
@@ -128,18 +128,24 @@ export function branchEpisodes(
     if (replications[outage] !== replications[outage - 1]) soFar.clear();
     if (branches[outage] === NONE) continue;
     const weight = weightOf[outage];
-    forEachOutagePartByPeriod(starts[outage], durations[outage], span, combine, (period, start, duration) => {
-      const last = soFar.get(previous[outage]);
-      const before = last?.period === period ? last : { amount: 0, period, start, end: start };
-      const amount = combine(before.amount, duration);
-      const after = { amount, period, start: before.start, end: start + duration };
-      soFar.set(outage, after);
-      add(after, weight, replications[outage]);
-      add(before, -weight, replications[outage]);
-      if (before === last) links += weight;
-      else chains += weight;
-      gaps += weight * (start - before.end);
-    });
+    forEachPeriodSliceOfOutage(
+      starts[outage],
+      durations[outage],
+      span,
+      combine,
+      (period, start, duration) => {
+        const last = soFar.get(previous[outage]);
+        const before = last?.period === period ? last : { amount: 0, period, start, end: start };
+        const amount = combine(before.amount, duration);
+        const after = { amount, period, start: before.start, end: start + duration };
+        soFar.set(outage, after);
+        add(after, weight, replications[outage]);
+        add(before, -weight, replications[outage]);
+        if (before === last) links += weight;
+        else chains += weight;
+        gaps += weight * (start - before.end);
+      },
+    );
   }
   // The second argument of `Math.min` caps the blocking time after an episode (`tail`). If episodes seldom
   // have a second outage, little time is blocked, however long the gaps between outages are.
@@ -149,7 +155,7 @@ export function branchEpisodes(
     weights: weights.values(),
     replicationOf: replicationOf.values(),
   };
-  return withDeadTime(
+  return withDeadTimeCorrection(
     episodes,
     lengths.values().map((length) => length / span),
     tail / span,
@@ -163,7 +169,7 @@ export function branchEpisodes(
  * each replication.
  */
 function eachOutage(
-  { branches, replicationIndexes }: OutageLog,
+  { branches, replicationIndexes }: SimulatedOutageStore,
   visit: (outage: number, byBranch: Map<number, number>, branch: number) => void,
 ): void {
   const branch = branches.values();

@@ -10,9 +10,9 @@ import { wholeYears } from "./yearly-downtime.ts";
  * The relative tolerance for comparing a duration with a limit. A duration is a difference of two times, so
  * it has rounding error.
  */
-export const DURATION_ROUNDING = 1e-7;
+export const DURATION_RELATIVE_TOLERANCE = 1e-7;
 
-export class Exceedances {
+export class ExceedanceAccumulator {
   /**
    * The number of whole periods in a replication. A period is a year, or the whole replication if that is
    * scripted or shorter than a year.
@@ -53,7 +53,7 @@ export class Exceedances {
     warmUp: number,
     horizon: number,
   ) {
-    this.#limit = limit * (1 + DURATION_ROUNDING);
+    this.#limit = limit * (1 + DURATION_RELATIVE_TOLERANCE);
     this.#warmUp = warmUp;
     const years = isScripted ? 0 : wholeYears(horizon - warmUp);
     // The time at risk is shortened by the limit, because an outage that begins that close to the horizon

@@ -1,6 +1,6 @@
 /** Accumulates the sums over replications from which the importance measures of components are estimated. */
 
-import { SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
+import { PARAMETER_SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { PARTS } from "../../tables/tables.ts";
 
@@ -93,8 +93,9 @@ export class ImportanceAccumulator {
           direct_s[row],
         );
         if (!this.#hasUncertainty) continue;
-        sums[service].criticalByHalf ??= new Float64Array(SAMPLE_HALF_COUNT);
-        sums[service].criticalByHalf[columns.replication[row] % SAMPLE_HALF_COUNT] += critical_s[row];
+        sums[service].criticalByHalf ??= new Float64Array(PARAMETER_SAMPLE_HALF_COUNT);
+        sums[service].criticalByHalf[columns.replication[row] % PARAMETER_SAMPLE_HALF_COUNT] +=
+          critical_s[row];
       }
     }
   }

@@ -1,8 +1,8 @@
 /** Accumulates the losses of data of one service: totals per replication, and single losses up to a limit. */
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { LOSSES } from "../../tables/tables.ts";
-import { Breakdown } from "./breakdown.ts";
-import { Exceedances } from "./exceedances.ts";
+import { CategoryTotalsAccumulator } from "./breakdown.ts";
+import { ExceedanceAccumulator } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
 
 /** The number of stored losses, at 24 bytes each, after which no further replication's losses are stored. */
@@ -10,8 +10,8 @@ const LOSSES_MAX = 200_000;
 
 /** The weighted number of losses and of seconds lost, by replication and category. */
 class LossBreakdown {
-  readonly counts = new Breakdown();
-  readonly seconds = new Breakdown();
+  readonly counts = new CategoryTotalsAccumulator();
+  readonly seconds = new CategoryTotalsAccumulator();
 
   add(code: number, seconds: number, weight: number, replication: number): void {
     this.counts.add(code, weight, replication);
@@ -19,13 +19,13 @@ class LossBreakdown {
   }
 }
 
-export class LossAccumulator {
+export class DataLossAccumulator {
   /** The weighted number of losses, per replication. */
   readonly counts = new NumberList();
   /** The weighted seconds of writes lost, per replication. */
   readonly seconds = new NumberList();
   /** Tracks how often any data was lost, as exceedances of an RPO of zero. */
-  readonly any: Exceedances;
+  readonly any: ExceedanceAccumulator;
   readonly byRecovery = new LossBreakdown();
   readonly byCause = new LossBreakdown();
   /** The size of each stored loss, in seconds. `weights` and `replicationIndexes` have the same order. */
@@ -39,7 +39,7 @@ export class LossAccumulator {
   readonly #lossesMax: number;
 
   constructor(warmUp: number, horizon: number, lossesMax = LOSSES_MAX) {
-    this.any = new Exceedances({ kind: "rpo", limit: 0 }, warmUp, horizon);
+    this.any = new ExceedanceAccumulator({ kind: "rpo", limit: 0 }, warmUp, horizon);
     this.#lossesMax = lossesMax;
   }
 

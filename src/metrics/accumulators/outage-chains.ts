@@ -5,7 +5,7 @@ import { NONE } from "../../kernel/none.ts";
  * The numbers of an outage and of its predecessor in the chain, from the result columns `outage` and
  * `previous_outage`.
  */
-export interface OutageNumbers {
+export interface OutageChainLink {
   readonly outage: number;
   readonly previous: number;
 }
@@ -20,12 +20,12 @@ export interface ChainedOutage {
   readonly firstBranch: number;
   /** The longest duration in the chain, including this outage, in seconds. */
   readonly longest: number;
-  /** The position of the outage in the `OutageLog`, or `NONE` if it is not stored. */
+  /** The position of the outage in the `SimulatedOutageStore`, or `NONE` if it is not stored. */
   index: number;
 }
 
 /** Links one service's outages into chains, within one replication. */
-export class OutageChains {
+export class OutageChainBuilder {
   readonly #byNumber = new Map<number, ChainedOutage>();
   readonly #latestByBranch = new Map<number, ChainedOutage>();
 
@@ -33,7 +33,7 @@ export class OutageChains {
    * Adds the next outage and links it to its predecessor. Rows from result formats before version 14 have no
    * `numbers`, so they are linked only within their own branch.
    */
-  add(branch: number, duration: number, numbers?: OutageNumbers): ChainedOutage {
+  add(branch: number, duration: number, numbers?: OutageChainLink): ChainedOutage {
     const previous = this.#byNumber.get(numbers?.previous ?? NONE) ?? this.#latestByBranch.get(branch);
     const chained = {
       previous,

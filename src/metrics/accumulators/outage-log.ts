@@ -11,15 +11,15 @@ import type { ChainedOutage } from "./outage-chains.ts";
 const OUTAGES_MAX = 200_000;
 
 /** The time, in seconds, during which an outage was due only to planned work. */
-export interface PlannedTime {
+export interface PlannedDowntime {
   readonly total: number;
   /** The part of `total` that passed before a failure contributed to the outage. */
   readonly atStart: number;
 }
 
-export const NO_PLANNED_TIME: PlannedTime = { total: 0, atStart: 0 };
+export const NO_PLANNED_DOWNTIME: PlannedDowntime = { total: 0, atStart: 0 };
 
-export class OutageLog {
+export class SimulatedOutageStore {
   /** The start of each outage, in seconds since the end of the warm-up. */
   readonly starts = new NumberList();
   /** The duration of each outage in seconds, up to the horizon if the outage is censored. */
@@ -43,7 +43,7 @@ export class OutageLog {
   readonly warmUp: number;
   readonly #outagesMax: number;
   /** The planned time of the outages that have any, by the index of the outage. */
-  readonly #planned = new Map<number, PlannedTime>();
+  readonly #planned = new Map<number, PlannedDowntime>();
   #replications = 0;
   readonly #replicationsMin: number;
   #isKept = true;
@@ -70,8 +70,8 @@ export class OutageLog {
     return this.#replications;
   }
 
-  plannedOf(outage: number): PlannedTime {
-    return this.#planned.get(outage) ?? NO_PLANNED_TIME;
+  plannedOf(outage: number): PlannedDowntime {
+    return this.#planned.get(outage) ?? NO_PLANNED_DOWNTIME;
   }
 
   /** Starts the next replication. `outages` is the number of `addOutage` calls that will follow for it. */
@@ -88,7 +88,7 @@ export class OutageLog {
     isCensored: boolean,
     weight = 1,
     branch = NONE,
-    planned = NO_PLANNED_TIME,
+    planned = NO_PLANNED_DOWNTIME,
     chained?: ChainedOutage,
   ): void {
     const stride = branch === NONE ? 1 : this.#stride;

@@ -3,10 +3,10 @@
  * restoring a quorum or restarting an instance. Without that recovery, the outage would last until its root
  * cause is repaired.
  */
-import { timedSources } from "../../engine/rare-events/unforced-classes.ts";
+import { timedFailureProcesses } from "../../engine/rare-events/unforced-classes.ts";
 import { mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
-import { Parts } from "../../model/parts.ts";
+import { ComponentNumbering } from "../../model/parts.ts";
 import { transitiveDependencies } from "../../model/structure/terms.ts";
 import type { AssumedRecovery } from "../../model/uncertainty/assumptions.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
@@ -19,7 +19,7 @@ interface RecoverySaving {
   seconds: number;
 }
 
-export class RecoverySavings {
+export class RecoverySavingsAccumulator {
   readonly #model: Model;
   readonly #recoveries: readonly Omit<RecoverySaving, "seconds">[];
   readonly #byService = new Map<number, RecoverySaving[]>();
@@ -30,7 +30,7 @@ export class RecoverySavings {
     this.#model = model;
     const recoveries = model.assumedRecoveries ?? [];
     this.#recoveries = recoveries.map((recovery) => ({ recovery, parts: new Set(recovery.parts) }));
-    for (const { owner, cause, repair } of timedSources(model)) {
+    for (const { owner, cause, repair } of timedFailureProcesses(model)) {
       if (owner !== "host" && owner !== "domain") continue;
       const seconds = Math.min(mean(repair), model.horizon / 2);
       this.#repairs.set(cause, Math.max(seconds, this.#repairs.get(cause) ?? 0));
@@ -58,7 +58,7 @@ export class RecoverySavings {
   of(service: number): readonly RecoverySaving[] {
     const known = this.#byService.get(service);
     if (known !== undefined || this.#recoveries.length === 0) return known ?? [];
-    const parts = new Parts(this.#model);
+    const parts = new ComponentNumbering(this.#model);
     const needed = transitiveDependencies(this.#model, { kind: "service", index: service }).map((part) =>
       parts.of(part),
     );

@@ -5,11 +5,11 @@
 
 import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../../engine/mechanisms/migration/outcomes.ts";
 import type { Model } from "../../model/model.ts";
-import { RESOURCES } from "../../model/overload.ts";
-import { causeNames, partNames } from "../../model/parts.ts";
+import { OVERLOAD_RESOURCES } from "../../model/overload.ts";
+import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { LOSSY_RECOVERIES } from "../../model/service-data.ts";
 import { replicationColumn } from "../../tables/batch-rows.ts";
-import type { Column, ColumnBatch, Table } from "../../tables/table.ts";
+import type { ColumnBatch, ColumnDefinition, TableDefinition } from "../../tables/table.ts";
 import { ACTIVITY, LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
 
 const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
@@ -23,13 +23,13 @@ export function nameDictionariesOf(model: Model): Record<string, readonly string
     variants: [model.name],
     services: model.services.map(({ name }) => name),
     causes: causeNames(model),
-    parts: partNames(model),
+    parts: allComponentNames(model),
     rules: model.rules.map(({ name }) => name),
     instances: model.instances.map(({ name }) => name),
     hosts: model.hosts.map(({ name }) => name),
     reasons: MIGRATION_REASONS,
     recoveries: LOSSY_RECOVERIES,
-    resources: RESOURCES,
+    resources: OVERLOAD_RESOURCES,
     outcomes: MIGRATION_OUTCOMES,
   };
   DICTIONARIES.set(model, known);
@@ -37,7 +37,7 @@ export function nameDictionariesOf(model: Model): Record<string, readonly string
 }
 
 /** The limits that the stored rows of a run must respect. */
-export interface RowLimits {
+export interface StoredRowConstraints {
   /** The length of a replication, in seconds. */
   readonly horizon: number;
   /**
@@ -53,8 +53,8 @@ export interface RowLimits {
  */
 export function findRowProblem(
   batch: ColumnBatch,
-  table: Table,
-  limits: RowLimits,
+  table: TableDefinition,
+  limits: StoredRowConstraints,
   { from, to }: { readonly from: number; readonly to: number },
 ): string | undefined {
   const replications = replicationColumn(batch, table);
@@ -84,9 +84,9 @@ export function findRowProblem(
 const LARGEST = 1e30;
 
 function boundsOf(
-  { name, dictionary, nullable }: Column,
-  table: Table,
-  { horizon, names }: RowLimits,
+  { name, dictionary, nullable }: ColumnDefinition,
+  table: TableDefinition,
+  { horizon, names }: StoredRowConstraints,
 ): [number, number] {
   if (dictionary !== undefined) return [nullable ? -1 : 0, (names[dictionary]?.length ?? Infinity) - 1];
   const isTimed = (table === OUTAGES || table === UNFORCED) && (name === "start_s" || name === "duration_s");

@@ -10,14 +10,14 @@ import { NumberList } from "./number-list.ts";
  * One placement rule's seconds in violation (`violated`) and number of violations (`violations`), per
  * replication.
  */
-export class RuleAccumulator {
+export class RuleViolationAccumulator {
   readonly violated = new NumberList();
   readonly violations = new NumberList();
 }
 
 /** Adds one replication, whose violations are the rows `first` to `end` (exclusive) of `columns`. */
-export function addViolations(
-  rules: readonly RuleAccumulator[],
+export function addRuleViolations(
+  rules: readonly RuleViolationAccumulator[],
   columns: ColumnsOf<typeof VIOLATIONS>,
   first: number,
   end: number,

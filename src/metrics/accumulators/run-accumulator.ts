@@ -6,27 +6,27 @@
 import { ACTIVITY_COUNTERS } from "../../engine/observers/activity.ts";
 import {
   type LastingEffect,
-  type LastingFindings,
-  unfollowedEffects,
+  type LastingEffectFindings,
+  lastingEffectsMissedByBranches,
 } from "../../engine/rare-events/lasting-effects.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
 import { nonPoissonFailureChances } from "../../engine/rare-events/regular-causes.ts";
-import { type SourceClass, sourceClasses } from "../../engine/rare-events/source-classes.ts";
-import { softwareCauses } from "../../model/causes/infrastructure.ts";
-import type { Cost } from "../../model/cost.ts";
-import type { Hours } from "../../model/hours.ts";
+import { type FailureClass, forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
+import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
+import type { CostModel } from "../../model/cost.ts";
+import type { WeeklySchedule } from "../../model/hours.ts";
 import type { Model } from "../../model/model.ts";
-import { causeNames, partNames } from "../../model/parts.ts";
+import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { isDeschedulerStrategy } from "../../model/policies/rebalancing.ts";
 import type { Service, ServiceObjectives } from "../../model/services.ts";
 import { type Levels, levelsOf } from "../../model/structure/levels.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import {
   NO_UNCERTAINTY,
-  type ParameterUncertainty,
+  type ParameterUncertaintyEstimator,
 } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { DowntimeFormula, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
-import { rowRangesByReplication, rowsOf, type TableRows } from "../../tables/batch-rows.ts";
+import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import {
   ACTIVITY,
@@ -38,15 +38,15 @@ import {
   REPLICATIONS,
   VIOLATIONS,
 } from "../../tables/tables.ts";
-import { DowntimeByAssumption } from "./assumed-downtime.ts";
-import { AttributedDowntime, addAttributedDowntime } from "./attributed-downtime.ts";
-import { CutSets } from "./cut-sets.ts";
+import { AssumptionDowntimeAccumulator } from "./assumed-downtime.ts";
+import { addAttributedDowntime, DowntimeAttributionAccumulator } from "./attributed-downtime.ts";
+import { CutSetAccumulator } from "./cut-sets.ts";
 import { ImportanceAccumulator } from "./importance-accumulator.ts";
 import { NumberList } from "./number-list.ts";
-import { RecoverySavings } from "./recovery-savings.ts";
-import { addViolations, RuleAccumulator } from "./rule-accumulator.ts";
+import { RecoverySavingsAccumulator } from "./recovery-savings.ts";
+import { addRuleViolations, RuleViolationAccumulator } from "./rule-accumulator.ts";
 import type { ServiceAccumulator } from "./service-accumulator.ts";
-import { replicationsOf, ServiceAccumulators } from "./service-accumulators.ts";
+import { distinctReplicationNumbers, ServiceAccumulators } from "./service-accumulators.ts";
 
 /**
  * The accumulated columns of the activity table, which records platform activity such as restarts and
@@ -83,7 +83,7 @@ export interface ModelSummary {
    * errors.
    */
   readonly softwareCauses?: readonly number[];
-  readonly sources?: readonly SourceClass[];
+  readonly sources?: readonly FailureClass[];
   /**
    * The failure probability of each of `causes` that wears out or follows a schedule: per component and year,
    * per rollout, or per scheduled demand. It is 0 for other causes.
@@ -100,7 +100,7 @@ export interface ModelSummary {
    */
   readonly prescanned?: readonly PrescannedOutage[];
   /** The business hours of the first repair crew in the scenario. */
-  readonly hours?: Hours;
+  readonly hours?: WeeklySchedule;
   readonly parts: readonly string[];
   readonly levels: Levels;
   readonly instances: number;
@@ -109,24 +109,24 @@ export interface ModelSummary {
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
   readonly horizon: number;
-  readonly cost?: Cost;
+  readonly cost?: CostModel;
   readonly isMetricsOnly?: true;
   readonly assumptions?: Model["assumptions"];
   /**
    * Creates the accumulator of the downtime that the model's default manual recoveries save. Absent if the
    * model assumes no such recovery.
    */
-  readonly createSavings?: () => RecoverySavings;
+  readonly createSavings?: () => RecoverySavingsAccumulator;
   /** The clusters whose rebalancer restarts instances that it could migrate. */
   readonly restartingClusters?: readonly string[];
   /**
    * The name of each placement rule, whether it is mandatory, and the length of time over which violations
    * are measured. Undefined if the model has no placement rules.
    */
-  readonly rules?: RuleSummary;
+  readonly rules?: PlacementRuleSummary;
 }
 
-export interface RuleSummary {
+export interface PlacementRuleSummary {
   readonly list: readonly { readonly name: string; readonly must: boolean }[];
   /**
    * The time over which violations of placement rules are measured, from the end of the warm-up to the
@@ -141,16 +141,16 @@ export interface RuleSummary {
  */
 export function summarizeModel(
   model: Model,
-  findings: LastingFindings = {},
+  findings: LastingEffectFindings = {},
   prescanned: readonly PrescannedOutage[] = [],
 ): ModelSummary {
-  const effects = unfollowedEffects(findings);
+  const effects = lastingEffectsMissedByBranches(findings);
   return {
     name: model.name,
     services: model.services,
     causes: causeNames(model),
-    softwareCauses: softwareCauses(model),
-    sources: sourceClasses(model).map((each) =>
+    softwareCauses: nonInfrastructureCauses(model),
+    sources: forcibleFailureClasses(model).map((each) =>
       findings.lasting?.includes(each.name)
         ? { ...each, lasts: Math.max(each.lasts, model.horizon / 2) }
         : each,
@@ -159,7 +159,7 @@ export function summarizeModel(
     prescanned,
     regularChances: nonPoissonFailureChances(model),
     hours: model.crews[0]?.hours,
-    parts: partNames(model),
+    parts: allComponentNames(model),
     levels: levelsOf(model),
     instances: model.instances.length,
     ...((model.changes.length > 0 || model.script.some(({ maintenance }) => maintenance.length > 0)) && {
@@ -169,7 +169,7 @@ export function summarizeModel(
     horizon: model.horizon,
     cost: model.cost,
     ...(model.isMetricsOnly ? { isMetricsOnly: true } : { assumptions: model.assumptions }),
-    ...(model.assumedRecoveries && { createSavings: () => new RecoverySavings(model) }),
+    ...(model.assumedRecoveries && { createSavings: () => new RecoverySavingsAccumulator(model) }),
     restartingClusters: restartingClusters(model),
     ...(model.rules.length > 0 && {
       rules: { list: model.rules, observed: model.horizon - model.warmUp },
@@ -191,23 +191,23 @@ function restartingClusters({ clusters, groups }: Model): string[] {
 export class RunAccumulator {
   readonly model: ModelSummary;
   /** The model's uncertain parameters, with the values that the replications sampled. */
-  readonly uncertainty: ParameterUncertainty;
+  readonly uncertainty: ParameterUncertaintyEstimator;
   /**
    * The accumulated results of each service, by service index. The arrays `attributed` and `cutSets` use the
    * same index.
    */
   readonly services: readonly ServiceAccumulator[];
-  readonly attributed: readonly AttributedDowntime[];
-  readonly cutSets: readonly CutSets[];
+  readonly attributed: readonly DowntimeAttributionAccumulator[];
+  readonly cutSets: readonly CutSetAccumulator[];
   /**
    * The downtime, broken down by the assumed values that it depends on. Undefined if the model has no assumed
    * values.
    */
-  readonly assumed: DowntimeByAssumption | undefined;
-  readonly savings: RecoverySavings | undefined;
+  readonly assumed: AssumptionDowntimeAccumulator | undefined;
+  readonly savings: RecoverySavingsAccumulator | undefined;
   readonly importance: ImportanceAccumulator;
   readonly activity: Readonly<Record<ActivityColumn, NumberList>>;
-  readonly rules: readonly RuleAccumulator[];
+  readonly rules: readonly RuleViolationAccumulator[];
   readonly #serviceAccumulators: ServiceAccumulators;
   #replications = 0;
   #events = 0;
@@ -217,12 +217,12 @@ export class RunAccumulator {
     this.model = model;
     this.#serviceAccumulators = new ServiceAccumulators(model);
     this.services = model.services.map((_, number) => this.#serviceAccumulators.of(number));
-    this.attributed = model.services.map(() => new AttributedDowntime());
-    this.cutSets = model.services.map(() => new CutSets());
-    this.assumed = model.assumptions && new DowntimeByAssumption(model.assumptions);
+    this.attributed = model.services.map(() => new DowntimeAttributionAccumulator());
+    this.cutSets = model.services.map(() => new CutSetAccumulator());
+    this.assumed = model.assumptions && new AssumptionDowntimeAccumulator(model.assumptions);
     this.savings = model.createSavings?.();
     this.importance = new ImportanceAccumulator(model.services.length, !uncertainty.isNone);
-    this.rules = (model.rules?.list ?? []).map(() => new RuleAccumulator());
+    this.rules = (model.rules?.list ?? []).map(() => new RuleViolationAccumulator());
     const columns = ACTIVITY_COLUMNS.map((name) => [name, new NumberList()]);
     this.activity = Object.fromEntries(columns) as Record<ActivityColumn, NumberList>;
   }
@@ -257,17 +257,17 @@ export class RunAccumulator {
 
   /** Adds the rows of complete replications, which must be the next ones in order. */
   add(batches: readonly ColumnBatch[]): void {
-    const activity = rowsOf(batches, ACTIVITY);
-    const totals = rowsOf(batches, REPLICATIONS);
-    const outages = rowsOf(batches, OUTAGES);
-    this.#addDegraded(activity, rowsOf(batches, DEGRADED));
+    const activity = taskRowsForTable(batches, ACTIVITY);
+    const totals = taskRowsForTable(batches, REPLICATIONS);
+    const outages = taskRowsForTable(batches, OUTAGES);
+    this.#addDegraded(activity, taskRowsForTable(batches, DEGRADED));
     this.#addActivity(activity);
     this.#serviceAccumulators.add(batches);
     addAttributedDowntime(this.attributed, this.model.levels, totals, outages);
-    if (this.rules.length > 0) this.#addRules(activity, rowsOf(batches, VIOLATIONS));
+    if (this.rules.length > 0) this.#addRules(activity, taskRowsForTable(batches, VIOLATIONS));
     if (this.model.isMetricsOnly) return;
-    this.#addCutSets(outages, rowsOf(batches, CHAINS), rowsOf(batches, INCIDENTS));
-    this.#addImportance(totals, rowsOf(batches, PARTS));
+    this.#addCutSets(outages, taskRowsForTable(batches, CHAINS), taskRowsForTable(batches, INCIDENTS));
+    this.#addImportance(totals, taskRowsForTable(batches, PARTS));
   }
 
   #addDegraded({ columns }: TableRows<typeof ACTIVITY>, degraded: TableRows<typeof DEGRADED>): void {
@@ -293,7 +293,7 @@ export class RunAccumulator {
     incidents: TableRows<typeof INCIDENTS>,
   ): void {
     const { service, duration_s, weight } = outages.columns;
-    forEachChain(outages, chains, (outage, first, end) => {
+    forEachOutageWithChainRows(outages, chains, (outage, first, end) => {
       this.cutSets[service[outage]].addOutage(duration_s[outage], chains.columns, first, end, weight[outage]);
       this.assumed?.addOutage(outages.columns, outage, chains.columns, first, end, incidents);
       this.savings?.addOutage(outages.columns, outage, chains.columns.part.subarray(first, end));
@@ -303,7 +303,10 @@ export class RunAccumulator {
   #addImportance(totals: TableRows<typeof REPLICATIONS>, parts: TableRows<typeof PARTS>): void {
     const services = this.services.length;
     let row = 0;
-    for (const { first, end } of rowRangesByReplication(replicationsOf(totals, services), parts)) {
+    for (const { first, end } of rowRangesByReplication(
+      distinctReplicationNumbers(totals, services),
+      parts,
+    )) {
       const downtimes = totals.columns.downtime_s.subarray(row, row + services);
       this.importance.addReplication(downtimes, parts.columns, first, end);
       row += services;
@@ -313,7 +316,7 @@ export class RunAccumulator {
   /** Adds the rule violations of each replication. A replication without rows in `violations` had none. */
   #addRules({ columns }: TableRows<typeof ACTIVITY>, violations: TableRows<typeof VIOLATIONS>): void {
     for (const { first, end } of rowRangesByReplication(columns.replication, violations)) {
-      addViolations(this.rules, violations.columns, first, end);
+      addRuleViolations(this.rules, violations.columns, first, end);
     }
   }
 }
@@ -322,7 +325,7 @@ export class RunAccumulator {
  * Calls `visit` with each row of `outages` and the range of rows in `chains` that belong to that outage. Both
  * tables must list outages in the same order.
  */
-export function forEachChain(
+export function forEachOutageWithChainRows(
   outages: TableRows<typeof OUTAGES>,
   chains: TableRows<typeof CHAINS>,
   visit: (outage: number, first: number, end: number) => void,

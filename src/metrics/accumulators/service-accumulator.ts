@@ -8,19 +8,19 @@ import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.t
 import { POISSON_CHANCE_MAX } from "../../engine/rare-events/tuning.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
-import { blockedShare } from "../../statistics/blocking.ts";
+import { shareOfTimeBlockedByEpisodes } from "../../statistics/blocking.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { LOSSES, UNFORCED } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import { SloDowntimeAccumulator } from "./counted-downtime.ts";
-import { branchEpisodes, type CombineOutage, combinerForOutageLimits } from "./episodes.ts";
-import { Exceedances } from "./exceedances.ts";
-import { LossAccumulator } from "./loss-accumulator.ts";
+import { episodeTotalsOfBranches, type OutageReducer, reducerForOutageLimits } from "./episodes.ts";
+import { ExceedanceAccumulator } from "./exceedances.ts";
+import { DataLossAccumulator } from "./loss-accumulator.ts";
 import { NumberList } from "./number-list.ts";
-import { OutageChains, type OutageNumbers } from "./outage-chains.ts";
-import { NO_PLANNED_TIME, OutageLog } from "./outage-log.ts";
+import { OutageChainBuilder, type OutageChainLink } from "./outage-chains.ts";
+import { NO_PLANNED_DOWNTIME, SimulatedOutageStore } from "./outage-log.ts";
 import { type PoolingTolerance, poolingTolerancesOf } from "./share-limits.ts";
-import { YearlyDowntime } from "./yearly-downtime.ts";
+import { YearlyDowntimeAccumulator } from "./yearly-downtime.ts";
 
 /**
  * The number of replications that the stored outages should cover if they are used to evaluate windowed SLOs.
@@ -29,7 +29,7 @@ import { YearlyDowntime } from "./yearly-downtime.ts";
 const REPLICATIONS_WITH_WINDOWS = 50;
 
 /** The properties of a service that decide what is accumulated besides its downtime. */
-export type AccumulatedService = Pick<Service, "budgets" | "recovery" | "hasData" | "yearly">;
+export type ServiceAccumulationSettings = Pick<Service, "budgets" | "recovery" | "hasData" | "yearly">;
 
 export class ServiceAccumulator {
   /**
@@ -49,17 +49,17 @@ export class ServiceAccumulator {
    * The downtime per year. It excludes outages in importance-sampling branches (short copies of the
    * simulation with an injected failure), because none of them covers a whole year.
    */
-  readonly yearly: YearlyDowntime;
-  readonly outages: OutageLog;
+  readonly yearly: YearlyDowntimeAccumulator;
+  readonly outages: SimulatedOutageStore;
   /**
    * The counted downtime of each SLO that has a window, excludes maintenance or applies only in certain
    * hours.
    */
   readonly counted: readonly SloDowntimeAccumulator[];
   /** The losses of data. Undefined unless the service has data whose loss is simulated. */
-  readonly losses: LossAccumulator | undefined;
+  readonly losses: DataLossAccumulator | undefined;
   /** Each RTO and RPO, with its breaches. */
-  readonly recovery: readonly { readonly slo: RecoveryObjective; readonly breaches: Exceedances }[];
+  readonly recovery: readonly { readonly slo: RecoveryObjective; readonly breaches: ExceedanceAccumulator }[];
   /**
    * The fraction of the default computing effort that may be spent on synthesizing histories for one windowed
    * SLO.
@@ -119,7 +119,7 @@ export class ServiceAccumulator {
    * Links the latest replication's outages in branches to their predecessors. Undefined until the first such
    * outage.
    */
-  #chains: OutageChains | undefined;
+  #chains: OutageChainBuilder | undefined;
 
   /**
    * `warmUp` and `horizon` delimit the observed time of each replication, in seconds. At most `outagesMax`
@@ -129,7 +129,7 @@ export class ServiceAccumulator {
     warmUp: number,
     horizon: number,
     outagesMax?: number,
-    { budgets = [], recovery = [], yearly = [], hasData }: AccumulatedService = {},
+    { budgets = [], recovery = [], yearly = [], hasData }: ServiceAccumulationSettings = {},
   ) {
     this.#createUnforced = () => new ServiceAccumulator(warmUp, horizon, outagesMax, { recovery, hasData });
     const limits = [...yearly.map((slo) => ({ ...slo, window: YEAR })), ...budgets].map(
@@ -141,18 +141,22 @@ export class ServiceAccumulator {
     );
     this.capped = this.limits.map(() => ({ all: 0, regular: 0, forced: 0 }));
     this.shareLimits = poolingTolerancesOf([...yearly, ...budgets]);
-    this.losses = hasData && new LossAccumulator(warmUp, horizon, outagesMax);
+    this.losses = hasData && new DataLossAccumulator(warmUp, horizon, outagesMax);
     this.recovery = recovery.map((slo) => ({
       slo,
-      breaches: new Exceedances(slo, warmUp, horizon),
+      breaches: new ExceedanceAccumulator(slo, warmUp, horizon),
     }));
     this.counted = budgets.map((slo) => new SloDowntimeAccumulator(slo, warmUp, horizon));
     this.observed = horizon - warmUp;
-    this.yearly = new YearlyDowntime(warmUp, this.observed);
-    this.outages = new OutageLog(warmUp, outagesMax, budgets.length > 0 ? REPLICATIONS_WITH_WINDOWS : 0);
+    this.yearly = new YearlyDowntimeAccumulator(warmUp, this.observed);
+    this.outages = new SimulatedOutageStore(
+      warmUp,
+      outagesMax,
+      budgets.length > 0 ? REPLICATIONS_WITH_WINDOWS : 0,
+    );
     for (const { slo, breaches } of this.recovery)
       if (slo.kind === "rto" && !slo.isScripted)
-        breaches.blockedShare = () => this.blockedShare(combinerForOutageLimits(slo.limit));
+        breaches.blockedShare = () => this.blockedShare(reducerForOutageLimits(slo.limit));
   }
 
   get replications(): number {
@@ -184,13 +188,13 @@ export class ServiceAccumulator {
     weight = 1,
     branch = NONE,
     cause = NONE,
-    planned = NO_PLANNED_TIME,
-    numbers?: OutageNumbers,
+    planned = NO_PLANNED_DOWNTIME,
+    numbers?: OutageChainLink,
   ): void {
     if (branch === NONE) this.yearly.addOutage(start, duration);
     else {
       this.hasBranches = true;
-      this.#chains ??= new OutageChains();
+      this.#chains ??= new OutageChainBuilder();
     }
     const chained = branch === NONE ? undefined : this.#chains?.add(branch, duration, numbers);
     const chance = this.regularChances[cause] ?? 0;
@@ -223,10 +227,13 @@ export class ServiceAccumulator {
    * Returns the share of a year during which an ongoing episode of outages prevents a new one from starting.
    * An episode is ignored if `combine` gives it a total of 0.
    */
-  blockedShare(combine: CombineOutage): number {
+  blockedShare(combine: OutageReducer): number {
     const span = Math.min(YEAR, this.observed);
     const periods = (this.outages.replications * this.observed) / span;
-    return blockedShare(branchEpisodes(this.outages, combine, { span, periods }), periods);
+    return shareOfTimeBlockedByEpisodes(
+      episodeTotalsOfBranches(this.outages, combine, { span, periods }),
+      periods,
+    );
   }
 
   /**

@@ -2,20 +2,20 @@
 
 import type { LastingEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
-import { downtimeOverestimateBound, type SourceClass } from "../../engine/rare-events/source-classes.ts";
+import { downtimeOverestimateBound, type FailureClass } from "../../engine/rare-events/source-classes.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
-import { rowRangesByReplication, rowsOf, type TableRows } from "../../tables/batch-rows.ts";
-import type { ColumnBatch, Table } from "../../tables/table.ts";
+import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
+import type { ColumnBatch, TableDefinition } from "../../tables/table.ts";
 import { LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { NO_PLANNED_TIME } from "./outage-log.ts";
-import { type AccumulatedService, ServiceAccumulator } from "./service-accumulator.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { NO_PLANNED_DOWNTIME } from "./outage-log.ts";
+import { type ServiceAccumulationSettings, ServiceAccumulator } from "./service-accumulator.ts";
 
 /** The properties of a model that are needed to accumulate and estimate the downtime of its services. */
-export interface ObservedModel {
-  readonly services: readonly (AccumulatedService & Partial<Pick<Service, "terms">>)[];
+export interface ModelForServiceEstimates {
+  readonly services: readonly (ServiceAccumulationSettings & Partial<Pick<Service, "terms">>)[];
   /** The classes of similar failures that importance sampling injects. */
-  readonly sources?: readonly SourceClass[];
+  readonly sources?: readonly FailureClass[];
   readonly regularChances?: readonly number[];
   /**
    * For each service, the harm that rare failures do after their branches have ended. A run observes this
@@ -39,7 +39,7 @@ export interface ObservedModel {
 const FULL_EFFORT_SLOS = 8;
 
 /** Returns the tables from which `ServiceAccumulators` reads the rows of `model`. */
-export function serviceTablesOf({ services }: Pick<ObservedModel, "services">): Table[] {
+export function serviceTablesOf({ services }: Pick<ModelForServiceEstimates, "services">): TableDefinition[] {
   return [REPLICATIONS, OUTAGES, ...(simulatesDataLoss(services) ? [LOSSES] : [])];
 }
 
@@ -63,7 +63,7 @@ export class ServiceAccumulators {
       lastingEffects = [],
       regularChances = [],
       prescanned = [],
-    }: ObservedModel,
+    }: ModelForServiceEstimates,
     numbers?: readonly number[],
     outagesMax?: number,
   ) {
@@ -73,7 +73,7 @@ export class ServiceAccumulators {
         ? new ServiceAccumulator(warmUp, horizon, outagesMax, service)
         : undefined,
     );
-    const prescannedOf = new Map(grouped(prescanned, ({ service }) => service));
+    const prescannedOf = new Map(groupByKey(prescanned, ({ service }) => service));
     const slos = services.reduce((count, { budgets = [] }) => count + budgets.length, 0);
     for (const [service, accumulator] of this.#byNumber.entries()) {
       if (accumulator === undefined) continue;
@@ -98,12 +98,12 @@ export class ServiceAccumulators {
 
   /** Adds the rows of complete replications, which must be the next ones in order. */
   add(batches: readonly ColumnBatch[]): void {
-    const totals = rowsOf(batches, REPLICATIONS);
-    const outages = rowsOf(batches, OUTAGES);
-    const losses = this.#hasLosses ? rowsOf(batches, LOSSES) : undefined;
+    const totals = taskRowsForTable(batches, REPLICATIONS);
+    const outages = taskRowsForTable(batches, OUTAGES);
+    const losses = this.#hasLosses ? taskRowsForTable(batches, LOSSES) : undefined;
     let loss = 0;
     const unforced = batches.some(({ table }) => table === UNFORCED.name)
-      ? rowsOf(batches, UNFORCED)
+      ? taskRowsForTable(batches, UNFORCED)
       : undefined;
     let natural = 0;
     const { downtime_s, degraded_s, outages: counts } = totals.columns;
@@ -112,7 +112,7 @@ export class ServiceAccumulators {
     const rows = new Uint32Array(this.#byNumber.length);
     let row = 0;
     for (const { first, end } of rowRangesByReplication(
-      replicationsOf(totals, this.#byNumber.length),
+      distinctReplicationNumbers(totals, this.#byNumber.length),
       outages,
     )) {
       const replication = totals.columns.replication[row];
@@ -128,7 +128,7 @@ export class ServiceAccumulators {
         const planned =
           planned_s[outage] > 0
             ? { total: planned_s[outage], atStart: planned_at_start_s[outage] }
-            : NO_PLANNED_TIME;
+            : NO_PLANNED_DOWNTIME;
         this.#byNumber[service[outage]]?.addOutage(
           start_s[outage],
           duration_s[outage],
@@ -152,6 +152,9 @@ export class ServiceAccumulators {
  * Returns the distinct replication numbers in rows of the replications table, which has `services` rows per
  * replication.
  */
-export function replicationsOf({ columns }: TableRows<typeof REPLICATIONS>, services: number): Uint32Array {
+export function distinctReplicationNumbers(
+  { columns }: TableRows<typeof REPLICATIONS>,
+  services: number,
+): Uint32Array {
   return columns.replication.filter((_, row) => row % services === 0);
 }

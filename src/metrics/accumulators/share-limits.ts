@@ -3,7 +3,7 @@
  * are built by pooling the episodes from importance sampling into a Poisson process.
  */
 import { secondsWithinHours } from "../../model/hours.ts";
-import type { BudgetObjective } from "../../model/services.ts";
+import type { ErrorBudgetSlo } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
@@ -34,7 +34,7 @@ export interface PoolingTolerance {
   regular: number;
 }
 
-export function poolingTolerancesOf(slos: readonly BudgetObjective[]): PoolingTolerance[] {
+export function poolingTolerancesOf(slos: readonly ErrorBudgetSlo[]): PoolingTolerance[] {
   return slos.flatMap(({ availability, window = YEAR, years, windows, hours }) => {
     if (availability === undefined || (years ?? windows) === undefined) return [];
     const allowed = Math.min(1 - (years ?? 0), ((1 - (windows ?? 0)) * YEAR) / window);

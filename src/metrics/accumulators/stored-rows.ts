@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { type LoadedTable, readInBatches } from "../../storage/read-table.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
 import { replicationColumn, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
@@ -14,9 +14,9 @@ import {
   createColumnArray,
   joinedBatches,
   slicedBatch,
-  type Table,
+  type TableDefinition,
 } from "../../tables/table.ts";
-import { findRowProblem, type RowLimits } from "./row-validation.ts";
+import { findRowProblem, type StoredRowConstraints } from "./row-validation.ts";
 
 export interface StoredRunSource {
   readonly folder: string;
@@ -38,17 +38,17 @@ export interface StoredRunSource {
  * `names` to renumber other columns too. For example, `{ hosts: ["a", "b"] }` gives host "a" the code 0 and
  * host "b" the code 1. A repeated name gets its first index.
  */
-export async function* storedRows(
+export async function* readStoredRowBatches(
   { folder, model, finished, isStaged }: StoredRunSource,
-  tables: readonly Table[],
-  names: RowLimits["names"] = {},
+  tables: readonly TableDefinition[],
+  names: StoredRowConstraints["names"] = {},
 ): AsyncGenerator<{ readonly from: number; readonly to: number; readonly batches: ColumnBatch[] }> {
   const limits = {
     horizon: model.horizon,
     names: { ...names, services: model.services.map(({ name }) => name) },
   };
   const cursors = tables.map(
-    (table) => new Cursor((isStaged ? join : verifiedPath)(folder, table.file), table, limits),
+    (table) => new Cursor((isStaged ? join : verifiedResultFilePath)(folder, table.file), table, limits),
   );
   try {
     for (let from = 0; from < finished; ) {
@@ -64,9 +64,9 @@ export async function* storedRows(
 
 class Cursor {
   readonly #path: string;
-  readonly #table: Table;
-  readonly #limits: RowLimits;
-  readonly #batches: AsyncGenerator<LoadedTable<Table>>;
+  readonly #table: TableDefinition;
+  readonly #limits: StoredRowConstraints;
+  readonly #batches: AsyncGenerator<LoadedTable<TableDefinition>>;
   /** The rows that have been read from the file but not yet returned by `take`. */
   #rows: ColumnBatch;
   /**
@@ -75,7 +75,7 @@ class Cursor {
    */
   #codes: (Int32Array | undefined)[] | undefined;
 
-  constructor(path: string, table: Table, limits: RowLimits) {
+  constructor(path: string, table: TableDefinition, limits: StoredRowConstraints) {
     this.#path = path;
     this.#table = table;
     this.#limits = limits;
@@ -121,7 +121,7 @@ class Cursor {
    * Renumbers a batch's dictionary-encoded columns from the file's name indexes to the model's. A name that
    * the model lacks gets an index that fails validation.
    */
-  #translateCodes({ rows, columns, names }: LoadedTable<Table>): ColumnBatch {
+  #translateCodes({ rows, columns, names }: LoadedTable<TableDefinition>): ColumnBatch {
     this.#codes ??= this.#table.columns.map(({ name, dictionary }) => {
       const known = dictionary === undefined ? undefined : this.#limits.names[dictionary];
       if (known === undefined) return undefined;

@@ -19,7 +19,7 @@ export function wholeYears(seconds: number): number {
   return Math.floor(seconds / YEAR + ROUNDING);
 }
 
-export class YearlyDowntime {
+export class YearlyDowntimeAccumulator {
   /**
    * The number of whole years in the observed time of one replication, or 0 if that is shorter than a year.
    */

@@ -3,12 +3,12 @@
  * its listed items, and the estimated cost of downtime.
  */
 
-import type { Cost, DowntimeCost } from "../../model/cost.ts";
+import type { CostModel, DowntimeCost } from "../../model/cost.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { formatMoney, formatMoneyInterval } from "../../text/format/format.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { type IntervalOptions, shareOfTime } from "./estimators.ts";
-import { exactInterval, type MetricCatalog, type MetricFamily } from "./metric.ts";
+import { type ConfidenceIntervalOptions, estimateShareOfTime } from "./estimators.ts";
+import { type MetricCatalog, type MetricFamily, valueWithoutInterval } from "./metric.ts";
 
 /** The placeholder unit of all cost metrics. In metrics.arrow, the scenario's currency replaces it. */
 export const CURRENCY_PLACEHOLDER = "currency";
@@ -19,7 +19,7 @@ export interface CostTotals {
   readonly most: number;
 }
 
-export function costTotals({ items }: Cost): CostTotals {
+export function costTotals({ items }: CostModel): CostTotals {
   const most = items.reduce((sum, { total }) => sum + total, 0);
   const optionalTotal = items.reduce((sum, { total, optional }) => sum + (optional ? total : 0), 0);
   return { least: most - optionalTotal, most };
@@ -29,14 +29,14 @@ export function costTotals({ items }: Cost): CostTotals {
  * Defines the metric that is reported separately for each cost item in the scenario: the item's cost over the
  * period.
  */
-export const COST_ITEM_FAMILIES = {
+export const COST_ITEM_METRIC_FAMILIES = {
   cost_period: {
     unit: CURRENCY_PLACEHOLDER,
     each: "ITEM",
     description: "Cost of one item: amount × count, scaled to the period if it recurs. Exact.",
     estimate: ({ items }) => items.map(({ name, total }) => ({ of: name, value: exactCost(total) })),
   },
-} satisfies Readonly<Record<string, MetricFamily<Pick<Cost, "items">>>>;
+} satisfies Readonly<Record<string, MetricFamily<Pick<CostModel, "items">>>>;
 
 /** The metrics for the total of the cost items that the scenario lists, excluding the cost of downtime. */
 export const COST_TOTAL_METRICS = {
@@ -54,9 +54,9 @@ export const COST_TOTAL_METRICS = {
     format: formatExactCost,
     estimate: (cost) => exactCost(costTotals(cost).most),
   },
-} satisfies MetricCatalog<Cost>;
+} satisfies MetricCatalog<CostModel>;
 
-interface DowntimeSource extends IntervalOptions {
+interface DowntimeSource extends ConfidenceIntervalOptions {
   /** The accumulators by service index. Only those of services with a downtime price are read. */
   readonly accumulators: readonly ServiceAccumulator[];
   readonly downtime: readonly DowntimeCost[];
@@ -75,7 +75,7 @@ export const DOWNTIME_COST_METRICS = {
 } satisfies MetricCatalog<DowntimeSource>;
 
 function exactCost(amount: number): Interval {
-  return exactInterval(amount, 0, "sum of what the scenario states");
+  return valueWithoutInterval(amount, 0, "sum of what the scenario states");
 }
 
 function formatExactCost({ estimate }: Interval, currency: string) {
@@ -90,12 +90,12 @@ function formatExactCost({ estimate }: Interval, currency: string) {
 function downtimeCost({ accumulators, downtime, period, ...options }: DowntimeSource): Interval | undefined {
   const rate = downtime.reduce((sum, { perSecond }) => sum + perSecond, 0);
   if (rate === 0) return undefined;
-  const weighted = costsPerSecond(accumulators, downtime).map((cost) => cost / rate);
-  return scaleInterval(shareOfTime(weighted, options), rate * period);
+  const weighted = downtimeCostsPerSecond(accumulators, downtime).map((cost) => cost / rate);
+  return scaleInterval(estimateShareOfTime(weighted, options), rate * period);
 }
 
 /** Returns, for each replication, the downtime cost of all services per second of observed time. */
-export function costsPerSecond(
+export function downtimeCostsPerSecond(
   accumulators: readonly ServiceAccumulator[],
   downtime: readonly DowntimeCost[],
 ): Float64Array {

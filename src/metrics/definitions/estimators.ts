@@ -3,32 +3,35 @@
  * as well as sampling error.
  */
 
-import { availabilityInterval } from "../../statistics/availability.ts";
+import { unavailabilityInterval } from "../../statistics/availability.ts";
 import { clampInterval, type Interval } from "../../statistics/interval.ts";
 import { replicationRateInterval } from "../../statistics/rate.ts";
 import { ratioInterval } from "../../statistics/ratio.ts";
-import { shareInterval } from "../../statistics/share.ts";
-import { rowsByHalf } from "../../statistics/uncertainty/parameter-samples.ts";
-import type { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { shareOfWholeInterval } from "../../statistics/share.ts";
+import { rowsByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
+import type { ParameterUncertaintyEstimator } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { WeightedValues } from "../../statistics/weighted-quantile.ts";
 import { YEAR } from "../../text/units.ts";
 
 /** The confidence level of an interval and the parameter uncertainty that it must cover. */
-export interface IntervalOptions {
+export interface ConfidenceIntervalOptions {
   readonly confidence: number;
-  readonly uncertainty: ParameterUncertainty;
+  readonly uncertainty: ParameterUncertaintyEstimator;
 }
 
 /** Estimates the mean of per-replication shares of time, such as unavailabilities, between 0 and 1. */
-export function shareOfTime(shares: Float64Array, { confidence, uncertainty }: IntervalOptions): Interval {
-  return uncertainty.mean(availabilityInterval(shares, confidence), shares, 1);
+export function estimateShareOfTime(
+  shares: Float64Array,
+  { confidence, uncertainty }: ConfidenceIntervalOptions,
+): Interval {
+  return uncertainty.mean(unavailabilityInterval(shares, confidence), shares, 1);
 }
 
 /** Estimates a yearly rate from per-replication `counts`, each observed for `seconds`. */
 export function estimateRatePerYear(
   counts: Float64Array,
   seconds: number,
-  { confidence, uncertainty }: IntervalOptions,
+  { confidence, uncertainty }: ConfidenceIntervalOptions,
 ): Interval {
   return uncertainty.mean(replicationRateInterval(counts, seconds / YEAR, confidence), counts);
 }
@@ -36,10 +39,10 @@ export function estimateRatePerYear(
 /**
  * Estimates the mean duration of an event as the ratio of per-replication total `seconds` to event `counts`.
  */
-export function timePerEvent(
+export function estimateMeanEventDuration(
   seconds: Float64Array,
   counts: Float64Array,
-  { confidence, uncertainty }: IntervalOptions,
+  { confidence, uncertainty }: ConfidenceIntervalOptions,
 ): Interval {
   return uncertainty.ratio(ratioInterval(seconds, counts, confidence), seconds, counts);
 }
@@ -48,12 +51,12 @@ export function timePerEvent(
  * Estimates a share between 0 and 1 as the ratio of per-replication numerators (`parts`) to denominators
  * (`wholes`).
  */
-export function shareOfTotal(
+export function estimateShareOfTotal(
   parts: Float64Array,
   wholes: Float64Array,
-  { confidence, uncertainty }: IntervalOptions,
+  { confidence, uncertainty }: ConfidenceIntervalOptions,
 ): Interval {
-  return uncertainty.ratio(shareInterval(parts, wholes, confidence), parts, wholes, 1);
+  return uncertainty.ratio(shareOfWholeInterval(parts, wholes, confidence), parts, wholes, 1);
 }
 
 /**
@@ -64,10 +67,10 @@ export function quantileWithUncertainty(
   pooled: Interval,
   { values, weights, clusters }: WeightedValues,
   probability: number,
-  uncertainty: ParameterUncertainty,
+  uncertainty: ParameterUncertaintyEstimator,
 ): Interval {
   if (uncertainty.isNone) return pooled;
-  const halves = Float64Array.from(rowsByHalf(clusters, pooled.observations), (rows) => {
+  const halves = Float64Array.from(rowsByParameterSampleHalf(clusters, pooled.observations), (rows) => {
     let remaining = probability * rows.reduce((sum, row) => sum + weights[row], 0);
     for (const row of rows.sort((a, b) => values[a] - values[b])) {
       remaining -= weights[row];

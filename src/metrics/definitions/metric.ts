@@ -6,7 +6,7 @@
 import type { Interval } from "../../statistics/interval.ts";
 import type { FormattedEstimate } from "../../text/format/format.ts";
 
-export interface Metric<Source> {
+export interface MetricDefinition<Source> {
   readonly unit: string;
   /** A one-sentence definition of the metric for the data dictionary. */
   readonly description: string;
@@ -20,7 +20,7 @@ export interface Metric<Source> {
    * Returns the label to show instead of `label`. It is defined for metrics whose meaning depends on the
    * simulated duration of a replication.
    */
-  readonly labelOf?: (service: LabelContext) => string;
+  readonly labelOf?: (service: MetricLabelContext) => string;
   /**
    * Restricts where the metric is displayed. "alone" means the HTML report and views that show a single
    * service or scenario, and "page" means only the HTML report. By default, the metric appears everywhere.
@@ -39,16 +39,16 @@ export interface Metric<Source> {
 }
 
 /** The properties of a service that a metric's label can depend on. */
-export interface LabelContext {
+export interface MetricLabelContext {
   /** The observed time of one replication, in seconds. */
   readonly observed: number;
 }
 
 /** A set of metrics in display order, keyed by their names in metrics.arrow. */
-export type MetricCatalog<Source> = Readonly<Record<string, Metric<Source>>>;
+export type MetricCatalog<Source> = Readonly<Record<string, MetricDefinition<Source>>>;
 
 /** The estimated values of a metric catalog, keyed by metric name. */
-export type ValuesOf<Metrics> = {
+export type MetricValuesOf<Metrics> = {
   readonly [Name in keyof Metrics]: Metrics[Name] extends { estimate: (source: never) => infer Value }
     ? Value
     : never;
@@ -66,14 +66,14 @@ export interface MetricFamily<Source> {
    * `downtime_share/CAUSE`.
    */
   readonly each: string;
-  readonly estimate: (source: Source) => readonly FamilyValue[];
+  readonly estimate: (source: Source) => readonly MetricFamilyValue[];
 }
 
 /**
  * One value of a metric that has a value per category, such as downtime by root cause. `of` names the
  * category, such as "host crash".
  */
-export interface FamilyValue {
+export interface MetricFamilyValue {
   readonly of: string;
   readonly value: Interval;
 }
@@ -82,10 +82,10 @@ export interface FamilyValue {
  * Estimates every metric in `catalog` from `source`. Returns the intervals by metric name, each passed
  * through `normalizeInterval`.
  */
-export function estimateAll<Source, Metrics extends MetricCatalog<Source>>(
+export function estimateCatalogMetrics<Source, Metrics extends MetricCatalog<Source>>(
   catalog: Metrics,
   source: Source,
-): ValuesOf<Metrics> {
+): MetricValuesOf<Metrics> {
   return collectMetricValues(catalog, (name) => {
     const value = catalog[name].estimate(source);
     return value && normalizeInterval(value);
@@ -96,8 +96,10 @@ export function estimateAll<Source, Metrics extends MetricCatalog<Source>>(
 export function collectMetricValues<Metrics extends MetricCatalog<never>>(
   catalog: Metrics,
   find: (name: string) => Interval | undefined,
-): ValuesOf<Metrics> {
-  return Object.fromEntries(Object.keys(catalog).map((name) => [name, find(name)])) as ValuesOf<Metrics>;
+): MetricValuesOf<Metrics> {
+  return Object.fromEntries(
+    Object.keys(catalog).map((name) => [name, find(name)]),
+  ) as MetricValuesOf<Metrics>;
 }
 
 /**
@@ -133,7 +135,7 @@ export function normalizeInterval({
  * Returns a value without a confidence interval, for a quantity that is counted or specified and not
  * estimated.
  */
-export function exactInterval(estimate: number, replications: number, method: string): Interval {
+export function valueWithoutInterval(estimate: number, replications: number, method: string): Interval {
   return {
     estimate,
     lower: Number.NEGATIVE_INFINITY,
@@ -147,7 +149,7 @@ export function exactInterval(estimate: number, replications: number, method: st
 /**
  * A metric definition together with its name and display label. Only metrics that have a label are displayed.
  */
-export interface LabeledMetric<Name> extends Metric<never> {
+export interface LabeledMetric<Name> extends MetricDefinition<never> {
   readonly name: Name;
   readonly label: string;
 }
@@ -160,7 +162,7 @@ export function labeledMetrics<Metrics extends MetricCatalog<never>>(
   catalog: Metrics,
   where: "beside" | "alone" | "page",
 ): LabeledMetric<keyof Metrics>[] {
-  return Object.entries<Metric<never>>(catalog).flatMap(([name, metric]) => {
+  return Object.entries<MetricDefinition<never>>(catalog).flatMap(([name, metric]) => {
     const { label, detail } = metric;
     const isShown = where === "page" || detail === undefined || detail === where;
     return label !== undefined && isShown ? [{ ...metric, name, label }] : [];
@@ -171,13 +173,15 @@ export function labeledMetrics<Metrics extends MetricCatalog<never>>(
  * Returns an object that maps each name in `families` to `valuesFor(name)`. A family is a metric with several
  * values, such as the share of downtime per root cause.
  */
-export function collectFamilyValues<Families extends Readonly<Record<string, MetricFamily<never>>>>(
+export function collectMetricFamilyValues<Families extends Readonly<Record<string, MetricFamily<never>>>>(
   families: Families,
-  valuesFor: (name: keyof Families & string) => readonly FamilyValue[],
-): FamilyValuesOf<Families> {
+  valuesFor: (name: keyof Families & string) => readonly MetricFamilyValue[],
+): MetricFamilyValuesOf<Families> {
   return Object.fromEntries(
     Object.keys(families).map((name) => [name, valuesFor(name)]),
-  ) as FamilyValuesOf<Families>;
+  ) as MetricFamilyValuesOf<Families>;
 }
 
-export type FamilyValuesOf<Families> = { readonly [Name in keyof Families]: readonly FamilyValue[] };
+export type MetricFamilyValuesOf<Families> = {
+  readonly [Name in keyof Families]: readonly MetricFamilyValue[];
+};

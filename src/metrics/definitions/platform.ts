@@ -5,13 +5,22 @@
 
 import { scaleInterval } from "../../statistics/interval.ts";
 import { ACTIVITY } from "../../tables/tables.ts";
-import { formatDurationInterval, formatNumberInterval, formatShare } from "../../text/format/format.ts";
+import {
+  formatDurationInterval,
+  formatNumberInterval,
+  formatPercentInterval,
+} from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
 import type { ActivityColumn, RunAccumulator } from "../accumulators/run-accumulator.ts";
-import { estimateRatePerYear, type IntervalOptions, shareOfTime, shareOfTotal } from "./estimators.ts";
-import type { Metric, MetricCatalog } from "./metric.ts";
+import {
+  type ConfidenceIntervalOptions,
+  estimateRatePerYear,
+  estimateShareOfTime,
+  estimateShareOfTotal,
+} from "./estimators.ts";
+import type { MetricCatalog, MetricDefinition } from "./metric.ts";
 
-interface PlatformSource extends IntervalOptions {
+interface PlatformSource extends ConfidenceIntervalOptions {
   readonly accumulator: RunAccumulator;
 }
 
@@ -35,7 +44,7 @@ export const PLATFORM_METRICS = {
       const instanceTime = model.instances * model.horizon;
       const shares = activity.stun_s.values().map((seconds) => seconds / instanceTime);
       if (!shares.some((share) => share > 0)) return undefined;
-      return scaleInterval(shareOfTime(shares, options), model.instances * YEAR);
+      return scaleInterval(estimateShareOfTime(shares, options), model.instances * YEAR);
     },
   },
   maintenance_hosts_per_year: counterRate(
@@ -78,7 +87,7 @@ export const PLATFORM_METRICS = {
       const instanceTime = model.instances * model.horizon;
       const stranded = activity.stranded_instance_s.values();
       const shares = stranded.map((seconds) => Math.min(1, seconds / instanceTime));
-      return scaleInterval(shareOfTime(shares, options), (model.instances * YEAR) / 3600);
+      return scaleInterval(estimateShareOfTime(shares, options), (model.instances * YEAR) / 3600);
     },
   },
   unmet_cpu_share: {
@@ -86,11 +95,11 @@ export const PLATFORM_METRICS = {
     label: "share of CPU demand not served",
     detail: "alone",
     description: "Share of the CPU demand that hosts could not serve.",
-    format: formatShare,
+    format: formatPercentInterval,
     estimate: ({ accumulator: { activity, replications }, ...options }) => {
       const demanded = activity.demanded_cpu_core_s.values();
       if (!demanded.some((coreSeconds) => coreSeconds > 0)) return undefined;
-      const share = shareOfTotal(activity.unmet_cpu_core_s.values(), demanded, options);
+      const share = estimateShareOfTotal(activity.unmet_cpu_core_s.values(), demanded, options);
       return { ...share, observations: replications };
     },
   },
@@ -101,7 +110,11 @@ export const PLATFORM_METRICS = {
  * `column` names the column of the stored results that counts those events. The metric reuses that column's
  * description.
  */
-function counterRate(column: ActivityColumn, label?: string, detail?: "alone"): Metric<PlatformSource> {
+function counterRate(
+  column: ActivityColumn,
+  label?: string,
+  detail?: "alone",
+): MetricDefinition<PlatformSource> {
   const { description = "" } = ACTIVITY.columns.find(({ name }) => name === column) ?? {};
   return {
     unit: "1/year",
@@ -118,7 +131,7 @@ function counterRate(column: ActivityColumn, label?: string, detail?: "alone"): 
 }
 
 /** Returns `metric`, estimated only for models that have planned work. */
-function ofPlannedWork(metric: Metric<PlatformSource>): Metric<PlatformSource> {
+function ofPlannedWork(metric: MetricDefinition<PlatformSource>): MetricDefinition<PlatformSource> {
   return { ...metric, estimate: (source) => source.accumulator.model.plannedWork && metric.estimate(source) };
 }
 
@@ -132,7 +145,7 @@ function delayHours(
   of: "hosts" | "changes",
   label: string,
   description: string,
-): Metric<PlatformSource> {
+): MetricDefinition<PlatformSource> {
   return {
     unit: "h/year",
     label,
@@ -144,7 +157,7 @@ function delayHours(
       const shares = activity[column]
         .values()
         .map((seconds) => Math.min(1, seconds / (count * model.horizon)));
-      return scaleInterval(shareOfTime(shares, options), (count * YEAR) / 3600);
+      return scaleInterval(estimateShareOfTime(shares, options), (count * YEAR) / 3600);
     },
   };
 }

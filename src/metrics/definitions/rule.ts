@@ -1,24 +1,33 @@
 /** Defines the metrics for how often and how long a placement rule is violated. */
-import { formatDurationInterval, formatNumberInterval, formatShare } from "../../text/format/format.ts";
-import type { RuleAccumulator } from "../accumulators/rule-accumulator.ts";
-import { estimateRatePerYear, type IntervalOptions, shareOfTime, timePerEvent } from "./estimators.ts";
+import {
+  formatDurationInterval,
+  formatNumberInterval,
+  formatPercentInterval,
+} from "../../text/format/format.ts";
+import type { RuleViolationAccumulator } from "../accumulators/rule-accumulator.ts";
+import {
+  type ConfidenceIntervalOptions,
+  estimateMeanEventDuration,
+  estimateRatePerYear,
+  estimateShareOfTime,
+} from "./estimators.ts";
 import type { MetricCatalog } from "./metric.ts";
 
-interface RuleSource extends IntervalOptions {
-  readonly accumulator: RuleAccumulator;
+interface RuleSource extends ConfidenceIntervalOptions {
+  readonly accumulator: RuleViolationAccumulator;
   /** The time for which the rule is observed in one replication, in seconds. */
   readonly observed: number;
 }
 
-export const RULE_METRICS = {
+export const PLACEMENT_RULE_METRICS = {
   rule_violated_share: {
     unit: "1",
     label: "share of time in violation",
     description: "Share of the observed time in which the rule is violated.",
-    format: formatShare,
+    format: formatPercentInterval,
     estimate: ({ accumulator, observed, ...options }) => {
       const shares = accumulator.violated.values().map((seconds) => Math.min(1, seconds / observed));
-      const share = shareOfTime(shares, options);
+      const share = estimateShareOfTime(shares, options);
       return wasViolated(accumulator)
         ? share
         : { ...share, method: "never broken: one-sided bound 1 - alpha^(1/n)" };
@@ -39,12 +48,16 @@ export const RULE_METRICS = {
     format: formatDurationInterval,
     estimate: ({ accumulator, ...options }) => {
       if (!wasViolated(accumulator)) return undefined;
-      const mean = timePerEvent(accumulator.violated.values(), accumulator.violations.values(), options);
+      const mean = estimateMeanEventDuration(
+        accumulator.violated.values(),
+        accumulator.violations.values(),
+        options,
+      );
       return { ...mean, observations: accumulator.violations.length };
     },
   },
 } satisfies MetricCatalog<RuleSource>;
 
-function wasViolated({ violations }: RuleAccumulator): boolean {
+function wasViolated({ violations }: RuleViolationAccumulator): boolean {
   return violations.values().some((count) => count > 0);
 }

@@ -10,10 +10,10 @@ import {
 import { YEAR } from "../../text/units.ts";
 import type { NumberList } from "../accumulators/number-list.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { estimateRatePerYear, type IntervalOptions, shareOfTime } from "./estimators.ts";
+import { type ConfidenceIntervalOptions, estimateRatePerYear, estimateShareOfTime } from "./estimators.ts";
 import type { MetricCatalog } from "./metric.ts";
 
-interface SetSource extends IntervalOptions {
+interface SetSource extends ConfidenceIntervalOptions {
   readonly accumulators: readonly ServiceAccumulator[];
 }
 
@@ -51,7 +51,7 @@ export const SERVICE_SET_METRICS = {
 
 function unavailability({ accumulators, ...options }: SetSource): Interval {
   const shares = sumsOf(accumulators.map(({ downtimeShares }) => downtimeShares));
-  return shareOfTime(
+  return estimateShareOfTime(
     shares.map((sum) => sum / accumulators.length),
     options,
   );

@@ -3,9 +3,9 @@
  * assumes by default.
  */
 import { hasObjective } from "../../model/services.ts";
-import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { sum } from "../../statistics/sum.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
@@ -20,7 +20,7 @@ const SAVED_SHARE_MIN = 0.1;
 
 type AttributedRun = Pick<RunAccumulator, "model" | "attributed" | "savings" | "replications">;
 
-export function causeWarnings(run: AttributedRun): Warning[] {
+export function rebalancerAndRecoveryWarnings(run: AttributedRun): Warning[] {
   return [...rebalancerWarnings(run), ...assumedRecoveryWarnings(run)];
 }
 
@@ -52,12 +52,13 @@ function assumedRecoveryWarnings(run: AttributedRun): Warning[] {
       .filter(({ seconds }) => seconds > SAVED_SHARE_MIN * downtime && isAboveFloor(run, seconds))
       .map(({ recovery }) => ({ recovery, name: model.services[service].name }));
   });
-  return grouped(decisive, ({ recovery }) => recovery).map(([{ kind, subject, wait, turnedOffBy }, found]) =>
-    toWarning({
-      code: "assumed-recovery",
-      parts: found.map(({ name }) => name),
-      figures: { kind, subject, wait_min_s: wait?.[0], wait_max_s: wait?.[1], setting: turnedOffBy },
-    }),
+  return groupByKey(decisive, ({ recovery }) => recovery).map(
+    ([{ kind, subject, wait, turnedOffBy }, found]) =>
+      toWarning({
+        code: "assumed-recovery",
+        parts: found.map(({ name }) => name),
+        figures: { kind, subject, wait_min_s: wait?.[0], wait_max_s: wait?.[1], setting: turnedOffBy },
+      }),
   );
 }
 
@@ -68,9 +69,9 @@ function servicesByRank({ model: { services } }: AttributedRun): number[] {
 }
 
 /**
- * Returns whether `seconds`, the downtime summed over all replications, amounts to at least `DOWNTIME_FLOOR`
- * per year, the smallest value that outputs show.
+ * Returns whether `seconds`, the downtime summed over all replications, amounts to at least
+ * `ANNUAL_DOWNTIME_FLOOR` per year, the smallest value that outputs show.
  */
 function isAboveFloor({ model, replications }: AttributedRun, seconds: number): boolean {
-  return (YEAR * seconds) / (replications * (model.horizon - model.warmUp)) >= DOWNTIME_FLOOR;
+  return (YEAR * seconds) / (replications * (model.horizon - model.warmUp)) >= ANNUAL_DOWNTIME_FLOOR;
 }

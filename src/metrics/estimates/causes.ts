@@ -5,28 +5,33 @@ import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { CAUSES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
-import type { AttributedDowntime } from "../accumulators/attributed-downtime.ts";
-import type { Breakdown } from "../accumulators/breakdown.ts";
+import type { DowntimeAttributionAccumulator } from "../accumulators/attributed-downtime.ts";
+import type { CategoryTotalsAccumulator } from "../accumulators/breakdown.ts";
 import type { ModelSummary } from "../accumulators/run-accumulator.ts";
-import { estimateRatePerYear, type IntervalOptions, shareOfTime } from "../definitions/estimators.ts";
+import {
+  type ConfidenceIntervalOptions,
+  estimateRatePerYear,
+  estimateShareOfTime,
+} from "../definitions/estimators.ts";
 
 /** A row of causes.arrow. */
-export type ServiceCause = RowOf<typeof CAUSES>;
+export type ServiceRootCauseRow = RowOf<typeof CAUSES>;
 
 /**
  * Returns one row per root cause of the service with the index `service`, sorted by downtime, highest first.
  */
-export function causesOf(
+export function rootCauseRowsOf(
   model: Pick<ModelSummary, "name" | "services" | "causes" | "horizon" | "warmUp">,
   service: number,
-  attributed: AttributedDowntime,
-  options: IntervalOptions,
-): ServiceCause[] {
+  attributed: DowntimeAttributionAccumulator,
+  options: ConfidenceIntervalOptions,
+): ServiceRootCauseRow[] {
   const observed = model.horizon - model.warmUp;
   const rows = attributed.byCause.codes.map((cause) => {
-    const meanOf = (breakdown: Breakdown): number => momentsOf(attributed.of(breakdown, cause)).mean;
+    const meanOf = (breakdown: CategoryTotalsAccumulator): number =>
+      momentsOf(attributed.of(breakdown, cause)).mean;
     const shares = attributed.of(attributed.byCause, cause).map((seconds) => seconds / observed);
-    const downtime = scaleInterval(shareOfTime(shares, options), YEAR);
+    const downtime = scaleInterval(estimateShareOfTime(shares, options), YEAR);
     const rate = estimateRatePerYear(attributed.of(attributed.outages, cause), observed, options);
     return normalizeRow(CAUSES, {
       variant: model.name,

@@ -1,37 +1,41 @@
 /** Computes all estimates of a run from its accumulated replications. */
 
 import { attachRawData } from "../../compat/api/records.ts";
-import { objectivesIn, type ServiceObjectives } from "../../model/services.ts";
+import { pickSloFields, type ServiceObjectives } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
 import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { ModelSummary, RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
-import { collectFamilyValues, estimateAll, normalizeInterval } from "../definitions/metric.ts";
+import {
+  collectMetricFamilyValues,
+  estimateCatalogMetrics,
+  normalizeInterval,
+} from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
-import { RULE_METRICS } from "../definitions/rule.ts";
-import { estimateAssumptions } from "../definitions/service/assumptions.ts";
-import { estimateBudgets } from "../definitions/service/budgets.ts";
-import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
-import { objectiveOf } from "../definitions/service/objective.ts";
+import { PLACEMENT_RULE_METRICS } from "../definitions/rule.ts";
+import { estimateAssumptionEffects } from "../definitions/service/assumptions.ts";
+import { estimateErrorBudgets } from "../definitions/service/budgets.ts";
+import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
+import { availabilitySloWithVerdict } from "../definitions/service/objective.ts";
 import { annualDowntimeEstimators } from "../definitions/service/periods.ts";
-import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
-import type { ServiceSource } from "../definitions/service/source.ts";
+import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../definitions/service/shares.ts";
+import type { ServiceEstimatorInput } from "../definitions/service/source.ts";
 import { slosWithVerdicts } from "../definitions/service/thresholds.ts";
 import {
   unavailabilitiesOfRun,
-  unavailabilityByInfrastructure,
+  unavailabilityFromInfrastructure,
 } from "../definitions/service/unavailability.ts";
 import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
-import { causesOf } from "./causes.ts";
+import { rootCauseRowsOf } from "./causes.ts";
 import { cutSetsFor } from "./cut-sets.ts";
-import { importanceFor } from "./importance.ts";
-import type { Estimates, ServiceEstimates, ServiceResult, SetResult } from "./result.ts";
-import { risksOf } from "./risks.ts";
+import { componentImportanceRows } from "./importance.ts";
+import type { RunEstimates, ServiceEstimates, ServiceResult, ServiceSetResult } from "./result.ts";
+import { rootCauseRiskRows } from "./risks.ts";
 import { identicalServiceSets } from "./sets.ts";
 
-export function estimateRun(accumulator: RunAccumulator, confidence: number): Estimates {
+export function estimateRun(accumulator: RunAccumulator, confidence: number): RunEstimates {
   if (accumulator.replications === 0)
     return { services: [], sets: [], risks: [], causes: [], platform: {}, rules: [], cost: {} };
   const { model, uncertainty } = accumulator;
@@ -45,16 +49,16 @@ export function estimateRun(accumulator: RunAccumulator, confidence: number): Es
   return {
     services,
     sets: estimateSets(accumulator, services, confidence),
-    risks: model.isMetricsOnly ? [] : risksOf(accumulator, confidence),
+    risks: model.isMetricsOnly ? [] : rootCauseRiskRows(accumulator, confidence),
     causes: model.isMetricsOnly
       ? []
       : accumulator.attributed.flatMap((attributed, service) =>
-          causesOf(model, service, attributed, { confidence, uncertainty }),
+          rootCauseRowsOf(model, service, attributed, { confidence, uncertainty }),
         ),
-    platform: estimateAll(PLATFORM_METRICS, { accumulator, confidence, uncertainty }),
+    platform: estimateCatalogMetrics(PLATFORM_METRICS, { accumulator, confidence, uncertainty }),
     rules: rules.map(({ name, must }, rule) => {
       const source = { accumulator: accumulator.rules[rule], observed, confidence, uncertainty };
-      return { name, must, metrics: estimateAll(RULE_METRICS, source) };
+      return { name, must, metrics: estimateCatalogMetrics(PLACEMENT_RULE_METRICS, source) };
     }),
     cost: estimateCost(accumulator, confidence),
   };
@@ -73,7 +77,7 @@ export function estimateService(
     causes,
     ...extras
   }: Partial<
-    Pick<ServiceSource, "assumptions" | "byInfrastructure" | "hours" | "uncertainty"> &
+    Pick<ServiceEstimatorInput, "assumptions" | "byInfrastructure" | "hours" | "uncertainty"> &
       Pick<ModelSummary, "causes">
   > = {},
 ): ServiceEstimates {
@@ -82,23 +86,23 @@ export function estimateService(
     accumulator,
     years,
     unavailability,
-    ...objectivesIn(service),
-    budgetEstimates: estimateBudgets(accumulator, unavailability, { confidence, uncertainty }, causes),
+    ...pickSloFields(service),
+    budgetEstimates: estimateErrorBudgets(accumulator, unavailability, { confidence, uncertainty }, causes),
     confidence,
     uncertainty,
     causes,
     ...extras,
   };
-  const metrics = estimateAll(SERVICE_METRICS, source);
-  const each = collectFamilyValues(SERVICE_FAMILIES, (family) =>
-    SERVICE_FAMILIES[family]
+  const metrics = estimateCatalogMetrics(SERVICE_METRICS, source);
+  const each = collectMetricFamilyValues(SERVICE_METRIC_FAMILIES, (family) =>
+    SERVICE_METRIC_FAMILIES[family]
       .estimate(source)
       .map(({ of, value }) => ({ of, value: normalizeInterval(value) })),
   );
   return {
     name: service.name,
     observed: accumulator.observed,
-    objective: objectiveOf(service.objective, metrics.availability),
+    objective: availabilitySloWithVerdict(service.objective, metrics.availability),
     thresholds: slosWithVerdicts(service, metrics.availability, each),
     metrics,
     each,
@@ -116,17 +120,17 @@ function serviceResult(
   const source = { attributed: attributed[service], replications, names: model, confidence, uncertainty };
   return {
     ...estimateService(model.services[service], services[service], unavailability, confidence, {
-      byInfrastructure: unavailabilityByInfrastructure(accumulator, service, unavailability),
-      assumptions: estimateAssumptions(accumulator, service, unavailability, confidence),
+      byInfrastructure: unavailabilityFromInfrastructure(accumulator, service, unavailability),
+      assumptions: estimateAssumptionEffects(accumulator, service, unavailability, confidence),
       hours: model.hours,
       causes: model.causes,
       uncertainty,
     }),
-    shares: collectFamilyValues(DOWNTIME_SHARES, (family) =>
-      model.isMetricsOnly ? [] : DOWNTIME_SHARES[family].estimate(source),
+    shares: collectMetricFamilyValues(DOWNTIME_SHARE_METRIC_FAMILIES, (family) =>
+      model.isMetricsOnly ? [] : DOWNTIME_SHARE_METRIC_FAMILIES[family].estimate(source),
     ),
     costOfDowntime: costOfDowntime(accumulator, confidence, service),
-    importance: model.isMetricsOnly ? [] : importanceFor(service, accumulator, confidence),
+    importance: model.isMetricsOnly ? [] : componentImportanceRows(service, accumulator, confidence),
     cutSets: model.isMetricsOnly ? [] : cutSetsFor(service, accumulator),
   };
 }
@@ -135,10 +139,10 @@ function estimateSets(
   accumulator: RunAccumulator,
   services: readonly ServiceResult[],
   confidence: number,
-): SetResult[] {
+): ServiceSetResult[] {
   return identicalServiceSets(accumulator.model.services).map(({ name, members }) => {
     const accumulators = members.map((member) => accumulator.services[member]);
-    const metrics = estimateAll(SERVICE_SET_METRICS, {
+    const metrics = estimateCatalogMetrics(SERVICE_SET_METRICS, {
       accumulators,
       confidence,
       uncertainty: accumulator.uncertainty,
@@ -147,11 +151,11 @@ function estimateSets(
   });
 }
 
-function estimateCost(accumulator: RunAccumulator, confidence: number): Estimates["cost"] {
+function estimateCost(accumulator: RunAccumulator, confidence: number): RunEstimates["cost"] {
   const { cost } = accumulator.model;
   if (cost === undefined) return {};
   return {
-    ...estimateAll(COST_TOTAL_METRICS, cost),
+    ...estimateCatalogMetrics(COST_TOTAL_METRICS, cost),
     cost_downtime_period: costOfDowntime(accumulator, confidence),
   };
 }
@@ -161,5 +165,5 @@ function costOfDowntime({ model, services, uncertainty }: RunAccumulator, confid
   const { downtime = [], period = 0 } = model.cost ?? {};
   const priced = downtime.filter(({ service }) => only === undefined || service === only);
   const source = { accumulators: services, downtime: priced, period, confidence, uncertainty };
-  return estimateAll(DOWNTIME_COST_METRICS, source).cost_downtime_period;
+  return estimateCatalogMetrics(DOWNTIME_COST_METRICS, source).cost_downtime_period;
 }

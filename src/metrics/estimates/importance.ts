@@ -25,8 +25,8 @@
 
 import { studentQuantile } from "../../statistics/distributions.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
-import { type ShareSums, shareIntervalFromSums } from "../../statistics/pair-sums.ts";
-import { meansOfHalves } from "../../statistics/uncertainty/parameter-samples.ts";
+import { type PartAndWholeSums, shareIntervalFromSums } from "../../statistics/pair-sums.ts";
+import { sampleHalfMeansFromSums } from "../../statistics/uncertainty/parameter-samples.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { IMPORTANCE } from "../../tables/tables.ts";
@@ -36,29 +36,29 @@ import type { ComponentImportanceSums, DowntimeSums } from "../accumulators/impo
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
 /** The importance of one component for one service: a row of importance.arrow. */
-export type Importance = RowOf<typeof IMPORTANCE>;
+export type ComponentImportanceRow = RowOf<typeof IMPORTANCE>;
 
 /**
  * Returns the importance of each component that contributed to a service's downtime, sorted by the downtime
  * saved if it never failed, highest first.
  */
-export function importanceFor(
+export function componentImportanceRows(
   service: number,
   accumulator: RunAccumulator,
   confidence: number,
-): Importance[] {
+): ComponentImportanceRow[] {
   const { importance, model, replications } = accumulator;
   const { name: variant, services, parts } = model;
   const { observed } = accumulator.services[service];
   const down = importance.services[service];
   const time = replications * observed;
-  const rows: Importance[] = [];
+  const rows: ComponentImportanceRow[] = [];
   for (const [part, sumsByService] of importance.parts()) {
     const sums = sumsByService[service];
     if (sums.contributing === 0) continue;
     const pooled = savedPerYear(sums, replications, observed, confidence);
     const saved = sums.criticalByHalf
-      ? accumulator.uncertainty.mean(pooled, meansOfHalves(sums.criticalByHalf, replications))
+      ? accumulator.uncertainty.mean(pooled, sampleHalfMeansFromSums(sums.criticalByHalf, replications))
       : pooled;
     const row = {
       variant,
@@ -96,12 +96,12 @@ function cells<const Name extends ImportanceMeasure>(name: Name, { estimate, low
 }
 
 /** Returns the importance measure `name` of `row`, with its confidence interval. */
-export function importanceMeasureOf(row: Importance, name: ImportanceMeasure): Estimate {
+export function importanceMeasureOf(row: ComponentImportanceRow, name: ImportanceMeasure): Estimate {
   return { estimate: row[name], lower: row[`${name}_lower`], upper: row[`${name}_upper`] };
 }
 
 /** Returns the downtime that would be saved if the component never failed, in seconds per year. */
-export function downtimeSavedBy(row: Importance): Estimate {
+export function downtimeSavedIfNeverFailing(row: ComponentImportanceRow): Estimate {
   return {
     estimate: row.saved_s_per_year,
     lower: row.saved_lower_s_per_year,
@@ -109,7 +109,7 @@ export function downtimeSavedBy(row: Importance): Estimate {
   };
 }
 
-function criticalInDown(sums: ComponentImportanceSums, down: DowntimeSums): ShareSums {
+function criticalInDown(sums: ComponentImportanceSums, down: DowntimeSums): PartAndWholeSums {
   return {
     count: down.count,
     part: sums.critical,
@@ -120,7 +120,7 @@ function criticalInDown(sums: ComponentImportanceSums, down: DowntimeSums): Shar
   };
 }
 
-function contributingInDown(sums: ComponentImportanceSums, down: DowntimeSums): ShareSums {
+function contributingInDown(sums: ComponentImportanceSums, down: DowntimeSums): PartAndWholeSums {
   return {
     count: down.count,
     part: sums.contributing,
@@ -131,7 +131,7 @@ function contributingInDown(sums: ComponentImportanceSums, down: DowntimeSums): 
   };
 }
 
-function directInFailed(sums: ComponentImportanceSums): ShareSums {
+function directInFailed(sums: ComponentImportanceSums): PartAndWholeSums {
   return {
     count: sums.failedCount,
     part: sums.direct,

@@ -12,7 +12,10 @@ const RULE_METRIC = "rule_violated_share/";
  * Reconstructs the services and placement rules of a run that was stored without resolved.json. `metrics` are
  * the rows of the run's metrics.arrow, which lists services in scenario order.
  */
-export function inferredInputs({ objectives }: RunManifest, metrics: readonly MetricRow[]): ResolvedInputs {
+export function reconstructResolvedInputs(
+  { objectives }: RunManifest,
+  metrics: readonly MetricRow[],
+): ResolvedInputs {
   const subjectsOf = (name: string) =>
     metrics.filter(({ metric }) => metric === name).map(({ subject }) => subject);
   const sets = subjectsOf("mean_availability");

@@ -2,18 +2,21 @@
 import type { Model } from "../../model/model.ts";
 import { quantileLevelsOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { readScenario } from "../../scenario/load/load.ts";
-import { pathText } from "../../scenario/paths.ts";
+import { formatKeyPath } from "../../scenario/paths.ts";
 import type { RowOf } from "../../tables/table.ts";
 import type { INPUTS } from "../../tables/tables.ts";
 
 /** Returns the rows of inputs.arrow, or an empty list if the model has no uncertain parameters. */
-export function inputRows({ name: variant, unknowns }: Model, seed: string): RowOf<typeof INPUTS>[] {
+export function uncertainParameterRows(
+  { name: variant, unknowns }: Model,
+  seed: string,
+): RowOf<typeof INPUTS>[] {
   if (unknowns === undefined) return [];
   return readScenario(unknowns.written).ranges.flatMap(({ input, path, unit, at }) =>
     Array.from(quantileLevelsOf(seed, input), (level, sample) => ({
       variant,
       world: sample,
-      input: pathText(path),
+      input: formatKeyPath(path),
       value: at(level),
       unit: unit.trim(),
     })),

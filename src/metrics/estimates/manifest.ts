@@ -13,7 +13,7 @@ export const JSON_VERSION = 1;
  * Returns the leading fields of every run.json, which `--json` output also starts with. `quorate` is the
  * package version.
  */
-export function manifestHead(quorate: string): { readonly version: number } & Provenance {
+export function leadingManifestFields(quorate: string): { readonly version: number } & Provenance {
   return { version: JSON_VERSION, ...currentProvenance(quorate) };
 }
 

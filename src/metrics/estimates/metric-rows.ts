@@ -1,28 +1,28 @@
 /** Converts the estimates of a run into rows of metrics.arrow, and looks them up again in stored rows. */
-import { fieldsInStoredMethod } from "../../compat/storage/stored-phrases.ts";
-import type { Cost } from "../../model/cost.ts";
+import { parseStoredIntervalMethod } from "../../compat/storage/stored-phrases.ts";
+import type { CostModel } from "../../model/cost.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import type { RowOf } from "../../tables/table.ts";
 import type { METRICS } from "../../tables/tables.ts";
 import {
-  COST_ITEM_FAMILIES,
+  COST_ITEM_METRIC_FAMILIES,
   COST_TOTAL_METRICS,
   CURRENCY_PLACEHOLDER,
   DOWNTIME_COST_METRICS,
 } from "../definitions/cost.ts";
-import type { FamilyValue, MetricCatalog } from "../definitions/metric.ts";
+import type { MetricCatalog, MetricFamilyValue } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
-import { RULE_METRICS } from "../definitions/rule.ts";
-import { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
-import { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
+import { PLACEMENT_RULE_METRICS } from "../definitions/rule.ts";
+import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
+import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../definitions/service/shares.ts";
 import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
-import type { Estimates, ServiceEstimates, ServiceResult } from "./result.ts";
+import type { RunEstimates, ServiceEstimates, ServiceResult } from "./result.ts";
 
 /** A row of metrics.arrow. Missing numbers are non-finite here, and null in the file and in JSON. */
 export type MetricRow = RowOf<typeof METRICS>;
 
 /** The estimates of a run, or the subset of them that a sweep computes for each design. */
-type MetricSources = Partial<Pick<Estimates, "sets" | "platform" | "rules" | "cost">> & {
+type MetricSources = Partial<Pick<RunEstimates, "sets" | "platform" | "rules" | "cost">> & {
   readonly services: readonly (ServiceEstimates &
     Partial<Pick<ServiceResult, "shares" | "costOfDowntime">>)[];
 };
@@ -34,7 +34,7 @@ type MetricSources = Partial<Pick<Estimates, "sets" | "platform" | "rules" | "co
  */
 export function metricRows(
   { services, sets = [], platform = {}, rules = [], cost: costs = {} }: MetricSources,
-  { name: variant, cost }: { readonly name: string; readonly cost?: Pick<Cost, "currency" | "items"> },
+  { name: variant, cost }: { readonly name: string; readonly cost?: Pick<CostModel, "currency" | "items"> },
 ): MetricRow[] {
   const row = (subject: string, metric: string, unit: string, value: Interval): MetricRow => ({
     variant,
@@ -62,28 +62,28 @@ export function metricRows(
       const value = values[name];
       return value === undefined ? [] : [row(subject, `${name}${suffix}`, unit, value)];
     });
-  const familyRows = (subject: string, name: string, unit: string, values: readonly FamilyValue[]) =>
+  const familyRows = (subject: string, name: string, unit: string, values: readonly MetricFamilyValue[]) =>
     values.map(({ of, value }) => row(subject, `${name}/${of}`, unit, value));
   return [
     ...services.flatMap(({ name, metrics, shares, each: families }) => [
       ...rows(name, SERVICE_METRICS, metrics),
-      ...Object.entries(DOWNTIME_SHARES).flatMap(([family, { unit }]) =>
+      ...Object.entries(DOWNTIME_SHARE_METRIC_FAMILIES).flatMap(([family, { unit }]) =>
         familyRows(name, family, unit, shares?.[family as keyof typeof shares] ?? []),
       ),
-      ...Object.entries(SERVICE_FAMILIES).flatMap(([family, { unit }]) =>
+      ...Object.entries(SERVICE_METRIC_FAMILIES).flatMap(([family, { unit }]) =>
         familyRows(name, family, unit, families[family as keyof typeof families]),
       ),
     ]),
     ...sets.flatMap(({ name, metrics }) => rows(name, SERVICE_SET_METRICS, metrics)),
     ...rows(variant, PLATFORM_METRICS, platform),
-    ...rules.flatMap(({ name, metrics }) => rows(variant, RULE_METRICS, metrics, `/${name}`)),
+    ...rules.flatMap(({ name, metrics }) => rows(variant, PLACEMENT_RULE_METRICS, metrics, `/${name}`)),
     ...(cost === undefined
       ? []
       : familyRows(
           variant,
           "cost_period",
           CURRENCY_PLACEHOLDER,
-          COST_ITEM_FAMILIES.cost_period.estimate(cost),
+          COST_ITEM_METRIC_FAMILIES.cost_period.estimate(cost),
         )),
     ...rows(variant, COST_TOTAL_METRICS, costs),
     ...services.flatMap(({ name, costOfDowntime }) =>
@@ -117,7 +117,7 @@ export class MetricLookup {
           confidence,
           observations,
           method,
-          ...fieldsInStoredMethod(method, estimate),
+          ...parseStoredIntervalMethod(method, estimate),
         }),
       );
     }
@@ -135,7 +135,7 @@ export class MetricLookup {
    * Returns the metrics of `subject`, such as a service, whose names start with `family` and a slash. For
    * example, the family `downtime_share` includes `downtime_share/host crash`.
    */
-  each(subject: string, family: string): FamilyValue[] {
+  each(subject: string, family: string): MetricFamilyValue[] {
     const prefix = `${family}/`;
     return [...(this.#subjects.get(subject) ?? [])]
       .filter(([metric]) => metric.startsWith(prefix))

@@ -4,15 +4,15 @@
  */
 
 import {
+  type AssumptionErrorSampler,
   type DowntimeFormula,
   type DowntimeTerm,
-  type ErrorSampler,
-  proportionsOf,
-  type TermSampler,
-  termSampler,
+  type DowntimeTermSampler,
+  downtimeTermSampler,
+  sharesDueToSettings,
   totalTermDowntime,
 } from "../../statistics/uncertainty/plausible-range.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
  * When two designs have downtime that depends on the same assumed values, the two amounts count as equal if
@@ -24,7 +24,7 @@ const NOISE = 2;
  * Returns whether a ranking of two designs holds at the level `confidence`, meaning that the plausible range
  * of their difference excludes 0. `chance` is the probability that the ranking is right.
  */
-export function isOrderRobust(chance: number, confidence: number): boolean {
+export function isDesignRankingRobust(chance: number, confidence: number): boolean {
   return chance >= (1 + confidence) / 2;
 }
 
@@ -33,7 +33,7 @@ interface NumberedDesign {
    * For each setting, the ID of the assumption that governs it. An assumption has the same ID in all designs.
    */
   readonly numbers: readonly number[];
-  readonly sample: TermSampler;
+  readonly sample: DowntimeTermSampler;
 }
 
 /**
@@ -41,12 +41,12 @@ interface NumberedDesign {
  * assumed values.
  */
 export class DesignRankingTest {
-  readonly #errorsOf: ErrorSampler;
+  readonly #errorsOf: AssumptionErrorSampler;
   readonly #numberOf = new Map<string, number>();
   readonly #designs = new Map<DowntimeFormula["dependences"], NumberedDesign>();
   #assumptions = 0;
 
-  constructor(errorsOf: ErrorSampler) {
+  constructor(errorsOf: AssumptionErrorSampler) {
     this.#errorsOf = errorsOf;
   }
 
@@ -74,12 +74,12 @@ export class DesignRankingTest {
   #byAssumptions(response: DowntimeFormula): Map<string, DowntimeTerm[]> {
     const { numbers } = this.#numbered(response);
     const keys = response.dependences.map((each) =>
-      proportionsOf(each)
+      sharesDueToSettings(each)
         .map(({ setting }) => numbers[setting])
         .join("+"),
     );
     return new Map(
-      grouped(response.terms, ({ factors }) =>
+      groupByKey(response.terms, ({ factors }) =>
         factors
           .map((factor) => keys[factor])
           .sort()
@@ -96,14 +96,17 @@ export class DesignRankingTest {
     const known = this.#designs.get(dependences);
     if (known !== undefined) return known;
     const shared = new Map<number, number>();
-    for (const [assumption, alike] of grouped(settings, (setting) => setting.assumption)) {
+    for (const [assumption, alike] of groupByKey(settings, (setting) => setting.assumption)) {
       const [number = this.#assumptions++] = alike.flatMap(({ name }) => this.#numberOf.get(name) ?? []);
       for (const { name } of alike) this.#numberOf.set(name, number);
       shared.set(assumption, number);
     }
     const numbers = settings.map(({ assumption }) => shared.get(assumption)!);
     const renumbered = settings.map((setting, i) => ({ ...setting, assumption: numbers[i] }));
-    const design = { numbers, sample: termSampler({ settings: renumbered, dependences }, this.#errorsOf) };
+    const design = {
+      numbers,
+      sample: downtimeTermSampler({ settings: renumbered, dependences }, this.#errorsOf),
+    };
     this.#designs.set(dependences, design);
     return design;
   }

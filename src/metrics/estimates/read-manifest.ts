@@ -1,12 +1,12 @@
 /** Reads and validates run.json, migrating older formats. */
 import { z } from "zod";
 import { manifestFromFormat1 } from "../../compat/storage/format-1-manifest.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { runSubfolders } from "../../storage/folder/runs.ts";
-import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
+import { PROVENANCE_SCHEMA, requireSupportedProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
-import { RUN_FILE } from "../../storage/run-folder.ts";
+import { RUN_MANIFEST_FILE } from "../../storage/run-folder.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import {
   BATCH_MANIFEST_SCHEMA,
@@ -43,14 +43,14 @@ export type Manifest =
 export function readManifest(folder: string): Manifest {
   const folders = runSubfolders(folder);
   if (folders !== undefined) return { kind: "side by side", folders };
-  const file = verifiedPath(folder, RUN_FILE);
+  const file = verifiedResultFilePath(folder, RUN_MANIFEST_FILE);
   const { version, command, ...stored } = readJson(file, KIND);
   if (version > JSON_VERSION) {
     throw new ResultsError(
       `${file} has version ${version}, but this release of quorate reads versions up to ${JSON_VERSION}; install a newer version`,
     );
   }
-  const provenance = readableProvenance(stored, file);
+  const provenance = requireSupportedProvenance(stored, file);
   const migrated = z
     .looseObject({})
     .transform((run) => ({ ...(provenance.format === 1 ? manifestFromFormat1(run) : run), ...provenance }));

@@ -4,11 +4,11 @@
  */
 import { z } from "zod";
 import type { Model } from "../../model/model.ts";
-import { objectivesIn, type Service } from "../../model/services.ts";
+import { pickSloFields, type Service } from "../../model/services.ts";
 import type { ExplainedValue } from "../../scenario/index.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { readJson } from "../../storage/read-json.ts";
-import { RESOLVED_FILE, writeJson } from "../../storage/run-folder.ts";
+import { RESOLVED_INPUTS_FILE, writeJson } from "../../storage/run-folder.ts";
 
 export interface ResolvedInputs {
   /** The services and their SLOs, in scenario order. */
@@ -86,16 +86,16 @@ export function writeResolvedInputs(folder: string, model: Model, values: readon
   const inputs: ResolvedInputs = {
     services: model.services.map((service) => ({
       name: service.name,
-      ...objectivesIn(service),
+      ...pickSloFields(service),
       oneOf: service.oneOf,
     })),
     rules: model.rules.map(({ name, must }) => ({ name, must })),
     values,
   };
-  writeJson(folder, RESOLVED_FILE, inputs);
+  writeJson(folder, RESOLVED_INPUTS_FILE, inputs);
 }
 
 /** Reads resolved.json from `folder`. Throws a ResultsError if the file is missing or damaged. */
 export function readResolvedInputs(folder: string): ResolvedInputs {
-  return readJson(verifiedPath(folder, RESOLVED_FILE), STORED);
+  return readJson(verifiedResultFilePath(folder, RESOLVED_INPUTS_FILE), STORED);
 }

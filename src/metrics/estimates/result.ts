@@ -5,47 +5,47 @@
 
 import type { Interval } from "../../statistics/interval.ts";
 import type { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
-import type { FamilyValuesOf, ValuesOf } from "../definitions/metric.ts";
+import type { MetricFamilyValuesOf, MetricValuesOf } from "../definitions/metric.ts";
 import type { PLATFORM_METRICS } from "../definitions/platform.ts";
-import type { RULE_METRICS } from "../definitions/rule.ts";
-import type { SERVICE_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
-import type { Objective } from "../definitions/service/objective.ts";
-import type { DOWNTIME_SHARES } from "../definitions/service/shares.ts";
+import type { PLACEMENT_RULE_METRICS } from "../definitions/rule.ts";
+import type { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
+import type { AvailabilitySloWithVerdict } from "../definitions/service/objective.ts";
+import type { DOWNTIME_SHARE_METRIC_FAMILIES } from "../definitions/service/shares.ts";
 import type { SloWithVerdict } from "../definitions/service/thresholds.ts";
 import type { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
-import type { ServiceCause } from "./causes.ts";
+import type { ServiceRootCauseRow } from "./causes.ts";
 import type { CutSet } from "./cut-sets.ts";
-import type { Importance } from "./importance.ts";
+import type { ComponentImportanceRow } from "./importance.ts";
 import type { RunManifest } from "./manifest.ts";
-import type { Risk } from "./risks.ts";
+import type { RootCauseRiskRow } from "./risks.ts";
 
-export interface Result extends Estimates {
+export interface Result extends RunEstimates {
   /** The contents of run.json: the scenario, settings, SLO verdicts and warnings of the run. */
   readonly run: RunManifest;
 }
 
 /** The estimates of a run. All fields are empty if no replication finished. */
-export interface Estimates {
+export interface RunEstimates {
   /** The services, in the order of the scenario. */
   readonly services: readonly ServiceResult[];
   /**
    * Sets of identical services, such as the APIs of many tenants. Each service in a set is also listed in
    * `services`.
    */
-  readonly sets: readonly SetResult[];
+  readonly sets: readonly ServiceSetResult[];
   /** The root causes of downtime, sorted by cost and then by downtime, highest first. */
-  readonly risks: readonly Risk[];
+  readonly risks: readonly RootCauseRiskRow[];
   /**
    * The root causes of each service's downtime. Empty for results that were saved in a format version before
    * 13.
    */
-  readonly causes: readonly ServiceCause[];
+  readonly causes: readonly ServiceRootCauseRow[];
   /** Platform activity, such as restarts and migrations per year. */
-  readonly platform: Partial<ValuesOf<typeof PLATFORM_METRICS>>;
+  readonly platform: Partial<MetricValuesOf<typeof PLATFORM_METRICS>>;
   /** The violations of each placement rule. */
-  readonly rules: readonly RuleResult[];
+  readonly rules: readonly PlacementRuleResult[];
   /** The cost metrics. Empty if the scenario specifies no costs. */
-  readonly cost: Partial<ValuesOf<typeof COST_TOTAL_METRICS & typeof DOWNTIME_COST_METRICS>>;
+  readonly cost: Partial<MetricValuesOf<typeof COST_TOTAL_METRICS & typeof DOWNTIME_COST_METRICS>>;
 }
 
 /**
@@ -57,23 +57,23 @@ export interface ServiceEstimates {
   /** The observed time of one replication, in seconds. */
   readonly observed: number;
   /** The long-run availability SLO and its verdict. Undefined if the service has no such SLO. */
-  readonly objective: Objective | undefined;
+  readonly objective: AvailabilitySloWithVerdict | undefined;
   /** All SLOs of the service, of every kind, with their verdicts. */
   readonly thresholds: readonly SloWithVerdict[];
   /** The estimates, named as in metrics.arrow. */
-  readonly metrics: ValuesOf<typeof SERVICE_METRICS>;
+  readonly metrics: MetricValuesOf<typeof SERVICE_METRICS>;
   /**
    * The metrics that have a list of values instead of one: a value per SLO, or a value per uncertain
    * input parameter.
    */
-  readonly each: FamilyValuesOf<typeof SERVICE_FAMILIES>;
+  readonly each: MetricFamilyValuesOf<typeof SERVICE_METRIC_FAMILIES>;
 }
 
 /**
  * Returns whether a service has an estimate of data loss, or a recovery time or recovery point objective (RTO
  * or RPO).
  */
-export function hasRecoveryFigures({ metrics, thresholds }: ServiceEstimates): boolean {
+export function hasDataLossOrRecoverySlo({ metrics, thresholds }: ServiceEstimates): boolean {
   return metrics.chance_of_data_loss !== undefined || thresholds.some(({ recovery }) => recovery);
 }
 
@@ -82,25 +82,25 @@ export interface ServiceResult extends ServiceEstimates {
    * The shares of the downtime by root cause, by level of the failed component (such as host or rack) and by
    * recovery phase (such as detection), largest first.
    */
-  readonly shares: FamilyValuesOf<typeof DOWNTIME_SHARES>;
+  readonly shares: MetricFamilyValuesOf<typeof DOWNTIME_SHARE_METRIC_FAMILIES>;
   /** The expected downtime cost over the scenario's costing period. Undefined if downtime has no price. */
   readonly costOfDowntime: Interval | undefined;
   /** Component importance, sorted by the downtime saved if the component never failed, highest first. */
-  readonly importance: readonly Importance[];
+  readonly importance: readonly ComponentImportanceRow[];
   /** The observed minimal cut sets, sorted by downtime, highest first. */
   readonly cutSets: readonly CutSet[];
 }
 
-export interface SetResult {
+export interface ServiceSetResult {
   readonly name: string;
   readonly services: readonly ServiceResult[];
   /** The metrics averaged over `services`. */
-  readonly metrics: ValuesOf<typeof SERVICE_SET_METRICS>;
+  readonly metrics: MetricValuesOf<typeof SERVICE_SET_METRICS>;
 }
 
-export interface RuleResult {
+export interface PlacementRuleResult {
   readonly name: string;
   /** True for a hard rule, and false for a soft rule. */
   readonly must: boolean;
-  readonly metrics: ValuesOf<typeof RULE_METRICS>;
+  readonly metrics: MetricValuesOf<typeof PLACEMENT_RULE_METRICS>;
 }

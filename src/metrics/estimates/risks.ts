@@ -11,10 +11,10 @@ import type { RowOf } from "../../tables/table.ts";
 import { RISKS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
-import { estimateRatePerYear, shareOfTime } from "../definitions/estimators.ts";
+import { estimateRatePerYear, estimateShareOfTime } from "../definitions/estimators.ts";
 
 /** A row of risks.arrow. */
-export type Risk = RowOf<typeof RISKS>;
+export type RootCauseRiskRow = RowOf<typeof RISKS>;
 
 /**
  * A service is listed as affected by a root cause if the service's downtime from that cause is at least this
@@ -26,14 +26,14 @@ const AFFECTED_RATIO = 0.1;
  * Returns a summary of the yearly cost and downtime due to each root cause of outages. The list is sorted by
  * cost and then by downtime, highest first.
  */
-export function risksOf(accumulator: RunAccumulator, confidence: number): Risk[] {
+export function rootCauseRiskRows(accumulator: RunAccumulator, confidence: number): RootCauseRiskRow[] {
   const causes = new Set(accumulator.attributed.flatMap(({ byCause }) => byCause.codes));
   return [...causes]
     .map((cause) => riskOf(cause, accumulator, confidence))
     .sort((a, b) => b.cost_per_year - a.cost_per_year || b.downtime_s_per_year - a.downtime_s_per_year);
 }
 
-function riskOf(cause: number, accumulator: RunAccumulator, confidence: number): Risk {
+function riskOf(cause: number, accumulator: RunAccumulator, confidence: number): RootCauseRiskRow {
   const { model, uncertainty } = accumulator;
   const { observed } = accumulator.services[0];
   const impacts = impactsOf(cause, accumulator);
@@ -48,7 +48,7 @@ function riskOf(cause: number, accumulator: RunAccumulator, confidence: number):
   const rate = estimateRatePerYear(counts, observed, { confidence, uncertainty });
   const perYear = (seconds: Float64Array) => {
     const shares = seconds.map((downtime) => downtime / observed);
-    return scaleInterval(shareOfTime(shares, { confidence, uncertainty }), YEAR);
+    return scaleInterval(estimateShareOfTime(shares, { confidence, uncertainty }), YEAR);
   };
   const downtime = perYear(worst.seconds);
   const price = impacts.reduce((sum, { perSecond }) => sum + perSecond, 0);

@@ -3,16 +3,16 @@
  * did not sample. A warning is issued only if they have widened a confidence interval.
  */
 import { causeDisplayName } from "../../text/format/cause-name.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { roundUpToTwoDigits, type UnseenFailureFigures } from "../../warnings/wording/precision-catalog.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import {
-  isWidenedForUnseen,
-  replicationsToSee,
+  isWidenedForUnseenFailures,
+  replicationsToSampleFailure,
+  unseenDowntimeShareBound,
   unseenFailures,
-  unseenShareOf,
 } from "../definitions/service/unseen-failures.ts";
 import type { ServiceEstimates } from "./result.ts";
 
@@ -23,7 +23,7 @@ import type { ServiceEstimates } from "./result.ts";
 const OTHER_CAUSE_SHARE = 0.1;
 
 /** The most harmful unseen failure of a service. */
-export interface UnseenFinding extends Omit<UnseenFailureFigures, "method" | "designs"> {
+export interface WorstUnseenFailure extends Omit<UnseenFailureFigures, "method" | "designs"> {
   readonly service: string;
 }
 
@@ -33,17 +33,17 @@ export interface UnseenFinding extends Omit<UnseenFailureFigures, "method" | "de
  */
 export function hasUnseenFailures({ metrics, thresholds }: ServiceEstimates): boolean {
   const intervals = [metrics.availability, ...thresholds.flatMap(({ reached }) => reached ?? [])];
-  return intervals.some(isWidenedForUnseen);
+  return intervals.some(isWidenedForUnseenFailures);
 }
 
 /** Describes the unseen failures of `service`, which must have some. `causes` names the root causes. */
-export function unseenFinding(
+export function describeWorstUnseenFailure(
   service: string,
   accumulator: ServiceAccumulator,
   causes: readonly string[],
-): UnseenFinding {
+): WorstUnseenFailure {
   const failures = unseenFailures(accumulator);
-  const share = unseenShareOf(failures);
+  const share = unseenDowntimeShareBound(failures);
   const [worst, ...rest] = failures;
   const others = rest.filter((failure) => failure.share >= OTHER_CAUSE_SHARE * share);
   return {
@@ -53,17 +53,17 @@ export function unseenFinding(
     other_causes: others.length,
     interval_s: accumulator.observed / worst.outages,
     downtime_per_year_s: YEAR * share,
-    needed: roundUpToTwoDigits(Math.max(...[worst, ...others].map(replicationsToSee))),
+    needed: roundUpToTwoDigits(Math.max(...[worst, ...others].map(replicationsToSampleFailure))),
   };
 }
 
 /** Returns one warning for each cause, with the figures of the service that it could harm the most. */
-export function unseenWarnings(
-  findings: readonly UnseenFinding[],
+export function unseenFailureWarnings(
+  findings: readonly WorstUnseenFailure[],
   { method, designs }: Pick<UnseenFailureFigures, "method" | "designs">,
 ): Warning[] {
   const sorted = findings.toSorted((a, b) => b.downtime_per_year_s - a.downtime_per_year_s);
-  return grouped(sorted, ({ cause }) => cause).map(([, group]) => {
+  return groupByKey(sorted, ({ cause }) => cause).map(([, group]) => {
     const [{ service: _service, ...figures }] = group;
     const needed = group.reduce((most, finding) => Math.max(most, finding.needed), 0);
     const parts = [...new Set(group.map(({ service }) => service))];

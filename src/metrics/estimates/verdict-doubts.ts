@@ -59,7 +59,7 @@ export function hasReversibleVerdict(service: ServiceEstimates): boolean {
 }
 
 /** Returns whether an SLO holds on average, but most years have a breach. */
-export function isOftenBreached(
+export function isMetButBreachedInMostYears(
   { metrics, observed }: ServiceEstimates,
   { verdict, measure }: SloWithVerdict,
 ): boolean {

@@ -4,18 +4,18 @@
  */
 
 import { type LastingEffect, replicationsToSample } from "../../engine/rare-events/lasting-effects.ts";
-import type { DefaultRate } from "../../scenario/index.ts";
-import { kishEffectiveSize, replicationCountForShare } from "../../statistics/concentration.ts";
+import type { DefaultFailureRate } from "../../scenario/index.ts";
+import { fewestReplicationsCoveringShare, kishEffectiveSize } from "../../statistics/concentration.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import type { WarningFinding } from "../../warnings/catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { roundUpToTwoDigits } from "../../warnings/wording/precision-catalog.ts";
-import { episodeDowntimes } from "../accumulators/episodes.ts";
+import { weightedOutageDowntimes } from "../accumulators/episodes.ts";
 import type { ModelSummary } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { undersampledEffects } from "../definitions/service/lasting-margins.ts";
+import { undersampledLastingEffects } from "../definitions/service/lasting-margins.ts";
 import type { ServiceResult } from "./result.ts";
 import { identicalServiceSets } from "./sets.ts";
 
@@ -62,7 +62,7 @@ export function smallSampleWarnings({
     const set = sets.find(({ members }) => members.includes(service));
     return finding === undefined ? [] : [{ finding, set }];
   });
-  const thin = grouped(
+  const thin = groupByKey(
     found,
     ({ finding, set }) => `${finding.code} ${set?.name ?? JSON.stringify(finding.figures)}`,
   ).map(([, group]) => {
@@ -75,7 +75,7 @@ export function smallSampleWarnings({
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
   });
-  return [...lastingEffectWarnings(services.flatMap(undersampledEffects)), ...thin];
+  return [...lastingEffectWarnings(services.flatMap(undersampledLastingEffects)), ...thin];
 }
 
 /**
@@ -83,7 +83,7 @@ export function smallSampleWarnings({
  * needed to sample them.
  */
 export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warning[] {
-  return grouped(effects, ({ measure, unforced }) =>
+  return groupByKey(effects, ({ measure, unforced }) =>
     unforced === undefined ? measure : measure === "overlaps",
   ).map(([, group]) => {
     const [{ measure }] = group;
@@ -91,7 +91,7 @@ export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warnin
     const parts = [...new Set(group.map(({ service }) => service))];
     const sources = [...new Set(group.flatMap(({ unforced }) => unforced ?? []))];
     const figures = {
-      causes: nameList(
+      causes: formatAbridgedNameList(
         sources.map((name) => `"${name}"`),
         2,
         " and ",
@@ -116,7 +116,7 @@ function findingOf(accumulator: ServiceAccumulator, service: string): SampleFind
   if (withOutages < REPLICATIONS_WITH_OUTAGES_MIN)
     return { code: "few-outages", parts, figures: { replications, with_outages: withOutages } };
   if (hasBranches) return forcedFailureFinding(accumulator, service);
-  const half = replicationCountForShare(downtimeShares.values(), 0.5);
+  const half = fewestReplicationsCoveringShare(downtimeShares.values(), 0.5);
   if (half >= Math.min(HALF_OF_DOWNTIME_IN, replications / 3)) return undefined;
   return { code: "long-outages-dominate", parts, figures: { replications, with_half_of_downtime: half } };
 }
@@ -129,7 +129,7 @@ function forcedFailureFinding(
   { replications, outages }: ServiceAccumulator,
   service: string,
 ): SampleFinding | undefined {
-  const downtimes = episodeDowntimes(outages);
+  const downtimes = weightedOutageDowntimes(outages);
   const total = downtimes.reduce((sum, downtime) => sum + downtime, 0);
   const largest = downtimes.reduce((most, downtime) => Math.max(most, downtime), 0) / total;
   const sampleSize = kishEffectiveSize(downtimes);
@@ -145,12 +145,12 @@ function forcedFailureFinding(
  * The share of a service's downtime that depends on each assumed value. Each `name` is the path of the
  * value's setting.
  */
-export interface AssumedShares {
+export interface DowntimeSharesByAssumption {
   readonly hasSlo: boolean;
   readonly shares: readonly { readonly name: string; readonly share: number }[];
 }
 
-export function assumedSharesOf({ thresholds, each }: ServiceResult): AssumedShares {
+export function downtimeSharesByAssumption({ thresholds, each }: ServiceResult): DowntimeSharesByAssumption {
   const shares = each.assumed_share.map(({ of, value }) => ({ name: of, share: value.estimate }));
   return { hasSlo: thresholds.length > 0, shares };
 }
@@ -160,8 +160,8 @@ export function assumedSharesOf({ thresholds, each }: ServiceResult): AssumedSha
  * share is at least `DEFAULT_SHARE_MIN`. Only services with an SLO are checked, unless no service has one.
  */
 export function defaultRateWarnings(
-  defaults: readonly DefaultRate[],
-  services: readonly AssumedShares[],
+  defaults: readonly DefaultFailureRate[],
+  services: readonly DowntimeSharesByAssumption[],
 ): Warning[] {
   const rateAt = new Map(defaults.flatMap((rate) => rate.paths.map((path) => [path, rate] as const)));
   const withSlo = services.filter(({ hasSlo }) => hasSlo);

@@ -1,11 +1,11 @@
 /** Builds the distribution of each service's downtime in a single year, as the rows of years.arrow. */
-import { ownLongRunObjective, type ServiceObjectives } from "../../model/services.ts";
+import { explicitLongRunTarget, type ServiceObjectives } from "../../model/services.ts";
 import type { RowOf } from "../../tables/table.ts";
 import type { YEARS } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
-import { annualDowntimeEstimators, type PeriodEstimators } from "../definitions/service/periods.ts";
+import { annualDowntimeEstimators, type PeriodDowntimeEstimators } from "../definitions/service/periods.ts";
 import { compliantYearShare } from "../definitions/service/years.ts";
 
 type YearRow = RowOf<typeof YEARS>;
@@ -31,7 +31,7 @@ export function yearRows({ model, services, uncertainty }: RunAccumulator, confi
   });
 }
 
-function quantilePoints(years: PeriodEstimators): YearPoint[] {
+function quantilePoints(years: PeriodDowntimeEstimators): YearPoint[] {
   const withoutOutage = years.upTo(0)?.estimate ?? 0;
   const points = QUANTILES.flatMap((quantile) => {
     const mark = MARKS.get(quantile) ?? null;
@@ -50,10 +50,10 @@ function quantilePoints(years: PeriodEstimators): YearPoint[] {
 function budgetPoints(
   service: ServiceObjectives,
   accumulator: ServiceAccumulator,
-  years: PeriodEstimators,
+  years: PeriodDowntimeEstimators,
 ): YearPoint[] {
   const { yearly = [] } = service;
-  const targets = [ownLongRunObjective(service), ...yearly.map((slo) => slo.availability)];
+  const targets = [explicitLongRunTarget(service), ...yearly.map((slo) => slo.availability)];
   const availability = Math.max(...targets.map((target) => target || 0));
   if (availability === 0) return [];
   const share = compliantYearShare({ accumulator, years }, { availability }, yearly.length > 0);

@@ -4,7 +4,7 @@
  */
 
 import { fixed, isNever } from "../../kernel/distributions.ts";
-import type { Stage } from "../changes.ts";
+import type { RolloutStage } from "../changes.ts";
 import { isSoftwareDomain } from "../domains.ts";
 import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
@@ -16,7 +16,7 @@ const NEVER = fixed(Number.POSITIVE_INFINITY);
  * Returns whether a step of a rollout works on instances or services. Downtime from such work is reported
  * under the cause "rollout", and downtime from work on hosts or failure domains under "maintenance".
  */
-export function isSoftwareStage({ kind }: Stage): boolean {
+export function isSoftwareStage({ kind }: RolloutStage): boolean {
   return kind === "instance" || kind === "service";
 }
 
@@ -28,7 +28,7 @@ function isSoftware({ domains }: Model, { owner, subject }: FailureProcess): boo
  * Returns the causes of downtime that are not infrastructure (such as software failures and operator errors),
  * as indices into `causeNames`. Scripted events and replayed failure traces count as infrastructure.
  */
-export function softwareCauses(model: Model): number[] {
+export function nonInfrastructureCauses(model: Model): number[] {
   const { processes, commonCauses, changes, badChanges, operatorErrors } = model;
   const sources = [
     ...processes.filter((process) => isSoftware(model, process) && !isNever(process.lifetime)),

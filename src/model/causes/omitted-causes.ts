@@ -3,7 +3,7 @@
 import { isNever } from "../../kernel/distributions.ts";
 import { isSoftwareFault } from "../failures.ts";
 import type { Model } from "../model.ts";
-import { Parts } from "../parts.ts";
+import { ComponentNumbering } from "../parts.ts";
 import { locksNeededByPrimary } from "../service-data.ts";
 import { hostsOnUndescribedStorage } from "../structure/undescribed-storage.ts";
 import { dependenciesOf } from "./software.ts";
@@ -32,7 +32,7 @@ export interface OmittedCauses {
  */
 export function omittedCauses(model: Model): OmittedCauses[] {
   const { processes, domains, badChanges, operatorErrors, services } = model;
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   const owners = new Map<CommonOutageCause, Set<number>>(
     COMMON_OUTAGE_CAUSES.filter((cause) => cause !== "storage").map((cause) => [cause, new Set()]),
   );

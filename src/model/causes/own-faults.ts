@@ -40,7 +40,7 @@ export function servicesWithIsolatedFaults(model: Model): string[] {
 /**
  * Returns a copy of `model` in which the services `names` neither fail by themselves nor get bad releases.
  */
-export function withoutOwnFaults(model: Model, names: readonly string[]): Model {
+export function withoutServiceSoftwareFaults(model: Model, names: readonly string[]): Model {
   if (names.length === 0) return model;
   const isOwn = ownProcessTest(model, names);
   return {
@@ -52,8 +52,10 @@ export function withoutOwnFaults(model: Model, names: readonly string[]): Model 
   };
 }
 
-/** Returns the numbers (see `FailureSourceNumbers`) of the named services' software faults and bad releases. */
-export function serviceFaultSources(model: Model, names: readonly string[]): Set<number> {
+/**
+ * Returns the numbers (see `FailureSourceNumbers`) of the named services' software faults and bad releases.
+ */
+export function serviceFailureSourceNumbers(model: Model, names: readonly string[]): Set<number> {
   const isOwn = ownProcessTest(model, names);
   const { firstBadChange } = new FailureSourceNumbers(model);
   const releases = model.badChanges.flatMap(({ processes }, i) =>

@@ -1,10 +1,10 @@
 /** Describes the software that a service depends on, so that models can be checked for differences in it. */
 
 import type { Model } from "../model.ts";
-import { Parts } from "../parts.ts";
-import type { Part } from "../services.ts";
-import { termsOf } from "../structure/terms.ts";
-import { isSoftwareStage, softwareCauses } from "./infrastructure.ts";
+import { ComponentNumbering } from "../parts.ts";
+import type { ComponentRef } from "../services.ts";
+import { serviceOrQuorumRequirements } from "../structure/terms.ts";
+import { isSoftwareStage, nonInfrastructureCauses } from "./infrastructure.ts";
 
 /** The software failures, rollouts and operator errors that can reach one service. */
 export interface SoftwareExposure {
@@ -31,7 +31,7 @@ interface SoftwareFault {
 
 /** Returns a function that finds the software exposure of the service with a given index. */
 export function softwareExposureFinder(model: Model): (service: number) => SoftwareExposure {
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   const faults = faultsByPart(model, parts);
   const keyOf = ({ name, description }: SoftwareFault): string => `${name}|${description}`;
   const keys = new Set([...faults.values()].flat().map(keyOf));
@@ -57,7 +57,7 @@ export function softwareExposureFinder(model: Model): (service: number) => Softw
  * does not count as a difference. Neither does moving the service onto a redundant group that both models
  * have, as a platform may do with its management plane.
  */
-export function isSameSoftware(a: SoftwareExposure, b: SoftwareExposure): boolean {
+export function hasSameSoftwareExposure(a: SoftwareExposure, b: SoftwareExposure): boolean {
   const isWithin = (one: SoftwareExposure, other: SoftwareExposure): boolean =>
     one.redundant.every(
       (fault) =>
@@ -71,9 +71,9 @@ export function isSameSoftware(a: SoftwareExposure, b: SoftwareExposure): boolea
 const IDENTIFIERS = new Set(["name", "subject", "subjects", "cause", "processes", "work"]);
 
 /** Describes each software fault and rollout, keyed by the number of the affected component. */
-function faultsByPart(model: Model, parts: Parts): Map<number, SoftwareFault[]> {
+function faultsByPart(model: Model, parts: ComponentNumbering): Map<number, SoftwareFault[]> {
   const { processes, commonCauses, badChanges, operatorErrors, changes, crews } = model;
-  const causes = new Set(softwareCauses(model));
+  const causes = new Set(nonInfrastructureCauses(model));
   const faults = new Map<number, SoftwareFault[]>();
   const add = (part: number, name: string, description: string) =>
     faults.set(part, [...(faults.get(part) ?? []), { name, description }]);
@@ -108,19 +108,23 @@ function faultsByPart(model: Model, parts: Parts): Map<number, SoftwareFault[]> 
  * Returns a map whose keys are the component numbers of `root` and everything that it depends on. A value is
  * true if the loss of that component alone takes `root` down.
  */
-export function dependenciesOf(model: Model, parts: Parts, root: Part): Map<number, boolean> {
+export function dependenciesOf(
+  model: Model,
+  parts: ComponentNumbering,
+  root: ComponentRef,
+): Map<number, boolean> {
   const found = new Map<number, boolean>();
   const clusters = new Set<number>();
-  const visitAll = (members: readonly Part[], isCritical: boolean) => {
+  const visitAll = (members: readonly ComponentRef[], isCritical: boolean) => {
     for (const member of members) visit(member, isCritical);
   };
-  const visit = (part: Part, isCritical: boolean): void => {
+  const visit = (part: ComponentRef, isCritical: boolean): void => {
     const known = found.get(parts.of(part));
     if (known === true || known === isCritical) return;
     found.set(parts.of(part), isCritical);
     const { kind, index } = part;
     if (kind === "service" || kind === "quorum") {
-      for (const term of termsOf(model, part))
+      for (const term of serviceOrQuorumRequirements(model, part))
         visitAll(term.parts, isCritical && term.need >= term.parts.length);
     } else if (kind === "instance") {
       const { cluster } = model.groups[model.instances[index].group];

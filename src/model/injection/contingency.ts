@@ -8,15 +8,15 @@ import type { CommonCause } from "../common-causes.ts";
 import { stuckStartChance } from "../instances.ts";
 import type { Model } from "../model.ts";
 import { namedVotersOf } from "../sites.ts";
-import { InjectionBuilder } from "./injection-builder.ts";
+import { FaultInjectionBuilder } from "./injection-builder.ts";
 import { withoutRandomFaults } from "./without-random-faults.ts";
 
 const CANDIDATE_KINDS = ["hosts", "domains", "instances"] as const;
-export type CandidateKind = (typeof CANDIDATE_KINDS)[number];
+export type ContingencyCandidateKind = (typeof CANDIDATE_KINDS)[number];
 
 /** A component that the analysis may fail. A candidate's number is its index in the list of candidates. */
-export interface Candidate {
-  readonly kind: CandidateKind;
+export interface ContingencyCandidate {
+  readonly kind: ContingencyCandidateKind;
   readonly name: string;
   /**
    * A label shared by components of the same type: the hosts of a cluster, the instances of a group, or the
@@ -48,16 +48,16 @@ const NEVER = Number.POSITIVE_INFINITY;
  */
 export function contingencyModel(
   model: Model,
-  kinds: readonly CandidateKind[],
+  kinds: readonly ContingencyCandidateKind[],
   { at, apart, duration }: ContingencyTimes,
   size: number,
-): { model: Model; candidates: readonly Candidate[] } {
+): { model: Model; candidates: readonly ContingencyCandidate[] } {
   const quiet = withoutFailuresOrChanges(model);
   // Disable manual quorum rebuilds, because the analysis measures the impact of a loss without human help.
   const quorums = model.quorums.map((quorum) => ({ ...quorum, patience: fixed(NEVER) }));
-  const builder = new InjectionBuilder({ ...quiet, script: [] }, "contingency");
+  const builder = new FaultInjectionBuilder({ ...quiet, script: [] }, "contingency");
   // The scripted event with index i fails the candidate with index i.
-  const candidates: Candidate[] = [];
+  const candidates: ContingencyCandidate[] = [];
   if (kinds.includes("hosts")) {
     model.hosts.forEach(({ name, cluster }, index) => {
       const family = `hosts of ${model.clusters[cluster].name}`;

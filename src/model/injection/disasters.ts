@@ -2,17 +2,17 @@
 
 import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
-import type { Part } from "../services.ts";
-import { enclosingSite, SITE_LINK } from "../sites.ts";
+import type { ComponentRef } from "../services.ts";
+import { enclosingSite, SITE_LINK_DOMAIN_KIND } from "../sites.ts";
 import { domainsInUse, withoutFailuresOrChanges } from "./contingency.ts";
 import type { DisasterKind } from "./disaster-cases.ts";
-import { InjectionBuilder } from "./injection-builder.ts";
+import { FaultInjectionBuilder } from "./injection-builder.ts";
 
 export interface Disaster {
   readonly name: string;
   readonly kind: DisasterKind;
   /** The hosts or domains that fail together. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly ComponentRef[];
   /** The index of an instance. If set, only the host in `parts` that runs this instance at the time fails. */
   readonly hostOf?: number;
 }
@@ -20,7 +20,7 @@ export interface Disaster {
 export interface DisasterModel {
   readonly model: Model;
   /** Returns the index of the scripted event that takes `part` down, or destroys it. */
-  readonly eventOf: (part: Part, isDestroyed: boolean) => number;
+  readonly eventOf: (part: ComponentRef, isDestroyed: boolean) => number;
 }
 
 /** Returns the losses to examine. The list is empty unless the scenario is designed to survive a disaster. */
@@ -31,7 +31,7 @@ export function disastersOf(model: Model): Disaster[] {
   const witnesses = witnessesOf(model);
   const isWitness = (domain: number) =>
     witnesses.some(({ kind, index }) => kind === "domain" && index === domain);
-  const links = ofLevel(SITE_LINK);
+  const links = ofLevel(SITE_LINK_DOMAIN_KIND);
   const isRelevant =
     ofLevel("site").length > 1 ||
     model.stores.some(
@@ -40,7 +40,7 @@ export function disastersOf(model: Model): Disaster[] {
     links.length > 0 ||
     services.some(({ hasData, recovery = [] }) => hasData || recovery.length > 0);
   if (!isRelevant || services.length === 0) return [];
-  const loss = (kind: DisasterKind, parts: readonly Part[]): Disaster => ({
+  const loss = (kind: DisasterKind, parts: readonly ComponentRef[]): Disaster => ({
     name: parts.map(({ kind, index }) => (kind === "host" ? model.hosts : domains)[index].name).join(" + "),
     kind,
     parts,
@@ -75,16 +75,16 @@ function parallelLinks({ domains }: Model, links: readonly number[]): number[][]
     .filter(({ length }) => length > 1);
 }
 
-function asPart(index: number): Part {
+function asPart(index: number): ComponentRef {
   return { kind: "domain", index };
 }
 
 /** Returns the hosts and domains that only vote for a datastore or quorum, and run no instances. */
-function witnessesOf(model: Model): Part[] {
+function witnessesOf(model: Model): ComponentRef[] {
   const { domains, hosts, stores, quorums } = model;
-  const isHostless = ({ kind, index }: Part): boolean =>
+  const isHostless = ({ kind, index }: ComponentRef): boolean =>
     kind === "domain" && hosts.every(({ requirements }) => enclosingSite(domains, requirements, [index]) < 0);
-  const voters = stores.flatMap((store): Part[] => {
+  const voters = stores.flatMap((store): ComponentRef[] => {
     if (store.kind === "external") return [];
     const witness = store.arbitration?.witness ?? (store.kind === "replicated" ? store.witnessAt : undefined);
     if (witness?.kind === "host") return [witness];
@@ -113,7 +113,9 @@ function hostLosses({ data = [], services, hosts, instances, groups, clusters }:
     const holder = (primary === undefined ? singles : [primary]).find(({ kind }) => kind === "instance");
     if (holder === undefined) return [];
     const { name, group } = instances[holder.index];
-    const parts = clusters[groups[group].cluster].hosts.map((index): Part => ({ kind: "host", index }));
+    const parts = clusters[groups[group].cluster].hosts.map(
+      (index): ComponentRef => ({ kind: "host", index }),
+    );
     return [{ name: `host of ${name}`, kind: "host", parts, hostOf: holder.index }];
   });
   return [...new Map(losses.map((loss) => [loss.name, loss])).values()];
@@ -123,7 +125,7 @@ function hostLosses({ data = [], services, hosts, instances, groups, clusters }:
  * Returns whether the analysis also examines the case in which the disaster destroys its components, rather
  * than only taking them down.
  */
-export function isDestructible({ services }: Model, { kind }: Disaster): boolean {
+export function canDestroyComponents({ services }: Model, { kind }: Disaster): boolean {
   return kind !== "link" && kind !== "witness" && services.some(({ hasData }) => hasData);
 }
 
@@ -146,7 +148,7 @@ export function disasterModel(
   const processes = quiet.processes.map(
     ({ atStart, ...process }): FailureProcess => ({ ...process, ...(atStart?.chance === 1 && { atStart }) }),
   );
-  const builder = new InjectionBuilder({ ...quiet, processes, script: [] }, "disaster");
+  const builder = new FaultInjectionBuilder({ ...quiet, processes, script: [] }, "disaster");
   const firstEvent = new Map<string, number>();
   for (const part of disasters.flatMap(({ parts }) => parts)) {
     const key = `${part.kind} ${part.index}`;

@@ -5,16 +5,16 @@ import { fixed } from "../../kernel/distributions.ts";
 import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
 import type { ScriptedEvent } from "../script.ts";
-import type { Part } from "../services.ts";
+import type { ComponentRef } from "../services.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /** A component that can fail. */
-interface InjectedPart extends Part {
+interface InjectedPart extends ComponentRef {
   readonly kind: FailureProcess["owner"];
 }
 
-export class InjectionBuilder {
+export class FaultInjectionBuilder {
   readonly #base: Model;
   readonly #causeName: string;
   readonly #processes: FailureProcess[];
@@ -51,7 +51,7 @@ export class InjectionBuilder {
   /**
    * Adds a scripted event that occurs only when the caller triggers it, and returns its index in `script`.
    */
-  addEvent(part: Part, effects: Partial<ScriptedEvent>): number {
+  addEvent(part: ComponentRef, effects: Partial<ScriptedEvent>): number {
     const cause = this.#base.causes.length;
     const event = { at: Infinity, cause, part, processes: [], instances: [], maintenance: [], ...effects };
     return this.#script.push(event) - 1;

@@ -5,7 +5,7 @@
 
 import type { FailureProcess } from "../failures.ts";
 import type { Model } from "../model.ts";
-import { InjectionBuilder } from "./injection-builder.ts";
+import { FaultInjectionBuilder } from "./injection-builder.ts";
 
 /** The name of the cause to which injected failures are attributed. */
 export const INJECTED_CAUSE = "by hand";
@@ -15,8 +15,8 @@ export const INJECTED_CAUSE = "by hand";
  * extra failure mode that never occurs spontaneously. The new modes are appended to `processes`: first those
  * of hosts, then instances, then domains. Their failures are all attributed to a new cause, "by hand".
  */
-export function withInjectionPoints(model: Model): Model {
-  const builder = new InjectionBuilder(model, INJECTED_CAUSE);
+export function withInjectableFailures(model: Model): Model {
+  const builder = new FaultInjectionBuilder(model, INJECTED_CAUSE);
   for (const index of model.hosts.keys()) builder.addProcess({ kind: "host", index });
   for (const index of model.instances.keys())
     builder.addProcess({ kind: "instance", index }, scopeOfInjection(model, index));

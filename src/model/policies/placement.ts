@@ -41,6 +41,6 @@ export interface PlacementPolicy {
 }
 
 /** Returns whether the members of an affinity group can live-migrate. */
-export function migratesTogether({ affinity }: PlacementPolicy): boolean {
+export function canMigrateAffinityGroup({ affinity }: PlacementPolicy): boolean {
   return affinity === "moves-together" || affinity === "ignored-on-restart";
 }

@@ -2,7 +2,7 @@
 import type { Distribution } from "../../kernel/distributions.ts";
 
 /** The reaction of a platform to a warning that a host is about to fail. */
-export interface ProactivePolicy {
+export interface FailureWarningReactionPolicy {
   /**
    * The reaction to a failure warning. "maintenance" drains the host. "quarantine" avoids placing instances
    * on the host, and moves only those that can leave without breaking a placement rule. "mixed" uses

@@ -6,7 +6,7 @@ import type { Model } from "../model.ts";
  * Returns the hosts that a hard host affinity rule of the cluster's instances allows. Returns all hosts if
  * any instance has no such rule, or if the cluster has no instances.
  */
-export function hostsForInstances({ rules }: Model, { hosts, instances }: Cluster): readonly number[] {
+export function hostsAllowedByAffinity({ rules }: Model, { hosts, instances }: Cluster): readonly number[] {
   const clusterInstances = new Set(instances);
   const pins = rules.filter(
     (rule) => rule.kind === "pin" && rule.must && clusterInstances.has(rule.instances[0]),
@@ -20,10 +20,10 @@ export function hostsForInstances({ rules }: Model, { hosts, instances }: Cluste
  * Returns the workers of `cluster`: all its hosts, except those controllers and witnesses on which no
  * instance may run.
  */
-export function workersOf(model: Model, cluster: Cluster): readonly number[] {
+export function workerHostsOf(model: Model, cluster: Cluster): readonly number[] {
   const { hosts, controllers = [], witnesses = [] } = cluster;
   const special = new Set([...controllers, ...witnesses]);
   if (special.size === 0) return hosts;
-  const used = new Set(hostsForInstances(model, cluster));
+  const used = new Set(hostsAllowedByAffinity(model, cluster));
   return hosts.filter((host) => used.has(host) || !special.has(host));
 }

@@ -3,16 +3,16 @@
  * services) that the component helps to satisfy.
  */
 import { NONE } from "../../kernel/none.ts";
-import { partOfSide } from "../arbitration.ts";
-import type { Requirement } from "../domains.ts";
+import { componentOfStorageSide } from "../arbitration.ts";
+import type { DomainRequirement } from "../domains.ts";
 import type { Model } from "../model.ts";
-import type { Parts } from "../parts.ts";
-import type { Part, Term } from "../services.ts";
+import type { ComponentNumbering } from "../parts.ts";
+import type { ComponentRef, ServiceRequirement } from "../services.ts";
 import { tiebreakersOf } from "../sites.ts";
-import { majority, termsOf } from "./terms.ts";
+import { majoritySize, serviceOrQuorumRequirements } from "./terms.ts";
 
 /** A k-of-n requirement: at least `need` of the components in `parts` must be up. */
-export interface Need {
+export interface KOfNRequirement {
   readonly need: number;
   readonly parts: readonly number[];
   /**
@@ -27,8 +27,8 @@ export interface Need {
  * 1 of 2 power feeds, that requirement is returned for both feeds. It is also returned for any battery that
  * backs up those feeds.
  */
-export function needsByPart(model: Model, parts: Parts): Need[][] {
-  const byPart = Array.from({ length: parts.count }, (): Need[] => []);
+export function requirementsServedByComponent(model: Model, parts: ComponentNumbering): KOfNRequirement[][] {
+  const byPart = Array.from({ length: parts.count }, (): KOfNRequirement[] => []);
   const known = new Set<string>();
   const add = (
     dependent: number,
@@ -42,14 +42,14 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
     for (const part of [...needed, ...batteries]) byPart[part].push({ need, parts: needed, dependent });
   };
   const asParts = (domains: readonly number[] = []) => domains.map((domain) => parts.firstDomain + domain);
-  const addRequirements = (dependent: number, requirements: readonly Requirement[]) => {
+  const addRequirements = (dependent: number, requirements: readonly DomainRequirement[]) => {
     for (const { need, domains, batteries } of requirements)
       add(dependent, need, asParts(domains), asParts(batteries));
   };
   for (const { requirements } of model.hosts) addRequirements(NONE, requirements);
   for (const [domain, { requirements }] of model.domains.entries())
     addRequirements(parts.firstDomain + domain, requirements);
-  const addTerm = (dependent: number, term: Term) =>
+  const addTerm = (dependent: number, term: ServiceRequirement) =>
     add(
       dependent,
       term.need,
@@ -61,11 +61,11 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
       const { sides } = store.arbitration;
       const voters =
         store.kind === "mirrored"
-          ? store.arrays.map((index): Part => ({ kind: "domain", index }))
-          : sides.map(partOfSide);
+          ? store.arrays.map((index): ComponentRef => ({ kind: "domain", index }))
+          : sides.map(componentOfStorageSide);
       const tiebreakers = tiebreakersOf(store.arbitration);
       const all = [...voters, ...tiebreakers];
-      addTerm(NONE, { need: tiebreakers.length === 0 ? 1 : majority(all.length), parts: all });
+      addTerm(NONE, { need: tiebreakers.length === 0 ? 1 : majoritySize(all.length), parts: all });
     }
   }
   for (const links of parallelLinks(model)) add(NONE, 1, asParts(links));
@@ -73,7 +73,8 @@ export function needsByPart(model: Model, parts: Parts): Need[][] {
     for (const lock of failover.needs) add(parts.firstService + service, 1, [parts.of(lock)]);
   for (const kind of ["quorum", "service"] as const)
     for (const index of model[`${kind}s`].keys())
-      for (const term of termsOf(model, { kind, index })) addTerm(parts.of({ kind, index }), term);
+      for (const term of serviceOrQuorumRequirements(model, { kind, index }))
+        addTerm(parts.of({ kind, index }), term);
   return byPart;
 }
 

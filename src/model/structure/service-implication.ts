@@ -2,9 +2,9 @@
  * Determines, from the services' k-of-n requirements alone, whether one service being up implies that another
  * is up.
  */
-import type { Part, Service, Term } from "../services.ts";
+import type { ComponentRef, Service, ServiceRequirement } from "../services.ts";
 
-const nameOf = ({ kind, index }: Part) => `${kind} ${index}`;
+const nameOf = ({ kind, index }: ComponentRef) => `${kind} ${index}`;
 
 interface TermSet {
   readonly need: number;
@@ -18,7 +18,7 @@ interface TermSet {
  * `less` is certain to be up whenever `more` is. It returns false if `less` lists no requirements (`terms`),
  * or if the indexes are equal.
  */
-export function implicationTestOf(
+export function serviceUpImplicationTest(
   services: readonly Partial<Service>[],
 ): (less: number, more: number) => boolean {
   const termSets = services.map(({ terms = [] }) => terms.map(termSetOf));
@@ -38,7 +38,7 @@ export function implicationTestOf(
  * cannot represent a component that is listed twice and so counts twice. In that case `need` (k) is set to
  * NaN, which makes every comparison false.
  */
-function termSetOf({ need, parts }: Term): TermSet {
+function termSetOf({ need, parts }: ServiceRequirement): TermSet {
   const names = new Set(parts.map(nameOf));
   return { need: names.size === parts.length ? need : Number.NaN, parts: names };
 }

@@ -1,22 +1,27 @@
 /** Finds the workloads that cannot start again by themselves once all their pods are gone. */
 import { cyclesOf } from "../../kernel/cycles.ts";
-import type { StartNeed } from "../kubernetes.ts";
+import type { PodStartDependency } from "../kubernetes.ts";
 import type { Model } from "../model.ts";
-import type { Part } from "../services.ts";
+import type { ComponentRef } from "../services.ts";
 
 /**
  * Returns the circular start dependencies. A dependency is circular if it in turn needs, directly or
  * indirectly, the workload that is waiting for it.
  */
-export function circularStartNeeds({ groups, services, quorums, instances }: Model): Set<StartNeed> {
+export function circularStartDependencies({
+  groups,
+  services,
+  quorums,
+  instances,
+}: Model): Set<PodStartDependency> {
   const ofGroups = groups.map(({ workload }) => workload?.startNeeds ?? []);
   if (ofGroups.every(({ length }) => length === 0)) return new Set();
   // The vertices of the graph are the instance groups, followed by the services.
-  const verticesOf = ({ kind, index }: Part): number[] => {
+  const verticesOf = ({ kind, index }: ComponentRef): number[] => {
     if (kind === "quorum") return quorums[index].members.flatMap(verticesOf);
     return kind === "instance" ? [instances[index].group] : kind === "service" ? [groups.length + index] : [];
   };
-  const needs: (readonly Part[])[] = [
+  const needs: (readonly ComponentRef[])[] = [
     ...ofGroups,
     ...services.map(({ terms }) => terms.flatMap(({ parts }) => parts)),
   ];

@@ -8,18 +8,18 @@ import type { Model } from "../model.ts";
 import type { Service } from "../services.ts";
 
 /**
- * The failure rate, per second, that `structureOf` gives to every random failure. It is so low that no such
- * failure occurs by chance.
+ * The failure rate, per second, that `withUniformFailureRates` gives to every random failure. It is so low
+ * that no such failure occurs by chance.
  */
-export const STRUCTURE_RATE = 1e-18;
+export const UNIFORM_FAILURE_RATE = 1e-18;
 
-const LIFETIME = exponential(1 / STRUCTURE_RATE);
+const LIFETIME = exponential(1 / UNIFORM_FAILURE_RATE);
 
 /**
- * Returns a copy of `model` in which all randomly timed failures have the rate `STRUCTURE_RATE`. The copy
- * omits the model's name, SLOs, costs and uncertainty ranges.
+ * Returns a copy of `model` in which all randomly timed failures have the rate `UNIFORM_FAILURE_RATE`. The
+ * copy omits the model's name, SLOs, costs and uncertainty ranges.
  */
-export function structureOf(model: Model): Model {
+export function withUniformFailureRates(model: Model): Model {
   const { cost: _cost, assumptions: _assumptions, unknowns: _unknowns, legacy: _legacy, ...rest } = model;
   return {
     ...rest,

@@ -1,11 +1,11 @@
 /** The k-of-n structure of a model: what each component needs, and which single failures take it down. */
-import type { Requirement } from "../domains.ts";
+import type { DomainRequirement } from "../domains.ts";
 import type { Model } from "../model.ts";
-import type { Part, Term } from "../services.ts";
+import type { ComponentRef, ServiceRequirement } from "../services.ts";
 
 type Structure = Pick<Model, "services" | "quorums">;
 
-export function majority(voters: number): number {
+export function majoritySize(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }
 
@@ -13,24 +13,27 @@ export function majority(voters: number): number {
  * Returns the k-of-n requirements of a service, or the majority requirement of a quorum. Other components
  * have none.
  */
-export function termsOf({ services, quorums }: Structure, { kind, index }: Part): readonly Term[] {
+export function serviceOrQuorumRequirements(
+  { services, quorums }: Structure,
+  { kind, index }: ComponentRef,
+): readonly ServiceRequirement[] {
   if (kind !== "quorum") return kind === "service" ? services[index].terms : [];
-  return [{ need: majority(quorums[index].members.length), parts: quorums[index].members }];
+  return [{ need: majoritySize(quorums[index].members.length), parts: quorums[index].members }];
 }
 
 /** Returns the components that a service or quorum needs directly. */
-export function partsOfTerms(model: Structure, part: Part): Part[] {
-  return termsOf(model, part).flatMap(({ parts }) => parts);
+export function directlyNeededComponents(model: Structure, part: ComponentRef): ComponentRef[] {
+  return serviceOrQuorumRequirements(model, part).flatMap(({ parts }) => parts);
 }
 
 /**
  * Returns `root` and every component that its terms list, directly or indirectly. Each appears once, in
  * breadth-first order.
  */
-export function transitiveDependencies(model: Structure, root: Part): Part[] {
+export function transitiveDependencies(model: Structure, root: ComponentRef): ComponentRef[] {
   const found = new Map([[`${root.kind} ${root.index}`, root]]);
   for (const outer of found.values())
-    for (const part of partsOfTerms(model, outer)) found.set(`${part.kind} ${part.index}`, part);
+    for (const part of directlyNeededComponents(model, outer)) found.set(`${part.kind} ${part.index}`, part);
   return [...found.values()];
 }
 
@@ -38,16 +41,17 @@ export function transitiveDependencies(model: Structure, root: Part): Part[] {
  * Returns a function that tests whether a component is up. It evaluates services and quorums by their k-of-n
  * requirements, and calls `isLeafUp` for hosts, instances and domains.
  */
-export function availabilityTest(
+export function componentUpPredicate(
   model: Structure,
-  isLeafUp: (part: Part) => boolean,
-): (part: Part) => boolean {
+  isLeafUp: (part: ComponentRef) => boolean,
+): (part: ComponentRef) => boolean {
   const known = new Map<string, boolean>();
-  const isUp = (part: Part): boolean => {
+  const isUp = (part: ComponentRef): boolean => {
     if (part.kind !== "service" && part.kind !== "quorum") return isLeafUp(part);
     const key = `${part.kind} ${part.index}`;
     const answer =
-      known.get(key) ?? termsOf(model, part).every(({ need, parts }) => parts.filter(isUp).length >= need);
+      known.get(key) ??
+      serviceOrQuorumRequirements(model, part).every(({ need, parts }) => parts.filter(isUp).length >= need);
     known.set(key, answer);
     return answer;
   };
@@ -58,7 +62,9 @@ export function availabilityTest(
  * Returns, as k-of-n terms, the requirements of a host or domain that must be met for running instances to
  * keep serving.
  */
-export function requirementsOfRunningInstances(requirements: readonly Requirement[]): Term[] {
+export function requirementsOfRunningInstances(
+  requirements: readonly DomainRequirement[],
+): ServiceRequirement[] {
   return requirements
     .filter(({ effect }) => !["isolate", "slow", "unmanage", "stop-handler"].includes(effect))
     .map(({ need, domains }) => ({ need, parts: domains.map((index) => ({ kind: "domain", index })) }));
@@ -68,9 +74,9 @@ export function requirementsOfRunningInstances(requirements: readonly Requiremen
  * Returns the single points of failure of `terms`: the components whose loss alone leaves a k-of-n
  * requirement unmet. `pointsOf` returns the distinct single points of failure of one member of a requirement.
  */
-export function singlePointsOfTerms(
-  terms: readonly Term[],
-  pointsOf: (part: Part) => readonly number[],
+export function singlePointsOfFailureOf(
+  terms: readonly ServiceRequirement[],
+  pointsOf: (part: ComponentRef) => readonly number[],
 ): number[] {
   const found = new Set<number>();
   for (const { need, parts } of terms) {

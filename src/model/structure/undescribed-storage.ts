@@ -1,8 +1,8 @@
 /** Finds shared storage that a scenario does not describe. Such storage has no location and no failures. */
 import type { Cluster } from "../clusters.ts";
-import { isSoftwareDomain, type Requirement } from "../domains.ts";
+import { type DomainRequirement, isSoftwareDomain } from "../domains.ts";
 import type { Model } from "../model.ts";
-import { hostsForInstances } from "./host-roles.ts";
+import { hostsAllowedByAffinity } from "./host-roles.ts";
 
 /**
  * Returns the hosts of `cluster` whose instances use shared storage without any array that the scenario
@@ -13,13 +13,13 @@ export function hostsOnUndescribedStorage(model: Model, cluster: Cluster): numbe
   const { domains, hosts, groups, instances } = model;
   if (!cluster.instances.some((instance) => groups[instances[instance].group].storage === "shared"))
     return [];
-  const needsArray = (requirements: readonly Requirement[]): boolean =>
+  const needsArray = (requirements: readonly DomainRequirement[]): boolean =>
     requirements.some(({ effect, domains: needed }) =>
       needed.some((domain) =>
         effect === "stall" ? !isSoftwareDomain(domains[domain]) : needsArray(domains[domain].requirements),
       ),
     );
-  return hostsForInstances(model, cluster).filter(
+  return hostsAllowedByAffinity(model, cluster).filter(
     (host) => hosts[host].nestedIn === undefined && !needsArray(hosts[host].requirements),
   );
 }

@@ -3,17 +3,18 @@
  * governs. The engine does not read this data, which is used to trace outages back to assumptions.
  */
 import type { AssumedSetting, SettingDependence } from "../../statistics/uncertainty/plausible-range.ts";
-import type { ScaledTime } from "../../statistics/uncertainty/race.ts";
+import type { SettingScaledDuration } from "../../statistics/uncertainty/race.ts";
 
 /**
- * Describes how outages depend on assumptions. A `Scaling` is an index into `dependences`, or -1 for none.
+ * Describes how outages depend on assumptions. A `AssumptionScalingIndex` is an index into `dependences`, or
+ * -1 for none.
  */
-export interface Assumptions {
+export interface AssumptionScalings {
   readonly settings: readonly AssumedSetting[];
   readonly dependences: readonly SettingDependence[];
   readonly failures: readonly FailureScalings[];
   readonly cascades: readonly CascadeScalings[];
-  /** The component number (see `Parts`) of the first instance. */
+  /** The component number (see `ComponentNumbering`) of the first instance. */
   readonly firstInstance: number;
   /**
    * For each instance, the index of the entry in `recoveries` that says which assumed values determine its
@@ -21,10 +22,10 @@ export interface Assumptions {
    */
   readonly recoveryOf: Int32Array;
   readonly recoveries: readonly RecoveryScalings[];
-  /** The component number (see `Parts`) of the first quorum. */
+  /** The component number (see `ComponentNumbering`) of the first quorum. */
   readonly firstQuorum: number;
   /** For each quorum, how its restore time depends on the assumed values. */
-  readonly restores: readonly Scaling[];
+  readonly restores: readonly AssumptionScalingIndex[];
   readonly withData: readonly ServiceDataScalings[];
 }
 
@@ -49,16 +50,18 @@ export interface AssumedRecovery {
 export interface ServiceDataScalings {
   /** The component number of the service. */
   readonly part: number;
-  readonly response: Scaling;
+  readonly response: AssumptionScalingIndex;
   /**
    * The response time and the work time of a failover that needs responders. The list is empty if the service
    * has no standbys.
    */
-  readonly failover: readonly ScaledTime[];
+  readonly failover: readonly SettingScaledDuration[];
 }
 
-/** How a frequency or duration scales with assumptions: an index into `Assumptions.dependences`, or -1. */
-export type Scaling = number;
+/**
+ * How a frequency or duration scales with assumptions: an index into `AssumptionScalings.dependences`, or -1.
+ */
+export type AssumptionScalingIndex = number;
 
 /** How the incidents of one failure mode scale with assumptions. */
 export interface FailureScalings {
@@ -68,23 +71,23 @@ export interface FailureScalings {
    * The components at which the incidents start. Undefined if the cause alone identifies the failure mode.
    */
   readonly parts?: readonly number[];
-  readonly frequency: Scaling;
+  readonly frequency: AssumptionScalingIndex;
   /** How the assumed values scale the chance that the failed component's standby generator also fails. */
-  readonly standby: Scaling;
+  readonly standby: AssumptionScalingIndex;
   /** How the total time for which the component stays failed depends on the assumed values. */
-  readonly duration: Scaling;
+  readonly duration: AssumptionScalingIndex;
   /**
    * The individual times that add up to `duration`, for comparison with the time that a failover takes.
    * Present if the model has services with data.
    */
-  readonly times?: readonly ScaledTime[];
+  readonly times?: readonly SettingScaledDuration[];
   /**
    * `detection`, `operator` and `repair` are the scalings of the time spent in the recovery phases of those
    * names.
    */
-  readonly detection: Scaling;
-  readonly operator: Scaling;
-  readonly repair: Scaling;
+  readonly detection: AssumptionScalingIndex;
+  readonly operator: AssumptionScalingIndex;
+  readonly repair: AssumptionScalingIndex;
 }
 
 /**
@@ -104,12 +107,12 @@ export interface RecoveryScalings {
   /** Who restarts an instance on another host. */
   readonly by: "automatic" | "operator" | "nobody";
   /** How the time until a responder starts work scales with assumptions. */
-  readonly response: Scaling;
+  readonly response: AssumptionScalingIndex;
   /**
    * How the chance of a stuck start and the time to fix it scale with assumptions. Undefined if starts cannot
    * get stuck.
    */
-  readonly stuck?: { readonly frequency: Scaling; readonly duration: Scaling };
+  readonly stuck?: { readonly frequency: AssumptionScalingIndex; readonly duration: AssumptionScalingIndex };
   /** True if the loss of a failure domain can prevent fencing, so that responders must restart instances. */
   readonly fencingNeedsPower: boolean;
 }

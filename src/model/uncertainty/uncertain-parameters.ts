@@ -3,10 +3,10 @@
  * The base model uses their middle values.
  */
 import { StateArrays } from "../../kernel/arrays.ts";
-import { Streams } from "../../kernel/streams.ts";
+import { RandomStreams } from "../../kernel/streams.ts";
 import { shuffledIndexes } from "../../statistics/sensitivity/latin-hypercube.ts";
-import { PARAMETER_SAMPLES } from "../../statistics/uncertainty/parameter-samples.ts";
-import { ParameterUncertainty } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { PARAMETER_SAMPLE_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
+import { ParameterUncertaintyEstimator } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 
 export interface UncertainParameter {
   /** The path of the parameter in the scenario. */
@@ -23,11 +23,11 @@ export interface UncertainParameters {
    * The source of the scenario, from which a separate model is compiled for each sample of the uncertain
    * parameters.
    */
-  readonly written: WrittenScenario;
+  readonly written: ReloadableScenario;
 }
 
 /** Everything needed to load a scenario again, as plain data. */
-export interface WrittenScenario {
+export interface ReloadableScenario {
   readonly text: string;
   /** The name of the scenario file, for use in messages. */
   readonly fileName: string;
@@ -50,7 +50,7 @@ export interface WrittenScenario {
  * Uncertain parameters are sampled between this quantile of their distribution (0.005, the 0.5th percentile)
  * and 1 minus this quantile.
  */
-export const MIN_QUANTILE_LEVEL = 0.5 / PARAMETER_SAMPLES;
+export const MIN_QUANTILE_LEVEL = 0.5 / PARAMETER_SAMPLE_COUNT;
 
 /**
  * Returns, for each parameter sample (draw of all uncertain parameters), the probability at which to evaluate
@@ -58,22 +58,24 @@ export const MIN_QUANTILE_LEVEL = 0.5 / PARAMETER_SAMPLES;
  * The order depends only on `seed` and `name`, so variants get the same parameter samples.
  */
 export function quantileLevelsOf(seed: string, name: string): Float64Array {
-  const streams = new Streams(new StateArrays(), [`unknown|${name}`]);
+  const streams = new RandomStreams(new StateArrays(), [`unknown|${name}`]);
   streams.reseed(seed, 0);
   return Float64Array.from(
-    shuffledIndexes(PARAMETER_SAMPLES, () => streams.uniform(0)),
-    (stratum) => MIN_QUANTILE_LEVEL + stratum / PARAMETER_SAMPLES,
+    shuffledIndexes(PARAMETER_SAMPLE_COUNT, () => streams.uniform(0)),
+    (stratum) => MIN_QUANTILE_LEVEL + stratum / PARAMETER_SAMPLE_COUNT,
   );
 }
 
 /**
- * Returns a `ParameterUncertainty`, which computes intervals that include parameter uncertainty. It covers
- * the uncertain parameters of all `models`, as sampled with `seed`.
+ * Returns a `ParameterUncertaintyEstimator`, which computes intervals that include parameter uncertainty. It
+ * covers the uncertain parameters of all `models`, as sampled with `seed`.
  */
-export function uncertaintyOf(
+export function parameterUncertaintyOf(
   seed: string,
   ...models: readonly { readonly unknowns?: Pick<UncertainParameters, "inputs"> }[]
-): ParameterUncertainty {
+): ParameterUncertaintyEstimator {
   const inputs = models.flatMap(({ unknowns }) => unknowns?.inputs ?? []);
-  return new ParameterUncertainty(new Map(inputs.map(({ name }) => [name, quantileLevelsOf(seed, name)])));
+  return new ParameterUncertaintyEstimator(
+    new Map(inputs.map(({ name }) => [name, quantileLevelsOf(seed, name)])),
+  );
 }

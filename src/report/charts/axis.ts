@@ -1,7 +1,7 @@
 /** Draws chart axes: grid lines, tick labels and the axis title. All positions are in pixels. */
 import type { ScaleContinuousNumeric } from "d3-scale";
-import { widthOf } from "../svg/text.ts";
-import { type Canvas, horizontalLine, SMALL_FONT, verticalLine } from "./drawing.ts";
+import { textWidthUpperBound } from "../svg/text.ts";
+import { type ChartCanvas, horizontalLine, SMALL_FONT, verticalLine } from "./drawing.ts";
 import { drawCenteredLabel, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 /** A mapping from data values to pixel positions. */
@@ -22,7 +22,12 @@ export const AXIS_HEIGHT = 44;
 const GRID = { stroke: "var(--line)" };
 
 /** Draws vertical grid lines from `top` to `bottom`, with the tick labels and the title below them. */
-export function drawXAxis(axis: XAxis, top: number, bottom: number, { width, isNarrow }: Canvas): string[] {
+export function drawXAxis(
+  axis: XAxis,
+  top: number,
+  bottom: number,
+  { width, isNarrow }: ChartCanvas,
+): string[] {
   const { scale, format, label } = axis;
   const left = isNarrow ? 0 : scale.range()[0];
   const ticks = fittingTicks(axis);
@@ -48,7 +53,9 @@ const Y_LABEL_GAP = 8;
 
 /** Returns the width that the tick labels of a y axis need, in pixels. */
 export function yAxisWidth({ ticks, format }: YAxis): number {
-  return Math.ceil(Math.max(...ticks.map((value) => widthOf(format(value), SMALL_FONT)))) + Y_LABEL_GAP;
+  return (
+    Math.ceil(Math.max(...ticks.map((value) => textWidthUpperBound(format(value), SMALL_FONT)))) + Y_LABEL_GAP
+  );
 }
 
 /** Draws horizontal grid lines from `left` to `right`, with the tick labels to their left. */
@@ -71,7 +78,7 @@ const LABEL_GAP = 20;
 
 /** Returns as many ticks as fit without their labels overlapping. */
 function fittingTicks({ scale, ticks, format }: XAxis): readonly number[] {
-  const halfWidth = (value: number) => widthOf(format(value), SMALL_FONT) / 2;
+  const halfWidth = (value: number) => textWidthUpperBound(format(value), SMALL_FONT) / 2;
   const isClear = (value: number, i: number, values: readonly number[]) =>
     i === 0 || scale(value) - halfWidth(value) - LABEL_GAP >= scale(values[i - 1]) + halfWidth(values[i - 1]);
   let count = TICKS_MAX;

@@ -1,7 +1,7 @@
 /** The input types that all charts share. */
 
 /** The accessible text of a chart, which screen readers announce but which is not drawn. */
-export interface ChartText {
+export interface ChartAccessibleText {
   /** An id of letters, digits and hyphens, unique on the page, that prefixes all ids in the chart. */
   readonly id: string;
   readonly title: string;
@@ -17,7 +17,7 @@ export interface ChartInterval {
 }
 
 /** A survival curve: the share of items, such as outages or years, whose duration exceeds x. */
-export interface StepCurve {
+export interface SurvivalChartCurve {
   /** The name of the curve in the legend, such as the name of a variant. */
   readonly label: string;
   /** Secondary text after the name in the legend, such as "no downtime in 72 % of years". */
@@ -26,10 +26,10 @@ export interface StepCurve {
    * The steps in ascending order of `x`. Each share (0 to 1) holds until the next point, and the share before
    * the first point is 1. A confidence band is drawn if every point has `lower` and `upper`.
    */
-  readonly points: readonly StepPoint[];
+  readonly points: readonly SurvivalChartPoint[];
 }
 
-export interface StepPoint {
+export interface SurvivalChartPoint {
   /** The duration in seconds. */
   readonly x: number;
   readonly share: number;

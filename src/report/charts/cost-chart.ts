@@ -1,21 +1,21 @@
 /** A scatter plot of downtime against cost, with a line through the steps of a plan. */
 import { scaleLinear } from "d3-scale";
-import { element, escapeXml, formatSvgNumber } from "../svg/xml.ts";
+import { escapeXml, formatSvgNumber, xmlElement } from "../svg/xml.ts";
 import { AXIS_HEIGHT, drawXAxis, drawYAxis, type XAxis, yAxisWidth } from "./axis.ts";
-import type { ChartText } from "./chart.ts";
+import type { ChartAccessibleText } from "./chart.ts";
 import {
-  type Canvas,
+  type ChartCanvas,
   type Drawing,
-  drawChart,
   HEADING_FONT,
   horizontalLine,
   REFERENCE_LINE_STYLE,
+  responsiveChartHtml,
   verticalLine,
 } from "./drawing.ts";
 import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { durationTicks, formatDurationTick } from "./ticks.ts";
 
-export interface CostPoint {
+export interface CostChartPoint {
   /** The short text beside the point, such as its number in the plan. */
   readonly mark: string;
   /** The text of the point's tooltip. */
@@ -28,8 +28,8 @@ export interface CostPoint {
   readonly isOnPath: boolean;
 }
 
-export interface CostChart extends ChartText {
-  readonly points: readonly CostPoint[];
+export interface CostChart extends ChartAccessibleText {
+  readonly points: readonly CostChartPoint[];
   /** The title of the cost axis. */
   readonly axis: string;
   readonly format: (cost: number) => string;
@@ -62,12 +62,12 @@ const NAME_MARK_SIZE = { width: 90, height: 15 };
 /**
  * Draws the scatter plot of downtime against cost, or returns undefined if there are fewer than two points.
  */
-export function drawCosts(chart: CostChart): string | undefined {
-  return chart.points.length < 2 ? undefined : drawChart(chart, (canvas) => drawOn(canvas, chart));
+export function drawDowntimeVersusCost(chart: CostChart): string | undefined {
+  return chart.points.length < 2 ? undefined : responsiveChartHtml(chart, (canvas) => drawOn(canvas, chart));
 }
 
 function drawOn(
-  canvas: Canvas,
+  canvas: ChartCanvas,
   { points, axis: label, format, categories, hasNames, limit }: CostChart,
 ): Drawing {
   const bottom = PLOT.top + PLOT.height;
@@ -127,7 +127,7 @@ function drawOn(
             anchor: "end",
           })
         : "",
-      element("polyline", {
+      xmlElement("polyline", {
         points: path.join(" "),
         fill: "none",
         stroke: "var(--accent)",
@@ -139,7 +139,7 @@ function drawOn(
 }
 
 function drawPoint(
-  { mark, label, range, isOnPath }: CostPoint,
+  { mark, label, range, isOnPath }: CostChartPoint,
   [cx, cy, row]: readonly number[],
   y: (downtime: number) => number,
 ): string[] {
@@ -147,7 +147,7 @@ function drawPoint(
   const dot = { cx, cy, r: 5, stroke, "stroke-width": 2, fill: isOnPath ? stroke : "var(--paper)" };
   return [
     range === undefined ? "" : verticalLine(cx, y(range[0]), y(range[1]), { stroke }),
-    element("circle", dot, [element("title", {}, [escapeXml(label)])]),
+    xmlElement("circle", dot, [xmlElement("title", {}, [escapeXml(label)])]),
     drawLabel({ text: mark, x: cx + 8, y: row, font: HEADING_FONT }),
   ];
 }

@@ -2,11 +2,11 @@
  * Draws a dependency graph with one row per service. Each caller has a vertical line, from which an edge
  * leads to each service that it calls.
  */
-import { element } from "../svg/xml.ts";
-import type { ChartText } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, HEADING_FONT, TEXT_FONT } from "./drawing.ts";
+import { xmlElement } from "../svg/xml.ts";
+import type { ChartAccessibleText } from "./chart.ts";
+import { type ChartCanvas, type Drawing, HEADING_FONT, responsiveChartHtml, TEXT_FONT } from "./drawing.ts";
 import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
-import { SERIES_COLORS } from "./theme.ts";
+import { SERIES_COLOR_COUNT } from "./theme.ts";
 
 export interface DependencyRow {
   readonly label: string;
@@ -27,18 +27,24 @@ const BAR_WIDTH = 170;
 const RADIUS = 4;
 
 /** Draws `rows`, which should list callers first. `heading` names the column of downtimes. */
-export function drawDependencies(text: ChartText, heading: string, rows: readonly DependencyRow[]): string {
-  return drawChart(text, (canvas) => drawOn(canvas, heading, rows));
+export function drawDependencies(
+  text: ChartAccessibleText,
+  heading: string,
+  rows: readonly DependencyRow[],
+): string {
+  return responsiveChartHtml(text, (canvas) => drawOn(canvas, heading, rows));
 }
 
-function drawOn({ width, isNarrow }: Canvas, heading: string, rows: readonly DependencyRow[]): Drawing {
+function drawOn({ width, isNarrow }: ChartCanvas, heading: string, rows: readonly DependencyRow[]): Drawing {
   const callers = [...rows.keys()].filter((row) => rows[row].calls.length > 0);
   const step = Math.min(LANE_WIDTH_MAX, width / 3 / (callers.length + 1));
   const x = (row: number): number =>
     6 + step * (callers.includes(row) ? callers.indexOf(row) : callers.length);
   const y = (row: number): number => ROW_HEIGHT * (row + 1.5);
   const color = (row: number): string =>
-    callers.includes(row) ? `var(--series-${(callers.indexOf(row) % SERIES_COLORS) + 1})` : "var(--quiet)";
+    callers.includes(row)
+      ? `var(--series-${(callers.indexOf(row) % SERIES_COLOR_COUNT) + 1})`
+      : "var(--quiet)";
   const edges = callers.flatMap((from) =>
     rows[from].calls.map(({ row, isOptional }) => {
       const right = Math.sign(x(row) - x(from));
@@ -49,13 +55,13 @@ function drawOn({ width, isNarrow }: Canvas, heading: string, rows: readonly Dep
         "stroke-width": 1.5,
         "stroke-dasharray": isOptional ? "3 3" : undefined,
       };
-      return element("path", { d, fill: "none", ...stroke });
+      return xmlElement("path", { d, fill: "none", ...stroke });
     }),
   );
   const [left, right] = [18 + step * callers.length, isNarrow ? width : width - BAR_WIDTH - 10];
   const most = Math.max(...rows.map(({ downtime }) => downtime)) || 1;
   const nodes = rows.flatMap(({ label, isEntry, downtime, value }, row) => [
-    element("circle", { cx: x(row), cy: y(row), r: RADIUS, fill: color(row) }),
+    xmlElement("circle", { cx: x(row), cy: y(row), r: RADIUS, fill: color(row) }),
     drawLabel({
       text: label,
       x: left,
@@ -66,7 +72,7 @@ function drawOn({ width, isNarrow }: Canvas, heading: string, rows: readonly Dep
     drawLabel({ text: value, x: right, y: y(row), anchor: "end" }),
     isNarrow
       ? ""
-      : element("rect", {
+      : xmlElement("rect", {
           x: right + 10,
           y: y(row) - 6,
           width: (BAR_WIDTH * downtime) / most,

@@ -1,9 +1,9 @@
 /** Renders a chart as SVG twice, for wide pages and for narrow ones. All sizes are in pixels. */
 import type { Font } from "../svg/text.ts";
-import { element, escapeXml } from "../svg/xml.ts";
-import type { ChartText } from "./chart.ts";
+import { escapeXml, xmlElement } from "../svg/xml.ts";
+import type { ChartAccessibleText } from "./chart.ts";
 
-export interface Canvas {
+export interface ChartCanvas {
   readonly width: number;
   /** On a narrow canvas, labels go above their rows instead of beside them, and details are omitted. */
   readonly isNarrow: boolean;
@@ -15,8 +15,8 @@ export interface Drawing {
   readonly marks: readonly string[];
 }
 
-const WIDE: Canvas = { width: 720, isNarrow: false };
-const NARROW: Canvas = { width: 328, isNarrow: true };
+const WIDE: ChartCanvas = { width: 720, isNarrow: false };
+const NARROW: ChartCanvas = { width: 328, isNarrow: true };
 
 /** The font of ordinary chart text. Its size is the same on wide and narrow screens, to stay legible. */
 export const TEXT_FONT: Font = { size: 13 };
@@ -24,13 +24,20 @@ export const HEADING_FONT: Font = { size: 13, isBold: true };
 export const SMALL_FONT: Font = { size: 12 };
 
 /** Returns the HTML of a chart with its wide and narrow drawings. Throws if the chart's id is invalid. */
-export function drawChart(text: ChartText, draw: (canvas: Canvas) => Drawing): string {
+export function responsiveChartHtml(
+  text: ChartAccessibleText,
+  draw: (canvas: ChartCanvas) => Drawing,
+): string {
   if (!/^[A-Za-z][\w-]*$/.test(text.id)) throw new Error(`not an id of a chart: ${text.id}`);
   const drawings = [WIDE, NARROW].map((canvas) => toSvg(text, canvas, draw(canvas)));
-  return element("div", { class: "chart" }, drawings);
+  return xmlElement("div", { class: "chart" }, drawings);
 }
 
-function toSvg({ id, title, description }: ChartText, canvas: Canvas, { height, marks }: Drawing): string {
+function toSvg(
+  { id, title, description }: ChartAccessibleText,
+  canvas: ChartCanvas,
+  { height, marks }: Drawing,
+): string {
   const { width, isNarrow } = canvas;
   const size = isNarrow ? "narrow" : "wide";
   const names = { title: `${id}-${size}-title`, description: `${id}-${size}-description` };
@@ -44,9 +51,9 @@ function toSvg({ id, title, description }: ChartText, canvas: Canvas, { height, 
     width,
     height,
   };
-  return element("svg", attributes, [
-    element("title", { id: names.title }, [escapeXml(title)]),
-    element("desc", { id: names.description }, [escapeXml(description)]),
+  return xmlElement("svg", attributes, [
+    xmlElement("title", { id: names.title }, [escapeXml(title)]),
+    xmlElement("desc", { id: names.description }, [escapeXml(description)]),
     ...marks,
   ]);
 }
@@ -59,10 +66,10 @@ export const REFERENCE_LINE_STYLE: Stroke = { stroke: "var(--ink)", "stroke-dash
 
 /** Returns an SVG element for a horizontal line from `x1` to `x2` at `y`. */
 export function horizontalLine(x1: number, x2: number, y: number, stroke: Stroke): string {
-  return element("line", { x1, x2, y1: y, y2: y, ...stroke });
+  return xmlElement("line", { x1, x2, y1: y, y2: y, ...stroke });
 }
 
 /** Returns an SVG element for a vertical line from `y1` to `y2` at `x`. */
 export function verticalLine(x: number, y1: number, y2: number, stroke: Stroke): string {
-  return element("line", { x1: x, x2: x, y1, y2, ...stroke });
+  return xmlElement("line", { x1: x, x2: x, y1, y2, ...stroke });
 }

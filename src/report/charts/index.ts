@@ -6,9 +6,13 @@
  * script, inline style or external reference, and inherits the page's colors and font (see theme.ts). All
  * labels are escaped, so they may contain any text.
  */
-export type { ChartInterval, ChartText, StepCurve, StepPoint } from "./chart.ts";
-export { type CostPoint, drawCosts } from "./cost-chart.ts";
+export type { ChartAccessibleText, ChartInterval, SurvivalChartCurve, SurvivalChartPoint } from "./chart.ts";
+export { type CostChartPoint, drawDowntimeVersusCost } from "./cost-chart.ts";
 export { drawIntervals, type IntervalChart, type IntervalRow } from "./interval-chart.ts";
-export { drawShares, type ShareRow, type SharesChart } from "./shares-chart.ts";
-export { drawStepCurves, drawSurvival } from "./step-curves.ts";
-export { drawYears, type YearsChart, type YearsOfVariant } from "./years-chart.ts";
+export { drawShareBars, type ShareChartBar, type SharesChart } from "./shares-chart.ts";
+export { drawOutageSurvivalCurves, drawSurvivalCurves } from "./step-curves.ts";
+export {
+  drawYearlyDowntimeChart,
+  type VariantYearlyDowntimes,
+  type YearlyDowntimeChart,
+} from "./years-chart.ts";

@@ -1,29 +1,29 @@
 /** A forest plot: one row per estimate, with a dot, an interval bar and an optional reference line. */
 import { scaleLinear, scaleLog } from "d3-scale";
 import { formatExactPercent } from "../../text/format/format.ts";
-import { element, escapeXml, formatSvgNumber } from "../svg/xml.ts";
+import { escapeXml, formatSvgNumber, xmlElement } from "../svg/xml.ts";
 import { AXIS_HEIGHT, type AxisScale, drawXAxis, type XAxis } from "./axis.ts";
-import type { ChartInterval, ChartText } from "./chart.ts";
+import type { ChartAccessibleText, ChartInterval } from "./chart.ts";
 import {
-  type Canvas,
+  type ChartCanvas,
   type Drawing,
-  drawChart,
   horizontalLine,
   REFERENCE_LINE_STYLE,
+  responsiveChartHtml,
   verticalLine,
 } from "./drawing.ts";
-import { drawCenteredLabel, oneLine } from "./labels.ts";
-import { layOutRows, type RowText } from "./rows.ts";
+import { collapseWhitespace, drawCenteredLabel } from "./labels.ts";
+import { type ChartRowText, layOutRows } from "./rows.ts";
 import { durationTicks, formatDurationTick, logDurationTicks, ninesTicks } from "./ticks.ts";
 
-export interface IntervalRow extends ChartInterval, RowText {
+export interface IntervalRow extends ChartInterval, ChartRowText {
   /** The verdict that styles the row: green if good, red if bad, and a hollow dot if undecided. */
   readonly verdict?: "good" | "bad" | "undecided";
   /** The value at which to draw a reference line: 0 for a difference, or the SLO for an availability. */
   readonly reference?: number;
 }
 
-export interface IntervalChart extends ChartText {
+export interface IntervalChart extends ChartAccessibleText {
   readonly rows: readonly IntervalRow[];
   /**
    * The kind of axis. `duration` is linear and `downtime` is logarithmic, both in seconds. `availability`
@@ -41,13 +41,13 @@ export interface IntervalChart extends ChartText {
 export function drawIntervals(chart: IntervalChart): string | undefined {
   const rows = chart.rows.filter(({ estimate }) => !Number.isNaN(estimate));
   if (rows.length === 0) return undefined;
-  return drawChart(chart, (canvas) => drawOn(canvas, { ...chart, rows }));
+  return responsiveChartHtml(chart, (canvas) => drawOn(canvas, { ...chart, rows }));
 }
 
 /** The height above the rows that is reserved for the label of the reference lines, in pixels. */
 const REFERENCE_HEIGHT = 28;
 
-function drawOn(canvas: Canvas, chart: IntervalChart): Drawing {
+function drawOn(canvas: ChartCanvas, chart: IntervalChart): Drawing {
   const { rows } = chart;
   const top = rows.some(({ reference }) => reference !== undefined) ? REFERENCE_HEIGHT : 4;
   const { left, right, bottom, middles, labels } = layOutRows(rows, canvas, top);
@@ -131,7 +131,7 @@ function drawReferences(
   { rows, reference: label }: IntervalChart,
   middles: readonly number[],
   place: PositionOf,
-  { width, isNarrow }: Canvas,
+  { width, isNarrow }: ChartCanvas,
 ): string[] {
   const reach = isNarrow ? REACH.narrow : REACH.wide;
   const places = rows.map(({ reference }) => place(reference));
@@ -160,11 +160,13 @@ function drawBar(row: IntervalRow, y: number, place: PositionOf, left: number, r
     horizontalLine(lower ?? left, upper ?? right, y, line),
     lower === undefined ? drawArrow(left, y, -1, color) : verticalLine(lower, y - CAP, y + CAP, line),
     upper === undefined ? drawArrow(right, y, 1, color) : verticalLine(upper, y - CAP, y + CAP, line),
-    estimate === undefined ? "" : element("circle", dot, [element("title", {}, [escapeXml(oneLine(title))])]),
+    estimate === undefined
+      ? ""
+      : xmlElement("circle", dot, [xmlElement("title", {}, [escapeXml(collapseWhitespace(title))])]),
   ];
 }
 
 function drawArrow(x: number, y: number, direction: 1 | -1, fill: string): string {
   const d = `M${formatSvgNumber(x)},${y - CAP}l${9 * direction},${CAP}l${-9 * direction},${CAP}z`;
-  return element("path", { d, fill });
+  return xmlElement("path", { d, fill });
 }

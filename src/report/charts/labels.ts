@@ -1,6 +1,6 @@
 /** Draws single-line text labels in a chart. All positions and widths are in pixels. */
-import { ellipsizeMiddle, type Font, widthOf } from "../svg/text.ts";
-import { element, escapeXml } from "../svg/xml.ts";
+import { ellipsizeMiddle, type Font, textWidthUpperBound } from "../svg/text.ts";
+import { escapeXml, xmlElement } from "../svg/xml.ts";
 import { SMALL_FONT, TEXT_FONT } from "./drawing.ts";
 
 export interface Label {
@@ -22,7 +22,7 @@ export const SECONDARY_TEXT_STYLE = { font: SMALL_FONT, color: "var(--quiet)" };
 /** Returns an SVG text element, or an empty string if the label is empty or no character fits. */
 export function drawLabel(label: Label): string {
   const { x, y, anchor, font = TEXT_FONT, color = "var(--ink)", maxWidth = Number.POSITIVE_INFINITY } = label;
-  const line = oneLine(label.text);
+  const line = collapseWhitespace(label.text);
   if (line === "" || maxWidth < font.size) return "";
   const shown = ellipsizeMiddle(line, maxWidth, font);
   const attributes = {
@@ -35,18 +35,18 @@ export function drawLabel(label: Label): string {
     "font-weight": font.isBold ? 600 : undefined,
     fill: color,
   };
-  const full = shown === line ? [] : [element("title", {}, [escapeXml(line)])];
-  return element("text", attributes, [...full, escapeXml(shown)]);
+  const full = shown === line ? [] : [xmlElement("title", {}, [escapeXml(line)])];
+  return xmlElement("text", attributes, [...full, escapeXml(shown)]);
 }
 
 /** Draws a small label centered on its `x`, shifted as needed to stay within a canvas of `width`. */
 export function drawCenteredLabel(label: Omit<Label, "anchor" | "font" | "maxWidth">, width: number): string {
-  const half = Math.min(widthOf(oneLine(label.text), SMALL_FONT), width) / 2;
+  const half = Math.min(textWidthUpperBound(collapseWhitespace(label.text), SMALL_FONT), width) / 2;
   const x = Math.max(half, Math.min(label.x, width - half));
   return drawLabel({ ...label, x, anchor: "middle", font: SMALL_FONT, maxWidth: width });
 }
 
 /** Collapses line breaks and other runs of whitespace into single spaces. */
-export function oneLine(text: string): string {
+export function collapseWhitespace(text: string): string {
   return text.replace(/\s+/g, " ").trim();
 }

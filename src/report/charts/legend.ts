@@ -1,7 +1,7 @@
 /** Draws the legend above a chart, with a swatch and a name for each series, on as few lines as fit. */
-import { type Font, widthOf, wrapToWidth } from "../svg/text.ts";
+import { type Font, textWidthUpperBound, wrapToWidth } from "../svg/text.ts";
 import { SMALL_FONT, TEXT_FONT } from "./drawing.ts";
-import { drawLabel, oneLine, SECONDARY_TEXT_STYLE } from "./labels.ts";
+import { collapseWhitespace, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 export interface LegendEntry {
   readonly label: string;
@@ -44,7 +44,7 @@ export function drawLegend(entries: readonly LegendEntry[], width: number): Char
     if (x + needed <= width) {
       marks.push(drawLabel({ ...SECONDARY_TEXT_STYLE, text: detail, x: from + labelWidth, y }));
     } else if (detailWidth > 0) {
-      for (const [i, text] of wrapToWidth(oneLine(detail), width - from, SMALL_FONT).entries()) {
+      for (const [i, text] of wrapToWidth(collapseWhitespace(detail), width - from, SMALL_FONT).entries()) {
         if (i > 0 || labelWidth > 0) y += DETAIL_LINE_HEIGHT;
         marks.push(drawLabel({ ...SECONDARY_TEXT_STYLE, text, x: from, y }));
       }
@@ -56,6 +56,6 @@ export function drawLegend(entries: readonly LegendEntry[], width: number): Char
 
 /** Returns the width of `text` plus the gap after it, in pixels, or 0 if the text is empty. */
 function paddedWidth(text: string, font: Font): number {
-  const width = widthOf(oneLine(text), font);
+  const width = textWidthUpperBound(collapseWhitespace(text), font);
   return width === 0 ? 0 : width + GAP;
 }

@@ -1,10 +1,10 @@
 /** Lays out the rows of a chart with their labels, values and group headings. Sizes are in pixels. */
-import { type Font, widthOf } from "../svg/text.ts";
-import { type Canvas, HEADING_FONT, SMALL_FONT, TEXT_FONT } from "./drawing.ts";
-import { drawLabel, oneLine, SECONDARY_TEXT_STYLE } from "./labels.ts";
+import { type Font, textWidthUpperBound } from "../svg/text.ts";
+import { type ChartCanvas, HEADING_FONT, SMALL_FONT, TEXT_FONT } from "./drawing.ts";
+import { collapseWhitespace, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 
 /** The text of a chart row. Text that does not fit is shortened in the middle. */
-export interface RowText {
+export interface ChartRowText {
   readonly label: string;
   /** The heading above the row. Rows with the same heading must be adjacent. */
   readonly group?: string;
@@ -14,7 +14,7 @@ export interface RowText {
   readonly detail?: string;
 }
 
-export interface RowLayout {
+export interface ChartRowLayout {
   /** The left and right edges of the plot area. */
   readonly left: number;
   readonly right: number;
@@ -40,7 +40,7 @@ const NARROW_INSET = 26;
 const VALUE: Font = { ...TEXT_FONT, isBold: true };
 
 /** Stacks the rows from `top` down. Labels go beside the marks, or above them on a narrow canvas. */
-export function layOutRows(rows: readonly RowText[], canvas: Canvas, top: number): RowLayout {
+export function layOutRows(rows: readonly ChartRowText[], canvas: ChartCanvas, top: number): ChartRowLayout {
   const { width, isNarrow } = canvas;
   const { height, label, marks } = isNarrow ? NARROW_ROW : WIDE_ROW;
   const { left, right, drawText } = isNarrow ? textAbove(canvas) : textBeside(rows, canvas);
@@ -64,15 +64,15 @@ export function layOutRows(rows: readonly RowText[], canvas: Canvas, top: number
 interface RowColumns {
   readonly left: number;
   readonly right: number;
-  readonly drawText: (row: RowText, y: number) => string[];
+  readonly drawText: (row: ChartRowText, y: number) => string[];
 }
 
-function textAbove({ width }: Canvas): RowColumns {
+function textAbove({ width }: ChartCanvas): RowColumns {
   return {
     left: NARROW_INSET,
     right: width - NARROW_INSET,
     drawText({ label, value = "" }, y) {
-      const maxWidth = Math.min(widthOf(oneLine(value), VALUE), width / 2);
+      const maxWidth = Math.min(textWidthUpperBound(collapseWhitespace(value), VALUE), width / 2);
       return [
         drawLabel({ text: label, x: 0, y, maxWidth: width - maxWidth - (maxWidth > 0 ? GAP : 0) }),
         drawLabel({ text: value, x: width, y, anchor: "end", font: VALUE, maxWidth }),
@@ -81,9 +81,14 @@ function textAbove({ width }: Canvas): RowColumns {
   };
 }
 
-function textBeside(rows: readonly RowText[], { width }: Canvas): RowColumns {
+function textBeside(rows: readonly ChartRowText[], { width }: ChartCanvas): RowColumns {
   const widest = (name: "label" | "value" | "detail", font: Font, most: number) =>
-    Math.min(Math.ceil(Math.max(...rows.map((row) => widthOf(oneLine(row[name] ?? ""), font)))), most);
+    Math.min(
+      Math.ceil(
+        Math.max(...rows.map((row) => textWidthUpperBound(collapseWhitespace(row[name] ?? ""), font))),
+      ),
+      most,
+    );
   const labels = widest("label", TEXT_FONT, LABELS_WIDTH_MAX);
   const values = widest("value", VALUE, VALUES_WIDTH_MAX);
   const gap = values > 0 ? DETAIL_GAP : 0;

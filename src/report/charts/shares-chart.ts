@@ -1,32 +1,38 @@
 /** A horizontal bar chart of shares of a whole, with whiskers for their confidence intervals. */
 import { scaleLinear } from "d3-scale";
-import { element } from "../svg/xml.ts";
+import { xmlElement } from "../svg/xml.ts";
 import { AXIS_HEIGHT, drawXAxis, type XAxis } from "./axis.ts";
-import type { ChartInterval, ChartText } from "./chart.ts";
-import { type Canvas, type Drawing, drawChart, horizontalLine, verticalLine } from "./drawing.ts";
-import { layOutRows, type RowText } from "./rows.ts";
+import type { ChartAccessibleText, ChartInterval } from "./chart.ts";
+import {
+  type ChartCanvas,
+  type Drawing,
+  horizontalLine,
+  responsiveChartHtml,
+  verticalLine,
+} from "./drawing.ts";
+import { type ChartRowText, layOutRows } from "./rows.ts";
 import { formatShareTick } from "./ticks.ts";
 
 /** One bar of the chart. Its `estimate`, `lower` and `upper` are shares from 0 to 1. */
-export interface ShareRow extends ChartInterval, RowText {}
+export interface ShareChartBar extends ChartInterval, ChartRowText {}
 
-export interface SharesChart extends ChartText {
-  readonly rows: readonly ShareRow[];
+export interface SharesChart extends ChartAccessibleText {
+  readonly rows: readonly ShareChartBar[];
   /** The title of the axis, such as "share of downtime". */
   readonly axis: string;
 }
 
 /** Draws the rows that have a finite estimate, in order. Returns undefined if there are none. */
-export function drawShares(chart: SharesChart): string | undefined {
+export function drawShareBars(chart: SharesChart): string | undefined {
   const rows = chart.rows.filter(({ estimate }) => Number.isFinite(estimate));
   if (rows.length === 0) return undefined;
-  return drawChart(chart, (canvas) => drawOn(canvas, { ...chart, rows }));
+  return responsiveChartHtml(chart, (canvas) => drawOn(canvas, { ...chart, rows }));
 }
 
 const BAR_HEIGHT = 14;
 const CAP = 4;
 
-function drawOn(canvas: Canvas, { rows, axis: label }: SharesChart): Drawing {
+function drawOn(canvas: ChartCanvas, { rows, axis: label }: SharesChart): Drawing {
   const top = 4;
   const { left, right, bottom, middles, labels } = layOutRows(rows, canvas, top);
   const most = Math.max(...rows.flatMap(({ estimate, upper }) => [estimate, clamped(upper, 1)]));
@@ -35,7 +41,7 @@ function drawOn(canvas: Canvas, { rows, axis: label }: SharesChart): Drawing {
     const [y, from, to] = [middles[i], scale(clamped(lower, 0)), scale(clamped(upper, 1))];
     const bar = { x: left, width: scale(estimate) - left, y: y - BAR_HEIGHT / 2, height: BAR_HEIGHT };
     return [
-      element("rect", { ...bar, fill: "var(--bar)" }),
+      xmlElement("rect", { ...bar, fill: "var(--bar)" }),
       verticalLine(left, y - BAR_HEIGHT / 2 - 3, y + BAR_HEIGHT / 2 + 3, { stroke: "var(--quiet)" }),
       horizontalLine(from, to, y, WHISKER),
       verticalLine(from, y - CAP, y + CAP, WHISKER),

@@ -1,26 +1,26 @@
 /** Draws survival curves as steps over a logarithmic time axis, with confidence bands and a legend. */
 import { scaleLinear, scaleLog } from "d3-scale";
 import { area, curveStepAfter, line } from "d3-shape";
-import { element } from "../svg/xml.ts";
+import { xmlElement } from "../svg/xml.ts";
 import { AXIS_HEIGHT, type AxisScale, drawXAxis, drawYAxis, yAxisWidth } from "./axis.ts";
-import type { ChartText, StepCurve, StepPoint } from "./chart.ts";
+import type { ChartAccessibleText, SurvivalChartCurve, SurvivalChartPoint } from "./chart.ts";
 import {
-  type Canvas,
+  type ChartCanvas,
   type Drawing,
-  drawChart,
   horizontalLine,
   REFERENCE_LINE_STYLE,
+  responsiveChartHtml,
   type Stroke,
   verticalLine,
 } from "./drawing.ts";
 import { drawCenteredLabel, drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { drawLegend, SWATCH_WIDTH } from "./legend.ts";
-import { SERIES_COLORS } from "./theme.ts";
+import { SERIES_COLOR_COUNT } from "./theme.ts";
 import { formatDurationTick, formatShareTick, logDurationTicks, roundLogAxisBounds } from "./ticks.ts";
 
-export interface StepCurves {
+export interface SurvivalChart {
   /** The curves to draw. A curve without points is skipped. */
-  readonly curves: readonly StepCurve[];
+  readonly curves: readonly SurvivalChartCurve[];
   /** The title of the x axis. */
   readonly axis: string;
   /** The title of the y axis, which is drawn above the plot. */
@@ -30,12 +30,14 @@ export interface StepCurves {
 }
 
 /** Draws the share of outages that last longer than each duration. `axis` is the title of the y axis. */
-export function drawSurvival(chart: ChartText & Pick<StepCurves, "curves" | "axis">): string | undefined {
-  return drawStepCurves(chart, { curves: chart.curves, axis: "duration", shares: chart.axis });
+export function drawOutageSurvivalCurves(
+  chart: ChartAccessibleText & Pick<SurvivalChart, "curves" | "axis">,
+): string | undefined {
+  return drawSurvivalCurves(chart, { curves: chart.curves, axis: "duration", shares: chart.axis });
 }
 
 /** Draws step curves on a logarithmic time axis. Returns undefined if no curve has a positive time. */
-export function drawStepCurves(text: ChartText, chart: StepCurves): string | undefined {
+export function drawSurvivalCurves(text: ChartAccessibleText, chart: SurvivalChart): string | undefined {
   const curves = chart.curves.filter(({ points }) => points.length > 0);
   const times = curves
     .flatMap(({ points }) => [points.find(({ x }) => x > 0)?.x, points[points.length - 1].x])
@@ -43,7 +45,7 @@ export function drawStepCurves(text: ChartText, chart: StepCurves): string | und
   if (times.length === 0) return undefined;
   const marked = chart.mark === undefined ? times : [...times, chart.mark.at];
   const span = roundLogAxisBounds(Math.min(...marked), Math.max(...marked));
-  return drawChart(text, (canvas) => drawOn(canvas, { ...chart, curves }, span));
+  return responsiveChartHtml(text, (canvas) => drawOn(canvas, { ...chart, curves }, span));
 }
 
 const PLOT_HEIGHT = { wide: 240, narrow: 200 };
@@ -53,8 +55,8 @@ const LINE_HEIGHT = 20;
 const SHARE_TICKS = 5;
 
 function drawOn(
-  canvas: Canvas,
-  { curves, axis: label, shares, mark }: StepCurves,
+  canvas: ChartCanvas,
+  { curves, axis: label, shares, mark }: SurvivalChart,
   span: readonly [number, number],
 ): Drawing {
   const { width, isNarrow } = canvas;
@@ -93,9 +95,9 @@ const DASHES = [undefined, "7 3", "2 3", "9 3 2 3", "14 4", "4 2 1 2 1 2"];
 
 /** Returns the color and dash pattern of curve `index`. The first 36 combinations are distinct. */
 function strokeOf(index: number): Stroke & { readonly stroke: string } {
-  const cycle = Math.floor(index / SERIES_COLORS);
+  const cycle = Math.floor(index / SERIES_COLOR_COUNT);
   return {
-    stroke: `var(--series-${(index % SERIES_COLORS) + 1})`,
+    stroke: `var(--series-${(index % SERIES_COLOR_COUNT) + 1})`,
     "stroke-dasharray": DASHES[(index + cycle) % DASHES.length],
     "stroke-width": 2,
   };
@@ -105,24 +107,31 @@ function sampleOf(index: number) {
   return (x: number, y: number) => horizontalLine(x, x + SWATCH_WIDTH, y, strokeOf(index));
 }
 
-function drawCurve(points: readonly StepPoint[], index: number, x: AxisScale, y: AxisScale): string[] {
+function drawCurve(
+  points: readonly SurvivalChartPoint[],
+  index: number,
+  x: AxisScale,
+  y: AxisScale,
+): string[] {
   const drawn = visible(points, x);
-  const left = (point: StepPoint) => x(point.x);
-  const curve = line(left, ({ share }: StepPoint) => y(share))
+  const left = (point: SurvivalChartPoint) => x(point.x);
+  const curve = line(left, ({ share }: SurvivalChartPoint) => y(share))
     .curve(curveStepAfter)
     .digits(1);
   const band = area(
     left,
-    ({ lower = 0 }: StepPoint) => y(lower),
-    ({ upper = 1 }: StepPoint) => y(upper),
+    ({ lower = 0 }: SurvivalChartPoint) => y(lower),
+    ({ upper = 1 }: SurvivalChartPoint) => y(upper),
   )
     .curve(curveStepAfter)
     .digits(1);
   const hasBand = points.every(({ lower, upper }) => lower !== undefined && upper !== undefined);
   const style = strokeOf(index);
   return [
-    hasBand ? element("path", { d: band(drawn) ?? undefined, fill: style.stroke, "fill-opacity": 0.14 }) : "",
-    element("path", { d: curve(drawn) ?? undefined, fill: "none", ...style }),
+    hasBand
+      ? xmlElement("path", { d: band(drawn) ?? undefined, fill: style.stroke, "fill-opacity": 0.14 })
+      : "",
+    xmlElement("path", { d: curve(drawn) ?? undefined, fill: "none", ...style }),
   ];
 }
 
@@ -130,8 +139,8 @@ function drawCurve(points: readonly StepPoint[], index: number, x: AxisScale, y:
  * Thins `points` for drawing, by keeping only the last point in each pixel column. A point at 100 % on the
  * left edge is prepended first.
  */
-function visible(points: readonly StepPoint[], scale: AxisScale): StepPoint[] {
-  const drawn: StepPoint[] = [{ x: scale.domain()[0], share: 1, lower: 1, upper: 1 }];
+function visible(points: readonly SurvivalChartPoint[], scale: AxisScale): SurvivalChartPoint[] {
+  const drawn: SurvivalChartPoint[] = [{ x: scale.domain()[0], share: 1, lower: 1, upper: 1 }];
   for (const point of points) {
     if (Math.floor(scale(point.x)) === Math.floor(scale(drawn[drawn.length - 1].x))) drawn.pop();
     drawn.push(point);

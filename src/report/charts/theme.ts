@@ -18,11 +18,11 @@
  */
 
 /** The number of series colors. Further series reuse the colors with different dash patterns. */
-export const SERIES_COLORS = 6;
+export const SERIES_COLOR_COUNT = 6;
 
 type Palette = Readonly<Record<string, string>>;
 
-export const LIGHT: Palette = {
+export const LIGHT_PALETTE: Palette = {
   paper: "#ffffff",
   ink: "#1c2329",
   quiet: "#55616d",
@@ -41,7 +41,7 @@ export const LIGHT: Palette = {
   "series-6": "#7a6a55",
 };
 
-export const DARK: Palette = {
+export const DARK_PALETTE: Palette = {
   paper: "#14181c",
   ink: "#e8ecf0",
   quiet: "#a3afba",
@@ -71,8 +71,8 @@ function variables(colors: Palette): string {
 
 /** The CSS that every page embeds. It contains no "<" or "&", and always prints in light colors. */
 export const THEME_CSS = [
-  `:root{color-scheme:light dark;${variables(LIGHT)}}`,
-  `@media screen and (prefers-color-scheme:dark){:root{${variables(DARK)}}}`,
+  `:root{color-scheme:light dark;${variables(LIGHT_PALETTE)}}`,
+  `@media screen and (prefers-color-scheme:dark){:root{${variables(DARK_PALETTE)}}}`,
   "@media print{:root{color-scheme:light}.chart{break-inside:avoid}}",
   ".chart svg{display:block;max-width:100%;height:auto;font-variant-numeric:tabular-nums}",
   // A halo in the background color keeps text legible where it crosses a line.

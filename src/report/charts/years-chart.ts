@@ -3,10 +3,10 @@
  * shows a single bar, whereas this curve shows both ends and the share of years over the error budget.
  */
 import { formatCount, formatDuration } from "../../text/format/format.ts";
-import type { ChartText, StepCurve, StepPoint } from "./chart.ts";
-import { drawStepCurves } from "./step-curves.ts";
+import type { ChartAccessibleText, SurvivalChartCurve, SurvivalChartPoint } from "./chart.ts";
+import { drawSurvivalCurves } from "./step-curves.ts";
 
-export interface YearsOfVariant {
+export interface VariantYearlyDowntimes {
   /** The name of the variant in the legend. It may be empty if there is only one variant. */
   readonly label: string;
   /** The downtime of each year in seconds, in any order. There may be millions of values. */
@@ -14,16 +14,16 @@ export interface YearsOfVariant {
 }
 
 /** The yearly downtimes of one service in each variant. */
-export interface YearsChart extends ChartText {
-  readonly variants: readonly YearsOfVariant[];
+export interface YearlyDowntimeChart extends ChartAccessibleText {
+  readonly variants: readonly VariantYearlyDowntimes[];
   /** The error budget, in seconds per year. */
   readonly budget?: number;
 }
 
 /** Draws the distribution of yearly downtime for each variant. Returns undefined if there is no downtime. */
-export function drawYears(chart: YearsChart): string | undefined {
+export function drawYearlyDowntimeChart(chart: YearlyDowntimeChart): string | undefined {
   const { variants, budget = 0 } = chart;
-  return drawStepCurves(chart, {
+  return drawSurvivalCurves(chart, {
     curves: variants
       .filter(({ downtimes }) => downtimes.length > 0)
       .map((variant) => curveOf(variant, chart.budget)),
@@ -33,7 +33,10 @@ export function drawYears(chart: YearsChart): string | undefined {
   });
 }
 
-function curveOf({ label, downtimes }: YearsOfVariant, budget: number | undefined): StepCurve {
+function curveOf(
+  { label, downtimes }: VariantYearlyDowntimes,
+  budget: number | undefined,
+): SurvivalChartCurve {
   const sorted = Float64Array.from(downtimes).sort();
   const years = sorted.length;
   const none = countUpTo(sorted, 0);
@@ -47,8 +50,8 @@ function curveOf({ label, downtimes }: YearsOfVariant, budget: number | undefine
 }
 
 /** Returns the exceedance curve of the ascending values `sorted`: the share above 0 and above each value. */
-function exceedance(sorted: Float64Array): StepPoint[] {
-  const points: StepPoint[] = [];
+function exceedance(sorted: Float64Array): SurvivalChartPoint[] {
+  const points: SurvivalChartPoint[] = [];
   for (const [i, x] of sorted.entries()) {
     if (sorted[i + 1] !== x) points.push({ x, share: 1 - (i + 1) / sorted.length });
   }

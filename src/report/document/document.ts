@@ -12,7 +12,7 @@ export interface Document {
 /** Blocks in reading order. Lists may be nested, and `false` and `undefined` are skipped. */
 export type Blocks = Block | false | undefined | readonly Blocks[];
 
-export type Block = Section | Text | List | TableBlock | Figure | Code;
+export type Block = Section | TextBlock | ListBlock | TableBlock | Figure | CodeBlock;
 
 /** Whether a statement is good news, bad news, a warning or a secondary remark. */
 export type Tone = "good" | "bad" | "warn" | "quiet";
@@ -32,21 +32,21 @@ export interface Section {
 }
 
 /** Statements that each start on a new line. Lines with the tone `bad` or `warn` get a warning mark. */
-export interface Text {
+export interface TextBlock {
   readonly kind: "text";
-  readonly lines: readonly Line[];
+  readonly lines: readonly TextLine[];
   /**
    * Set if the text is a note on the preceding block. The terminal then prints no empty line between the two.
    */
   readonly isNote?: boolean;
 }
 
-export interface Line {
+export interface TextLine {
   readonly text: string;
   readonly tone?: Tone;
 }
 
-export interface List {
+export interface ListBlock {
   readonly kind: "list";
   readonly items: readonly string[];
 }
@@ -102,20 +102,20 @@ export interface Figure {
 }
 
 /** Text whose spacing matters, such as a command or a YAML file. The terminal never wraps it. */
-export interface Code {
+export interface CodeBlock {
   readonly kind: "code";
   readonly text: string;
 }
 
 /** Flattens nested blocks and drops the absent ones. */
-export function flatten(blocks: Blocks): Block[] {
+export function flattenBlocks(blocks: Blocks): Block[] {
   if (blocks === undefined || blocks === false) return [];
-  return "kind" in blocks ? [blocks] : blocks.flatMap(flatten);
+  return "kind" in blocks ? [blocks] : blocks.flatMap(flattenBlocks);
 }
 
 /** Replaces each cell that shows only a bound, such as `< 1 s`, with its full-precision form. */
 export function withExactCells(blocks: Blocks): Block[] {
-  return flatten(blocks).map((block) => {
+  return flattenBlocks(blocks).map((block) => {
     if (block.kind === "section") return { ...block, blocks: withExactCells(block.blocks) };
     if (block.kind === "figure") return { ...block, data: block.data && withExactCells(block.data) };
     if (block.kind !== "table") return block;
@@ -129,33 +129,33 @@ export function withExactCells(blocks: Blocks): Block[] {
 
 /** Creates a section, or returns undefined if it would be empty. */
 export function section(heading: Omit<Section, "kind" | "blocks">, ...blocks: Blocks[]): Section | undefined {
-  return flatten(blocks).length === 0 ? undefined : { kind: "section", ...heading, blocks };
+  return flattenBlocks(blocks).length === 0 ? undefined : { kind: "section", ...heading, blocks };
 }
 
 /** Creates a text block from the lines that are present, or returns undefined if there are none. */
-export function text(...lines: (Line | string | false | undefined)[]): Text | undefined {
+export function text(...lines: (TextLine | string | false | undefined)[]): TextBlock | undefined {
   const present = lines.flatMap((line) => (typeof line === "string" ? { text: line } : line || []));
   return present.length === 0 ? undefined : { kind: "text", lines: present };
 }
 
-export function withNote(blocks: Blocks, note: Line | false): Blocks {
+export function withNote(blocks: Blocks, note: TextLine | false): Blocks {
   return [blocks, note && { kind: "text", lines: [note], isNote: true }];
 }
 
-export function quiet(text: string): Line {
+export function quietLine(text: string): TextLine {
   return { text, tone: "quiet" };
 }
 
-export function warn(text: string): Line {
+export function warningToneLine(text: string): TextLine {
   return { text, tone: "warn" };
 }
 
 /** Creates a list, or returns undefined if `items` is empty. */
-export function list(items: readonly string[]): List | undefined {
+export function list(items: readonly string[]): ListBlock | undefined {
   return items.length === 0 ? undefined : { kind: "list", items };
 }
 
-export function code(text: string): Code {
+export function code(text: string): CodeBlock {
   return { kind: "code", text };
 }
 
@@ -164,7 +164,7 @@ export function figure(title: string, draw: Figure["draw"], data?: Blocks): Figu
 }
 
 /** A table column: its title or `ColumnHead`, and a function that returns its cell for an item. */
-export type ColumnOf<Item> = readonly [
+export type TableColumn<Item> = readonly [
   column: ColumnHead | string,
   cellOf: (item: Item) => Cell | string | false | undefined,
 ];
@@ -183,7 +183,7 @@ export function numericColumn(title: string, span?: string): ColumnHead {
 export function table<Item>(
   caption: string,
   items: readonly Item[],
-  columns: readonly ColumnOf<Item>[],
+  columns: readonly TableColumn<Item>[],
   options: TableOptions = {},
 ): TableBlock | undefined {
   return groupedTable(caption, [{ title: "", rows: items }], columns, options);
@@ -193,7 +193,7 @@ export function table<Item>(
 export function groupedTable<Item>(
   caption: string,
   groups: readonly RowGroup<Item>[],
-  columns: readonly ColumnOf<Item>[],
+  columns: readonly TableColumn<Item>[],
   options: TableOptions = {},
 ): TableBlock | undefined {
   const filled = groups
@@ -215,7 +215,7 @@ function toCell(value: Cell | string | false | undefined): Cell {
 }
 
 /** Groups the indexes of adjacent columns under one shared heading (`span`). Other columns stand alone. */
-export function spansOf(columns: readonly ColumnHead[]): number[][] {
+export function columnsBySharedHeading(columns: readonly ColumnHead[]): number[][] {
   const spans: number[][] = [];
   for (const [i, { span }] of columns.entries()) {
     if (span !== undefined && span === columns[i - 1]?.span) spans[spans.length - 1].push(i);
@@ -225,7 +225,7 @@ export function spansOf(columns: readonly ColumnHead[]): number[][] {
 }
 
 /** Returns a column's title prefixed with its group heading (`span`), for layouts with one heading row. */
-export function fullTitle({ title, span }: ColumnHead): string {
+export function columnTitleWithGroup({ title, span }: ColumnHead): string {
   return span === undefined ? title : `${span}: ${title}`;
 }
 

@@ -4,12 +4,12 @@ import type { VNode } from "preact";
 import {
   type Cell,
   type ColumnHead,
-  fullTitle,
-  spansOf,
+  columnsBySharedHeading,
+  columnTitleWithGroup,
   type TableBlock,
   withNoBreakSpaces,
 } from "./document.ts";
-import { sortValue } from "./sort-value.ts";
+import { numericSortKey } from "./sort-value.ts";
 
 /**
  * The maximum number of columns for which a table keeps its layout on a narrow screen. With more columns,
@@ -30,7 +30,10 @@ export function TableView({ table }: { readonly table: TableBlock }): VNode {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset is for form controls; this is a scrollable box
     <div class="scroll" role="group" aria-label={caption} tabindex={0}>
-      <table class={isStacked ? "stacked" : undefined} {...{ [LONG_TABLE_ATTRIBUTE]: isLong ? "" : undefined }}>
+      <table
+        class={isStacked ? "stacked" : undefined}
+        {...{ [LONG_TABLE_ATTRIBUTE]: isLong ? "" : undefined }}
+      >
         <caption class={hasTitle ? undefined : "unseen"}>{caption}</caption>
         <Headings columns={columns} />
         {groups.map(({ title, rows }) => (
@@ -74,7 +77,7 @@ function Headings({ columns }: { readonly columns: readonly ColumnHead[] }): VNo
   return (
     <thead>
       {columns.some(({ span }) => span !== undefined) && (
-        <tr class="spans">{spansOf(columns).map(spanHeading)}</tr>
+        <tr class="spans">{columnsBySharedHeading(columns).map(spanHeading)}</tr>
       )}
       <tr>{columns.map(heading)}</tr>
     </thead>
@@ -113,7 +116,7 @@ function cellView(
       ]}
     </>
   );
-  const value = isLong ? sortValue(estimate) : undefined;
+  const value = isLong ? numericSortKey(estimate) : undefined;
   if (isFirst)
     return (
       <th scope="row" data-value={value}>
@@ -123,7 +126,7 @@ function cellView(
   return (
     <td
       class={column.isNumeric ? "n" : undefined}
-      data-head={isStacked ? fullTitle(column) : undefined}
+      data-head={isStacked ? columnTitleWithGroup(column) : undefined}
       data-value={value}
     >
       {content}

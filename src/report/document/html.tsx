@@ -10,7 +10,7 @@ import {
   type Blocks,
   type Document,
   type Figure,
-  flatten,
+  flattenBlocks,
   type Section,
   withNoBreakSpaces,
 } from "./document.ts";
@@ -40,7 +40,9 @@ export function renderHtml({ title, blocks }: Document, kind: string): string {
     </body>
   );
   const markup = renderToString(body);
-  const script = new RegExp(`<table [^<>]*${LONG_TABLE_ATTRIBUTE}`).test(markup) ? readBundle("tables.js") : undefined;
+  const script = new RegExp(`<table [^<>]*${LONG_TABLE_ATTRIBUTE}`).test(markup)
+    ? readBundle("tables.js")
+    : undefined;
   const policy = script === undefined ? POLICY : `${POLICY}; script-src ${contentSecurityHash(script)}`;
   return toValidXml(`<!doctype html>
 <html lang="en">
@@ -65,7 +67,7 @@ ${markup}
  * the `details` element.
  */
 function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
-  const sections = flatten(blocks).filter((block) => block.kind === "section");
+  const sections = flattenBlocks(blocks).filter((block) => block.kind === "section");
   const links = sections.flatMap(({ id, label, title, fold }) =>
     id === undefined ? [] : { href: fold ? `#${id}-content` : `#${id}`, text: label ?? title },
   );
@@ -87,7 +89,7 @@ function Navigation({ blocks }: { readonly blocks: Blocks }): VNode {
  * (`h2`).
  */
 function BlockViews({ blocks, level }: { readonly blocks: Blocks; readonly level: number }): VNode {
-  return <>{flatten(blocks).map((block) => blockView(block, level))}</>;
+  return <>{flattenBlocks(blocks).map((block) => blockView(block, level))}</>;
 }
 
 function blockView(block: Block, level: number): ComponentChildren {
@@ -161,7 +163,7 @@ function FigureView({ figure, level }: { readonly figure: Figure; readonly level
     <figure>
       <figcaption>{figure.title}</figcaption>
       <div dangerouslySetInnerHTML={{ __html: markup }} />
-      {flatten(figure.data).length > 0 && (
+      {flattenBlocks(figure.data).length > 0 && (
         <details>
           <summary>Show as a table</summary>
           {data}

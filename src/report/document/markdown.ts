@@ -1,6 +1,13 @@
 /** Renders a document as the Markdown of GitHub and GitLab. */
 import { joinEstimateAndInterval } from "../../text/format/rough.ts";
-import { type Blocks, type Document, flatten, fullTitle, type TableBlock, type Tone } from "./document.ts";
+import {
+  type Blocks,
+  columnTitleWithGroup,
+  type Document,
+  flattenBlocks,
+  type TableBlock,
+  type Tone,
+} from "./document.ts";
 
 const SIGNS: Readonly<Record<Tone, string>> = { good: "✅ ", bad: "❌ ", warn: "⚠️ ", quiet: "" };
 
@@ -10,7 +17,7 @@ export function renderMarkdown({ title, blocks }: Document): string {
 }
 
 function paragraphs(blocks: Blocks, level: number): string[] {
-  return flatten(blocks).flatMap((block): string | string[] => {
+  return flattenBlocks(blocks).flatMap((block): string | string[] => {
     switch (block.kind) {
       case "section":
         return [
@@ -41,7 +48,7 @@ function tableText({ columns, groups }: TableBlock): string {
     ...(title === "" ? [] : [columns.map((_, i) => (i === 0 ? `**${escaped(title)}**` : ""))]),
     ...rows.map((row) => row.map((cell) => signed(joinEstimateAndInterval(cell), cell.tone))),
   ]);
-  return [columns.map((column) => escaped(fullTitle(column))), columns.map(() => "---"), ...rows]
+  return [columns.map((column) => escaped(columnTitleWithGroup(column))), columns.map(() => "---"), ...rows]
     .map((row) => `| ${row.join(" | ")} |`)
     .join("\n");
 }

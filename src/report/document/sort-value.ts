@@ -1,5 +1,5 @@
 /** Derives a numeric sort key from the text of a table cell, so that 50 s sorts before 2 min. */
-import { parseUnit, YEAR } from "../../text/units.ts";
+import { parseNumberWithUnit, YEAR } from "../../text/units.ts";
 
 const AMOUNT = /^([+−-]?)(\d[\d,]*(?:\.\d+)?(?:e[+-]?\d+)?) ?([A-Za-z%/]*)$/;
 
@@ -20,7 +20,7 @@ const FACTORS: ReadonlyMap<string, number> = new Map([
  * Returns the numeric sort key of `text`, or undefined unless `text` is an amount, a bound such as `< 1 s`,
  * or a sum of amounts.
  */
-export function sortValue(text: string): number | undefined {
+export function numericSortKey(text: string): number | undefined {
   const plain = text.replace(/\s+/g, " ").trim();
   const bound = /^[<>] ?/.exec(plain)?.[0] ?? "";
   const terms = plain.slice(bound.length).split(/ \+ |(?<= (?:d|h|min)) (?=\d)/);
@@ -40,7 +40,7 @@ function factorOf(unit: string): number {
   const known = FACTORS.get(unit);
   if (known !== undefined) return known;
   for (const dimension of ["duration", "size", "bandwidth"] as const) {
-    const parsed = parseUnit(`1${unit}`, dimension);
+    const parsed = parseNumberWithUnit(`1${unit}`, dimension);
     if ("value" in parsed) return parsed.value;
   }
   // An amount of money may have the prefix k or M before its currency code. Any other unit only names what is

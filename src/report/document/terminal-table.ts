@@ -3,14 +3,14 @@
  * the headings, drop the bars and the optional columns, group the rows by a column, wrap the cells, continue
  * the remaining columns in a second table, and break words. No digit is ever cut off.
  */
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joinEstimateAndInterval } from "../../text/format/rough.ts";
-import { wrap } from "../../text/wrap.ts";
-import type { Appearance, Colors } from "../terminal/appearance.ts";
+import { wrapText } from "../../text/wrap.ts";
+import type { Colors, TerminalAppearance } from "../terminal/appearance.ts";
 import {
   type Cell,
   type ColumnHead,
-  spansOf,
+  columnsBySharedHeading,
   type TableBlock,
   type Tone,
   withNoBreakSpaces,
@@ -36,7 +36,7 @@ export function colorizerFor(tone: Tone | undefined, colors: Colors): (text: str
   return tone === undefined ? (text) => text : byTone[tone];
 }
 
-export function tableLines(table: TableBlock, style: Appearance): string[] {
+export function tableLines(table: TableBlock, style: TerminalAppearance): string[] {
   const allColumns = measuredColumns(table);
   const isFitting = total(allColumns, "wrappedHeadings") <= style.width;
   const columns = isFitting ? allColumns : allColumns.filter(({ isOptional }) => !isOptional);
@@ -67,7 +67,7 @@ function groupedByColumn(table: TableBlock): TableBlock | undefined {
   return {
     ...table,
     columns: columns.toSpliced(chosen, 1),
-    groups: grouped(rows, (row) => row[chosen].estimate).map(([value, same]) => ({
+    groups: groupByKey(rows, (row) => row[chosen].estimate).map(([value, same]) => ({
       title: `${columns[chosen].title}=${value}`,
       rows: same.map((row) => row.toSpliced(chosen, 1)),
     })),
@@ -152,7 +152,7 @@ function fittedWidths(columns: readonly Measured[], width: number): number[] {
     for (const i of [...widths.keys()].sort((a, b) => missing(a) - missing(b)))
       if (missing(i) <= spare()) widths[i] += Math.max(0, missing(i));
   }
-  for (const span of spansOf(columns)) {
+  for (const span of columnsBySharedHeading(columns)) {
     const missing = (columns[span[0]].span?.length ?? 0) - widthOfAll(span.map((i) => widths[i]));
     widths[span[span.length - 1]] += Math.max(0, Math.min(missing, spare()));
   }
@@ -167,7 +167,7 @@ function fittedWidths(columns: readonly Measured[], width: number): number[] {
 function partLines(
   columns: readonly Measured[],
   { groups }: TableBlock,
-  { colors, width }: Appearance,
+  { colors, width }: TerminalAppearance,
 ): string[] {
   const widths = fittedWidths(columns, width);
   let next = 0;
@@ -181,7 +181,7 @@ function partLines(
       return sideBySide(stacks, rowWidths, (text, i) => colorizerFor(cells[i].tone, colors)(text));
     });
     return [
-      ...(title === "" ? [] : wrap(title, width).map(colors.bold)),
+      ...(title === "" ? [] : wrapText(title, width).map(colors.bold)),
       ...lines.map((line) => indent + line),
     ];
   });
@@ -196,7 +196,7 @@ function cellLines(cell: Cell, width: number): string[] {
     const isUnbreakable = withNoBreakSpaces(part)
       .split(" ")
       .every(({ length }) => length <= width);
-    return wrap(isUnbreakable ? withNoBreakSpaces(part) : part, width);
+    return wrapText(isUnbreakable ? withNoBreakSpaces(part) : part, width);
   });
 }
 
@@ -207,7 +207,7 @@ function headingLines(columns: readonly Measured[], widths: readonly number[]): 
       stacks.map((lines) => lines.toReversed()),
       stackWidths,
     ).reverse();
-  const spans = spansOf(columns).map((span) => {
+  const spans = columnsBySharedHeading(columns).map((span) => {
     const inner = span.map((i) => widths[i]);
     const title = columns[span[0]].span;
     const titles = fromBottom(
@@ -229,7 +229,7 @@ function titleLines(title: string, width: number): string[] {
   for (const piece of withNoBreakSpaces(title).split(/(?<=\.)(?=\D)|(?= )/)) {
     const last = lines.at(-1);
     if (last !== undefined && last.length + piece.length <= width) lines[lines.length - 1] += piece;
-    else lines.push(...wrap(piece.trim(), width));
+    else lines.push(...wrapText(piece.trim(), width));
   }
   return lines;
 }

@@ -1,19 +1,26 @@
 /** Renders a document as text that fits the width of a terminal. */
 
-import { wrap } from "../../text/wrap.ts";
-import type { Appearance } from "../terminal/appearance.ts";
-import { type Block, type Blocks, type Document, flatten, type Line, withNoBreakSpaces } from "./document.ts";
+import { wrapText } from "../../text/wrap.ts";
+import type { TerminalAppearance } from "../terminal/appearance.ts";
+import {
+  type Block,
+  type Blocks,
+  type Document,
+  flattenBlocks,
+  type TextLine,
+  withNoBreakSpaces,
+} from "./document.ts";
 import { colorizerFor, tableLines } from "./terminal-table.ts";
 
 /** The indentation of a section's content and of a line's continuation. */
 const INDENT = "  ";
 
-export function renderTerminal({ title, blocks }: Document, style: Appearance): string {
+export function renderTerminal({ title, blocks }: Document, style: TerminalAppearance): string {
   return finished([...titleLines(title, style), ...blockLines(blocks, style)]);
 }
 
 /** Renders untitled content as terminal text, or "" if there is no content. */
-export function renderBlocks(blocks: Blocks, style: Appearance): string {
+export function renderBlocksForTerminal(blocks: Blocks, style: TerminalAppearance): string {
   return finished(blockLines(blocks, style));
 }
 
@@ -22,14 +29,14 @@ function finished(lines: readonly string[]): string {
 }
 
 /** Renders blocks as lines of text, with an empty line between blocks. */
-function blockLines(blocks: Blocks, style: Appearance): string[] {
-  return flatten(blocks)
+function blockLines(blocks: Blocks, style: TerminalAppearance): string[] {
+  return flattenBlocks(blocks)
     .map((block) => ({ lines: linesOf(block, style), isNote: block.kind === "text" && block.isNote }))
     .filter(({ lines }) => lines.length > 0)
     .flatMap(({ lines, isNote }, i) => (i === 0 || isNote ? lines : ["", ...lines]));
 }
 
-function linesOf(block: Block, style: Appearance): string[] {
+function linesOf(block: Block, style: TerminalAppearance): string[] {
   switch (block.kind) {
     case "section": {
       const content = blockLines(block.blocks, { ...style, width: style.width - INDENT.length });
@@ -44,7 +51,7 @@ function linesOf(block: Block, style: Appearance): string[] {
     case "list":
       return block.items.flatMap((item) => marked("-", item, style));
     case "table":
-      return [...(block.hasTitle ? wrap(block.caption, style.width) : []), ...tableLines(block, style)];
+      return [...(block.hasTitle ? wrapText(block.caption, style.width) : []), ...tableLines(block, style)];
     case "figure":
       return blockLines(block.data, style);
     default:
@@ -52,20 +59,20 @@ function linesOf(block: Block, style: Appearance): string[] {
   }
 }
 
-function titleLines(title: string, { colors, width }: Appearance): string[] {
-  return wrap(withNoBreakSpaces(title), width).map(colors.bold);
+function titleLines(title: string, { colors, width }: TerminalAppearance): string[] {
+  return wrapText(withNoBreakSpaces(title), width).map(colors.bold);
 }
 
-function statementLines({ text, tone }: Line, style: Appearance): string[] {
+function statementLines({ text, tone }: TextLine, style: TerminalAppearance): string[] {
   const paint = colorizerFor(tone, style.colors);
   if (tone === "bad" || tone === "warn") return marked(paint("!"), text, style);
   if (text.length <= style.width) return [paint(text)];
-  const [first, ...rest] = wrap(withNoBreakSpaces(text), style.width - INDENT.length).map(paint);
+  const [first, ...rest] = wrapText(withNoBreakSpaces(text), style.width - INDENT.length).map(paint);
   return [first, ...indented(rest)];
 }
 
-function marked(mark: string, text: string, { width }: Appearance): string[] {
-  const [first, ...rest] = wrap(withNoBreakSpaces(text), width - INDENT.length);
+function marked(mark: string, text: string, { width }: TerminalAppearance): string[] {
+  const [first, ...rest] = wrapText(withNoBreakSpaces(text), width - INDENT.length);
   return [`${mark} ${first}`, ...indented(rest)];
 }
 

@@ -1,7 +1,7 @@
 /** The output of `quorate backtest --json`. Times are in seconds; unknown or infinite values are null. */
 import {
   type BacktestResult,
-  EXPECTED_COVERAGE,
+  EXPECTED_RANGE_COVERAGE,
   FALSE_ALARM_RATE,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
@@ -31,7 +31,7 @@ export function backtestJson(scenario: string, log: string, seed: string, backte
     alarm: isAlarm,
     chance,
     false_alarms: FALSE_ALARM_RATE,
-    expected_share: EXPECTED_COVERAGE,
+    expected_share: EXPECTED_RANGE_COVERAGE,
     subjects: subjects.map((subject) => subjectJson(subject, histories)),
     notes,
   };

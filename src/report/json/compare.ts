@@ -2,31 +2,33 @@
 import { join } from "node:path";
 import type { CompareOutcome } from "../../analysis/compare/compare.ts";
 import { studyWarnings } from "../../analysis/study/warnings.ts";
-import { manifestHead } from "../../metrics/estimates/manifest.ts";
-import { variantFolder } from "../../storage/folder/variant-folder.ts";
+import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
+import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import { version } from "../../version.ts";
 import { conclusionsOfRuns } from "../views/compare/conclusion.ts";
-import { recommendationText } from "../views/compare/rebalancing.ts";
-import { recommendationsOf } from "../views/compare/recommendation.ts";
-import { runJson, shortfallJson } from "./run.ts";
+import { rebalancingRecommendationText } from "../views/compare/rebalancing.ts";
+import { rebalancingRecommendations } from "../views/compare/recommendation.ts";
+import { precisionShortfallJson, runJson } from "./run.ts";
 
 export function compareJson(outcome: CompareOutcome, folder: string): Record<string, unknown> {
   const { runs, notRun, differences, interrupted } = outcome;
   const [first] = runs;
   return {
-    ...manifestHead(version()),
+    ...leadingManifestFields(version()),
     command: "compare",
     folder,
     ...(first !== undefined && { seed: first.run.seed, confidence: first.run.confidence }),
     interrupted,
-    ...shortfallJson(runs, folder),
+    ...precisionShortfallJson(runs, folder),
     conclusions: conclusionsOfRuns(runs, differences),
-    rebalancing: recommendationsOf(outcome).map((advice) => ({
+    rebalancing: rebalancingRecommendations(outcome).map((advice) => ({
       ...advice,
-      sentence: recommendationText(advice, outcome),
+      sentence: rebalancingRecommendationText(advice, outcome),
     })),
     differences,
-    runs: runs.map((result) => runJson(result, join(folder, variantFolder(result.run.scenario.name)), true)),
+    runs: runs.map((result) =>
+      runJson(result, join(folder, variantFolderName(result.run.scenario.name)), true),
+    ),
     not_run: notRun,
     diagnostics: studyWarnings(runs, outcome.omittedInputs),
   };

@@ -2,14 +2,14 @@
 
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
-import type { WorstOrderEffect } from "../../analysis/contingency/record.ts";
-import { manifestHead } from "../../metrics/estimates/manifest.ts";
+import type { FailureSetImpact } from "../../analysis/contingency/record.ts";
+import { leadingManifestFields } from "../../metrics/estimates/manifest.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
 import { cutSetText } from "../views/contingency.ts";
 
 export function contingencyJson(outcome: ContingencyOutcome, folder: string): Record<string, unknown> {
   const { scenario, candidates, recoveries, timing } = outcome;
-  const groupOf = (group: FailureSetPattern<WorstOrderEffect>, time = "down_s") => ({
+  const groupOf = (group: FailureSetPattern<FailureSetImpact>, time = "down_s") => ({
     words: cutSetText(group, candidates),
     size: group.sets[0].parts.length,
     sets: group.sets.map(({ parts, seconds, probability }) => ({
@@ -19,7 +19,7 @@ export function contingencyJson(outcome: ContingencyOutcome, folder: string): Re
     })),
   });
   return {
-    ...manifestHead(outcome.version),
+    ...leadingManifestFields(outcome.version),
     command: "contingency",
     scenario: { name: scenario.name, title: scenario.title, sha256: scenario.sha256 },
     folder,

@@ -8,7 +8,7 @@ import {
 } from "../../analysis/fit/fragment.ts";
 import type { FitInput } from "../../analysis/fit/observed.ts";
 import type { Interval } from "../../statistics/interval.ts";
-import { verdictText } from "../views/fit/verdict.ts";
+import { fitVerdictText } from "../views/fit/verdict.ts";
 
 const SPREAD_KEYS = { exponential: "shape", weibull: "shape", lognormal: "sigma", gamma: "shape" } as const;
 const LOCATION_KEYS = {
@@ -51,7 +51,7 @@ function quantity(analysis: FitAnalysis): Record<string, unknown> {
     ended: observed.ended.length,
     censored: observed.censored.length,
     verdict: verdict.kind,
-    text: verdictText(analysis),
+    text: fitVerdictText(analysis),
     notes,
     take: "take" in verdict ? verdict.take.family.name : null,
     scenario: recommendedDistributionYaml(analysis) ?? null,

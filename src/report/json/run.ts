@@ -1,7 +1,7 @@
 /** The output of `quorate run --json`: run.json, the folder, and the rows of the metrics table. */
 import { metricRows } from "../../metrics/estimates/metric-rows.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
-import { shortfallOf } from "../views/shortfall.ts";
+import { precisionShortfallOf } from "../views/shortfall.ts";
 
 /** Builds the JSON of a run. A variant of a comparison cannot be resumed alone, so it has no `shortfall`. */
 export function runJson(result: Result, folder: string, isVariant = false): Record<string, unknown> {
@@ -10,7 +10,7 @@ export function runJson(result: Result, folder: string, isVariant = false): Reco
   return {
     ...run,
     folder,
-    ...(!isVariant && shortfallJson([result], folder, run.timing)),
+    ...(!isVariant && precisionShortfallJson([result], folder, run.timing)),
     metrics: metrics.map(({ variant: _variant, ...metric }) => metric),
   };
 }
@@ -20,8 +20,12 @@ export function runJson(result: Result, folder: string, isVariant = false): Reco
  * The estimated time to reach that precision goes in `timing`, the only field that may differ between
  * identical runs.
  */
-export function shortfallJson(runs: readonly Result[], folder: string, timing = {}): Record<string, unknown> {
-  const shortfall = shortfallOf(runs, { folder });
+export function precisionShortfallJson(
+  runs: readonly Result[],
+  folder: string,
+  timing = {},
+): Record<string, unknown> {
+  const shortfall = precisionShortfallOf(runs, { folder });
   if (shortfall === undefined) return {};
   const {
     services,

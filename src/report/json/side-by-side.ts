@@ -2,7 +2,7 @@
  * The output of `quorate run --json` for several scenarios: each run, and the cost per added nine of
  * availability.
  */
-import { type CostPerNine, costsPerNine } from "../../analysis/compare/cost-per-nine.ts";
+import { type CostPerNine, costsPerNineOverCheapest } from "../../analysis/compare/cost-per-nine.ts";
 import { studyWarnings } from "../../analysis/study/warnings.ts";
 import { JSON_VERSION } from "../../metrics/estimates/manifest.ts";
 import type { PrintableRun } from "../views/run/output.ts";
@@ -13,7 +13,7 @@ export function severalRunsJson(
   runs: readonly PrintableRun[],
   notRun: readonly string[],
 ): Record<string, unknown> {
-  const costs = costsPerNine(runs.map(({ result }) => result));
+  const costs = costsPerNineOverCheapest(runs.map(({ result }) => result));
   return {
     version: JSON_VERSION,
     runs: runs.map(({ result, folder }) => runJson(result, folder)),

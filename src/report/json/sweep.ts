@@ -4,13 +4,13 @@
  */
 import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
 import { sweepRows } from "../../analysis/sweep/tables.ts";
-import { type SweepData, sweepDataOf } from "../read/sweep.ts";
+import { type SweepReportData, sweepReportDataOf } from "../read/sweep.ts";
 import { hasSlo, sweepAnswerOf } from "../views/sweep/answer.ts";
 import { parameterFindingSentences } from "../views/sweep/finding.ts";
 
 export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
   const { sweep, options, points, sensitivities } = outcome;
-  const data = sweepDataOf(outcome);
+  const data = sweepReportDataOf(outcome);
   const { version, quorate, format, engine, command, seed, confidence, ...rest } = data.run;
   return {
     version,
@@ -20,7 +20,7 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
     command,
     seed,
     confidence,
-    conclusion: conclusionOf(data),
+    conclusion: sweepConclusionJson(data),
     ...rest,
     folder: options.folder,
     points: sweepRows(sweep.parameters, points),
@@ -28,7 +28,7 @@ export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
   };
 }
 
-export interface SweepConclusion {
+export interface SweepConclusionJson {
   /** The number of the recommended design, or null if none qualifies. */
   readonly design: number | null;
   readonly decided: boolean;
@@ -41,7 +41,7 @@ export interface SweepConclusion {
  * Otherwise `design` is the cheapest one that meets every SLO, and `confidence` is null. With neither a
  * selection nor an SLO, the function returns null.
  */
-export function conclusionOf(data: SweepData): SweepConclusion | null {
+export function sweepConclusionJson(data: SweepReportData): SweepConclusionJson | null {
   const { selection } = data.run;
   if (selection === undefined && !data.designs.some(hasSlo)) return null;
   const { design, goal, sentences } = sweepAnswerOf(data);

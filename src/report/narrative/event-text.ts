@@ -4,27 +4,27 @@
  * line if they are simultaneous or form an uninterrupted series, such as a wave of restarts.
  */
 
-import type { LossReason, UnavailableReason } from "../../engine/timeline/names.ts";
+import type { InstanceLossReason, UnavailableReason } from "../../engine/timeline/names.ts";
 import {
-  EVENT_TABLE,
   type EventPhrase,
   type EventTone,
-  PHRASES,
   type PhraseKey,
   SERVICE_LAYER,
+  TIMELINE_EVENT_TABLE,
+  TIMELINE_PHRASES,
   type TimelineEvent,
 } from "../../engine/timeline/table.ts";
-import type { Effect } from "../../model/effects.ts";
+import type { FailureEffect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection/injection-points.ts";
 import type { NodeRefusal } from "../../model/kubernetes.ts";
 import { isPlacementRefusal } from "../../model/placement-refusals.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { refusalText } from "../../text/format/refusal.ts";
-import { obstacleText } from "./maintenance-text.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { placementRefusalPhrase } from "../../text/format/refusal.ts";
+import { maintenanceObstacleText } from "./maintenance-text.ts";
 
 export interface EventLine {
   /** The time of the line's first event, in seconds. */
@@ -130,7 +130,7 @@ class Instant {
   /** Groups the events that share a line of text, omitting implied ones. Causes come before effects. */
   groups(): PhrasedEvent[][] {
     const phrased = this.events.flatMap((event) => (isImplied(event, this) ? [] : withPhrase(event, this)));
-    const groups = grouped(phrased, ({ kind, note }) => `${kind}\n${note}`).map(([, group]) => group);
+    const groups = groupByKey(phrased, ({ kind, note }) => `${kind}\n${note}`).map(([, group]) => group);
     return groups.sort(([a], [b]) => a.phrase.layer - b.phrase.layer);
   }
 }
@@ -204,18 +204,18 @@ function isImplied({ event, part, at, duration }: ReplayedEvent, now: Instant): 
 /** Chooses the wording of `event`, which depends on the other events at the same instant. */
 function withPhrase(event: ReplayedEvent, now: Instant): PhrasedEvent {
   const kind = kindOf(event, now);
-  return { phrase: PHRASES[kind], kind, note: noteOf(event, now), event };
+  return { phrase: TIMELINE_PHRASES[kind], kind, note: noteOf(event, now), event };
 }
 
 function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): PhraseKey {
   switch (event) {
     case "effect began":
     case "effect ended":
-      return `${event} ${detail as Effect}`;
+      return `${event} ${detail as FailureEffect}`;
     case "instance unavailable":
       return `${event} ${detail as UnavailableReason}`;
     case "instance lost":
-      return `${event} ${detail as LossReason}`;
+      return `${event} ${detail as InstanceLossReason}`;
     case "host back":
       return cause === "maintenance" ? "host back from maintenance" : event;
     case "instance running":
@@ -236,8 +236,9 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ph
 }
 
 function unplacedText(refusal: string): string {
-  if (!isPlacementRefusal(refusal)) return `the remaining nodes ${refusalText(refusal as NodeRefusal, true)}`;
-  return `the ${refusal === "out of service" ? "" : "remaining "}hosts ${refusalText(refusal, true)}`;
+  if (!isPlacementRefusal(refusal))
+    return `the remaining nodes ${placementRefusalPhrase(refusal as NodeRefusal, true)}`;
+  return `the ${refusal === "out of service" ? "" : "remaining "}hosts ${placementRefusalPhrase(refusal, true)}`;
 }
 
 /** Returns the detail that follows the colon in an event's line, such as its cause, or an empty string. */
@@ -249,7 +250,7 @@ function noteOf(replayed: ReplayedEvent, now: Instant): string {
     case "drain forced":
     case "drain abandoned":
     case "rollout waiting":
-      return obstacleText(replayed);
+      return maintenanceObstacleText(replayed);
     case "instance stranded":
     case "target lacking":
       return detail === undefined ? "" : unplacedText(detail);
@@ -269,7 +270,7 @@ function noteOf(replayed: ReplayedEvent, now: Instant): string {
 
 /** Returns whether `event` is a data loss, whose `duration` is the period of writes that were lost. */
 function isLoss(event: TimelineEvent): boolean {
-  return EVENT_TABLE[event]?.isDataLoss === true;
+  return TIMELINE_EVENT_TABLE[event]?.isDataLoss === true;
 }
 
 function causeText(cause = ""): string {
@@ -338,9 +339,9 @@ function pluralSentence(phrased: readonly PhrasedEvent[], lost: number): string 
   const within =
     lastTime > events[0].time ? ` within the next ${formatDuration(lastTime - events[0].time)}` : "";
   if (kind === "drain retried")
-    return `the drain of ${nameList([...new Set(namesOf(events))], NAMES_MAX)} is retried ${formatCount(length)} times${within}`;
+    return `the drain of ${formatAbridgedNameList([...new Set(namesOf(events))], NAMES_MAX)} is retried ${formatCount(length)} times${within}`;
   if (kind === "piece rebuilt")
-    return `${formatCount(length)} ${phrase.noun} ${phrase.plural}${within} (${nameList(namesOf(events), NAMES_MAX)})`;
+    return `${formatCount(length)} ${phrase.noun} ${phrase.plural}${within} (${formatAbridgedNameList(namesOf(events), NAMES_MAX)})`;
   const isSubset = kind === "instance running" && length < lost;
   const count = `${formatCount(length)}${isSubset ? ` of ${formatCount(lost)}` : ""} ${phrase.noun}`;
   const what = `${phrase.plural}${within}${note === "" ? "" : `: ${note}`}`;
@@ -352,10 +353,10 @@ function pluralSentence(phrased: readonly PhrasedEvent[], lost: number): string 
 function namesOfMany({ phrase, kind }: PhrasedEvent, events: readonly ReplayedEvent[]): string {
   const names = namesOf(events);
   const isFirst = phrase.noun !== "instances" || FIRST_MENTIONS.includes(kind);
-  if (isFirst || names.length <= REPEATED_NAMES_MAX) return nameList(names, NAMES_MAX);
+  if (isFirst || names.length <= REPEATED_NAMES_MAX) return formatAbridgedNameList(names, NAMES_MAX);
   if (kind !== "instance starting") return "";
   const hosts = events.flatMap(({ at }) => at ?? []);
-  return `on ${nameList(hosts, REPEATED_NAMES_MAX)}`;
+  return `on ${formatAbridgedNameList(hosts, REPEATED_NAMES_MAX)}`;
 }
 
 function namesOf(events: readonly ReplayedEvent[]): string[] {

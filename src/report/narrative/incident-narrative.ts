@@ -3,9 +3,9 @@
 import { INJECTED_CAUSE } from "../../model/injection/injection-points.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
-import { formatDuration, pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 
 /** A period in which a service was down or a component was failed. */
 export interface DownSpan {
@@ -33,7 +33,7 @@ export interface IncidentSegment {
 /** Consecutive incidents with the same cause are merged if they start within this many seconds. */
 const MERGE_WINDOW = 600;
 
-export class IncidentNarrative {
+export class IncidentNarrator {
   /** The events of the timeline. They are sorted by time, as are `segments`, `outages` and `faults`. */
   readonly events: ReplayedEvent[] = [];
   readonly segments: IncidentSegment[] = [];
@@ -88,8 +88,8 @@ export class IncidentNarrative {
 const NAMES_MAX = 3;
 
 /** Returns a heading naming what failed, such as "rack-4: rack outage" or "Injected failure of rack-2". */
-export function headingOf({ cause, parts }: IncidentSegment): string {
-  const names = nameList(parts, NAMES_MAX);
+export function incidentHeading({ cause, parts }: IncidentSegment): string {
+  const names = formatAbridgedNameList(parts, NAMES_MAX);
   if (cause === INJECTED_CAUSE) return `Injected failure of ${names}`;
   return names === "" || cause.includes(names)
     ? causeDisplayName(cause)
@@ -97,8 +97,8 @@ export function headingOf({ cause, parts }: IncidentSegment): string {
 }
 
 /** Sums the downtime of each service up to `until` seconds, as in "api down for 2 min, db down for 40 s". */
-export function downtimeText(outages: readonly DownSpan[], until: number): string {
-  const services = grouped(
+export function downtimeByServiceText(outages: readonly DownSpan[], until: number): string {
+  const services = groupByKey(
     outages.filter(({ from }) => from <= until),
     ({ part }) => part,
   )
@@ -111,6 +111,8 @@ export function downtimeText(outages: readonly DownSpan[], until: number): strin
     .slice(0, NAMES_MAX)
     .map(({ name, down }) => `${name} down for ${formatDuration(down)}`);
   const others =
-    services.length > NAMES_MAX ? ` and ${pluralize(services.length - NAMES_MAX, "more service")}` : "";
+    services.length > NAMES_MAX
+      ? ` and ${formatCountWithNoun(services.length - NAMES_MAX, "more service")}`
+      : "";
   return phrases.length === 0 ? "no outages" : `${phrases.join(", ")}${others}`;
 }

@@ -1,8 +1,8 @@
 /** Formats the timeline events of blocked drains and waiting rollouts as text. */
-import type { ObstacleName } from "../../engine/mechanisms/changes/obstacles.ts";
+import type { MaintenanceObstacleName } from "../../engine/mechanisms/changes/obstacles.ts";
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 
-const OBSTACLE_TEXTS: Readonly<Record<ObstacleName, (blocker?: string) => string>> = {
+const OBSTACLE_TEXTS: Readonly<Record<MaintenanceObstacleName, (blocker?: string) => string>> = {
   "not migratable": (instance) => `${instance} cannot be live-migrated`,
   "no target": (instance) => `no other host can take ${instance}`,
   "migration failed": (instance) => `${instance} failed to migrate`,
@@ -18,6 +18,6 @@ const OBSTACLE_TEXTS: Readonly<Record<ObstacleName, (blocker?: string) => string
 };
 
 /** Returns why a drain is blocked or a rollout waits, such as `prod/db-1 cannot be live-migrated`. */
-export function obstacleText({ detail, at }: ReplayedEvent): string {
-  return OBSTACLE_TEXTS[detail as ObstacleName](at);
+export function maintenanceObstacleText({ detail, at }: ReplayedEvent): string {
+  return OBSTACLE_TEXTS[detail as MaintenanceObstacleName](at);
 }

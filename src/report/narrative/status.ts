@@ -1,16 +1,21 @@
 /** Describes the unhealthy components at one moment of a timeline, and the pending repairs. */
 
 import { INJECTED_CAUSE } from "../../model/injection/injection-points.ts";
-import { CONDITIONS, type Condition, isInService, type Moment } from "../../model/moment.ts";
+import {
+  COMPONENT_CONDITIONS,
+  type ComponentCondition,
+  isComponentServing,
+  type Moment,
+} from "../../model/moment.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import type { SitePlan } from "../topology/plan.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import type { TopologyLayout } from "../topology/plan.ts";
 import type { DownSpan } from "./incident-narrative.ts";
 
 /** The label of each unhealthy condition, the most important first. */
-const CONDITION_LABELS: Readonly<Record<Exclude<Condition, "up" | "absent">, string>> = {
+const CONDITION_LABELS: Readonly<Record<Exclude<ComponentCondition, "up" | "absent">, string>> = {
   down: "Down",
   "cut-off": "Unreachable",
   stalled: "No storage access",
@@ -40,30 +45,32 @@ export interface StatusLine {
 /**
  * Returns the names of the services that are down at `moment` as one string, which is empty if all are up.
  */
-export function servicesDownText({ model, parts }: SitePlan, moment: Moment): string {
-  const down = model.services.filter((_, service) => !isInService(moment, parts.firstService + service));
-  return nameList(
+export function servicesDownText({ model, parts }: TopologyLayout, moment: Moment): string {
+  const down = model.services.filter(
+    (_, service) => !isComponentServing(moment, parts.firstService + service),
+  );
+  return formatAbridgedNameList(
     down.map(({ name }) => name),
     NAMES_MAX,
   );
 }
 
 /** Returns one line for each unhealthy condition of domains, hosts or instances at a moment. */
-export function statusLines({ parts, names }: SitePlan, { conditions }: Moment): StatusLine[] {
+export function statusLines({ parts, names }: TopologyLayout, { conditions }: Moment): StatusLine[] {
   const unhealthy: number[] = [];
   for (let part = 0; part < parts.firstQuorum; part++)
-    if (CONDITIONS[conditions[part]] !== "up") unhealthy.push(part);
+    if (COMPONENT_CONDITIONS[conditions[part]] !== "up") unhealthy.push(part);
   const byCondition = new Map<string, readonly number[]>(
-    grouped(unhealthy, (part) => CONDITIONS[conditions[part]]),
+    groupByKey(unhealthy, (part) => COMPONENT_CONDITIONS[conditions[part]]),
   );
   const nounOf = (part: number) =>
     part < parts.firstInstance ? "host" : part < parts.firstDomain ? "instance" : "failure domain";
   return Object.entries(CONDITION_LABELS).flatMap(([condition, what]) => {
-    const kinds = grouped(byCondition.get(condition) ?? [], nounOf).sort(([a], [b]) => (a < b ? -1 : 1));
+    const kinds = groupByKey(byCondition.get(condition) ?? [], nounOf).sort(([a], [b]) => (a < b ? -1 : 1));
     const who = kinds.map(([noun, group]) =>
       group.length > NAMES_MAX
-        ? pluralize(group.length, noun)
-        : nameList(
+        ? formatCountWithNoun(group.length, noun)
+        : formatAbridgedNameList(
             group.map((part) => names[part]),
             NAMES_MAX,
           ),
@@ -73,11 +80,11 @@ export function statusLines({ parts, names }: SitePlan, { conditions }: Moment):
 }
 
 /** Returns one line for each cause of the ongoing `faults`, naming the team that repairs them. */
-export function repairLines({ model }: SitePlan, faults: readonly DownSpan[]): StatusLine[] {
-  return grouped(faults, ({ cause }) => cause).map(([cause, group]) => {
+export function repairLines({ model }: TopologyLayout, faults: readonly DownSpan[]): StatusLine[] {
+  return groupByKey(faults, ({ cause }) => cause).map(([cause, group]) => {
     const index = model.causes.indexOf(cause);
     const crew = model.crews[model.processes.find((process) => process.cause === index)?.crew ?? -1];
-    const names = nameList(
+    const names = formatAbridgedNameList(
       group.map(({ part }) => part),
       NAMES_MAX,
     );

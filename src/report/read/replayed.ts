@@ -1,24 +1,29 @@
 /**
  * Builds the report content that needs a simulation: the topology picture and the worst outage's timeline.
  */
-import { featuredService, worstSamplePath } from "../../runner/replay/worst-case.ts";
-import { readWorstTimeline, timelineOf, type WorstTimeline } from "../../runner/replay/worst-timeline.ts";
-import { readStoredModel } from "../../runner/stored/stored-run.ts";
+import { worstCaseServiceName, worstSamplePath } from "../../runner/replay/worst-case.ts";
+import {
+  extractWorstCaseTimeline,
+  readWorstTimeline,
+  type WorstCaseTimeline,
+} from "../../runner/replay/worst-timeline.ts";
+import { readStoredRunReusingModel } from "../../runner/stored/stored-run.ts";
 import { ScenarioError } from "../../scenario/index.ts";
 import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { mergedEventLines } from "../narrative/event-text.ts";
-import { snapshotOf } from "../topology/snapshot.ts";
-import type { NarrativeLine, ReplayedData, RunData } from "./run-data.ts";
+import { simulateTopologySnapshot } from "../topology/snapshot.ts";
+import type { NarrativeLine, ReportDataFromReplay, RunReportData } from "./run-data.ts";
 
-type CompiledRun = ReturnType<typeof readStoredModel>;
+type CompiledRun = ReturnType<typeof readStoredRunReusingModel>;
 
 /**
  * Takes a snapshot of the topology and reads the worst outage's timeline. A missing timeline is simulated,
  * and used only if it reproduces the stored outage.
  */
-export async function replayForReport(run: RunData): Promise<ReplayedData> {
+export async function replayForReport(run: RunReportData): Promise<ReportDataFromReplay> {
   const compiled = compiledRun(run);
-  const snapshot = compiled && snapshotOf(compiled.model, { seed: compiled.seed, replication: 0 }, 0);
+  const snapshot =
+    compiled && simulateTopologySnapshot(compiled.model, { seed: compiled.seed, replication: 0 }, 0);
   const stored = readWorstTimeline(run.folder);
   const timeline = stored ?? (compiled && (await simulatedTimeline(compiled, run)));
   return {
@@ -33,23 +38,26 @@ export async function replayForReport(run: RunData): Promise<ReplayedData> {
  * Compiles the scenario of a stored run. Returns undefined if the run comes from another engine version and
  * this version rejects its scenario.
  */
-function compiledRun({ folder, result }: RunData): CompiledRun | undefined {
+function compiledRun({ folder, result }: RunReportData): CompiledRun | undefined {
   try {
-    return readStoredModel(folder);
+    return readStoredRunReusingModel(folder);
   } catch (error) {
     if (error instanceof ScenarioError && engineMismatchNotice(result.run) !== undefined) return undefined;
     throw error;
   }
 }
 
-async function simulatedTimeline(run: CompiledRun, { result }: RunData): Promise<WorstTimeline | undefined> {
-  const service = result.run.metrics_only ? undefined : featuredService(result);
+async function simulatedTimeline(
+  run: CompiledRun,
+  { result }: RunReportData,
+): Promise<WorstCaseTimeline | undefined> {
+  const service = result.run.metrics_only ? undefined : worstCaseServiceName(result);
   const history = service === undefined ? undefined : await worstSamplePath(run, service);
-  return history && timelineOf(history, run.model);
+  return history && extractWorstCaseTimeline(history, run.model);
 }
 
 /** Describes the events of a timeline from the start of the incident that caused its longest outage. */
-function linesOf({ events, longest, incidents }: WorstTimeline): NarrativeLine[] {
+function linesOf({ events, longest, incidents }: WorstCaseTimeline): NarrativeLine[] {
   const began = incidents.find(({ incident }) => incident === longest.incident);
   return mergedEventLines(events, began?.start ?? longest.start);
 }

@@ -1,19 +1,19 @@
 /** The data behind a run's HTML report: its result, and what is read or simulated for the charts. */
 
 import type { ServiceResult } from "../../metrics/estimates/result.ts";
-import type { WorstTimeline } from "../../runner/replay/worst-timeline.ts";
+import type { WorstCaseTimeline } from "../../runner/replay/worst-timeline.ts";
 import type { StoredResult } from "../../runner/stored/read-result.ts";
-import type { StepPoint } from "../charts/index.ts";
-import type { SiteSnapshot } from "../topology/snapshot.ts";
+import type { SurvivalChartPoint } from "../charts/index.ts";
+import type { TopologySnapshot } from "../topology/snapshot.ts";
 
-export interface RunData extends StoredResult {
+export interface RunReportData extends StoredResult {
   /** The services that the report shows in detail. A set of identical services has one representative. */
-  readonly shown: readonly ShownService[];
+  readonly shown: readonly ServiceWithChartData[];
 }
 
 /** The result of a service, with chart data from the outages and replications tables. */
-export interface ShownService extends ServiceResult {
-  /** The position of the service in `RunData.shown`. */
+export interface ServiceWithChartData extends ServiceResult {
+  /** The position of the service in `RunReportData.shown`. */
   readonly index: number;
   /**
    * Whether importance sampling was used. If so, outages have weights, and the yearly downtimes in `years`
@@ -21,12 +21,12 @@ export interface ShownService extends ServiceResult {
    */
   readonly hasBranches: boolean;
   /** The survival curve of outage durations, downsampled for drawing; empty if there were no outages. */
-  readonly survival: readonly StepPoint[];
+  readonly survival: readonly SurvivalChartPoint[];
   /**
    * The survival curve of data losses: the share of losses that exceed each size, measured in seconds of
    * writes. Empty if there were no losses.
    */
-  readonly lossSurvival: readonly StepPoint[];
+  readonly lossSurvival: readonly SurvivalChartPoint[];
   /** The number of outages in the survival curve. */
   readonly outages: number;
   readonly censored: number;
@@ -35,13 +35,13 @@ export interface ShownService extends ServiceResult {
 }
 
 /** The report data that requires loading or replaying the model. */
-export interface ReplayedData {
+export interface ReportDataFromReplay {
   /** The topology and its state at time 0, or undefined if the installed engine rejects the scenario. */
-  readonly snapshot: SiteSnapshot | undefined;
+  readonly snapshot: TopologySnapshot | undefined;
   /**
    * The timeline of the worst outage. Undefined if there was none, or it is neither stored nor reproducible.
    */
-  readonly timeline: WorstTimeline | undefined;
+  readonly timeline: WorstCaseTimeline | undefined;
   /** False if the timeline had to be simulated again for this report. */
   readonly isTimelineStored: boolean;
   /** The sentences that describe the events around the timeline's longest outage. */
@@ -62,10 +62,10 @@ export interface NarrativeLine {
 }
 
 /** Everything that the HTML report of a run shows. */
-export interface RunPage extends RunData, ReplayedData {}
+export interface RunPageData extends RunReportData, ReportDataFromReplay {}
 
 /** The report data of a run, with the commands that reproduce it. */
-export interface ReportedRun {
-  readonly run: RunPage;
+export interface RunReportWithCommands {
+  readonly run: RunPageData;
   readonly commands: readonly ShellCommand[];
 }

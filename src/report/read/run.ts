@@ -1,19 +1,23 @@
 /** Reads the folder of a run for its HTML report: the result, and chart data from the larger tables. */
 
 import type { NumberList } from "../../metrics/accumulators/number-list.ts";
-import type { OutageLog } from "../../metrics/accumulators/outage-log.ts";
+import type { SimulatedOutageStore } from "../../metrics/accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { ServiceAccumulators, serviceTablesOf } from "../../metrics/accumulators/service-accumulators.ts";
-import { storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { readStoredRowBatches } from "../../metrics/accumulators/stored-rows.ts";
 import { annualDowntimeEstimators } from "../../metrics/definitions/service/periods.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
-import { uncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
+import { parameterUncertaintyOf } from "../../model/uncertainty/uncertain-parameters.ts";
 import { readResult, type StoredResult } from "../../runner/stored/read-result.ts";
 import { survivalCurve } from "../../statistics/survival.ts";
-import { distinct, weightedCdfEstimator, weightedPercentiles } from "../../statistics/weighted-quantile.ts";
-import type { StepPoint } from "../charts/index.ts";
+import {
+  sortedDistinctValues,
+  weightedCdfEstimator,
+  weightedPercentiles,
+} from "../../statistics/weighted-quantile.ts";
+import type { SurvivalChartPoint } from "../charts/index.ts";
 import { leadingServices } from "../views/services.ts";
-import type { RunData, ShownService } from "./run-data.ts";
+import type { RunReportData, ServiceWithChartData } from "./run-data.ts";
 import { downsampleSurvivalCurve } from "./thin.ts";
 
 /**
@@ -22,13 +26,13 @@ import { downsampleSurvivalCurve } from "./thin.ts";
 const SHOWN_MAX = 10;
 
 /** Reads the run in `folder`. Rejects with a ResultsError if a file is missing or damaged. */
-export async function readRun(folder: string, run: RunManifest): Promise<RunData> {
+export async function readRunReportData(folder: string, run: RunManifest): Promise<RunReportData> {
   const stored = await readResult(folder, run);
   return { ...stored, shown: await readShown(stored) };
 }
 
 /** Reads the outage durations and yearly downtimes of the services that are shown in detail. */
-async function readShown({ folder, result }: StoredResult): Promise<ShownService[]> {
+async function readShown({ folder, result }: StoredResult): Promise<ServiceWithChartData[]> {
   const services = leadingServices(result, SHOWN_MAX);
   if (services.length === 0 || result.run.metrics_only) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
@@ -41,10 +45,10 @@ async function readShown({ folder, result }: StoredResult): Promise<ShownService
     horizon,
     warmUp,
   };
-  const uncertainty = uncertaintyOf(seed, { unknowns: { inputs: unknowns } });
+  const uncertainty = parameterUncertaintyOf(seed, { unknowns: { inputs: unknowns } });
   const records = new ServiceAccumulators(model, numbers);
   const run = { folder, model, finished: result.run.replications.finished };
-  for await (const { batches } of storedRows(run, serviceTablesOf(model))) records.add(batches);
+  for await (const { batches } of readStoredRowBatches(run, serviceTablesOf(model))) records.add(batches);
   return services.map((service, index) => {
     const record = records.of(numbers[index]);
     const { outages, hasBranches, losses } = record;
@@ -64,7 +68,10 @@ async function readShown({ folder, result }: StoredResult): Promise<ShownService
   });
 }
 
-function survivalOf({ outages: { durations, ended } }: ServiceAccumulator, confidence: number): StepPoint[] {
+function survivalOf(
+  { outages: { durations, ended } }: ServiceAccumulator,
+  confidence: number,
+): SurvivalChartPoint[] {
   if (durations.length === 0) return [];
   const { times, survival, lower, upper } = survivalCurve(durations.values(), ended.values(), confidence);
   const points = Array.from(times, (x, i) => ({ x, share: survival[i], lower: lower[i], upper: upper[i] }));
@@ -80,18 +87,18 @@ const POINTS = 100;
  */
 function weightedSurvival(
   sizes: NumberList,
-  rows: Pick<OutageLog, "weights" | "replicationIndexes">,
+  rows: Pick<SimulatedOutageStore, "weights" | "replicationIndexes">,
   confidence: number,
-): StepPoint[] {
+): SurvivalChartPoint[] {
   const [values, weights, clusters] = [sizes, rows.weights, rows.replicationIndexes].map((column) =>
     column.values(),
   );
   const shareUpTo = weightedCdfEstimator({ values, weights, clusters }, confidence);
-  const levels = distinct(values);
+  const levels = sortedDistinctValues(values);
   const step = Math.max(1, (levels.length - 1) / POINTS);
   const shown = levels.filter((_, i) => Math.floor(i / step) > Math.floor((i - 1) / step));
   const percentiles = weightedPercentiles(values, weights);
-  return Array.from(distinct(Float64Array.from([...shown, ...percentiles])), (x) => {
+  return Array.from(sortedDistinctValues(Float64Array.from([...shown, ...percentiles])), (x) => {
     const { estimate, lower, upper } = shareUpTo(x);
     return { x, share: 1 - estimate, lower: 1 - upper, upper: 1 - lower };
   });

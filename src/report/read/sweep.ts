@@ -10,22 +10,22 @@ import { sweepWarnings } from "../../analysis/sweep/warnings.ts";
 import { kindOfStoredSlo, type StoredSloKind } from "../../compat/storage/stored-phrases.ts";
 import type { SloVerdict } from "../../metrics/definitions/service/objective.ts";
 import type { Slo, SloMeasure } from "../../metrics/definitions/service/thresholds.ts";
-import type { ServiceCause } from "../../metrics/estimates/causes.ts";
-import { earlierResultIn, type StoredRequest } from "../../runner/checkpoints/request.ts";
+import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
+import { readEarlierResult, type StoredRequest } from "../../runner/checkpoints/request.ts";
 import { readStoredScenario, type StoredScenario } from "../../runner/stored/stored-run.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
-import { PROVENANCE_SCHEMA, readableProvenance } from "../../storage/provenance.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
+import { PROVENANCE_SCHEMA, requireSupportedProvenance } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
-import { RUN_FILE, SWEEP_FILE } from "../../storage/run-folder.ts";
+import { RUN_MANIFEST_FILE, SWEEP_FILE } from "../../storage/run-folder.ts";
 import { openTable } from "../../storage/table-migrations.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
-import type { Column, ColumnType } from "../../tables/table.ts";
+import type { ColumnDefinition, ColumnType } from "../../tables/table.ts";
 import { CAUSES, SENSITIVITY } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 
-export interface SweepData {
+export interface SweepReportData {
   readonly run: SweepManifest;
   /** The designs that have at least one replication, in order of their numbers. */
   readonly designs: readonly DesignResult[];
@@ -43,10 +43,10 @@ export interface DesignResult {
   readonly cost: number | undefined;
   readonly replications: number;
   /** The result of each service, in the order of `run.services`. */
-  readonly services: readonly DesignService[];
+  readonly services: readonly DesignServiceResult[];
 }
 
-export interface DesignService {
+export interface DesignServiceResult {
   readonly name: string;
   readonly availability: Estimate;
   /** The expected downtime, in seconds per year. */
@@ -85,7 +85,7 @@ export interface DesignSlo extends Pick<Slo, "words" | "measure" | "limit"> {
 }
 
 /** A sweep with the inputs that are needed to reproduce it. */
-export interface StoredSweep extends SweepData {
+export interface StoredSweep extends SweepReportData {
   readonly scenario: StoredScenario;
   /** The options of the sweep. Undefined for quorate 0.1.0, which did not store them. */
   readonly request: StoredRequest | undefined;
@@ -119,7 +119,7 @@ const COLUMN_TYPES: Readonly<Record<string, ColumnType>> = {
   cost_period: "float64",
 };
 
-export function sweepDataOf(outcome: SweepOutcome): SweepData {
+export function sweepReportDataOf(outcome: SweepOutcome): SweepReportData {
   const run = sweepManifest(outcome);
   const designs = designsOf(
     run,
@@ -131,25 +131,26 @@ export function sweepDataOf(outcome: SweepOutcome): SweepData {
 
 /** Reads a sweep without compiling its scenario. Rejects with a ResultsError for missing or bad files. */
 export async function readSweep(folder: string): Promise<StoredSweep> {
-  const runFile = verifiedPath(folder, RUN_FILE);
-  readableProvenance(readJson(runFile, PROVENANCE_SCHEMA), runFile);
+  const runFile = verifiedResultFilePath(folder, RUN_MANIFEST_FILE);
+  requireSupportedProvenance(readJson(runFile, PROVENANCE_SCHEMA), runFile);
   const run = readJson(runFile, SWEEP_MANIFEST);
-  const path = verifiedPath(folder, SWEEP_FILE);
+  const path = verifiedResultFilePath(folder, SWEEP_FILE);
   const { rows, currency } = await readDesignRows(path, run);
-  const causes = CAUSES.file in run.tables ? await readRows(verifiedPath(folder, CAUSES.file), CAUSES) : [];
+  const causes =
+    CAUSES.file in run.tables ? await readRows(verifiedResultFilePath(folder, CAUSES.file), CAUSES) : [];
   const designs = designsOf(run, rows, causes);
   const isComplete = ({ services }: DesignResult): boolean =>
     run.services.every((name, i) => services[i]?.name === name);
   const isEmpty = designs.length === 0 && run.overloaded?.length !== run.design.points;
   if (isEmpty || !designs.every(isComplete))
-    throw damagedFileError(path, `its rows do not match the services in ${RUN_FILE}`);
+    throw damagedFileError(path, `its rows do not match the services in ${RUN_MANIFEST_FILE}`);
   return {
     run: { ...run, diagnostics: run.diagnostics ?? sweepWarnings(run, designs, []) },
     designs,
-    sensitivities: await readRows(verifiedPath(folder, SENSITIVITY.file), SENSITIVITY),
+    sensitivities: await readRows(verifiedResultFilePath(folder, SENSITIVITY.file), SENSITIVITY),
     currency,
     scenario: readStoredScenario(folder, run.scenario.sha256),
-    request: earlierResultIn(folder)?.request,
+    request: readEarlierResult(folder)?.request,
   };
 }
 
@@ -164,7 +165,7 @@ async function readDesignRows(
   const source = await openTable(path);
   await source.close();
   const units = new Map(source.columns.map(({ name, unit }) => [name, unit]));
-  const column = (name: string, type: ColumnType): Column => ({
+  const column = (name: string, type: ColumnType): ColumnDefinition => ({
     name,
     type,
     nullable: true,
@@ -190,7 +191,7 @@ async function readDesignRows(
 function designsOf(
   { parameters }: SweepManifest,
   rows: readonly SweepRow[],
-  causes: readonly ServiceCause[],
+  causes: readonly ServiceRootCauseRow[],
 ): DesignResult[] {
   const mainCauses = new Map(
     causes
@@ -198,14 +199,14 @@ function designsOf(
       .toReversed()
       .map(({ variant, service, cause }) => [`${variant} ${service}`, cause]),
   );
-  const designs = new Map<CellValue, DesignResult & { services: DesignService[] }>();
+  const designs = new Map<CellValue, DesignResult & { services: DesignServiceResult[] }>();
   for (const row of rows) {
     const design = designs.get(row.point) ?? {
       number: Number(row.point),
       values: parameters.map(({ name }) => (row[asWrittenColumnName(name)] ?? row[name])?.toString()),
       cost: finite(row.cost_period),
       replications: Number(row.replications),
-      services: [] as DesignService[],
+      services: [] as DesignServiceResult[],
     };
     design.services.push({
       ...serviceOf(row),
@@ -216,7 +217,7 @@ function designsOf(
   return [...designs.values()];
 }
 
-function serviceOf(row: SweepRow): DesignService {
+function serviceOf(row: SweepRow): DesignServiceResult {
   const slos: DesignSlo[] = [];
   for (let slo = sloOf(row, 0); slo !== undefined; slo = sloOf(row, slos.length)) slos.push(slo);
   return {

@@ -24,7 +24,7 @@ export interface Font {
 }
 
 /** Returns an upper bound on the width of one line of `text`, in pixels. */
-export function widthOf(text: string, { size, isBold = false }: Font): number {
+export function textWidthUpperBound(text: string, { size, isBold = false }: Font): number {
   const ascii = isBold ? BOLD : REGULAR;
   let thousandths = 0;
   for (const character of text) thousandths += widthOfCharacter(character, ascii);
@@ -45,12 +45,12 @@ const ELLIPSIS = "…";
  * the end.
  */
 export function ellipsizeMiddle(text: string, width: number, font: Font): string {
-  if (widthOf(text, font) <= width) return text;
+  if (textWidthUpperBound(text, font) <= width) return text;
   const characters = [...text];
   for (let kept = characters.length - 1; kept > 0; kept--) {
     const tail = Math.floor(kept / 3);
     const short = `${characters.slice(0, kept - tail).join("")}${ELLIPSIS}${characters.slice(characters.length - tail).join("")}`;
-    if (widthOf(short, font) <= width) return short;
+    if (textWidthUpperBound(short, font) <= width) return short;
   }
   return ELLIPSIS;
 }
@@ -66,13 +66,13 @@ export function wrapToWidth(text: string, width: number, font: Font, first = wid
   const limit = () => (lines.length === 0 ? first : width);
   for (const word of text.split(" ")) {
     const longer = line === "" ? word : `${line} ${word}`;
-    if (widthOf(longer, font) <= limit()) {
+    if (textWidthUpperBound(longer, font) <= limit()) {
       line = longer;
       continue;
     }
     if (line !== "" || lines.length === 0) lines.push(line);
     line = word;
-    while (widthOf(line, font) > limit()) {
+    while (textWidthUpperBound(line, font) > limit()) {
       const fits = charactersWithin(line, limit(), font);
       lines.push(line.slice(0, fits));
       line = line.slice(fits);
@@ -88,7 +88,7 @@ export function wrapToWidth(text: string, width: number, font: Font, first = wid
 function charactersWithin(text: string, width: number, font: Font): number {
   let fits = 0;
   for (const character of text) {
-    if (fits > 0 && widthOf(text.slice(0, fits) + character, font) > width) break;
+    if (fits > 0 && textWidthUpperBound(text.slice(0, fits) + character, font) > width) break;
     fits += character.length;
   }
   return fits;

@@ -24,7 +24,7 @@ export function escapeXml(text: string): string {
 }
 
 /** Returns an XML element. Undefined attributes are omitted, and numbers are rounded to two decimals. */
-export function element(
+export function xmlElement(
   name: string,
   attributes: Readonly<Record<string, string | number | undefined>>,
   children: readonly string[] = [],

@@ -4,12 +4,12 @@
  */
 import type { WriteStream } from "node:tty";
 import pc from "picocolors";
-import { markTrusted } from "./trusted-codes.ts";
+import { markEscapeCodesTrusted } from "./trusted-codes.ts";
 
 export type Colors = ReturnType<typeof pc.createColors>;
 
 /** The colors and the line width, in characters, with which to render terminal output. */
-export interface Appearance {
+export interface TerminalAppearance {
   readonly colors: Colors;
   readonly width: number;
 }
@@ -33,7 +33,7 @@ export function colorsOf(stream: Stream): Colors {
 function trustedColors(): Colors {
   const { isColorSupported, ...paints } = pc.createColors(true);
   const marked = Object.entries(paints).map(([name, paint]) => {
-    const [open, close] = markTrusted(paint(" ")).split(" ");
+    const [open, close] = markEscapeCodesTrusted(paint(" ")).split(" ");
     // A nested color's closing code also ends the outer color, so reopen the outer color after it.
     return [name, (text: unknown) => `${open}${String(text).replaceAll(close, close + open)}${close}`];
   });
@@ -45,9 +45,9 @@ export function terminalWidthOf(stream: Stream): number {
 }
 
 /** The escape sequence that erases the current line of a terminal. */
-export const CLEAR_LINE = markTrusted("\r\u001b[2K");
+export const CLEAR_LINE = markEscapeCodesTrusted("\r\u001b[2K");
 
-export function appearanceOf(stream: Stream): Appearance {
+export function terminalAppearanceOf(stream: Stream): TerminalAppearance {
   return { colors: colorsOf(stream), width: terminalWidthOf(stream) };
 }
 
@@ -57,9 +57,9 @@ export function canRepaint(stream: Stream): boolean {
 }
 
 /** Erases everything after the cursor. */
-export const CLEAR_BELOW = markTrusted("\u001b[0J");
+export const CLEAR_BELOW = markEscapeCodesTrusted("\u001b[0J");
 
 /** Returns the escape sequence that moves the cursor up `count` lines, to the start of the line. */
 export function cursorUp(count: number): string {
-  return markTrusted(`\r\u001b[${count}A`);
+  return markEscapeCodesTrusted(`\r\u001b[${count}A`);
 }

@@ -9,7 +9,7 @@ const MARK = `\u001b[9${SECRET}m`;
 const MARKED = new RegExp(`\u001b\\[9${SECRET}m(\r?\u001b\\[\\d+[mKJA])`);
 
 /** Marks the escape codes in `codes` as trusted. The string must not contain any external input. */
-export function markTrusted(codes: string): string {
+export function markEscapeCodesTrusted(codes: string): string {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: The pattern matches terminal escape codes.
   return codes.replace(/\r?\u001b/g, `${MARK}$&`);
 }

@@ -3,8 +3,8 @@
  */
 import type { ReplayedEvent } from "../../runner/replay/replay.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import type { DownSpan, IncidentSegment } from "../narrative/incident-narrative.ts";
 import { SLOWDOWN_LEAD_SECONDS, TimeScale } from "./time-scale.ts";
 
@@ -105,7 +105,7 @@ const lengthOf = (spans: readonly DownSpan[]) => spans.reduce((sum, { from, to }
  * lanes; if there are more components, those with the least downtime share the last lane.
  */
 function lanesOf(spans: readonly DownSpan[], most: number): (readonly DownSpan[])[] {
-  const lanes = grouped(spans, ({ part }) => part)
+  const lanes = groupByKey(spans, ({ part }) => part)
     .map(([, lane]) => lane)
     .sort((a, b) => lengthOf(b) - lengthOf(a) || 0);
   return lanes.length <= most || most === 0
@@ -120,7 +120,7 @@ function labelOf(lane: readonly DownSpan[], kind: string): string {
     length === Infinity
       ? "(ongoing)"
       : `for ${first.length < lane.length ? "up to " : ""}${formatDuration(length)}`;
-  return `${nameList(
+  return `${formatAbridgedNameList(
     lane.map(({ part }) => part),
     1,
   )} ${kind} ${howLong}`;

@@ -2,7 +2,7 @@
 import { DAY } from "../../text/units.ts";
 import type { DownSpan } from "../narrative/incident-narrative.ts";
 
-export interface OverviewRow {
+export interface TimelineOverviewRow {
   readonly name: string;
   readonly kind: "down" | "failed";
   readonly spans: readonly Pick<DownSpan, "from" | "to">[];
@@ -23,12 +23,12 @@ export function TimelineOverview({
   horizon,
   until,
 }: {
-  readonly rows: readonly OverviewRow[];
+  readonly rows: readonly TimelineOverviewRow[];
   readonly horizon: number;
   readonly until: number;
 }) {
   const at = (time: number) => Math.round((STEPS * Math.min(time, until)) / horizon);
-  const marks = ({ spans }: OverviewRow) =>
+  const marks = ({ spans }: TimelineOverviewRow) =>
     new Set(
       spans.map(({ from, to }) => `M${Math.min(at(from), STEPS - 3)} 1h${Math.max(3, at(to) - at(from))}`),
     );

@@ -41,12 +41,12 @@ export class TimeScale {
 
   /** Maps simulated `time` to seconds into the playback, clamped to the playback's start and end. */
   positionOf(time: number): number {
-    const i = countUpTo(this.times, time, Number) - 1;
+    const i = countWithKeyAtMost(this.times, time, Number) - 1;
     return i < 0 ? 0 : Math.min(this.length, this.#positions[i] + onScreen(time - this.times[i]));
   }
 
   timeAt(position: number): number {
-    const i = countUpTo(this.#positions, position, Number) - 1;
+    const i = countWithKeyAtMost(this.#positions, position, Number) - 1;
     if (i < 0) return this.times[0];
     return Math.min(
       this.times[i + 1] ?? this.end,
@@ -59,7 +59,7 @@ export class TimeScale {
  * Returns the number of `items` whose key is at most `most`, using binary search. The keys must be in
  * ascending order.
  */
-export function countUpTo<T>(items: readonly T[], most: number, keyOf: (item: T) => number): number {
+export function countWithKeyAtMost<T>(items: readonly T[], most: number, keyOf: (item: T) => number): number {
   let [low, high] = [0, items.length];
   while (low < high) {
     const middle = (low + high) >> 1;

@@ -3,11 +3,11 @@
  * rack in a room has a dependent host, one bar spans the room. Otherwise, each rack with a dependent host
  * gets its own bar.
  */
-import type { Requirement } from "../../model/domains.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import type { Box, DependencyBar } from "./boxes.ts";
-import { type BoxNesting, SITE } from "./nesting.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import type { DependencyBar, TopologyBox } from "./boxes.ts";
+import { type BoxNesting, OUTERMOST_BOX_DOMAIN } from "./nesting.ts";
 
 type BarDependency = Omit<DependencyBar, "hosts">;
 
@@ -16,8 +16,12 @@ type BarDependency = Omit<DependencyBar, "hosts">;
  * links between the same two sites. Returns, for each host, the domains that only that host uses, such as its
  * power supply. Those domains get no bar.
  */
-export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<number, Box>): number[][] {
-  const site = boxes.get(SITE)!;
+export function addDependencyBars(
+  model: Model,
+  nesting: BoxNesting,
+  boxes: ReadonlyMap<number, TopologyBox>,
+): number[][] {
+  const site = boxes.get(OUTERMOST_BOX_DOMAIN)!;
   const bars = new Map<string, BarDependency & { hosts: Set<number> }>();
   for (const host of site.allHosts) {
     for (const needed of neededBy(model, host, boxes)) {
@@ -39,7 +43,7 @@ export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<nu
   }
   const drawn = new Set([...boxes.keys(), ...[...bars.values()].flatMap(({ domains }) => domains)]);
   const links = [...model.domains.keys()].filter((domain) => model.domains[domain].between !== undefined);
-  for (const [, domains] of grouped(links, (link) => String(model.domains[link].between?.toSorted())))
+  for (const [, domains] of groupByKey(links, (link) => String(model.domains[link].between?.toSorted())))
     site.bars.push({ domains, need: 1, isRedundant: domains.length > 1, isBelow: true, hosts: [] });
   for (const [domain, { between }] of model.domains.entries()) {
     if (drawn.has(domain) || between !== undefined) continue;
@@ -49,7 +53,7 @@ export function addBars(model: Model, nesting: BoxNesting, boxes: ReadonlyMap<nu
   return dedicated;
 }
 
-function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): void {
+function place(needed: BarDependency, hosts: ReadonlySet<number>, box: TopologyBox): void {
   const depends = (host: number) => hosts.has(host);
   const inner = box.boxes.filter(({ allHosts: members }) => members.some(depends));
   const isAcross = inner.length === box.boxes.length && (inner.length > 1 || box.allHosts.every(depends));
@@ -64,11 +68,11 @@ function place(needed: BarDependency, hosts: ReadonlySet<number>, box: Box): voi
 function neededBy(
   { hosts, domains, stores }: Model,
   host: number,
-  boxes: ReadonlyMap<number, Box>,
+  boxes: ReadonlyMap<number, TopologyBox>,
 ): BarDependency[] {
   const found: BarDependency[] = [];
   const seen = new Set<string>();
-  const visit = (requirement: Requirement, behind?: BarDependency) => {
+  const visit = (requirement: DomainRequirement, behind?: BarDependency) => {
     const { need, domains: members, effect } = requirement;
     const isRedundant = need < members.length || (behind?.isRedundant ?? false);
     const isBelow = effect === "stall" || (behind?.isBelow ?? false);

@@ -4,9 +4,9 @@ import type { UserAction } from "../../analysis/interactive/injected-faults.ts";
 import type { PredictedInterruption } from "../../engine/fault-injector.ts";
 import { BLAST_RADIUS_OUTAGE_MIN } from "../../model/injection/brief-outages.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import type { SitePlan } from "./plan.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import type { TopologyLayout } from "./plan.ts";
 
 /** The service interruptions that the loss of a component causes, for each component that was tested. */
 export type BlastRadii = ReadonlyMap<number, readonly PredictedInterruption[]>;
@@ -17,7 +17,7 @@ export const BLAST_RADIUS_FAILURE_SECONDS = 3600;
 const NAMES_MAX = 5;
 
 /** Returns a "fail" action for each component in `parts`. */
-export function failActionsFor({ fullNames }: SitePlan, parts: readonly number[]): UserAction[] {
+export function failActionsFor({ fullNames }: TopologyLayout, parts: readonly number[]): UserAction[] {
   return parts.map((part) => ({ verb: "fail", part: fullNames[part] }));
 }
 
@@ -48,23 +48,23 @@ export function worsenedBlastRadii(before: BlastRadii, now: BlastRadii): BlastRa
 
 /** Returns sentences such as "If rack-1 fails, api is down for up to 2 min.", sustained outages first. */
 export function blastRadiusSentences(
-  { model, names }: SitePlan,
+  { model, names }: TopologyLayout,
   radii: BlastRadii,
 ): { text: string; lasts: boolean }[] {
   const outages = [...radii].flatMap(([part, list]) => list.map((outage) => ({ ...outage, part })));
   return [true, false].flatMap((lasts) => {
-    const byService = grouped(
+    const byService = groupByKey(
       outages.filter((outage) => outage.lasts === lasts),
       ({ service }) => service,
     );
-    return grouped(byService, ([, list]) => String(list.map(({ part }) => part))).map(([, group]) => {
-      const services = nameList(
+    return groupByKey(byService, ([, list]) => String(list.map(({ part }) => part))).map(([, group]) => {
+      const services = formatAbridgedNameList(
         group.map(([service]) => model.services[service].name),
         NAMES_MAX,
       );
       const parts = group[0][1].map(({ part }) => names[part]);
       const longest = group.flatMap(([, list]) => list).reduce((most, { down }) => Math.max(most, down), 0);
-      const failed = `${parts.length > 1 ? "any one of " : ""}${nameList(parts, NAMES_MAX)}`;
+      const failed = `${parts.length > 1 ? "any one of " : ""}${formatAbridgedNameList(parts, NAMES_MAX)}`;
       const subject = `${services} ${group.length > 1 ? "are" : "is"}`;
       const text = lasts
         ? `Single point of failure: if ${failed} fails, ${subject} still down 1 h later.`

@@ -1,10 +1,10 @@
 /** Draws a host with a cell for each instance. An instance that is a nested host contains further cells. */
 import { Component } from "preact";
-import { conditionOf, isInService } from "../../model/moment.ts";
-import { unqualifiedPartName } from "./names.ts";
+import { conditionOf, isComponentServing } from "../../model/moment.ts";
+import { unqualifiedComponentName } from "./names.ts";
 import { CONDITION_TEXT, ComponentView, type TopologyViewState } from "./part.tsx";
 import { isPrimary } from "./plan.ts";
-import type { SiteSnapshot } from "./snapshot.ts";
+import type { TopologySnapshot } from "./snapshot.ts";
 
 /** For each host, the component indexes of the instances that run on that host. */
 export type InstancesByHost = readonly (readonly number[])[];
@@ -16,7 +16,7 @@ export type InstancesByHost = readonly (readonly number[])[];
 export function instancesByHostOf({
   plan: { model, parts, roles },
   moment,
-}: Omit<SiteSnapshot, "blastRadii">): InstancesByHost {
+}: Omit<TopologySnapshot, "blastRadii">): InstancesByHost {
   const guests = model.hosts.map((): number[] => []);
   for (let part = parts.firstInstance; part < parts.firstDomain; part++) {
     if (roles.has(part)) guests[moment.hosts[part]]?.unshift(part);
@@ -44,13 +44,13 @@ export class HostView extends Component<HostProps> {
 
   override render({ view, guests, host }: HostProps) {
     const { plan, moment } = view;
-    const failed = dedicatedParts(view, host).filter((part) => !isInService(moment, part));
+    const failed = dedicatedParts(view, host).filter((part) => !isComponentServing(moment, part));
     return (
       <ComponentView view={view} part={host} kind="host">
         <span class="bay" aria-hidden="true">
           {guests[host].map((part) => cell(view, guests, part))}
         </span>
-        {isInService(moment, host) && failed.length > 0 && (
+        {isComponentServing(moment, host) && failed.length > 0 && (
           <span class="condition">{plan.names[failed[0]]} down</span>
         )}
       </ComponentView>
@@ -79,7 +79,7 @@ function hasChanged(before: HostProps, now: HostProps, host: number): boolean {
 function cell(view: TopologyViewState, guests: InstancesByHost, part: number) {
   const { plan, moment, live } = view;
   const inner = plan.hostIn[part - plan.parts.firstInstance];
-  const isInnerOut = inner >= 0 && isInService(moment, part) && !isInService(moment, inner);
+  const isInnerOut = inner >= 0 && isComponentServing(moment, part) && !isComponentServing(moment, inner);
   const condition = conditionOf(moment, isInnerOut ? inner : part);
   const role = plan.roles.get(part) ?? plan.roles.get(inner);
   const isNeeded = live?.needed?.has(part) || live?.needed?.has(inner);
@@ -96,7 +96,7 @@ function cell(view: TopologyViewState, guests: InstancesByHost, part: number) {
     isPod && "pod",
     isNeeded && "needed",
   ];
-  const label = inner >= 0 ? unqualifiedPartName(plan.names[part]) : plan.labels.get(part);
+  const label = inner >= 0 ? unqualifiedComponentName(plan.names[part]) : plan.labels.get(part);
   const name = isNode ? `${plan.names[part]} (${plan.names[inner]})` : plan.names[part];
   const title = [primary ? `${name} (primary)` : name, CONDITION_TEXT[condition]].filter(Boolean).join(": ");
   return (

@@ -1,6 +1,6 @@
 /** Draws the links between sites, each as a line between the names of the two sites that it joins. */
 import type { Model } from "../../model/model.ts";
-import { isInService } from "../../model/moment.ts";
+import { isComponentServing } from "../../model/moment.ts";
 import type { DependencyBar } from "./boxes.ts";
 import { ComponentView, type TopologyViewState } from "./part.tsx";
 
@@ -20,7 +20,7 @@ export function InterSiteLinks({
 }) {
   const { model, parts } = view.plan;
   if (links.length === 0) return null;
-  const isUp = (domain: number): boolean => isInService(view.moment, parts.firstDomain + domain);
+  const isUp = (domain: number): boolean => isComponentServing(view.moment, parts.firstDomain + domain);
   return (
     <div class="links">
       {links.map(({ domains }) => {

@@ -1,25 +1,25 @@
 /** Short names for the topology picture. */
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
  * Drops cluster prefixes, so `prod/host-01` becomes `host-01`. If `test/host-01` also exists, all names in
  * `prod` and `test` keep their prefixes.
  */
-export function shortNames(names: readonly string[]): string[] {
+export function namesWithoutClusterPrefix(names: readonly string[]): string[] {
   const clustersOf = new Map<string, Set<string>>();
   for (const name of names) {
-    const clusters = clustersOf.get(unqualifiedPartName(name)) ?? new Set();
-    clustersOf.set(unqualifiedPartName(name), clusters.add(clusterOf(name)));
+    const clusters = clustersOf.get(unqualifiedComponentName(name)) ?? new Set();
+    clustersOf.set(unqualifiedComponentName(name), clusters.add(clusterOf(name)));
   }
   const clear = new Set(names.map(clusterOf));
   for (const clusters of clustersOf.values()) {
     if (clusters.size > 1) for (const cluster of clusters) clear.delete(cluster);
   }
-  return names.map((name) => (clear.has(clusterOf(name)) ? unqualifiedPartName(name) : name));
+  return names.map((name) => (clear.has(clusterOf(name)) ? unqualifiedComponentName(name) : name));
 }
 
 /** Returns a name without its cluster prefix: "host-01" for `prod/host-01`. */
-export function unqualifiedPartName(name: string): string {
+export function unqualifiedComponentName(name: string): string {
   return name.slice(name.indexOf("/") + 1);
 }
 
@@ -44,7 +44,7 @@ export function shortCodesFor(names: readonly string[]): string[] {
 
 /** Abbreviates an instance name: "cp2" for `prod/control-plane-2`, or "vc1" for `prod/vcenter-1`. */
 export function abbreviateInstanceName(name: string): string {
-  const words = unqualifiedPartName(name).match(/\p{L}+/gu) ?? [];
+  const words = unqualifiedComponentName(name).match(/\p{L}+/gu) ?? [];
   const letters = words.length === 1 ? [...words[0]] : words.map(([letter]) => letter);
   return letters.slice(0, 2).join("") + (/\d+$/.exec(name)?.[0] ?? "");
 }
@@ -53,9 +53,9 @@ export function abbreviateInstanceName(name: string): string {
  * Abbreviates instance names. Abbreviations that would be equal get distinct letter suffixes, as in "cp1a"
  * and "cp1b".
  */
-export function distinctLabels(names: readonly string[]): string[] {
+export function distinctInstanceAbbreviations(names: readonly string[]): string[] {
   const labels = names.map(abbreviateInstanceName);
-  for (const [, same] of grouped([...labels.keys()], (i) => labels[i]))
+  for (const [, same] of groupByKey([...labels.keys()], (i) => labels[i]))
     if (same.length > 1) for (const [n, i] of same.entries()) labels[i] += (10 + n).toString(36);
   return labels;
 }

@@ -4,16 +4,19 @@
  * switch, storage or a hardware batch that spans racks, become bars (see bars.ts).
  */
 
-import type { Requirement } from "../../model/domains.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 
 /** The domain index that stands for the whole site, which is the outermost box. */
-export const SITE = -1;
+export const OUTERMOST_BOX_DOMAIN = -1;
 
 export interface BoxNesting {
-  /** For each failure domain, the domain whose box is drawn around it, or `SITE` if none. */
+  /** For each failure domain, the domain whose box is drawn around it, or `OUTERMOST_BOX_DOMAIN` if none. */
   readonly parentOfDomain: readonly number[];
-  /** For each host, the domain drawn around it, or `SITE` if none. A nested host is drawn in its VM. */
+  /**
+   * For each host, the domain drawn around it, or `OUTERMOST_BOX_DOMAIN` if none. A nested host is drawn in
+   * its VM.
+   */
   readonly domainOfHost: readonly number[];
 }
 
@@ -26,7 +29,7 @@ export function boxNestingOf(model: Model): BoxNesting {
   const ancestors = ancestorsOf(model);
   const parentOfDomain = domains.map(({ requirements }) => chooseParent(model, ancestors, requirements));
   const domainOfHost = hosts.map((host) =>
-    host.nestedIn !== undefined ? SITE : chooseParent(model, ancestors, host.requirements),
+    host.nestedIn !== undefined ? OUTERMOST_BOX_DOMAIN : chooseParent(model, ancestors, host.requirements),
   );
   encloseRoots(model, parentOfDomain, domainOfHost);
   return { parentOfDomain, domainOfHost };
@@ -35,12 +38,12 @@ export function boxNestingOf(model: Model): BoxNesting {
 /** Returns `domain` and the domains whose boxes enclose it, from the innermost to the outermost. */
 export function enclosingDomainChain(domain: number, parentOfDomain: readonly number[]): number[] {
   const chain: number[] = [];
-  for (let at = domain; at !== SITE; at = parentOfDomain[at]) chain.push(at);
+  for (let at = domain; at !== OUTERMOST_BOX_DOMAIN; at = parentOfDomain[at]) chain.push(at);
   return chain;
 }
 
 /** Returns the domains in `requirements` whose loss alone takes the dependent host or domain down. */
-function indispensable(requirements: readonly Requirement[]): number[] {
+function indispensable(requirements: readonly DomainRequirement[]): number[] {
   const strict = requirements.filter(
     ({ effect, need, domains }) => effect === "down" && need === domains.length,
   );
@@ -65,13 +68,13 @@ function ancestorsOf({ domains }: Model): ReadonlySet<number>[] {
 function chooseParent(
   { domains }: Model,
   ancestors: readonly ReadonlySet<number>[],
-  requirements: readonly Requirement[],
+  requirements: readonly DomainRequirement[],
 ): number {
   const candidates = indispensable(requirements);
   const innermost = candidates.filter((domain) => !candidates.some((other) => ancestors[other].has(domain)));
-  let best = SITE;
+  let best = OUTERMOST_BOX_DOMAIN;
   for (const domain of innermost) {
-    if (best === SITE || compare(domain, best) > 0) best = domain;
+    if (best === OUTERMOST_BOX_DOMAIN || compare(domain, best) > 0) best = domain;
   }
   return best;
 
@@ -90,7 +93,7 @@ function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: read
   // Work from the inside out, because a box that encloses racks may itself be enclosed later.
   for (let rank = PLACES.length - 1; rank > 0; rank--) {
     const roots = [...domains.keys()].filter(
-      (domain) => rankOf[domain] === rank && parentOfDomain[domain] === SITE,
+      (domain) => rankOf[domain] === rank && parentOfDomain[domain] === OUTERMOST_BOX_DOMAIN,
     );
     if (roots.length === 0) continue;
     const needed = neededByAll(model, parentOfDomain, domainOfHost);
@@ -103,7 +106,7 @@ function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: read
       );
       for (const other of around) {
         const best = parentOfDomain[root];
-        if (best === SITE || rankOf[other] > rankOf[best]) parentOfDomain[root] = other;
+        if (best === OUTERMOST_BOX_DOMAIN || rankOf[other] > rankOf[best]) parentOfDomain[root] = other;
       }
     }
   }

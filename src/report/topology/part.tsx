@@ -1,16 +1,16 @@
 /** Draws one component of the topology picture, with its name, its condition and its blast radius. */
 import type { ComponentChildren } from "preact";
-import { type Condition, conditionOf } from "../../model/moment.ts";
+import { type ComponentCondition, conditionOf } from "../../model/moment.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import type { Box } from "./boxes.ts";
+import type { TopologyBox } from "./boxes.ts";
 import { isPrimary } from "./plan.ts";
-import type { SiteSnapshot } from "./snapshot.ts";
+import type { TopologySnapshot } from "./snapshot.ts";
 
-export interface TopologyViewState extends SiteSnapshot {
+export interface TopologyViewState extends TopologySnapshot {
   /** Set if the picture is interactive. Components are then buttons, with their index in `data-part`. */
   readonly live?: {
-    readonly unfolded: ReadonlySet<Box>;
-    readonly toggle: (box: Box) => void;
+    readonly unfolded: ReadonlySet<TopologyBox>;
+    readonly toggle: (box: TopologyBox) => void;
     /**
      * The components to highlight because the service that the user selected depends on them. Undefined if no
      * service is selected.
@@ -20,7 +20,7 @@ export interface TopologyViewState extends SiteSnapshot {
 }
 
 /** The text label of each component state, so that the picture never relies on color alone. */
-export const CONDITION_TEXT: Readonly<Record<Condition, string>> = {
+export const CONDITION_TEXT: Readonly<Record<ComponentCondition, string>> = {
   up: "",
   slow: "slow",
   isolated: "unmanaged",
@@ -89,7 +89,8 @@ export function ComponentView({ view, part, kind, children }: PartProps) {
 function Letters({ view: { plan, blastRadii }, part }: Pick<PartProps, "view" | "part">) {
   const outages = (blastRadii.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
   if (outages.length === 0) return null;
-  const shown = outages.length > BLAST_RADIUS_BADGES_MAX ? outages.slice(0, BLAST_RADIUS_BADGES_MAX - 1) : outages;
+  const shown =
+    outages.length > BLAST_RADIUS_BADGES_MAX ? outages.slice(0, BLAST_RADIUS_BADGES_MAX - 1) : outages;
   const details = outages.map(
     ({ service, down, lasts }) =>
       `${plan.model.services[service].name} ${lasts ? "still down 1 h later" : `down for ${formatDuration(down)}`}`,

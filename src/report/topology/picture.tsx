@@ -4,14 +4,14 @@
  */
 
 import type { VNode } from "preact";
-import { isInService } from "../../model/moment.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import type { Box, DependencyBar } from "./boxes.ts";
-import { type InstancesByHost, instancesByHostOf, HostView } from "./host.tsx";
-import { isInterSiteLink, InterSiteLinks } from "./links.tsx";
+import { isComponentServing } from "../../model/moment.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import type { DependencyBar, TopologyBox } from "./boxes.ts";
+import { HostView, type InstancesByHost, instancesByHostOf } from "./host.tsx";
+import { InterSiteLinks, isInterSiteLink } from "./links.tsx";
 import { BLAST_RADIUS_BADGES_MAX, ComponentView, type TopologyViewState } from "./part.tsx";
-import { abbreviationsOf, type SitePlan, startsCollapsed } from "./plan.ts";
+import { abbreviationExamples, startsCollapsed, type TopologyLayout } from "./plan.ts";
 
 export function TopologyPicture({ view }: { readonly view: TopologyViewState }) {
   const { plan, live } = view;
@@ -26,7 +26,7 @@ export function TopologyPicture({ view }: { readonly view: TopologyViewState }) 
 interface BoxProps {
   readonly view: TopologyViewState;
   readonly guests: InstancesByHost;
-  readonly box: Box;
+  readonly box: TopologyBox;
 }
 
 function Inside({ view, guests, box }: BoxProps) {
@@ -61,7 +61,7 @@ function Inside({ view, guests, box }: BoxProps) {
 function Place({ view, guests, box }: BoxProps) {
   const { plan, moment, live } = view;
   const part = plan.parts.firstDomain + box.domain;
-  const isDark = box.domain >= 0 && !isInService(moment, part);
+  const isDark = box.domain >= 0 && !isComponentServing(moment, part);
   const isOpen = !startsCollapsed(plan, box) || (live?.unfolded.has(box) ?? false);
   return (
     <div class={`box${isDark ? " dark" : ""}${isOpen ? " open" : ""}`}>
@@ -71,7 +71,7 @@ function Place({ view, guests, box }: BoxProps) {
         </ComponentView>
       ) : (
         <b class="bundle">
-          {nameList(
+          {formatAbridgedNameList(
             box.hosts.map((host) => plan.names[host]),
             1,
           )}
@@ -88,12 +88,14 @@ function Place({ view, guests, box }: BoxProps) {
  * expands or collapses the box.
  */
 function Fold({ view: { moment, live }, guests, box }: BoxProps) {
-  const isOut = (part: number) => !isInService(moment, part);
+  const isOut = (part: number) => !isComponentServing(moment, part);
   const out = box.hosts.filter(isOut).length;
   const hasInstanceDown = box.hosts.some((host) => guests[host].some(isOut));
   const classes = `fold${hasInstanceDown ? " felt" : out > 0 ? " short" : ""}`;
   const label =
-    out > 0 ? `${out} of ${box.hosts.length} hosts unavailable` : pluralize(box.hosts.length, "host");
+    out > 0
+      ? `${out} of ${box.hosts.length} hosts unavailable`
+      : formatCountWithNoun(box.hosts.length, "host");
   if (live === undefined) return <div class={classes}>{label}</div>;
   return (
     <button
@@ -139,12 +141,12 @@ function Bars({ view, box, bar }: Omit<BoxProps, "guests"> & { readonly bar: Dep
 /**
  * Shows the level of a failure domain, such as "rack", unless the domain's name already contains that word.
  */
-function Kind({ plan, domain }: { readonly plan: SitePlan; readonly domain: number }) {
+function Kind({ plan, domain }: { readonly plan: TopologyLayout; readonly domain: number }) {
   const { name, level } = plan.model.domains[domain];
   return name.includes(level) ? null : <small>{level}</small>;
 }
 
-function Legend({ plan }: { readonly plan: SitePlan }): VNode {
+function Legend({ plan }: { readonly plan: TopologyLayout }): VNode {
   const { model, parts, roles, letters } = plan;
   const hasInstances = model.instances.length > 0;
   const isInstance = (part: number): boolean => part >= parts.firstInstance && part < parts.firstDomain;
@@ -178,7 +180,7 @@ function Legend({ plan }: { readonly plan: SitePlan }): VNode {
             </span>
           ),
       )}
-      {abbreviationsOf(plan).map(({ label, name }) => (
+      {abbreviationExamples(plan).map(({ label, name }) => (
         <span key={name}>
           <b>{label}</b> = {name}
         </span>

@@ -2,22 +2,22 @@
 
 import type { Model } from "../../model/model.ts";
 import type { Moment } from "../../model/moment.ts";
-import { Parts, partNames } from "../../model/parts.ts";
+import { allComponentNames, ComponentNumbering } from "../../model/parts.ts";
 import type { ServiceData } from "../../model/service-data.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { addBars } from "./bars.ts";
-import { type Box, boxesOf, splitIntoHostBundles } from "./boxes.ts";
-import { distinctLabels, shortCodesFor, shortNames } from "./names.ts";
-import { boxNestingOf, SITE } from "./nesting.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { addDependencyBars } from "./bars.ts";
+import { splitIntoHostBundles, type TopologyBox, topologyBoxesByDomain } from "./boxes.ts";
+import { distinctInstanceAbbreviations, namesWithoutClusterPrefix, shortCodesFor } from "./names.ts";
+import { boxNestingOf, OUTERMOST_BOX_DOMAIN } from "./nesting.ts";
 import { storageRolesOf } from "./storage-roles.ts";
 
 type HighlightedRole = "voter" | "single" | "replica";
 
-export interface SitePlan {
+export interface TopologyLayout {
   readonly model: Model;
-  readonly parts: Parts;
-  readonly site: Box;
+  readonly parts: ComponentNumbering;
+  readonly site: TopologyBox;
   /** How hosts are drawn: as named rows, as small tiles, or as tiles inside collapsed boxes. */
   readonly scale: "rows" | "tiles" | "folded";
   /** The full name of each component in the scenario. `names` has the shortest unambiguous forms. */
@@ -49,25 +49,25 @@ const ROWS_MAX = 60;
 const TILES_MAX = 400;
 
 /** Computes the static layout of the topology picture for `model`. */
-export function layOutSite(model: Model): SitePlan {
-  const parts = new Parts(model);
+export function layOutTopology(model: Model): TopologyLayout {
+  const parts = new ComponentNumbering(model);
   const nesting = boxNestingOf(model);
-  const boxes = boxesOf(model, nesting);
-  const dedicatedDomains = addBars(model, nesting, boxes);
-  const site = boxes.get(SITE)!;
+  const boxes = topologyBoxesByDomain(model, nesting);
+  const dedicatedDomains = addDependencyBars(model, nesting, boxes);
+  const site = boxes.get(OUTERMOST_BOX_DOMAIN)!;
   const scale =
     site.allHosts.length > TILES_MAX ? "folded" : site.allHosts.length > ROWS_MAX ? "tiles" : "rows";
   if (scale === "folded") for (const box of boxes.values()) splitIntoHostBundles(model, box);
-  const fullNames = partNames(model);
-  const plan: Omit<SitePlan, "labels"> = {
+  const fullNames = allComponentNames(model);
+  const plan: Omit<TopologyLayout, "labels"> = {
     model,
     parts,
     site,
     scale,
     fullNames,
     names: [
-      ...shortNames(fullNames.slice(0, parts.firstInstance)),
-      ...shortNames(fullNames.slice(parts.firstInstance, parts.firstDomain)),
+      ...namesWithoutClusterPrefix(fullNames.slice(0, parts.firstInstance)),
+      ...namesWithoutClusterPrefix(fullNames.slice(parts.firstInstance, parts.firstDomain)),
       ...fullNames.slice(parts.firstDomain),
     ],
     letters: shortCodesFor(model.services.map(({ name }) => name)),
@@ -90,17 +90,22 @@ function labelsOf({
   roles,
   names,
   hostIn,
-}: Omit<SitePlan, "labels">): SitePlan["labels"] {
+}: Omit<TopologyLayout, "labels">): TopologyLayout["labels"] {
   if (scale !== "rows") return new Map();
   const isPod = model.instances.map(({ group }) => model.groups[group].workload !== undefined);
   const hasFewPods = isPod.filter(Boolean).length <= LABELED_PODS_MAX;
   const labeled = model.instances
     .map((_, i) => parts.firstInstance + i)
     .filter((part, i) => hostIn[i] < 0 && (roles.has(part) || (hasFewPods && isPod[i])));
-  return new Map(distinctLabels(labeled.map((part) => names[part])).map((label, i) => [labeled[i], label]));
+  return new Map(
+    distinctInstanceAbbreviations(labeled.map((part) => names[part])).map((label, i) => [labeled[i], label]),
+  );
 }
 
-function rolesOf({ services, quorums, data = [] }: Model, parts: Parts): SitePlan["roles"] {
+function rolesOf(
+  { services, quorums, data = [] }: Model,
+  parts: ComponentNumbering,
+): TopologyLayout["roles"] {
   const singles = services.flatMap(({ terms }) =>
     terms.flatMap((term) => (term.need === term.parts.length ? term.parts : [])),
   );
@@ -115,32 +120,35 @@ function rolesOf({ services, quorums, data = [] }: Model, parts: Parts): SitePla
  * Returns examples that explain the diagram's abbreviations, each with an instance's label and full name.
  * Instances whose names differ only in digits share one example.
  */
-export function abbreviationsOf({ labels, names }: SitePlan): { label: string; name: string }[] {
+export function abbreviationExamples({ labels, names }: TopologyLayout): { label: string; name: string }[] {
   const all = Array.from(labels, ([part, label]) => ({ label, name: names[part] }));
-  return grouped(all, ({ name }) => name.replaceAll(/\d/g, "")).map(([, [first]]) => first);
+  return groupByKey(all, ({ name }) => name.replaceAll(/\d/g, "")).map(([, [first]]) => first);
 }
 
 /**
  * Returns the component that holds or last held the primary role of `service`, or -1 if it has no primary.
  */
-export function primaryOf({ parts }: SitePlan, { hosts }: Moment, service: number): number {
+export function primaryOf({ parts }: TopologyLayout, { hosts }: Moment, service: number): number {
   return hosts[parts.firstService + service];
 }
 
 /** Returns whether `part` is the primary of a service that has standbys. */
-export function isPrimary(plan: SitePlan, moment: Moment, part: number): boolean {
+export function isPrimary(plan: TopologyLayout, moment: Moment, part: number): boolean {
   const holds = ({ service, members }: ServiceData): boolean =>
     members.length > 1 && primaryOf(plan, moment, service) === part;
   return plan.roles.has(part) && (plan.model.data ?? []).some(holds);
 }
 
 /** Returns whether `box` starts collapsed, showing only a summary of its hosts. */
-export function startsCollapsed({ scale }: SitePlan, box: Box): boolean {
+export function startsCollapsed({ scale }: TopologyLayout, box: TopologyBox): boolean {
   return scale === "folded" && box.boxes.length === 0;
 }
 
 /** Returns the component indexes of the visible domains, followed by those of the visible hosts. */
-export function visibleParts(plan: SitePlan, unfolded: ReadonlySet<Box> = new Set()): number[] {
+export function visibleDomainsAndHosts(
+  plan: TopologyLayout,
+  unfolded: ReadonlySet<TopologyBox> = new Set(),
+): number[] {
   const domains = new Set<number>();
   const hosts: number[] = [];
   const boxes = [plan.site];

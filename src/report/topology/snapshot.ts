@@ -1,20 +1,20 @@
 /** The state of a site at one moment of a replication, for drawing a static picture. */
-import { Recorder } from "../../analysis/interactive/recorder.ts";
+import { PlaybackRecorder } from "../../analysis/interactive/recorder.ts";
 import { isInitialPlacementRandom } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import type { Moment } from "../../model/moment.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import {
   BLAST_RADIUS_FAILURE_SECONDS,
   type BlastRadii,
   blastRadiiOf,
   failActionsFor,
 } from "./blast-radius.ts";
-import { layOutSite, type SitePlan, visibleParts } from "./plan.ts";
+import { layOutTopology, type TopologyLayout, visibleDomainsAndHosts } from "./plan.ts";
 
-export interface SiteSnapshot {
-  readonly plan: SitePlan;
+export interface TopologySnapshot {
+  readonly plan: TopologyLayout;
   readonly moment: Moment;
   readonly blastRadii: BlastRadii;
   /**
@@ -34,10 +34,14 @@ const TRIED_MAX = 24;
  * Simulates a replication up to `time` seconds, then tests the failure of each drawn component from that
  * state.
  */
-export function snapshotOf(model: Model, replication: SamplePath, time: number): SiteSnapshot {
-  const plan = layOutSite(model);
-  const recorder = new Recorder(model, replication);
-  const parts = visibleParts(plan).slice(0, plan.scale === "folded" ? TRIED_MAX : undefined);
+export function simulateTopologySnapshot(
+  model: Model,
+  replication: SamplePath,
+  time: number,
+): TopologySnapshot {
+  const plan = layOutTopology(model);
+  const recorder = new PlaybackRecorder(model, replication);
+  const parts = visibleDomainsAndHosts(plan).slice(0, plan.scale === "folded" ? TRIED_MAX : undefined);
   const blastRadii = blastRadiiOf(
     parts,
     recorder.lookAhead(time, failActionsFor(plan, parts), BLAST_RADIUS_FAILURE_SECONDS),
@@ -47,14 +51,14 @@ export function snapshotOf(model: Model, replication: SamplePath, time: number):
 }
 
 /** Returns a caveat if other replications start with other placements, or else an empty string. */
-export function placementNote({ drawnFor }: SiteSnapshot): string {
+export function randomPlacementCaveat({ drawnFor }: TopologySnapshot): string {
   if (drawnFor === undefined) return "";
   return `This is the placement of replication ${drawnFor}. Each replication draws its own, so the effect of a failure can differ.`;
 }
 
 /** Returns a caveat if the site is too large to compute every blast radius, or else an empty string. */
-export function untestedNote({ plan, blastRadii }: SiteSnapshot): string {
+export function untestedBlastRadiiCaveat({ plan, blastRadii }: TopologySnapshot): string {
   if (plan.scale !== "folded") return "";
   if (blastRadii.size === 0) return "The topology is too large to simulate the failure of each host.";
-  return `Because the topology is large, failures were simulated for only ${pluralize(blastRadii.size, "failure domain")}.`;
+  return `Because the topology is large, failures were simulated for only ${formatCountWithNoun(blastRadii.size, "failure domain")}.`;
 }

@@ -1,16 +1,23 @@
 /** Describes the roles of sites, arrays and hosts in stretched storage, such as witness or preferred site. */
 import type { Model } from "../../model/model.ts";
-import type { Parts } from "../../model/parts.ts";
-import type { Part } from "../../model/services.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 
 /** Returns a label such as "witness of prod/vsan" for each component that has a role in a datastore. */
-export function storageRolesOf({ stores, domains }: Model, parts: Parts): ReadonlyMap<number, string> {
+export function storageRolesOf(
+  { stores, domains }: Model,
+  parts: ComponentNumbering,
+): ReadonlyMap<number, string> {
   const roles = stores.flatMap((store) => {
     if (store.kind === "external" || store.arbitration === undefined) return [];
     const { sides, witness, monitors } = store.arbitration;
-    const role = (part: Part, label: string, of = store.name) => ({ part: parts.of(part), label, of });
+    const role = (part: ComponentRef, label: string, of = store.name) => ({
+      part: parts.of(part),
+      label,
+      of,
+    });
     const arrays = store.kind === "mirrored" ? store.arrays : [];
     return [
       ...arrays.flatMap((index) =>
@@ -26,10 +33,12 @@ export function storageRolesOf({ stores, domains }: Model, parts: Parts): Readon
     ];
   });
   return new Map(
-    grouped(roles, ({ part }) => part).map(([part, own]) => [
+    groupByKey(roles, ({ part }) => part).map(([part, own]) => [
       part,
-      grouped(own, ({ label }) => label)
-        .map(([label, same]) => `${label} ${nameList([...new Set(same.map(({ of }) => of))], 2)}`)
+      groupByKey(own, ({ label }) => label)
+        .map(
+          ([label, same]) => `${label} ${formatAbridgedNameList([...new Set(same.map(({ of }) => of))], 2)}`,
+        )
         .join("; "),
     ]),
   );

@@ -1,34 +1,34 @@
 /** The output of `quorate backtest`: the verdict, observed and predicted statistics, and advice. */
 import {
   type BacktestResult,
-  EXPECTED_COVERAGE,
+  EXPECTED_RANGE_COVERAGE,
   FALSE_ALARM_RATE,
   type TestedStatistic,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
-import { durationText, LIFETIME_MAX } from "../../analysis/fit/fragment.ts";
-import { quoted } from "../../scenario/logs/problems.ts";
+import { LIFETIME_MAX, scenarioDurationText } from "../../analysis/fit/fragment.ts";
+import { quoteForTerminal } from "../../scenario/logs/problems.ts";
 import type { BacktestStatistic } from "../../scenario/logs/statistics.ts";
-import { RANGE_PROBABILITY } from "../../scenario/uncertainty/range.ts";
+import { UNCERTAIN_RANGE_COVERAGE } from "../../scenario/uncertainty/range.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../text/format/format.ts";
 import { formatUtcTime } from "../../text/format/moment.ts";
 import { formatPValue } from "../../text/format/p-value.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatBoundsRange,
+  formatRoughChance,
   formatRoughValue,
-  roughChance,
-  TIME_SCALE,
   UNITLESS_SCALE,
 } from "../../text/format/rough.ts";
 import {
   type Cell,
   type Document,
   groupedTable,
-  type Line,
   numericColumn,
+  type TextLine,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
 
 /** How many table rows and log-versus-model mismatch warnings fit on one screen. */
@@ -65,14 +65,17 @@ export function backtestView(
         shown.map((subject) => ({ title: titleOf(subject), rows: subject.figures })),
         [
           ["statistic", ({ measure }) => LABELS[measure]],
-          [numericColumn(`${formatExactPercent(EXPECTED_COVERAGE)} prediction interval`), predicted],
+          [numericColumn(`${formatExactPercent(EXPECTED_RANGE_COVERAGE)} prediction interval`), predicted],
           [numericColumn("observed"), observed],
           [numericColumn("p-value"), pValueCell],
-          [numericColumn(`correction factor (${formatExactPercent(RANGE_PROBABILITY)}\u00a0CI)`), correction],
+          [
+            numericColumn(`correction factor (${formatExactPercent(UNCERTAIN_RANGE_COVERAGE)}\u00a0CI)`),
+            correction,
+          ],
         ],
       ),
       text(
-        ...notes.map(warn),
+        ...notes.map(warningToneLine),
         hidden > 0 && `${hidden} more ${hidden === 1 ? "group is" : "groups are"} not shown (use --full).`,
         `${formatCount(histories)} replications. Excludes ${excluded}.`,
         `A correct model raises an alarm (!) for at most ${formatExactPercent(FALSE_ALARM_RATE)} of logs.`,
@@ -98,7 +101,7 @@ function mostUrgent(subjects: readonly TestedSubject[], rows: number): TestedSub
   return subjects.filter((subject) => selected.has(subject));
 }
 
-function verdict({ isAlarm, chance }: BacktestResult): Line {
+function verdict({ isAlarm, chance }: BacktestResult): TextLine {
   const p = `(overall p-value ${formatPValue(chance)})`;
   return isAlarm
     ? { text: `The log is inconsistent with the model ${p}.`, tone: "bad" }
@@ -113,7 +116,7 @@ function titleOf({ name, kind }: TestedSubject): string {
  * Describes the first statistic of `subject` that contradicts the model. Any others are omitted, because they
  * are usually consequences of the first.
  */
-function alarmOf(subject: TestedSubject): Line[] {
+function alarmOf(subject: TestedSubject): TextLine[] {
   const statistic = subject.figures.find(({ isAlarm }) => isAlarm);
   if (statistic === undefined) return [];
   const isHigh = statistic.had > (statistic.expected.lower + statistic.expected.upper) / 2;
@@ -135,18 +138,20 @@ function alarmOf(subject: TestedSubject): Line[] {
  */
 function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean): string {
   if (isHigh)
-    return inLog.length === 0 ? "" : ` Top cause in the log: ${quoted(inLog[0].cause)} (${inLog[0].count}).`;
+    return inLog.length === 0
+      ? ""
+      : ` Top cause in the log: ${quoteForTerminal(inLog[0].cause)} (${inLog[0].count}).`;
   const total = inModel.reduce((sum, { count }) => sum + count, 0);
   return total === 0
     ? ""
-    : ` Top cause in the model: ${causeDisplayName(inModel[0].cause)} (${roughChance(inModel[0].count / total)}).`;
+    : ` Top cause in the model: ${causeDisplayName(inModel[0].cause)} (${formatRoughChance(inModel[0].count / total)}).`;
 }
 
 /** Suggests an `mtbf` value. No-break spaces keep the YAML on one line, so that it can be copied. */
 function mtbfAdvice(subject: TestedSubject): string {
   const range = mtbfRangeYaml(subject);
   const value = range && `mtbf: ${range}`.replaceAll(" ", "\u00a0");
-  return `The log suggests ${value ?? `an MTBF above ${durationText(subject.mtbf.lower, 2)}`} for all causes combined.`;
+  return `The log suggests ${value ?? `an MTBF above ${scenarioDurationText(subject.mtbf.lower, 2)}`} for all causes combined.`;
 }
 
 /**
@@ -155,7 +160,7 @@ function mtbfAdvice(subject: TestedSubject): string {
  */
 export function mtbfRangeYaml({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
   if (!(lower > 0 && upper <= LIFETIME_MAX)) return undefined;
-  return `{unknown: ${durationText(lower, 3)}..${durationText(upper, 3)}}`;
+  return `{unknown: ${scenarioDurationText(lower, 3)}..${scenarioDurationText(upper, 3)}}`;
 }
 
 function isDuration({ measure }: TestedStatistic): boolean {
@@ -163,20 +168,22 @@ function isDuration({ measure }: TestedStatistic): boolean {
 }
 
 function observed(statistic: TestedStatistic): string {
-  return isDuration(statistic) ? formatRoughValue(statistic.had, TIME_SCALE) : formatCount(statistic.had);
+  return isDuration(statistic)
+    ? formatRoughValue(statistic.had, DURATION_UNIT_SCALE)
+    : formatCount(statistic.had);
 }
 
 function predicted(statistic: TestedStatistic): string {
   const { lower, upper, mean } = statistic.expected;
   if (Number.isNaN(mean)) return "-";
-  if (isDuration(statistic)) return formatBoundsRange({ lower, upper, estimate: mean }, TIME_SCALE);
+  if (isDuration(statistic)) return formatBoundsRange({ lower, upper, estimate: mean }, DURATION_UNIT_SCALE);
   return lower === upper ? formatCount(lower) : `${formatCount(lower)} to ${formatCount(upper)}`;
 }
 
 function pValueCell({ chance, isAlarm, expected }: TestedStatistic): Cell {
   const estimate = Number.isNaN(expected.mean) ? "-" : formatPValue(chance);
   if (isAlarm) return { estimate: `${estimate} !`, interval: "", tone: "bad" };
-  return { estimate, interval: "", tone: chance < 1 - EXPECTED_COVERAGE ? "warn" : undefined };
+  return { estimate, interval: "", tone: chance < 1 - EXPECTED_RANGE_COVERAGE ? "warn" : undefined };
 }
 
 /**

@@ -2,21 +2,26 @@
 
 import type { Calibration } from "../../analysis/calibrate/calibrate.ts";
 import { type FactorRange, factorQuantile } from "../../analysis/calibrate/posterior.ts";
-import type { YearPrediction } from "../../analysis/calibrate/prediction.ts";
-import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
-import { flooredDowntimeText } from "../../text/format/floored.ts";
-import { pluralize } from "../../text/format/format.ts";
+import type { YearlyDowntimePrediction } from "../../analysis/calibrate/prediction.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { downtimeTextOrUnderOneSecond } from "../../text/format/floored.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { formatUtcTime } from "../../text/format/moment.ts";
-import { formatRoughValue, roughChance, TIME_SCALE, UNITLESS_SCALE } from "../../text/format/rough.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughChance,
+  formatRoughValue,
+  UNITLESS_SCALE,
+} from "../../text/format/rough.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import {
   type Document,
   groupedTable,
   numericColumn,
-  quiet,
+  quietLine,
   table,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
 
 function periodText({ period }: Calibration): string {
@@ -35,11 +40,11 @@ export function calibrationView(
       ? "unknown"
       : seconds === 0
         ? "none"
-        : flooredDowntimeText(seconds, formatRoughValue(seconds, TIME_SCALE));
-  const interval = ({ lower_s, upper_s }: YearPrediction): string =>
-    upper_s < DOWNTIME_FLOOR
+        : downtimeTextOrUnderOneSecond(seconds, formatRoughValue(seconds, DURATION_UNIT_SCALE));
+  const interval = ({ lower_s, upper_s }: YearlyDowntimePrediction): string =>
+    upper_s < ANNUAL_DOWNTIME_FLOOR
       ? time(upper_s)
-      : `${lower_s < DOWNTIME_FLOOR ? 0 : time(lower_s)} to ${time(upper_s)}`;
+      : `${lower_s < ANNUAL_DOWNTIME_FLOOR ? 0 : time(lower_s)} to ${time(upper_s)}`;
   const next = "downtime per year";
   const rows = [
     { label: "failure rates", range: factors.rates },
@@ -49,7 +54,7 @@ export function calibrationView(
     title: `Calibration of ${scenario}, ${periodText(calibration)}`,
     blocks: [
       text(
-        `The log counts ${pluralize(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${formatRoughValue(outages.expected, UNITLESS_SCALE)} on average.`,
+        `The log counts ${formatCountWithNoun(outages.observed, planned.expected > 0 ? "unplanned outage" : "outage")}, where the scenario's causes give ${formatRoughValue(outages.expected, UNITLESS_SCALE)} on average.`,
         plannedSentence(calibration),
       ),
       table("Site factors", rows, [
@@ -84,18 +89,18 @@ export function calibrationView(
           [numericColumn("90 % prediction interval", next), ({ year }) => year && interval(year)],
           [
             numericColumn("chance of an SLO breach"),
-            ({ year }) => year && year.breach_chance !== null && roughChance(year.breach_chance),
+            ({ year }) => year && year.breach_chance !== null && formatRoughChance(year.breach_chance),
           ],
         ],
       ),
       text(
-        ...notes.map(warn),
-        quiet(
+        ...notes.map(warningToneLine),
+        quietLine(
           `"Before" takes the scenario as written. "After" is the new file, and includes the uncertainty of the factors, which scale all causes alike${outages.timed === 0 ? "; the log says nothing about times" : ""}.${corrections > 0 ? ` A simulation corrected the factors ${corrections > 1 ? "twice" : "once"}.` : ""}`,
         ),
         `Wrote ${file}.`,
         reproducesLog(calibration) &&
-          `Next: quorate run ${[file, ...allowedFolders.flatMap((folder) => ["--allow-folder", folder])].map(shellWord).join(" ")}`,
+          `Next: quorate run ${[file, ...allowedFolders.flatMap((folder) => ["--allow-folder", folder])].map(quoteForShell).join(" ")}`,
       ),
     ],
   };
@@ -107,7 +112,7 @@ function reproducesLog({ services }: Calibration): boolean {
 
 function plannedSentence({ planned: { in_log, expected, found } }: Calibration): string | undefined {
   if (expected === 0) return undefined;
-  const work = `the scenario's ${pluralize(expected, "planned outage")}`;
+  const work = `the scenario's ${formatCountWithNoun(expected, "planned outage")}`;
   return in_log
     ? `The log is taken to contain ${work}, and has ${found} of a fitting duration. If it omits them, pass --no-planned.`
     : `The log is taken to omit ${work}, which "before" and "after" include. If it has them, pass --planned.`;
@@ -117,7 +122,7 @@ function plannedSentence({ planned: { in_log, expected, found } }: Calibration):
  * Returns the YAML of the calibrated scenario, which includes the file `original` and adds the estimated site
  * factors.
  */
-export function calibratedScenario(original: string, calibration: Calibration): string {
+export function calibratedScenarioYaml(original: string, calibration: Calibration): string {
   const { factors, outages } = calibration;
   const rangeOf = (range: FactorRange): string =>
     `{unknown: ${range.map((bound) => `${bound}x`).join("..")}}`;
@@ -126,7 +131,7 @@ export function calibratedScenario(original: string, calibration: Calibration): 
   const warning = reproducesLog(calibration)
     ? ""
     : "title: Unreliable calibration that does not reproduce the log\n";
-  return `# quorate calibrate estimated these 90 % ranges from ${pluralize(outages.observed, "outage")}, ${periodText(calibration)}.
+  return `# quorate calibrate estimated these 90 % ranges from ${formatCountWithNoun(outages.observed, "outage")}, ${periodText(calibration)}.
 include: ${JSON.stringify(original)}
 ${warning}siteFactors:
   rates: ${rangeOf(factors.rates)}

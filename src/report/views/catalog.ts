@@ -1,13 +1,13 @@
 /** The output of `quorate platforms` and `quorate field-data`: built-in values with their sources. */
 
-import type { FieldData } from "../../catalog/field-data/index.ts";
+import type { FailureDataSet } from "../../catalog/field-data/index.ts";
 import type {
   Platform,
-  PlatformMethods,
   PlatformOptions,
   PolicyDefaults,
+  RecoveryOrRebalancingMethods,
 } from "../../catalog/platforms/platform.ts";
-import { OWNER_AFTER_DESCRIPTION } from "../../catalog/platforms/stretched.ts";
+import { STRETCH_OWNER_DELAY_DESCRIPTION } from "../../catalog/platforms/stretched.ts";
 import {
   type DefaultTree,
   isSourcedDefault,
@@ -38,7 +38,7 @@ export function platformView(platform: Platform, isFull = false): Document {
           section(
             { title: "With a witness and two sites" },
             list([
-              entry("votesMoveAfter", stretch.ownerAfter, OWNER_AFTER_DESCRIPTION),
+              entry("votesMoveAfter", stretch.ownerAfter, STRETCH_OWNER_DELAY_DESCRIPTION),
               ...defaultEntries(stretch.copies ? { copies: stretch.copies } : {}),
             ]),
           ),
@@ -68,14 +68,14 @@ export function platformView(platform: Platform, isFull = false): Document {
   };
 }
 
-export function dataSetsView(dataSets: readonly FieldData[]): Blocks {
+export function dataSetsView(dataSets: readonly FailureDataSet[]): Blocks {
   return table("Field data", dataSets, [
     ["data set", ({ name }) => name],
     ["description", ({ title, kinds }) => `${title}. Applies to: ${Object.keys(kinds).join(", ")}.`],
   ]);
 }
 
-export function dataSetView({ name, title, citation, says, leavesOut, kinds }: FieldData): Document {
+export function dataSetView({ name, title, citation, says, leavesOut, kinds }: FailureDataSet): Document {
   return {
     title: `${name}: ${title}`,
     blocks: [
@@ -90,7 +90,7 @@ export function dataSetView({ name, title, citation, says, leavesOut, kinds }: F
 }
 
 /** Returns a section per alternative, such as each recovery method. The first is marked as the default. */
-function choiceSections(choices: PlatformMethods, isFull: boolean): Blocks {
+function choiceSections(choices: RecoveryOrRebalancingMethods, isFull: boolean): Blocks {
   return Object.entries(choices).map(([name, { does, settings = {}, ...policies }], i) =>
     section(
       { title: i === 0 ? `${name} (default)` : name },

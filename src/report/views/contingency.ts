@@ -2,42 +2,42 @@
 
 import type { ContingencyOutcome } from "../../analysis/contingency/contingency.ts";
 import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
-import type { ServiceContingencies, WorstOrderEffect } from "../../analysis/contingency/record.ts";
-import type { Candidate, CandidateKind } from "../../model/injection/contingency.ts";
+import type { FailureSetImpact, ServiceContingencies } from "../../analysis/contingency/record.ts";
+import type { ContingencyCandidate, ContingencyCandidateKind } from "../../model/injection/contingency.ts";
 import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
 import { CONTINGENCIES } from "../../tables/tables.ts";
 import {
   formatCount,
+  formatCountWithNoun,
   formatDuration,
   formatExactPercent,
   formatProgressTime,
   formatWholePercent,
-  pluralize,
 } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import {
   type Blocks,
   type Cell,
   type Document,
   groupedTable,
   numericColumn,
-  quiet,
+  quietLine,
   section,
   type Tone,
   table,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
 import { importGapsLine } from "./import-gaps.ts";
-import { recoverySection } from "./recoveries.ts";
+import { disasterRecoverySection } from "./recoveries.ts";
 
 /** The row limit for each service and kind of outage. The Arrow file lists every cut set. */
 const ROWS_MAX = 12;
 /** The limit on names, or ranges of names, in a list of interchangeable components. */
 const NAMES_MAX = 4;
 
-const NOUNS: Readonly<Record<CandidateKind, string>> = {
+const NOUNS: Readonly<Record<ContingencyCandidateKind, string>> = {
   hosts: "host",
   domains: "failure domain",
   instances: "instance",
@@ -45,7 +45,7 @@ const NOUNS: Readonly<Record<CandidateKind, string>> = {
 
 const SIZES = ["alone (N-1)", "in pairs (N-2)", "in sets of three (N-3)"];
 
-type CutSetGroup = FailureSetPattern<WorstOrderEffect>;
+type CutSetGroup = FailureSetPattern<FailureSetImpact>;
 
 export function contingencyView(
   outcome: ContingencyOutcome,
@@ -55,27 +55,27 @@ export function contingencyView(
   const { scenario, services, degradations, recoveries, interrupted, finished, asked, timing } = outcome;
   const cutSets = services.flatMap((service, i) => cutSetSection(service, degradations[i], outcome) ?? []);
   const blocks = [
-    recoveries && recoverySection(recoveries, outcome),
+    recoveries && disasterRecoverySection(recoveries, outcome),
     text(
-      quiet(setupOf(outcome)),
+      quietLine(setupOf(outcome)),
       importGapsLine(scenario.gaps?.()),
       interrupted &&
-        warn(
-          `The analysis was interrupted after ${formatCount(finished)} of ${pluralize(asked, "set")}, so the results are incomplete.`,
+        warningToneLine(
+          `The analysis was interrupted after ${formatCount(finished)} of ${formatCountWithNoun(asked, "set")}, so the results are incomplete.`,
         ),
       ...services.map(
         ({ service, needsNoFailure }) =>
           needsNoFailure &&
-          warn(
+          warningToneLine(
             `${service} is not analyzed, because it goes down without any failure. Use quorate replay to see why.`,
           ),
       ),
       ...degradations.map(
         ({ service, needsNoFailure }) =>
-          needsNoFailure && warn(`${service} is degraded even without a failure.`),
+          needsNoFailure && warningToneLine(`${service} is degraded even without a failure.`),
       ),
       hasUncertainParameters &&
-        warn(
+        warningToneLine(
           "Uncertain parameters are fixed at their medians here. The run and compare commands sample them.",
         ),
     ),
@@ -83,16 +83,16 @@ export function contingencyView(
     cutSets,
     text(
       cutSets.length > 0 &&
-        quiet(
+        quietLine(
           "A minimal cut set is a smallest set of components whose failure causes the outage. An N-1 set with a sustained outage is a single point of failure.",
         ),
-      quiet(sampleNote(outcome)),
+      quietLine(sampleNote(outcome)),
       failedStartNote(outcome),
-      quiet(
-        `Simulated ${pluralize(finished, "set")} in ${formatProgressTime(timing.wall)} on ${pluralize(timing.workers, "thread")}.`,
+      quietLine(
+        `Simulated ${formatCountWithNoun(finished, "set")} in ${formatProgressTime(timing.wall)} on ${formatCountWithNoun(timing.workers, "thread")}.`,
       ),
-      quiet(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
-      recoveries && quiet(`Disaster-recovery table: ${folder}/${RECOVERIES.file}`),
+      quietLine(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
+      recoveries && quietLine(`Disaster-recovery table: ${folder}/${RECOVERIES.file}`),
     ),
   ];
   return { title: scenario.title, blocks };
@@ -100,7 +100,7 @@ export function contingencyView(
 
 function setupOf({ kinds, candidates, size, at, apart, duration }: ContingencyOutcome): string {
   const components = kinds.map((kind) =>
-    pluralize(candidates.filter((candidate) => candidate.kind === kind).length, NOUNS[kind]),
+    formatCountWithNoun(candidates.filter((candidate) => candidate.kind === kind).length, NOUNS[kind]),
   );
   const sequence = apart > 0 ? `, follow each other ${formatDuration(apart)} apart in every order,` : "";
   return [
@@ -187,7 +187,7 @@ function cutSetSection(
   const rowsOf = (groups: readonly CutSetGroup[]): { name: string; group?: CutSetGroup }[] => {
     const omitted = groups.slice(ROWS_MAX).reduce((sum, { sets }) => sum + sets.length, 0);
     const rows = groups.slice(0, ROWS_MAX).map((group) => ({ name: cutSetText(group, candidates), group }));
-    return omitted === 0 ? rows : [...rows, { name: `and ${pluralize(omitted, "more set")}` }];
+    return omitted === 0 ? rows : [...rows, { name: `and ${formatCountWithNoun(omitted, "more set")}` }];
   };
   return section(
     { title: service },
@@ -215,7 +215,7 @@ function cutSetSection(
 }
 
 /** Describes a group of cut sets, such as `array and any 2 of 3 hosts (prod/host-01 to host-03)`. */
-export function cutSetText({ picks }: CutSetGroup, candidates: readonly Candidate[]): string {
+export function cutSetText({ picks }: CutSetGroup, candidates: readonly ContingencyCandidate[]): string {
   const namesOf = (parts: readonly number[]): string[] => parts.map((part) => candidates[part].name);
   const required = picks.filter(({ need, of }) => need === of.length).flatMap(({ of }) => namesOf(of));
   const interchangeable = picks
@@ -223,7 +223,7 @@ export function cutSetText({ picks }: CutSetGroup, candidates: readonly Candidat
     .map(({ need, of }) => {
       const { kind } = candidates[of[0]];
       const noun = of.every((part) => candidates[part].kind === kind) ? kind : "components";
-      return `any ${need} of ${formatCount(of.length)} ${noun} (${nameList(namesOf(of), NAMES_MAX)})`;
+      return `any ${need} of ${formatCount(of.length)} ${noun} (${formatAbridgedNameList(namesOf(of), NAMES_MAX)})`;
     });
   return [...required, ...interchangeable].join(" and ");
 }

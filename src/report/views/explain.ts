@@ -3,14 +3,14 @@
  * numbered notes.
  */
 import { plausibleRangeText } from "../../catalog/sourced-default.ts";
-import type { ValueWithFixedFlag } from "../../scenario/load/fixed-values.ts";
+import type { ValueWithUnsettableFlag } from "../../scenario/load/fixed-values.ts";
 import { type Blocks, section, table, text } from "../document/document.ts";
 
 const LEGEND =
   "Each note gives the source of a default or the meaning of a value that you set. A note is printed once, below the first table that refers to it.";
 
-export function explainView(values: readonly ValueWithFixedFlag[]): Blocks {
-  const sections = new Map<string, ValueWithFixedFlag[]>();
+export function explainView(values: readonly ValueWithUnsettableFlag[]): Blocks {
+  const sections = new Map<string, ValueWithUnsettableFlag[]>();
   for (const row of values) {
     const rows = sections.get(row.section);
     if (rows === undefined) sections.set(row.section, [row]);
@@ -26,12 +26,12 @@ export function explainView(values: readonly ValueWithFixedFlag[]): Blocks {
  */
 function valuesSection(
   path: string,
-  rows: readonly ValueWithFixedFlag[],
+  rows: readonly ValueWithUnsettableFlag[],
   noteNumbers: Map<string, string>,
 ): Blocks {
   const isInternal = /\.policies(\.\w+)?$/.test(path);
   const newNotes: string[] = [];
-  const noteNumberOf = (row: ValueWithFixedFlag): string | undefined => {
+  const noteNumberOf = (row: ValueWithUnsettableFlag): string | undefined => {
     const note = noteOf(row, isInternal);
     if (note !== "" && !noteNumbers.has(note)) {
       noteNumbers.set(note, `[${noteNumbers.size + 1}]`);
@@ -63,7 +63,7 @@ function valuesSection(
  * user cannot look up its meaning in the docs.
  */
 function noteOf(
-  { origin, source, range, meaning, standsFor, setWith }: ValueWithFixedFlag,
+  { origin, source, range, meaning, standsFor, setWith }: ValueWithUnsettableFlag,
   isInternal: boolean,
 ): string {
   const label = origin === "assumption" ? "Assumption" : "Source";

@@ -4,15 +4,20 @@
  */
 
 import type { Result, ServiceEstimates } from "../../metrics/estimates/result.ts";
-import { DOWNTIME_FLOOR } from "../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { Estimate } from "../../text/format/estimate.ts";
-import { flooredDowntimeText } from "../../text/format/floored.ts";
+import { downtimeTextOrUnderOneSecond } from "../../text/format/floored.ts";
 import { formatAvailability, formatDurationInterval } from "../../text/format/format.ts";
-import { formatBoundsRange, formatRoughValue, roughEstimate, TIME_SCALE } from "../../text/format/rough.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatBoundsRange,
+  formatRoughEstimate,
+  formatRoughValue,
+} from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { type Blocks, type Cell, withExactCells } from "../document/document.ts";
 
-const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - DOWNTIME_FLOOR / YEAR)) / 1e6} %`;
+const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - ANNUAL_DOWNTIME_FLOOR / YEAR)) / 1e6} %`;
 
 /**
  * Applies the floor to a downtime per year, or to a change in it. Returns a bound such as `< 1 s` if the
@@ -24,10 +29,13 @@ export function flooredDowntime(
   keepsDigits = false,
 ): Cell {
   const most = Math.max(-lower, upper);
-  const text = flooredDowntimeText(estimate, exact.estimate);
-  if (keepsDigits || text === exact.estimate || (estimate === 0 && most >= DOWNTIME_FLOOR)) return exact;
+  const text = downtimeTextOrUnderOneSecond(estimate, exact.estimate);
+  if (keepsDigits || text === exact.estimate || (estimate === 0 && most >= ANNUAL_DOWNTIME_FLOOR))
+    return exact;
   const interval =
-    exact.interval !== "" && most >= DOWNTIME_FLOOR ? `up to ${formatRoughValue(most, TIME_SCALE)}` : "";
+    exact.interval !== "" && most >= ANNUAL_DOWNTIME_FLOOR
+      ? `up to ${formatRoughValue(most, DURATION_UNIT_SCALE)}`
+      : "";
   return { estimate: text, interval, exact };
 }
 
@@ -40,16 +48,19 @@ export function yearlyDowntimeCell(downtime: Estimate, keepsDigits: boolean): Ce
 export function briefYearlyDowntime(downtime: Estimate, keepsDigits = false): Cell {
   return flooredDowntime(
     downtime,
-    { estimate: roughEstimate(downtime, TIME_SCALE), interval: "" },
+    { estimate: formatRoughEstimate(downtime, DURATION_UNIT_SCALE), interval: "" },
     keepsDigits,
   );
 }
 
 /** Formats a range of downtime per year. */
-export function flooredRange(range: Estimate, keepsDigits: boolean): Cell {
-  const exact = { estimate: formatBoundsRange(range, TIME_SCALE), interval: "" };
-  if (keepsDigits || range.lower >= DOWNTIME_FLOOR) return exact;
-  const estimate = flooredDowntimeText(range.upper, `up to ${formatRoughValue(range.upper, TIME_SCALE)}`);
+export function flooredDowntimeRange(range: Estimate, keepsDigits: boolean): Cell {
+  const exact = { estimate: formatBoundsRange(range, DURATION_UNIT_SCALE), interval: "" };
+  if (keepsDigits || range.lower >= ANNUAL_DOWNTIME_FLOOR) return exact;
+  const estimate = downtimeTextOrUnderOneSecond(
+    range.upper,
+    `up to ${formatRoughValue(range.upper, DURATION_UNIT_SCALE)}`,
+  );
   return { estimate, interval: "", exact };
 }
 
@@ -63,9 +74,9 @@ export function flooredAvailability(
   exact: Cell = formatAvailability(availability),
 ): Cell {
   const { estimate, lower } = availability;
-  const isBelow = (1 - (estimate === 1 ? lower : estimate)) * YEAR < DOWNTIME_FLOOR;
+  const isBelow = (1 - (estimate === 1 ? lower : estimate)) * YEAR < ANNUAL_DOWNTIME_FLOOR;
   if (keepsDigits || !isBelow) return exact;
-  if ((1 - lower) * YEAR < DOWNTIME_FLOOR || exact.interval === "")
+  if ((1 - lower) * YEAR < ANNUAL_DOWNTIME_FLOOR || exact.interval === "")
     return { estimate: ABOVE_FLOOR, interval: "", exact };
   // Show "nearly 100 %" instead of `ABOVE_FLOOR`, which reads as a lower bound on availability. Here the
   // confidence interval extends below that bound.
@@ -78,19 +89,19 @@ export function flooredAvailability(
  * corresponding downtime is below the floor.
  */
 export function flooredNines({ estimate, lower }: Estimate, exact: Cell): Cell {
-  const most = Math.log10(YEAR / DOWNTIME_FLOOR);
+  const most = Math.log10(YEAR / ANNUAL_DOWNTIME_FLOOR);
   const isAbove = (Number.isFinite(estimate) ? estimate : lower) > most;
   return isAbove ? { estimate: `> ${Math.floor(100 * most) / 100}`, interval: "", exact } : exact;
 }
 
 /** Returns whether an SLO of the service allows less downtime than the floor. */
 export function hasSloBelowDowntimeFloor({ thresholds }: Pick<ServiceEstimates, "thresholds">): boolean {
-  return thresholds.some(({ availability }) => isBelowFloor(availability));
+  return thresholds.some(({ availability }) => isBelowDowntimeFloor(availability));
 }
 
 /** Returns whether `availability` corresponds to less downtime per year than the floor. */
-export function isBelowFloor(availability: number | undefined): boolean {
-  return availability !== undefined && (1 - availability) * YEAR < DOWNTIME_FLOOR;
+export function isBelowDowntimeFloor(availability: number | undefined): boolean {
+  return availability !== undefined && (1 - availability) * YEAR < ANNUAL_DOWNTIME_FLOOR;
 }
 
 /** Restores the digits that the downtime floor hides, if the user passed `--full` or `--precision`. */

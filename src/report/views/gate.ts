@@ -3,23 +3,23 @@
 import type { Difference } from "../../analysis/compare/comparison.ts";
 import type { ServiceMatch } from "../../analysis/gate/matching.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
-import type { GateRequest } from "../../runner/checkpoints/request.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { TIME_SCALE } from "../../text/format/rough.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import type { RegressionGateRequest } from "../../runner/checkpoints/request.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { DURATION_UNIT_SCALE } from "../../text/format/rough.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import {
   type Blocks,
   type Document,
   list,
   numericColumn,
-  quiet,
+  quietLine,
   section,
   table,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
-import { changeCell } from "./compare/change.ts";
+import { baselineDifferenceCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/variant-pairs.ts";
 import { flooredDowntime, hasSloBelowDowntimeFloor, withRequestedDigits } from "./floor.ts";
@@ -28,8 +28,8 @@ import { importGapsLine, importGapsSection } from "./import-gaps.ts";
 import {
   briefDowntimeCell,
   leadingServices,
-  nameCell,
   omittedServicesLine,
+  serviceNameCell,
   withConfidenceLevel,
 } from "./services.ts";
 import { verdictCell } from "./verdict.ts";
@@ -44,7 +44,11 @@ interface GateResult extends ComparedRuns {
 
 const ROWS_MAX = 15;
 
-export function gateView(request: GateRequest, result: GateResult, isFull = false): Document {
+export function regressionGateView(
+  request: RegressionGateRequest,
+  result: GateResult,
+  isFull = false,
+): Document {
   const { file, against } = request;
   const { changes, failures, runs, differences, match, expected_changes: expected } = result;
   const title = `${file} ${failures.length > 0 ? "fails" : "passes"} the check against ${against}`;
@@ -69,13 +73,13 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
     })
     .sort((a, b) => b.size - a.size);
   const effects = table("Downtime per year", rows.slice(0, most), [
-    ["service", ({ service }) => nameCell(after, service)],
+    ["service", ({ service }) => serviceNameCell(after, service)],
     [numericColumn("before"), ({ old }) => old && briefDowntimeCell(old)],
     [numericColumn("after"), ({ service }) => briefDowntimeCell(service)],
     [
       numericColumn(withConfidenceLevel("change", after.run)),
       ({ service, pairs }) => {
-        const cell = changeCell(pairs, after.run.scenario.name, TIME_SCALE);
+        const cell = baselineDifferenceCell(pairs, after.run.scenario.name, DURATION_UNIT_SCALE);
         return (
           cell &&
           flooredDowntime(pairs[0], cell, hasSloBelowDowntimeFloor(service) || pairs[0].verdict === "alike")
@@ -90,8 +94,8 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
   const notes = text(
     omittedServicesLine(rows.length - most, "listed by --full"),
     before &&
-      quiet(
-        `Each version ran ${pluralize(after.run.replications.finished, "replication")}. The intervals cover sampling error, and hold for all services together.`,
+      quietLine(
+        `Each version ran ${formatCountWithNoun(after.run.replications.finished, "replication")}. The intervals cover sampling error, and hold for all services together.`,
       ),
   );
   return {
@@ -118,14 +122,14 @@ export function gateView(request: GateRequest, result: GateResult, isFull = fals
  * result is inconclusive.
  */
 function remarks(
-  { against, is_ahead, accepts_data_loss }: GateRequest,
+  { against, is_ahead, accepts_data_loss }: RegressionGateRequest,
   result: GateResult,
   most: number,
 ): Blocks {
   const { match, runs, inconclusive, failures } = result;
-  const listed = (names: readonly string[]): string => nameList(names, most, " and ");
+  const listed = (names: readonly string[]): string => formatAbridgedNameList(names, most, " and ");
   return text(
-    runs.length === 1 && warn(`The scenario is not in ${against}, so only its SLOs were checked.`),
+    runs.length === 1 && warningToneLine(`The scenario is not in ${against}, so only its SLOs were checked.`),
     ...truncateWithCount(
       match.renamed.map(({ from, to }) => `${to} is compared with its former name, ${from}.`),
       most,
@@ -135,13 +139,13 @@ function remarks(
     match.removed.length > 0 && `Removed, and not compared: ${listed(match.removed)}.`,
     match.added.length > 0 && `New, and checked only against any SLO: ${listed(match.added)}.`,
     inconclusive.length > 0 &&
-      warn(
+      warningToneLine(
         `The downtime of ${listed(inconclusive)} may have risen by more than the tolerance. Raise --replications to decide that.`,
       ),
     is_ahead &&
       failures.length > 0 &&
-      warn(
-        `${against} has commits that this branch lacks. To judge the branch alone, compare with the output of: git merge-base ${shellWord(against)} HEAD`,
+      warningToneLine(
+        `${against} has commits that this branch lacks. To judge the branch alone, compare with the output of: git merge-base ${quoteForShell(against)} HEAD`,
       ),
   );
 }
@@ -154,7 +158,7 @@ function lossTable(expected: readonly Difference[], { run }: Result, most: numbe
     ["service", ({ service }) => service],
     [
       numericColumn(withConfidenceLevel("change in lost writes", run)),
-      (row) => changeCell([row], row.variant, TIME_SCALE),
+      (row) => baselineDifferenceCell([row], row.variant, DURATION_UNIT_SCALE),
     ],
   ]);
 }

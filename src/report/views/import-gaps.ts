@@ -3,16 +3,16 @@
  * section.
  */
 import { escapeAndTruncate } from "../../text/visible.ts";
-import { kindOf, type Warning } from "../../warnings/warning.ts";
+import { type Warning, warningCategoryOf } from "../../warnings/warning.ts";
 import {
   type Document,
-  type Line,
   list,
-  quiet,
+  quietLine,
   type Section,
   section,
+  type TextLine,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
 
 /** The longest line that fits an 80-column terminal after the warning mark, in characters. */
@@ -20,8 +20,8 @@ const LINE_MAX = 76;
 const HOW_TO_CLOSE =
   "Follow the remedy of each gap. If the gap remains or does not matter, accept it with gaps: {NAME: accepted}.";
 
-export function isAboutImport(warning: Warning): boolean {
-  return kindOf(warning) === "import";
+export function isImportGapWarning(warning: Warning): boolean {
+  return warningCategoryOf(warning) === "import";
 }
 
 /**
@@ -52,12 +52,12 @@ export function importGapsLine(
   warnings: readonly Warning[] = [],
   where = "quorate explain",
   services?: readonly string[],
-): Line | undefined {
+): TextLine | undefined {
   const names = [...new Set(gapsAmong(warnings, services).map(labelOf))];
   if (names.length === 0) return undefined;
   const lineWith = (count: number): string =>
     `Import gaps: ${names.slice(0, count).join(", ")}${count < names.length ? ` and ${names.length - count} more` : ""} (see ${where}).`;
-  return warn([3, 2].map(lineWith).find(({ length }) => length <= LINE_MAX) ?? lineWith(1));
+  return warningToneLine([3, 2].map(lineWith).find(({ length }) => length <= LINE_MAX) ?? lineWith(1));
 }
 
 /** Returns `document` with the one-line summary of import gaps above its other blocks. */
@@ -78,7 +78,7 @@ export function importGapsSection(
   return section(
     { id: `${prefix}import-gaps`, title: "Import gaps" },
     list(messages),
-    text(quiet(HOW_TO_CLOSE)),
+    text(quietLine(HOW_TO_CLOSE)),
   );
 }
 
@@ -86,7 +86,10 @@ export function importGapsSection(
  * Returns, as one line, the warnings about how much of the downtime of `service` comes from inferred or
  * assumed calls between services.
  */
-export function uncertainCallsLine(warnings: readonly Warning[] = [], service?: string): string | undefined {
+export function inferredCallsWarningLine(
+  warnings: readonly Warning[] = [],
+  service?: string,
+): string | undefined {
   const own = warnings.filter(
     ({ code, parts }) => ["assumed-downtime", "costliest-call"].includes(code) && parts[0] === service,
   );

@@ -3,8 +3,8 @@ import type { Difference } from "../../analysis/compare/comparison.ts";
 import type { Estate } from "../../import/write/estate.ts";
 import { formatDurationChange } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { formatRoughValue, joinEstimateAndInterval, TIME_SCALE } from "../../text/format/rough.ts";
-import { type Blocks, code, list, section, text, warn } from "../document/document.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue, joinEstimateAndInterval } from "../../text/format/rough.ts";
+import { type Blocks, code, list, section, text, warningToneLine } from "../document/document.ts";
 import { callGraphSection } from "./call-graph.ts";
 
 export interface ImportResult {
@@ -55,7 +55,7 @@ export function importView({
       ...remarks,
     ),
     comparison?.changes.length !== 0 && callGraphSection(estate.graph),
-    text(...[...estate.checks, ...shownWarnings].map(warn)),
+    text(...[...estate.checks, ...shownWarnings].map(warningToneLine)),
     section({ title: "Next step" }, code(next)),
   ];
 }
@@ -92,7 +92,7 @@ function downtimeItems(differences: readonly Difference[]): string[] {
   const others = differences.filter((difference) => !significant.includes(difference));
   const bound = Math.max(0, ...others.flatMap(({ lower, upper }) => [-lower, upper]));
   const within =
-    bound > 0 && Number.isFinite(bound) ? ` (within ±${formatRoughValue(bound, TIME_SCALE)})` : "";
+    bound > 0 && Number.isFinite(bound) ? ` (within ±${formatRoughValue(bound, DURATION_UNIT_SCALE)})` : "";
   const services = significant.length > 0 ? "the other services" : "any service";
   const subject = others.length === 1 ? others[0].service : services;
   return [

@@ -1,6 +1,6 @@
 /** The output of `quorate init`. */
 
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { type Blocks, code, table, text } from "../document/document.ts";
 
 /** Reports a new scenario `file`. `notes` describe what was written; `commands` are the ones to try next. */
@@ -9,7 +9,7 @@ export function createdScenarioView(
   notes: readonly string[],
   commands: readonly string[],
 ): Blocks {
-  const lines = commands.map((command) => `quorate ${command} ${shellWord(file)}`);
+  const lines = commands.map((command) => `quorate ${command} ${quoteForShell(file)}`);
   return [text(...notes), text("Next steps:"), code(lines.join("\n"))];
 }
 

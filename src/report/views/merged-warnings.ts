@@ -1,16 +1,16 @@
 /** Merges the warnings of several scenarios, so that a warning that many of them share is printed once. */
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { type Warning, warningGroupKey, warningLine } from "../../warnings/warning.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { formatWarningLine, type Warning, warningGroupKey } from "../../warnings/warning.ts";
 
-export interface WarnedScenario {
+export interface ScenarioWithWarnings {
   readonly name: string;
   readonly diagnostics: readonly Warning[];
 }
 
 /** A warning of one scenario. */
 export interface WarningOccurrence {
-  readonly scenario: WarnedScenario;
+  readonly scenario: ScenarioWithWarnings;
   readonly warning: Warning;
 }
 
@@ -26,13 +26,13 @@ const SEPARATE_MAX = 3;
 const PARTS_MAX = 3;
 
 /** Groups the warnings that have the same wording apart from their names, figures and locations. */
-export function similarWarnings(scenarios: readonly WarnedScenario[]): WarningOccurrence[][] {
+export function groupSimilarWarnings(scenarios: readonly ScenarioWithWarnings[]): WarningOccurrence[][] {
   const all: WarningOccurrence[] = scenarios.flatMap((scenario) =>
     scenario.diagnostics.map((warning) => ({ scenario, warning })),
   );
   const order = new Map(all.map((occurrence, i) => [occurrence, i]));
   const position = ([first]: readonly WarningOccurrence[]): number => order.get(first) ?? 0;
-  return grouped(all, keyOf)
+  return groupByKey(all, keyOf)
     .flatMap(([, similar]) => bySubject(similar))
     .sort((a, b) => position(a) - position(b));
 }
@@ -53,11 +53,11 @@ function bySubject(similar: WarningOccurrence[]): WarningOccurrence[][] {
     JSON.stringify([warning.parts, warning.location?.path]);
   // A scenario can have several warnings on one subject, so each scenario's n-th warning is grouped with the
   // n-th warnings of the other scenarios.
-  const subjects = grouped(similar, subjectOf).flatMap(([, same]) => {
-    const ranked = grouped(same, ({ scenario }) => scenario).flatMap(([, own]) => [...own.entries()]);
-    return grouped(ranked, ([rank]) => rank).map(([, found]) => found.map(([, occurrence]) => occurrence));
+  const subjects = groupByKey(similar, subjectOf).flatMap(([, same]) => {
+    const ranked = groupByKey(same, ({ scenario }) => scenario).flatMap(([, own]) => [...own.entries()]);
+    return groupByKey(ranked, ([rank]) => rank).map(([, found]) => found.map(([, occurrence]) => occurrence));
   });
-  const scenarios = grouped(similar, ({ scenario }) => scenario);
+  const scenarios = groupByKey(similar, ({ scenario }) => scenario);
   const isSplit =
     scenarios.length <= SEPARATE_MAX || scenarios.some(([, own]) => own.length === subjects.length);
   return isSplit ? subjects : [similar];
@@ -76,10 +76,10 @@ export interface MergedWarning {
  */
 export function mergedWarning(
   group: readonly WarningOccurrence[],
-  all: readonly WarnedScenario[],
+  all: readonly ScenarioWithWarnings[],
 ): MergedWarning {
   const scope = scenarioList(group, all);
-  const lines = new Set(group.map(({ warning }) => warningLine(warning)));
+  const lines = new Set(group.map(({ warning }) => formatWarningLine(warning)));
   if (lines.size === 1) return { scope, text: [...lines][0] };
   const hasOneFile = new Set(group.map(({ warning }) => warning.location?.file)).size === 1;
   const text = locationText(group[0], hasOneFile) + group[0].warning.message;
@@ -102,7 +102,7 @@ function differenceText(first: Warning, others: readonly Warning[]): string {
   const parts = [...new Set(others.flatMap((warning) => warning.parts))];
   const hasSameParts =
     parts.length === 0 || others.every((each) => String(each.parts) === String(first.parts));
-  return hasSameParts ? "with other figures" : `for ${nameList(parts, PARTS_MAX, " and ")}`;
+  return hasSameParts ? "with other figures" : `for ${formatAbridgedNameList(parts, PARTS_MAX, " and ")}`;
 }
 
 /** Returns a warning's location, without the file name if the scenario's name implies it. */
@@ -115,7 +115,7 @@ function locationText({ scenario, warning: { location } }: WarningOccurrence, ha
 }
 
 /** Names every scenario in which the warnings occur: as `all`, as `all but` a few, or as a list. */
-function scenarioList(found: readonly WarningOccurrence[], all: readonly WarnedScenario[]): string {
+function scenarioList(found: readonly WarningOccurrence[], all: readonly ScenarioWithWarnings[]): string {
   const names = new Set(found.map(({ scenario }) => scenario.name));
   const others = all.map(({ name }) => name).filter((name) => !names.has(name));
   if (others.length === 0) return "all";
@@ -134,14 +134,16 @@ function shortestList(names: readonly string[], others: readonly string[]): stri
     [...name.matchAll(/[-_]/g)]
       .map(({ index }) => name.slice(0, index + 1))
       .find((stem) => !others.some((other) => other.startsWith(stem))) ?? name;
-  const stems = grouped(names, stemOf).flatMap(([stem, found]) => (found.length > 1 ? `${stem}*` : found));
+  const stems = groupByKey(names, stemOf).flatMap(([stem, found]) => (found.length > 1 ? `${stem}*` : found));
   const [whole, starred] = [listOf(names), stems.join(", ")];
   return names.length > SEPARATE_MAX && stems.length < names.length && starred.length < whole.length
     ? starred
     : whole;
 }
 
-/** Lists all names. Paths are not shortened, because `nameList` would drop their folders. */
+/** Lists all names. Paths are not shortened, because `formatAbridgedNameList` would drop their folders. */
 function listOf(names: readonly string[]): string {
-  return names.some((name) => name.includes("/")) ? names.join(", ") : nameList(names, Infinity);
+  return names.some((name) => name.includes("/"))
+    ? names.join(", ")
+    : formatAbridgedNameList(names, Infinity);
 }

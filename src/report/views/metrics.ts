@@ -3,7 +3,7 @@ import { labeledMetrics, type MetricCatalog } from "../../metrics/definitions/me
 import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
-import { type Cell, type ColumnOf, numericColumn } from "../document/document.ts";
+import { type Cell, numericColumn, type TableColumn } from "../document/document.ts";
 import { flooredAvailability, flooredDowntime, flooredNines, hasSloBelowDowntimeFloor } from "./floor.ts";
 
 export interface LabeledCell {
@@ -38,7 +38,7 @@ function floored(name: string, value: Interval, exact: Cell, { thresholds = [] }
 }
 
 /** Returns a table column for each labeled metric in `catalogue`. */
-export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetrics>[] {
+export function metricColumns(catalogue: MetricCatalog<never>): TableColumn<HasMetrics>[] {
   return labeledMetrics(catalogue, "page").map(({ name, label, format, unit }) => [
     numericColumn(label),
     (row) => {
@@ -51,7 +51,7 @@ export function metricColumns(catalogue: MetricCatalog<never>): ColumnOf<HasMetr
 /**
  * Returns the labeled metrics of `service` for a single-service view ("alone") or the HTML report ("page").
  */
-export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
+export function labeledServiceMetrics(service: ServiceEstimates, where: "alone" | "page"): LabeledCell[] {
   return labeledMetrics(SERVICE_METRICS, where).flatMap(({ name, label, labelOf, format, unit }) => {
     const value = service.metrics[name];
     const cell = value && floored(name, value, format(value, unit), service);
@@ -60,7 +60,7 @@ export function serviceMetrics(service: ServiceEstimates, where: "alone" | "page
 }
 
 /** Returns the two columns of a table of labeled values, with the titles `label` and `value`. */
-export function labeledColumns(label: string, value: string): ColumnOf<LabeledCell>[] {
+export function labelAndValueColumns(label: string, value: string): TableColumn<LabeledCell>[] {
   return [
     [label, (row) => row.label],
     [numericColumn(value), ({ cell }) => cell],

@@ -1,10 +1,10 @@
 /** Names the frequent causes of real outages that a model omits. */
 import type { Result } from "../../metrics/estimates/result.ts";
 import { COMMON_OUTAGE_CAUSES, type CommonOutageCause } from "../../model/causes/omitted-causes.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import type { Line } from "../document/document.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import type { TextLine } from "../document/document.ts";
 
 /**
  * The two words that name each cause, as in "site outages". In a list, causes with the same noun share it.
@@ -23,14 +23,14 @@ const NAMES_MAX = 3;
  * Returns a line that names the frequent outage causes that the model of `service` omits, across the `runs`
  * that include the service.
  */
-export function omittedCausesLine(runs: readonly Result[], service: string | undefined): Line | false {
+export function omittedCausesLine(runs: readonly Result[], service: string | undefined): TextLine | false {
   const having = runs.filter(({ services }) => services.some(({ name }) => name === service));
-  return omissionsLine(
+  return omittedCausesByDesignLine(
     service ?? "",
     having,
     ({ run }) => run.omitted_causes?.find((each) => each.service === service)?.causes ?? [],
     (some) =>
-      `in ${nameList(
+      `in ${formatAbridgedNameList(
         some.map(({ run }) => run.scenario.name),
         NAMES_MAX,
         " and ",
@@ -43,17 +43,17 @@ export function omittedCausesLine(runs: readonly Result[], service: string | und
  * those that only some designs omit. Such an omission makes those designs look better. `scopeOf` describes a
  * subset of the designs, as in "with platform=openstack".
  */
-export function omissionsLine<Design>(
+export function omittedCausesByDesignLine<Design>(
   service: string,
   designs: readonly Design[],
   causesOf: (design: Design) => readonly string[],
   scopeOf: (some: readonly Design[]) => string,
-): Line | false {
+): TextLine | false {
   const omitted = COMMON_OUTAGE_CAUSES.map((cause) => ({
     cause,
     lacking: designs.filter((design) => causesOf(design).includes(cause)),
   })).filter(({ lacking }) => lacking.length > 0);
-  const phrases = grouped(omitted, ({ lacking }) =>
+  const phrases = groupByKey(omitted, ({ lacking }) =>
     lacking.length === designs.length ? "" : scopeOf(lacking),
   )
     .sort(([a], [b]) => Number(a !== "") - Number(b !== ""))
@@ -63,7 +63,7 @@ export function omissionsLine<Design>(
 
 /** Returns a list such as "software faults, failed changes, and site and uplink outages". */
 function causeList(causes: readonly CommonOutageCause[]): string {
-  const items = grouped(causes, (cause) => CAUSE_WORDS[cause][1]).map(
+  const items = groupByKey(causes, (cause) => CAUSE_WORDS[cause][1]).map(
     ([noun, same]) => `${joined(same.map((cause) => CAUSE_WORDS[cause][0]))} ${noun}`,
   );
   const hasInnerList = items.length > 1 && items.length < causes.length;

@@ -2,27 +2,27 @@
 
 import {
   type DisasterRecoveryRow,
-  type RecoveryTable,
+  type DisasterRecoveryTable,
   strictestRecoveryObjective,
 } from "../../analysis/contingency/recoveries.ts";
-import { partsOfStoredLoss } from "../../compat/storage/stored-phrases.ts";
+import { splitStoredLostComponents } from "../../compat/storage/stored-phrases.ts";
 import { RECOVERY_TIME_LIMIT } from "../../engine/failure-tests/disaster-test.ts";
 import type { ContingencyTimes } from "../../model/injection/contingency.ts";
 import type { DisasterCase } from "../../model/injection/disaster-cases.ts";
 import type { Service } from "../../model/services.ts";
-import { formatDuration, formatWholePercent, pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { formatRecoveryLimit } from "../../text/format/objective.ts";
-import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
+import { formatCountWithNoun, formatDuration, formatWholePercent } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatRtoOrRpoDuration } from "../../text/format/objective.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.ts";
 import {
   type Blocks,
   type Cell,
   groupedTable,
-  quiet,
+  quietLine,
   type RowGroup,
   section,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
 
 /**
@@ -42,9 +42,9 @@ const COMPARED_WITH: Partial<Record<DisasterCase, DisasterCase>> = {
 const DISTINCT_RATIO = 1.25;
 const LOSSES_NAMED_MAX = 4;
 
-export function recoverySection(table: RecoveryTable, times: ContingencyTimes): Blocks {
+export function disasterRecoverySection(table: DisasterRecoveryTable, times: ContingencyTimes): Blocks {
   const { rows, services } = table;
-  const groups = grouped(rows, ({ loss }) => loss).flatMap(([, ofLoss]) =>
+  const groups = groupByKey(rows, ({ loss }) => loss).flatMap(([, ofLoss]) =>
     groupsOf(ofLoss, services, times.duration),
   );
   const shown = groups.flatMap((group) => group.rows);
@@ -59,8 +59,8 @@ export function recoverySection(table: RecoveryTable, times: ContingencyTimes): 
         ["data lost (worst)", dataLossCell],
         ["people needed", peopleCell],
       ]),
-      text(...breachesIn(table, times.duration).map(warn)),
-      text(...notesOn(table, shown, times).map(quiet)),
+      text(...breachesIn(table, times.duration).map(warningToneLine)),
+      text(...notesOn(table, shown, times).map(quietLine)),
     )
   );
 }
@@ -74,7 +74,7 @@ function groupsOf(
   services: readonly Service[],
   duration: number,
 ): RowGroup<DisasterRecoveryRow>[] {
-  const byCase = new Map(grouped(rows, (row) => row.case));
+  const byCase = new Map(groupByKey(rows, (row) => row.case));
   return [...byCase].map(([each, all]) => {
     const base = COMPARED_WITH[each];
     const others = new Map((base && byCase.get(base))?.map((row) => [row.service, row]));
@@ -88,7 +88,7 @@ function groupsOf(
 }
 
 function titleOf({ loss, case: each }: DisasterRecoveryRow, duration: number): string {
-  const [is, returns] = partsOfStoredLoss(loss).length > 1 ? ["are", "return"] : ["is", "returns"];
+  const [is, returns] = splitStoredLostComponents(loss).length > 1 ? ["are", "return"] : ["is", "returns"];
   return {
     down: `${loss} ${is} down`,
     "failed-failover": `${loss} ${is} down and the failover fails`,
@@ -128,7 +128,7 @@ function worstOfSets(
     );
     return { ...a, ...Object.fromEntries(higher) };
   };
-  return grouped(rows, ({ service }) => setOf.get(service)).map(([set, members]) =>
+  return groupByKey(rows, ({ service }) => setOf.get(service)).map(([set, members]) =>
     members.length === 1
       ? members[0]
       : { ...members.reduce(worseOf), service: `${set} (worst of ${members.length})` },
@@ -155,7 +155,8 @@ function recoveryCell(row: DisasterRecoveryRow): Cell | undefined {
   const { outage_share, unrecovered_share, recovery_median_s, recovery_max_s } = row;
   if (outage_share === 0) return undefined;
   const endless = isAfterRepair(row) ? `over ${formatDuration(RECOVERY_TIME_LIMIT)}` : "never";
-  const time = (seconds: number) => (seconds === Infinity ? endless : formatRoughValue(seconds, TIME_SCALE));
+  const time = (seconds: number) =>
+    seconds === Infinity ? endless : formatRoughValue(seconds, DURATION_UNIT_SCALE);
   const cell = typicalAndWorst(time(recovery_median_s), time(recovery_max_s));
   return unrecovered_share > 0 || row.rto_breach_share > 0 ? { ...cell, tone: "bad" } : cell;
 }
@@ -170,7 +171,7 @@ function dataLossCell(row: DisasterRecoveryRow): Cell | undefined {
   // loss in the row of the original failure.
   if (Number.isNaN(data_loss_share) || (data_loss_share === 0 && isAfterRepair(row))) return undefined;
   const time = (seconds: number) =>
-    seconds === 0 ? "none" : seconds === Infinity ? "all" : formatRoughValue(seconds, TIME_SCALE);
+    seconds === 0 ? "none" : seconds === Infinity ? "all" : formatRoughValue(seconds, DURATION_UNIT_SCALE);
   const cell = typicalAndWorst(time(data_loss_median_s), time(data_loss_max_s));
   return rpo_breach_share > 0 ? { ...cell, tone: "bad" } : cell;
 }
@@ -189,16 +190,16 @@ function peopleCell(row: DisasterRecoveryRow): string | undefined {
  * Returns a sentence for each RTO and RPO that is exceeded in any replication. For each loss, the sentence
  * names the first case that exceeds the limit.
  */
-function breachesIn({ rows, services }: RecoveryTable, duration: number): string[] {
-  const rowsOf = new Map(grouped(rows, ({ service }) => service));
-  return grouped(services, ({ name, oneOf = name }) => oneOf).flatMap(([name, members]) =>
+function breachesIn({ rows, services }: DisasterRecoveryTable, duration: number): string[] {
+  const rowsOf = new Map(groupByKey(rows, ({ service }) => service));
+  return groupByKey(services, ({ name, oneOf = name }) => oneOf).flatMap(([name, members]) =>
     (["rto", "rpo"] as const).flatMap((kind) => {
       const breaches = members
         .flatMap((member) => rowsOf.get(member.name) ?? [])
         .filter((row) => row[`${kind}_breach_share`] > 0);
       if (breaches.length === 0) return [];
-      const limit = formatRecoveryLimit(strictestRecoveryObjective(members[0], kind));
-      const events = grouped(breaches, ({ loss }) => loss).map(([, [first]]) => titleOf(first, duration));
+      const limit = formatRtoOrRpoDuration(strictestRecoveryObjective(members[0], kind));
+      const events = groupByKey(breaches, ({ loss }) => loss).map(([, [first]]) => titleOf(first, duration));
       return `${name} can exceed its ${kind.toUpperCase()} of ${limit} if ${anyOf(events)}.`;
     }),
   );
@@ -207,19 +208,19 @@ function breachesIn({ rows, services }: RecoveryTable, duration: number): string
 function anyOf(events: readonly string[]): string {
   const named = events.slice(0, LOSSES_NAMED_MAX);
   if (events.length > named.length)
-    return `${named.join(", ")}, and after ${pluralize(events.length - named.length, "other loss", "other losses")}`;
+    return `${named.join(", ")}, and after ${formatCountWithNoun(events.length - named.length, "other loss", "other losses")}`;
   return named.length === 1 ? named[0] : `${named.slice(0, -1).join(", ")} or ${named.at(-1)}`;
 }
 
 function notesOn(
-  { replications, isSpread, services }: RecoveryTable,
+  { replications, isSpread, services }: DisasterRecoveryTable,
   shown: readonly DisasterRecoveryRow[],
   { at }: ContingencyTimes,
 ): string[] {
   const when = isSpread ? "at different times of the week" : `${formatDuration(at)} after Monday 00:00`;
   const hasData = services.filter((service) => service.hasData).length;
   return [
-    `Each loss was simulated in ${pluralize(replications, "replication")}, ${when}. Times are the median of the replications with an outage or data loss, with the worst in parentheses.`,
+    `Each loss was simulated in ${formatCountWithNoun(replications, "replication")}, ${when}. Times are the median of the replications with an outage or data loss, with the worst in parentheses.`,
     shown.some((row) => row.unrecovered_share > 0 && !isAfterRepair(row)) &&
       '"never" means that the service does not recover without a repair.',
     shown.some((row) => row.case !== "down") &&

@@ -5,26 +5,26 @@ import type { Model } from "../../model/model.ts";
 import { FAILED_EVACUATION_REASONS } from "../../runner/replay/failed-evacuations.ts";
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
-import { formatDayMinute, formatDayTime } from "../../text/format/day-time.ts";
-import { formatCount, formatDuration, pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { formatSpan } from "../../text/format/span.ts";
+import { formatSimTimeToMinute, formatSimTimeToTenthSecond } from "../../text/format/day-time.ts";
+import { formatCount, formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatPeriodLength } from "../../text/format/span.ts";
 import { YEAR } from "../../text/units.ts";
-import { wrap } from "../../text/wrap.ts";
+import { wrapText } from "../../text/wrap.ts";
 import {
   type Blocks,
   type Cell,
   type Document,
   numericColumn,
-  quiet,
+  quietLine,
   table,
   text,
-  warn,
+  warningToneLine,
   withNoBreakSpaces,
 } from "../document/document.ts";
-import { renderBlocks, renderTerminal } from "../document/terminal.ts";
+import { renderBlocksForTerminal, renderTerminal } from "../document/terminal.ts";
 import { type EventLine, linePerEvent, mergedEventLines } from "../narrative/event-text.ts";
-import type { Appearance } from "../terminal/appearance.ts";
+import type { TerminalAppearance } from "../terminal/appearance.ts";
 
 /**
  * The maximum number of rows in the table of outages, and the maximum number of names in a line of an
@@ -54,12 +54,12 @@ export function replayText(
   model: Model,
   selection: ReplaySelection,
   remarks: ReplayRemarks,
-  style: Appearance,
+  style: TerminalAppearance,
 ): string {
   const { warning, notes } = remarks;
   const head = [
-    text(quiet(replicationLine(model, selection))),
-    warning !== undefined && text(warn(warning)),
+    text(quietLine(replicationLine(model, selection))),
+    warning !== undefined && text(warningToneLine(warning)),
     outageTable(selection),
     text(emptyResult(model, selection)),
   ];
@@ -72,7 +72,7 @@ export function replayText(
   return [
     renderTerminal({ title: model.title, blocks: head }, style),
     ...timelines,
-    renderBlocks(text(...[...omissions(selection), ...notes].map(quiet)), style),
+    renderBlocksForTerminal(text(...[...omissions(selection), ...notes].map(quietLine)), style),
   ]
     .filter((part) => part !== "")
     .join("\n");
@@ -81,26 +81,26 @@ export function replayText(
 function replicationLine({ horizon }: Model, { samplePath, overview }: ReplaySelection): string {
   const { seed, replication, branch } = samplePath;
   if (branch !== undefined) {
-    const [from, to] = [branch.branchPoints[0].time, branch.end].map(formatDayMinute);
+    const [from, to] = [branch.branchPoints[0].time, branch.end].map(formatSimTimeToMinute);
     return `Replication ${replication}, branch ${branch.number} (seed ${seed}): ${from} to ${to}.`;
   }
-  const length = horizon < YEAR ? formatDuration(horizon) : formatSpan(horizon);
-  const counts = `${pluralize(overview.events, "event")} and ${pluralize(overview.incidents.length, "incident")}`;
+  const length = horizon < YEAR ? formatDuration(horizon) : formatPeriodLength(horizon);
+  const counts = `${formatCountWithNoun(overview.events, "event")} and ${formatCountWithNoun(overview.incidents.length, "incident")}`;
   return `Replication ${replication} (seed ${seed}): ${counts} in ${length}.`;
 }
 
 function outageTable({ outages, overview }: ReplaySelection): Blocks {
-  const rows = grouped(outages, ({ incident }) => incident).map(([number, caused]) => ({
+  const rows = groupByKey(outages, ({ incident }) => incident).map(([number, caused]) => ({
     incident: number === undefined ? undefined : overview.incidents[number],
     caused,
   }));
   return [
     table(
-      `${pluralize(outages.length, "outage")} caused by ${pluralize(rows.length, "incident")}`,
+      `${formatCountWithNoun(outages.length, "outage")} caused by ${formatCountWithNoun(rows.length, "incident")}`,
       rows.slice(0, ROWS_MAX),
       [
         ["incident", ({ incident }) => (incident === undefined ? "none" : `#${incident.incident}`)],
-        ["start", ({ caused }) => formatDayMinute(caused[0].start)],
+        ["start", ({ caused }) => formatSimTimeToMinute(caused[0].start)],
         ["root cause", ({ incident }) => incident && rootCause(incident)],
         [
           numericColumn("outages"),
@@ -112,7 +112,9 @@ function outageTable({ outages, overview }: ReplaySelection): Blocks {
     ),
     rows.length > ROWS_MAX &&
       text(
-        quiet(`The table omits ${pluralize(rows.length - ROWS_MAX, "later incident")}; --json lists all.`),
+        quietLine(
+          `The table omits ${formatCountWithNoun(rows.length - ROWS_MAX, "later incident")}; --json lists all.`,
+        ),
       ),
   ];
 }
@@ -136,7 +138,7 @@ function emptyResult(
   const service = query.service ?? (model.services.length === 1 ? model.services[0].name : undefined);
   const finding = service === undefined ? "No service had an outage" : `${service} had no outage`;
   if (from !== undefined || to !== undefined) {
-    const [start, end] = [from ?? 0, to ?? model.horizon].map(formatDayTime);
+    const [start, end] = [from ?? 0, to ?? model.horizon].map(formatSimTimeToTenthSecond);
     return `${finding} between ${start} and ${end}. Use --all to show every event in that period.`;
   }
   const worst = `--worst ${service ?? model.services[0]?.name ?? "SERVICE"}`;
@@ -151,7 +153,7 @@ function omissions({ omittedIncidents, omittedDelays, cutAt }: ReplaySelection):
     omittedDelays > 0 &&
       `Use --all to see ${formatCount(omittedDelays)} more of the blocked drains and paused rollouts.`,
     cutAt !== undefined &&
-      `The output is limited to ${formatCount(EVENTS_MAX)} events and stops at ${formatDayTime(cutAt)}. Select a period with --from and --to, or write every event with --arrow FILE.`,
+      `The output is limited to ${formatCount(EVENTS_MAX)} events and stops at ${formatSimTimeToTenthSecond(cutAt)}. Select a period with --from and --to, or write every event with --arrow FILE.`,
   ].filter((note) => note !== false);
 }
 
@@ -172,7 +174,7 @@ function incidentSummary(
       : formatDuration(incident.recovery);
   const { contributing, concurrent } = relatedIncidents(incident, outages, overview);
   const details = {
-    Start: firstEvent > incident.start + LATE_EVENT ? formatDayTime(incident.start) : "",
+    Start: firstEvent > incident.start + LATE_EVENT ? formatSimTimeToTenthSecond(incident.start) : "",
     Impact: impact,
     "Time to full recovery": impact && recovery,
     "Causal chain": chain.length > 2 ? chain.join(" › ") : "",
@@ -184,7 +186,7 @@ function incidentSummary(
   return {
     title: `Incident #${incident.incident}, ${rootCause(incident)}`,
     blocks: text(
-      ...Object.entries(details).map(([name, value]) => value !== "" && quiet(`${name}: ${value}`)),
+      ...Object.entries(details).map(([name, value]) => value !== "" && quietLine(`${name}: ${value}`)),
     ),
   };
 }
@@ -222,8 +224,9 @@ function impactOf(
   { hostsLost, instancesLost }: ReplayedIncident,
   outages: readonly ReplayedOutage[],
 ): string {
-  const unlessZero = (count: number, noun: string): string[] => (count === 0 ? [] : [pluralize(count, noun)]);
-  const downtimes = grouped(outages, ({ service }) => service)
+  const unlessZero = (count: number, noun: string): string[] =>
+    count === 0 ? [] : [formatCountWithNoun(count, noun)];
+  const downtimes = groupByKey(outages, ({ service }) => service)
     .map(([service, group]) => ({
       service,
       downtime: group.reduce((sum, { duration }) => sum + duration, 0),
@@ -267,9 +270,15 @@ function incidentList(incidents: readonly ReplayedIncident[]): string {
  * Formats events with their time and offset from `start`. Both are left blank if the previous event has the
  * same time.
  */
-function eventLines(lines: readonly EventLine[], start: number, { colors, width }: Appearance): string {
+function eventLines(
+  lines: readonly EventLine[],
+  start: number,
+  { colors, width }: TerminalAppearance,
+): string {
   const painters = { bad: colors.red, warning: colors.yellow, good: colors.green, plain: String };
-  const times = lines.map(({ time }, i) => (time === lines[i - 1]?.time ? "" : formatDayTime(time)));
+  const times = lines.map(({ time }, i) =>
+    time === lines[i - 1]?.time ? "" : formatSimTimeToTenthSecond(time),
+  );
   const offsets = lines.map(({ time }, i) =>
     times[i] === "" || time === start ? "" : `${time > start ? "+" : ""}${formatDuration(time - start)}`,
   );
@@ -282,7 +291,7 @@ function eventLines(lines: readonly EventLine[], start: number, { colors, width 
     const hanging = " ".repeat(head.length) + GAP;
     // The spaces in a duration such as "8 min 14 s" become no-break spaces, so that it stays on one line.
     const sentence = withNoBreakSpaces(line.text).replaceAll(/(?<=\d\u00a0(?:d|h|min)) (?=\d)/g, "\u00a0");
-    return wrap(sentence, Math.max(20, width - hanging.length)).map(
+    return wrapText(sentence, Math.max(20, width - hanging.length)).map(
       (part, row) => `${row === 0 ? colors.dim(head) : hanging}${painters[line.tone](part)}\n`,
     );
   });

@@ -16,22 +16,22 @@ import {
   formatExactPercent,
 } from "../../text/format/format.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  TIME_SCALE,
 } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { drawIntervals } from "../charts/index.ts";
-import { type Cell, type Figure, figure, type Line, quiet } from "../document/document.ts";
+import { type Cell, type Figure, figure, quietLine, type TextLine } from "../document/document.ts";
 import {
   briefYearlyDowntime,
   flooredAvailability,
   flooredDowntime,
   hasSloBelowDowntimeFloor,
-  isBelowFloor,
+  isBelowDowntimeFloor,
 } from "./floor.ts";
-import { CHART_VERDICTS } from "./verdict.ts";
+import { CHART_TONE_BY_VERDICT } from "./verdict.ts";
 
 const URGENCY = ["missed", "undecided", "met", undefined];
 const ROLES = ["entry", undefined, "internal"];
@@ -64,15 +64,15 @@ export function leadingServices({ services, sets, run }: Result, most = Infinity
 }
 
 /** Returns a cell with the name of `service` and the number of identical services that it represents. */
-export function nameCell({ sets }: Result, service: ServiceResult): Cell {
+export function serviceNameCell({ sets }: Result, service: ServiceResult): Cell {
   const set = sets.find(({ services }) => services.includes(service));
   return { estimate: service.name, interval: set ? `worst of ${set.services.length}` : "" };
 }
 
 /** Returns a note that `count` more services are not shown. `where` says where to find them. */
-export function omittedServicesLine(count: number, where: string): Line | undefined {
+export function omittedServicesLine(count: number, where: string): TextLine | undefined {
   return count > 0
-    ? quiet(`${count} more ${count === 1 ? "service is" : "services are"} ${where}.`)
+    ? quietLine(`${count} more ${count === 1 ? "service is" : "services are"} ${where}.`)
     : undefined;
 }
 
@@ -97,8 +97,8 @@ export function downtimeCell(
 ): Cell {
   const exact =
     downtime.estimate === 0
-      ? { estimate: `< ${formatRoughValue(downtime.upper, TIME_SCALE)}`, interval: "" }
-      : formatRoughInterval(downtime, TIME_SCALE);
+      ? { estimate: `< ${formatRoughValue(downtime.upper, DURATION_UNIT_SCALE)}`, interval: "" }
+      : formatRoughInterval(downtime, DURATION_UNIT_SCALE);
   return flooredDowntime(downtime, exact, hasSloBelowDowntimeFloor(service));
 }
 
@@ -119,13 +119,14 @@ export const DEGRADED_SHOWN_MIN = 1;
 export function degradedCell({ metrics }: ServiceEstimates): Cell | undefined {
   const { degraded_per_year: degraded } = metrics;
   return degraded && degraded.estimate >= DEGRADED_SHOWN_MIN
-    ? formatRoughInterval(degraded, TIME_SCALE)
+    ? formatRoughInterval(degraded, DURATION_UNIT_SCALE)
     : undefined;
 }
 
-export function metricsOnlyLine({ run }: Result): Line | undefined {
+export function metricsOnlyFlagNote({ run }: Result): TextLine | undefined {
   return (
-    run.metrics_only && quiet("--metrics-only omits root causes, plausible ranges and the tables of outages.")
+    run.metrics_only &&
+    quietLine("--metrics-only omits root causes, plausible ranges and the tables of outages.")
   );
 }
 
@@ -155,16 +156,20 @@ function scriptTotalCell(service: ServiceEstimates, { estimate, lower, upper }: 
 }
 
 /** Says which kinds of uncertainty the confidence intervals of these runs cover. */
-export function intervalNote(runs: readonly Result[], services: readonly ServiceEstimates[]): Line {
+export function intervalUncertaintyKindsNote(
+  runs: readonly Result[],
+  services: readonly ServiceEstimates[],
+): TextLine {
   const { size } = new Set(runs.flatMap(({ run }) => run.unknowns ?? []).map(({ name }) => name));
-  if (size === 0) return quiet("Confidence intervals (CI) cover sampling error, not parameter uncertainty.");
+  if (size === 0)
+    return quietLine("Confidence intervals (CI) cover sampling error, not parameter uncertainty.");
   const reached = services.flatMap((service) => precisionReached(service) ?? []);
   const error =
     reached.length === 0
       ? ""
       : ` Sampling error alone is up to ${formatPrecision(Math.max(...reached))} of the downtime.`;
   const parameters = `${size} uncertain parameter${size === 1 ? "" : "s"}`;
-  return quiet(`Confidence intervals (CI) cover ${parameters} and sampling error.${error}`);
+  return quietLine(`Confidence intervals (CI) cover ${parameters} and sampling error.${error}`);
 }
 
 export interface AvailabilityRow extends Pick<ServiceEstimates, "objective"> {
@@ -185,9 +190,9 @@ export function availabilityFigure(
   const marks = rows.map(({ label, group, availability, objective }) => {
     const { estimate: value, interval: detail } = flooredAvailability(
       availability,
-      keepsDigits || isBelowFloor(objective?.availability),
+      keepsDigits || isBelowDowntimeFloor(objective?.availability),
     );
-    const verdict = objective && CHART_VERDICTS[objective.verdict];
+    const verdict = objective && CHART_TONE_BY_VERDICT[objective.verdict];
     return { ...availability, label, group, value, detail, reference: objective?.availability, verdict };
   });
   const description = marks

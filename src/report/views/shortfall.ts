@@ -4,11 +4,11 @@ import type { Result } from "../../metrics/estimates/result.ts";
 import { DEFAULT_PRECISION_GOAL, formatPrecision } from "../../runner/precision.ts";
 import { sum } from "../../statistics/sum.ts";
 import { formatCount, formatProgressTime } from "../../text/format/format.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { imprecisionText, roundUpToTwoDigits } from "../../warnings/wording/precision-catalog.ts";
-import { type Line, warn } from "../document/document.ts";
+import { type TextLine, warningToneLine } from "../document/document.ts";
 
 /** The results folder to pass to `quorate resume` to continue one or more runs. */
 export interface ResumeTarget {
@@ -21,7 +21,7 @@ export interface ResumeTarget {
  * The services of one or more runs that missed the target precision, and the additional work needed to reach
  * it.
  */
-export interface Shortfall {
+export interface PrecisionShortfall {
   readonly services: readonly string[];
   readonly precision: number;
   /**
@@ -66,16 +66,16 @@ export function isPrecisionWarning({ code }: Warning): boolean {
 }
 
 /** Returns whether a run reached its limit before its target precision. */
-export function stoppedAtLimit({ diagnostics }: RunManifest): boolean {
+export function stoppedBeforeTargetPrecision({ diagnostics }: RunManifest): boolean {
   return diagnostics.some(({ code }) => AT_LIMIT.includes(code));
 }
 
 /** Summarizes the warnings of `runs` that have one of `codes`. Returns undefined if there are none. */
-export function shortfallOf(
+export function precisionShortfallOf(
   runs: readonly Result[],
   target: ResumeTarget | undefined,
   codes: readonly WarningCode[] = ANY,
-): Shortfall | undefined {
+): PrecisionShortfall | undefined {
   const byRun = runs.map(({ run }) => run.diagnostics.filter(({ code }) => codes.includes(code)));
   const found = byRun.flat().sort(byImprecision);
   if (found.length === 0) return undefined;
@@ -104,7 +104,7 @@ export function shortfallOf(
     command:
       target === undefined || replications > REPLICATIONS_MAX
         ? undefined
-        : `quorate resume ${shellWord(target.folder)} ${options}`,
+        : `quorate resume ${quoteForShell(target.folder)} ${options}`,
   };
 }
 
@@ -113,26 +113,29 @@ export function shortfallOf(
  * must not depend on timing, so unless `isTimed` is set, the time needed is given as a multiple of the
  * simulation time so far.
  */
-export function shortfallLines(
+export function precisionShortfallLines(
   runs: readonly Result[],
   target: ResumeTarget | undefined,
   isTimed: boolean,
-): Line[] {
+): TextLine[] {
   // A batch gets one command for all its scenarios, because `resume` cannot extend them separately.
   const groups = target?.isBatch ? [ANY] : [AT_LIMIT, [WITHOUT_SLO]];
   return groups.flatMap((codes) => {
-    const shortfall = shortfallOf(runs, target, codes);
+    const shortfall = precisionShortfallOf(runs, target, codes);
     if (shortfall === undefined) return [];
-    const isAtLimit = codes.length > 1 && runs.some(({ run }) => stoppedAtLimit(run));
+    const isAtLimit = codes.length > 1 && runs.some(({ run }) => stoppedBeforeTargetPrecision(run));
     const { services, command } = shortfall;
     const finding = imprecisionText(services, shortfall, isAtLimit ? "limit" : "no SLO");
-    const warning = warn(`${finding}${remedyText(shortfall, isTimed)}`);
+    const warning = warningToneLine(`${finding}${remedyText(shortfall, isTimed)}`);
     if (command === undefined) return [warning];
     return [warning, { text: `${isTimed ? "To continue" : "In the results folder, run"}: ${command}` }];
   });
 }
 
-function remedyText({ precision, replications, effort = 0, seconds }: Shortfall, isTimed: boolean): string {
+function remedyText(
+  { precision, replications, effort = 0, seconds }: PrecisionShortfall,
+  isTimed: boolean,
+): string {
   const goal = formatPrecision(precision);
   if (replications === undefined) return "";
   if (replications > REPLICATIONS_MAX) return ` ${goal} needs more replications than a run can have.`;
@@ -151,7 +154,7 @@ function remedyText({ precision, replications, effort = 0, seconds }: Shortfall,
  */
 function resumeOptions(
   runs: readonly Result[],
-  { precision, replications, unseen }: Shortfall & { readonly replications: number },
+  { precision, replications, unseen }: PrecisionShortfall & { readonly replications: number },
   codes: readonly WarningCode[],
   isBatch: boolean,
 ): string {

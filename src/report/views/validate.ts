@@ -1,16 +1,23 @@
 /** The output of `quorate validate` for a valid scenario: its size, capacity, defaults and warnings. */
 
-import { type DefaultRate, isSoftwareSetting } from "../../scenario/load/default-rates.ts";
-import { parsePath } from "../../scenario/paths.ts";
-import { formatCount, pluralize } from "../../text/format/format.ts";
-import type { ClusterCapacityAndDemand, HostLoss } from "../../warnings/capacity.ts";
-import { type Warning, warningLine } from "../../warnings/warning.ts";
-import { type Document, numericColumn, type TableBlock, table, text, warn } from "../document/document.ts";
-import { isAboutImport, withImportGaps } from "./import-gaps.ts";
-import { mergedWarning, similarWarnings } from "./merged-warnings.ts";
+import { type DefaultFailureRate, isSoftwareSetting } from "../../scenario/load/default-rates.ts";
+import { parseKeyPath } from "../../scenario/paths.ts";
+import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
+import type { ClusterCapacityAndDemand, HostLossImpact } from "../../warnings/capacity.ts";
+import { formatWarningLine, type Warning } from "../../warnings/warning.ts";
+import {
+  type Document,
+  numericColumn,
+  type TableBlock,
+  table,
+  text,
+  warningToneLine,
+} from "../document/document.ts";
+import { isImportGapWarning, withImportGaps } from "./import-gaps.ts";
+import { groupSimilarWarnings, mergedWarning } from "./merged-warnings.ts";
 
 /** The capacity of a cluster. `without` describes the effect of losing its largest host. */
-type ClusterCapacity = ClusterCapacityAndDemand & { readonly without?: HostLoss };
+type ClusterCapacity = ClusterCapacityAndDemand & { readonly without?: HostLossImpact };
 
 export interface ValidScenario {
   readonly file: string;
@@ -23,19 +30,19 @@ export interface ValidScenario {
   readonly variants: readonly string[];
   readonly clusters: readonly ClusterCapacity[];
   /** The failure rates that the scenario does not set. */
-  readonly defaults: readonly DefaultRate[];
+  readonly defaults: readonly DefaultFailureRate[];
   /** Notes for the user on defaults, other than failure rates, that affect the results. */
   readonly notes: readonly string[];
   readonly diagnostics: readonly Warning[];
 }
 
 /** Builds the output for several files. Warnings that files share are printed once, after the last file. */
-export function validateViews(valid: readonly ValidScenario[]): Document[] {
+export function validationOutput(valid: readonly ValidScenario[]): Document[] {
   const scenarios = valid.map(({ file, diagnostics }) => ({
     name: file,
-    diagnostics: diagnostics.filter((warning) => !isAboutImport(warning)),
+    diagnostics: diagnostics.filter((warning) => !isImportGapWarning(warning)),
   }));
-  const shared = similarWarnings(scenarios).filter((group) =>
+  const shared = groupSimilarWarnings(scenarios).filter((group) =>
     group.some(({ scenario }) => scenario !== group[0].scenario),
   );
   const moved = new Set(shared.flat().map(({ warning }) => warning));
@@ -50,7 +57,7 @@ export function validateViews(valid: readonly ValidScenario[]): Document[] {
   );
   const lines = shared
     .map((group) => mergedWarning(group, scenarios))
-    .map(({ scope, text }) => warn(`In ${scope}: ${text}`));
+    .map(({ scope, text }) => warningToneLine(`In ${scope}: ${text}`));
   return lines.length === 0
     ? views
     : [...views, { title: "Warnings in several files", blocks: text(...lines) }];
@@ -78,12 +85,12 @@ function validateView(
 ): Document {
   const { file, variants, clusters, defaults, notes, diagnostics, nested_hosts: nested = 0 } = scenario;
   const counts = [
-    pluralize(scenario.domains, "failure domain"),
-    pluralize(scenario.hosts - nested, "host"),
-    ...(nested > 0 ? [pluralize(nested, "virtual node")] : []),
-    pluralize(scenario.instances, "instance"),
-    pluralize(scenario.services, "service"),
-    ...(variants.length > 0 ? [pluralize(variants.length, "variant")] : []),
+    formatCountWithNoun(scenario.domains, "failure domain"),
+    formatCountWithNoun(scenario.hosts - nested, "host"),
+    ...(nested > 0 ? [formatCountWithNoun(nested, "virtual node")] : []),
+    formatCountWithNoun(scenario.instances, "instance"),
+    formatCountWithNoun(scenario.services, "service"),
+    ...(variants.length > 0 ? [formatCountWithNoun(variants.length, "variant")] : []),
   ];
   return {
     title: `${file} is valid.`,
@@ -95,18 +102,18 @@ function validateView(
         ...defaultRateLines(defaults),
         ...notes,
       ),
-      text(...diagnostics.map(warningLine).map(warn)),
+      text(...diagnostics.map(formatWarningLine).map(warningToneLine)),
     ],
   };
 }
 
 /** Lists the default rates of the infrastructure, and names the software that has assumed rates. */
-function defaultRateLines(defaults: readonly DefaultRate[]): (string | false)[] {
+function defaultRateLines(defaults: readonly DefaultFailureRate[]): (string | false)[] {
   const software = defaults.filter(({ paths }) => isSoftwareSetting(paths[0]));
   const rates = defaults
     .filter((rate) => !software.includes(rate))
     .map(({ cause, rate }) => `${cause} ${rate}`);
-  const owners = new Set(software.flatMap(({ paths }) => paths.map((path) => parsePath(path).at(-4))));
+  const owners = new Set(software.flatMap(({ paths }) => paths.map((path) => parseKeyPath(path).at(-4))));
   return [
     rates.length > 0 && `Default failure rates: ${rates.join(", ")}.`,
     owners.size > 0 &&
@@ -142,13 +149,13 @@ function hostLossSentence(
   if (platform === "kubernetes") {
     const outcome =
       without.homeless > 0
-        ? `${pluralize(without.homeless, "pod")} cannot be scheduled`
+        ? `${formatCountWithNoun(without.homeless, "pod")} cannot be scheduled`
         : "all pods still fit";
     return `N-1: if ${name} loses its largest node (${without.host}), ${outcome}.`;
   }
   const start = `N-1: if ${name} loses its largest host (${without.host}),`;
   if (without.homeless > 0)
-    return `${start} there is no capacity for ${pluralize(without.homeless, "instance")}.`;
+    return `${start} there is no capacity for ${formatCountWithNoun(without.homeless, "instance")}.`;
   // Every instance finds a host after the loss, but on some platforms only by overcommitting memory, which
   // the text then mentions.
   const isOvercommitted = asked_memory_bytes > memory_bytes - without.memory_bytes;

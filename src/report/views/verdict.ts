@@ -5,7 +5,7 @@ import { overallVerdict, type SloWithVerdict } from "../../metrics/definitions/s
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import {
   hasReversibleVerdict,
-  isOftenBreached,
+  isMetButBreachedInMostYears,
   isVerdictReversible,
 } from "../../metrics/estimates/verdict-doubts.ts";
 import { verdictReason } from "../../metrics/estimates/verdict-reason.ts";
@@ -15,17 +15,17 @@ import { complementInterval } from "../../statistics/nines.ts";
 import { formatRareChance } from "../../text/format/chance.ts";
 import {
   formatCount,
+  formatCountWithNoun,
   formatDuration,
   formatExactPercent,
-  formatShare,
-  pluralize,
+  formatPercentInterval,
 } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
 import {
-  formatBudget,
-  formatRecoveryLimit,
-  formatShortWindow,
-  formatWindow,
+  formatErrorBudget,
+  formatRtoOrRpoDuration,
+  formatSloWindow,
+  formatSloWindowCompact,
 } from "../../text/format/objective.ts";
 import {
   DECIMAL_CHANCE_MIN,
@@ -35,33 +35,34 @@ import {
   joinEstimateAndInterval,
   PERCENT_SCALE,
 } from "../../text/format/rough.ts";
-import type { Cell, Line } from "../document/document.ts";
+import type { Cell, TextLine } from "../document/document.ts";
 
-export const VERDICTS = {
+export const SLO_VERDICT_CELLS = {
   met: { estimate: "met", interval: "", tone: "good" },
   missed: { estimate: "not met", interval: "", tone: "bad" },
   undecided: { estimate: "undecided", interval: "", tone: "warn" },
 } as const satisfies Record<SloVerdict, Cell>;
 
-export const AT_ASSUMED_RATES = " at the assumed rates";
+export const AT_ASSUMED_RATES_SUFFIX = " at the assumed rates";
 
-export const CHART_VERDICTS = { met: "good", missed: "bad", undecided: "undecided" } as const;
+export const CHART_TONE_BY_VERDICT = { met: "good", missed: "bad", undecided: "undecided" } as const;
 
 /**
  * Returns an SLO's target in a few words, or undefined if the SLO sets the share of windows or years that
  * must comply.
  */
-export function shortTarget({
+export function shortSloTargetText({
   measure,
   availability = 0,
   limit,
   budget,
   recovery,
 }: SloWithVerdict): string | undefined {
-  if (recovery !== undefined) return `${recovery.kind.toUpperCase()} ${formatRecoveryLimit(recovery.limit)}`;
+  if (recovery !== undefined)
+    return `${recovery.kind.toUpperCase()} ${formatRtoOrRpoDuration(recovery.limit)}`;
   if (measure === "degraded") return `${formatExactPercent(limit)} degraded`;
   if (measure !== "downtime") return undefined;
-  const window = budget?.window === undefined ? "" : `/${formatShortWindow(budget.window)}`;
+  const window = budget?.window === undefined ? "" : `/${formatSloWindowCompact(budget.window)}`;
   const scope = `${budget?.excludesMaintenance ? " unplanned" : ""}${budget?.hours ? " in hours" : ""}`;
   return `${formatExactPercent(availability)}${window}${scope}`;
 }
@@ -71,11 +72,12 @@ export function verdictCell(service: ServiceEstimates): Cell | undefined {
   const { thresholds } = service;
   const decisive = thresholds.find(({ verdict }) => verdict === overallVerdict(thresholds));
   if (decisive === undefined) return undefined;
-  const { estimate } = VERDICTS[decisive.verdict];
-  const isWeak = decisive.verdict === "met" && thresholds.some((slo) => isOftenBreached(service, slo));
-  const tone = isWeak ? "warn" : VERDICTS[decisive.verdict].tone;
+  const { estimate } = SLO_VERDICT_CELLS[decisive.verdict];
+  const isWeak =
+    decisive.verdict === "met" && thresholds.some((slo) => isMetButBreachedInMostYears(service, slo));
+  const tone = isWeak ? "warn" : SLO_VERDICT_CELLS[decisive.verdict].tone;
   const count = thresholds.filter(({ verdict }) => verdict === decisive.verdict).length;
-  const short = shortTarget(decisive);
+  const short = shortSloTargetText(decisive);
   const single = short === undefined ? "" : `${short}: `;
   const target = thresholds.length > 1 ? `${count} of ${thresholds.length} ` : single;
   return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
@@ -92,25 +94,25 @@ export function qualifiedVerdictCell(service: ServiceEstimates): Cell | undefine
  * Formats downtime as a share of the error budget, for the SLO that uses the most of its budget. Returns
  * undefined if the service has no budget.
  */
-export function budgetCell(service: ServiceEstimates): Cell | undefined {
+export function highestErrorBudgetUseCell(service: ServiceEstimates): Cell | undefined {
   return service.thresholds
     .flatMap((slo) => usedCellOf(service, slo) ?? [])
     .sort((a, b) => (b.bar ?? 0) - (a.bar ?? 0))[0];
 }
 
 function usedCellOf({ metrics }: ServiceEstimates, slo: SloWithVerdict): Cell | undefined {
-  if (slo.estimates !== undefined) return budgetUsedCell(slo);
+  if (slo.estimates !== undefined) return errorBudgetUsedCell(slo);
   const budget = metrics.error_budget?.estimate;
   if (slo.measure !== "downtime" || !budget) return undefined;
-  return budgetUsedCell(slo, scaleInterval(metrics.downtime_per_year, 1 / budget));
+  return errorBudgetUsedCell(slo, scaleInterval(metrics.downtime_per_year, 1 / budget));
 }
 
 /** Formats the share `used` of an SLO's error budget, which by default is the SLO's own estimate. */
-export function budgetUsedCell(
+export function errorBudgetUsedCell(
   { verdict, estimates }: SloWithVerdict,
   used = estimates?.used,
 ): Cell | undefined {
-  return used && { ...percentCell(used), tone: VERDICTS[verdict].tone, bar: used.estimate };
+  return used && { ...percentCell(used), tone: SLO_VERDICT_CELLS[verdict].tone, bar: used.estimate };
 }
 
 /** Formats a share as a percentage, or its upper bound if the estimate is 0. */
@@ -121,7 +123,7 @@ function percentCell(share: Interval): Cell {
 }
 
 /** Formats the chance of a breach with its interval, or a bound if it is close to 0 or 1. */
-export function chanceCell(chance: Interval | undefined): Cell | undefined {
+export function breachChanceCell(chance: Interval | undefined): Cell | undefined {
   if (chance === undefined) return undefined;
   const isOpen = chance.estimate >= DECIMAL_CHANCE_MIN && chance.estimate <= 0.99;
   return isOpen
@@ -133,7 +135,10 @@ export function chanceCell(chance: Interval | undefined): Cell | undefined {
  * Returns a sentence for each missed or undecided SLO. Pass `hasRates` as false for a scripted run, whose
  * sentences omit the average share of the error budget used.
  */
-export function missedOrUndecidedSloLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
+export function missedOrUndecidedSloLines(
+  services: readonly ServiceEstimates[],
+  hasRates = true,
+): TextLine[] {
   return services.flatMap((service) =>
     service.thresholds
       .filter(({ verdict }) => verdict !== "met")
@@ -146,7 +151,7 @@ export function missedOrUndecidedSloLines(services: readonly ServiceEstimates[],
  * budget. Because an SLO that is met on average can still be breached in single windows, it also names the
  * service with the most frequent breaches.
  */
-export function metSloLine(services: readonly ServiceEstimates[]): Line | undefined {
+export function metSloLine(services: readonly ServiceEstimates[]): TextLine | undefined {
   const met = services.flatMap((service) =>
     service.thresholds.filter(({ verdict }) => verdict === "met").map((slo) => ({ service, slo })),
   );
@@ -165,8 +170,10 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
   const breaches = worst
     ? ` That holds on average; for ${worst.service.name}, ${breachClause(worst.slo)}.`
     : "";
-  const doubt = met.some(({ service, slo }) => isVerdictReversible(service, slo)) ? AT_ASSUMED_RATES : "";
-  const tone = met.some(({ service, slo }) => isOftenBreached(service, slo)) ? "warn" : "good";
+  const doubt = met.some(({ service, slo }) => isVerdictReversible(service, slo))
+    ? AT_ASSUMED_RATES_SUFFIX
+    : "";
+  const tone = met.some(({ service, slo }) => isMetButBreachedInMostYears(service, slo)) ? "warn" : "good";
   return { text: `${met.length} SLOs are met${doubt}${most}.${breaches}`, tone };
 }
 
@@ -174,7 +181,10 @@ export function metSloLine(services: readonly ServiceEstimates[]): Line | undefi
  * Returns a sentence for each windowed SLO, RTO and RPO that is met, because the verdict alone would hide how
  * often it is breached.
  */
-export function metWindowAndRecoveryLines(services: readonly ServiceEstimates[], hasRates = true): Line[] {
+export function metSloBreachFrequencyLines(
+  services: readonly ServiceEstimates[],
+  hasRates = true,
+): TextLine[] {
   return services.flatMap((service) =>
     service.thresholds
       .filter(
@@ -184,17 +194,17 @@ export function metWindowAndRecoveryLines(services: readonly ServiceEstimates[],
   );
 }
 
-function verdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates = true): Line {
+function verdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates = true): TextLine {
   const { text, tone } = plainVerdictLine(service, slo, hasRates);
   return {
     text: hasRates && isVerdictReversible(service, slo) ? `${text} Assumed values could reverse this.` : text,
-    tone: isOftenBreached(service, slo) ? "warn" : tone,
+    tone: isMetButBreachedInMostYears(service, slo) ? "warn" : tone,
   };
 }
 
-function plainVerdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates: boolean): Line {
+function plainVerdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates: boolean): TextLine {
   const { verdict, words, years, reached } = slo;
-  const { tone } = VERDICTS[verdict];
+  const { tone } = SLO_VERDICT_CELLS[verdict];
   if (slo.recovery !== undefined) return { text: recoverySentence(service, slo, slo.recovery), tone };
   if (slo.budget !== undefined || slo.measure === "degraded")
     return { text: sentenceWithFigures(service, slo, hasRates), tone };
@@ -207,8 +217,8 @@ function plainVerdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRat
   if (years !== undefined && reached !== undefined) {
     const share =
       reached.estimate > 0 && reached.estimate < 1
-        ? joinEstimateAndInterval(formatShare(reached))
-        : formatShare(reached).interval;
+        ? joinEstimateAndInterval(formatPercentInterval(reached))
+        : formatPercentInterval(reached).interval;
     const text = `${claim} yearly SLO: ${share} of years ${yearlyCondition(slo)}, and the target is ${formatExactPercent(years)}.`;
     return { text, tone };
   }
@@ -227,14 +237,14 @@ function recoverySentence(
 ): string {
   const { verdict, reached, limit } = slo;
   const { kind, isScripted } = recovery;
-  const target = `${kind.toUpperCase()} of ${formatRecoveryLimit(recovery.limit)}`;
+  const target = `${kind.toUpperCase()} of ${formatRtoOrRpoDuration(recovery.limit)}`;
   const undecided = `The ${target} of ${service.name} is undecided because ${verdictReason(service, slo).clause}.`;
   if (reached === undefined || (verdict === "undecided" && reached.estimate === 1)) return undecided;
   const breach = complementInterval(reached);
   const chance = formatRareChance(breach);
   const event = kind === "rto" ? "a longer outage" : recovery.limit > 0 ? "a larger loss" : "a loss";
   const figures = isScripted
-    ? `${formatCount(breach.estimate * breach.observations)} of ${pluralize(breach.observations, "replication")} had ${event}`
+    ? `${formatCount(breach.estimate * breach.observations)} of ${formatCountWithNoun(breach.observations, "replication")} had ${event}`
     : `the chance of ${event} in a year is ${breach.estimate === 0 ? chance.interval : joinEstimateAndInterval(chance)}, and ${formatExactPercent(limit)} is allowed`;
   if (verdict === "undecided") return `${undecided} ${figures[0].toUpperCase()}${figures.slice(1)}.`;
   return `${service.name} ${verdict === "met" ? "meets" : "misses"} its ${target}: ${figures}.`;
@@ -266,13 +276,13 @@ function figuresClause(slo: SloWithVerdict, hasRates: boolean): string {
       ? "no degraded time was seen"
       : `it is degraded ${joinEstimateAndInterval(percentCell(complementInterval(reached)))} of the time`;
   if (budget === undefined) return "";
-  const share = formatShare(reached);
+  const share = formatPercentInterval(reached);
   const complying =
     reached.estimate > 0 && reached.estimate < 1 ? joinEstimateAndInterval(share) : share.interval;
   if (!hasRates && measure !== "downtime") return `${complying} of ${measure} comply`;
   if (!hasRates && !budget.isScripted) return "";
-  const used = budgetUsedCell(slo);
-  const allowed = `the ${formatBudget(estimates?.allowed?.estimate ?? 0)} error budget`;
+  const used = errorBudgetUsedCell(slo);
+  const allowed = `the ${formatErrorBudget(estimates?.allowed?.estimate ?? 0)} error budget`;
   if (budget.isScripted)
     return estimates?.used
       ? `the worst window uses ${formatRoughValue(estimates.used.estimate, PERCENT_SCALE)} of ${allowed}`
@@ -292,9 +302,9 @@ function figuresClause(slo: SloWithVerdict, hasRates: boolean): string {
  * estimate that chance.
  */
 function breachClause({ estimates, measure, budget = {} }: SloWithVerdict): string {
-  const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(chanceCell);
+  const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(breachChanceCell);
   if (window === undefined)
-    return `the chance of a breach is unknown without a whole ${formatWindow(budget)}`;
+    return `the chance of a breach is unknown without a whole ${formatSloWindow(budget)}`;
   // If the SLO limits the share of breached windows or years, omit that chance, because the verdict already
   // states it.
   const chances = [
@@ -313,7 +323,7 @@ function yearlyCondition({ availability, longest }: SloWithVerdict): string {
 
 /** Summarizes the verdicts on all SLOs in a few words, for a heading. */
 export function sloHeadline(services: readonly ServiceEstimates[]): string {
-  return countedVerdicts(services) + (services.some(hasReversibleVerdict) ? AT_ASSUMED_RATES : "");
+  return countedVerdicts(services) + (services.some(hasReversibleVerdict) ? AT_ASSUMED_RATES_SUFFIX : "");
 }
 
 function countedVerdicts(services: readonly ServiceEstimates[]): string {
@@ -321,7 +331,10 @@ function countedVerdicts(services: readonly ServiceEstimates[]): string {
   const verdicts = services.flatMap(({ thresholds }) => thresholds.map(({ verdict }) => verdict));
   if (verdicts.length === 0) return "Availability (no SLO is set)";
   const counts = (["missed", "undecided", "met"] as const)
-    .map((verdict) => ({ ...VERDICTS[verdict], count: verdicts.filter((v) => v === verdict).length }))
+    .map((verdict) => ({
+      ...SLO_VERDICT_CELLS[verdict],
+      count: verdicts.filter((v) => v === verdict).length,
+    }))
     .filter(({ count }) => count > 0);
   if (verdicts.length === 1) return `The SLO is ${counts[0].estimate}`;
   const clauses = counts.map(({ count, estimate }) => `${count} ${count === 1 ? "is" : "are"} ${estimate}`);

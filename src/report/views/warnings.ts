@@ -4,25 +4,25 @@ import { studyWarnings } from "../../analysis/study/warnings.ts";
 import type { Result } from "../../metrics/estimates/result.ts";
 import { isManagementPlaneName } from "../../scenario/schema/management.ts";
 import { engineMismatchNotice, type StoredProvenance } from "../../storage/provenance.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
-import { type Warning, warningLine } from "../../warnings/warning.ts";
+import { formatWarningLine, type Warning } from "../../warnings/warning.ts";
 import {
   type Blocks,
-  type Line,
   type Section,
   section,
-  type Text,
+  type TextBlock,
+  type TextLine,
   text,
-  warn,
+  warningToneLine,
 } from "../document/document.ts";
-import { importGapsSection, isAboutImport } from "./import-gaps.ts";
-import { mergedWarning, similarWarnings, type WarningOccurrence } from "./merged-warnings.ts";
-import { isPrecisionWarning, shortfallLines } from "./shortfall.ts";
+import { importGapsSection, isImportGapWarning } from "./import-gaps.ts";
+import { groupSimilarWarnings, mergedWarning, type WarningOccurrence } from "./merged-warnings.ts";
+import { isPrecisionWarning, precisionShortfallLines } from "./shortfall.ts";
 
 /**
- * Lists each warning once, except those about precision, which `shortfallLines` words. If the runs differ in
+ * Lists each warning once, except those about precision, which `precisionShortfallLines` words. If the runs differ in
  * their warnings, each line names the runs that have it.
  * - `merged`: warnings that differ only in names or figures share a line.
  * - `varied`: the same, with the first of each kind first.
@@ -31,18 +31,20 @@ import { isPrecisionWarning, shortfallLines } from "./shortfall.ts";
 export function warningLines(
   runs: readonly Result[],
   style: "merged" | "varied" | "separate" = "merged",
-): Line[] {
+): TextLine[] {
   const scenarios = runs.map(({ run: { scenario, diagnostics } }) => ({
     ...scenario,
-    diagnostics: diagnostics.filter((warning) => !isPrecisionWarning(warning) && !isAboutImport(warning)),
+    diagnostics: diagnostics.filter(
+      (warning) => !isPrecisionWarning(warning) && !isImportGapWarning(warning),
+    ),
   }));
-  const groups = similarWarnings(scenarios).flatMap((similar) =>
+  const groups = groupSimilarWarnings(scenarios).flatMap((similar) =>
     style === "separate"
-      ? grouped(similar, ({ warning }) => warningLine(warning)).map(([, same]) => same)
+      ? groupByKey(similar, ({ warning }) => formatWarningLine(warning)).map(([, same]) => same)
       : [similar],
   );
   // Single points of failure that a placement rule would prevent count as a separate kind of warning.
-  const kinds = grouped(
+  const kinds = groupByKey(
     groups,
     ([{ warning }]) =>
       `${warning.code} ${warning.figures.advice !== undefined && warning.figures.fix === "rule"}`,
@@ -52,17 +54,17 @@ export function warningLines(
   const lines = (style === "varied" ? groups.toSorted((a, b) => order(a) - order(b)) : groups).map((group) =>
     mergedWarning(group, scenarios),
   );
-  const areCommon = runs.length <= SIDE_BY_SIDE_MAX && lines.every(({ scope }) => scope === "all");
+  const areCommon = runs.length <= SIDE_BY_SIDE_SCENARIOS_MAX && lines.every(({ scope }) => scope === "all");
   const texts = lines.map(({ scope, text }) => (areCommon ? text : `In ${scope}: ${text}`));
-  return [...new Set(texts)].map(warn);
+  return [...new Set(texts)].map(warningToneLine);
 }
 
 /** Lists the warnings about several runs as a whole. A summary never leaves them out. */
-export function studyWarningLines(runs: readonly Result[]): Line[] {
-  return studyWarnings(runs).map(({ message }) => warn(message));
+export function multiRunWarningLines(runs: readonly Result[]): TextLine[] {
+  return studyWarnings(runs).map(({ message }) => warningToneLine(message));
 }
 
-export function isAssumedRecovery({ code }: Warning): boolean {
+export function isAssumedRecoveryWarning({ code }: Warning): boolean {
   return code === "assumed-recovery";
 }
 
@@ -70,13 +72,13 @@ export function isAssumedRecovery({ code }: Warning): boolean {
  * Returns warnings that say that the downtime of the `shown` services depends on an assumed recovery: one
  * line for restores and one for restarts. A management plane is included only if it has an SLO.
  */
-export function assumedRecoveryLines(runs: readonly Result[], shown?: readonly string[]): Line[] {
+export function assumedRecoveryLines(runs: readonly Result[], shown?: readonly string[]): TextLine[] {
   const withSlo = new Set(runs.flatMap(({ run }) => run.objectives.map(({ service }) => service)));
   const matters = (name: string): boolean =>
     (shown?.includes(name) ?? true) && (withSlo.has(name) || !isManagementPlaneName(name));
   return ["restore", "restart"].flatMap((kind) => {
     const isKept = (warning: Warning): boolean =>
-      isAssumedRecovery(warning) && warning.figures.kind === kind && warning.parts.some(matters);
+      isAssumedRecoveryWarning(warning) && warning.figures.kind === kind && warning.parts.some(matters);
     const [first, ...others] = warningLines(runs.map((result) => withFilteredWarnings(result, isKept)));
     if (first === undefined) return [];
     const more = others.length === 0 ? "" : ` (${others.length} more: --full)`.replace(/(?<=.) /g, "\u00a0");
@@ -120,7 +122,7 @@ export function withFilteredWarnings(result: Result, isKept: (warning: Warning) 
   return { ...result, run: { ...result.run, diagnostics: result.run.diagnostics.filter(isKept) } };
 }
 
-export function singlePointsSection(result: Result, prefix: string): Section | undefined {
+export function singlePointsOfFailureSection(result: Result, prefix: string): Section | undefined {
   const lines = warningLines([withFilteredWarnings(result, isSinglePointWarning)], "varied");
   const rest = lines.length > WARNINGS_ON_SCREEN + 1 ? lines.splice(WARNINGS_ON_SCREEN) : [];
   return section(
@@ -131,7 +133,7 @@ export function singlePointsSection(result: Result, prefix: string): Section | u
 }
 
 /** The maximum number of scenarios that are shown side by side. More are summarized as a batch. */
-export const SIDE_BY_SIDE_MAX = 6;
+export const SIDE_BY_SIDE_SCENARIOS_MAX = 6;
 
 /** A report collapses its warnings section if it has more warnings than this. */
 const WARNINGS_MAX = 8;
@@ -141,11 +143,14 @@ const WARNINGS_ON_SCREEN = 3;
  * Keeps as many warning lines as fit one screen, leaving room for `following` later warnings. The last line
  * kept states how many were omitted.
  */
-export function firstWarnings(lines: readonly Line[], following = 0): readonly Line[] {
+export function warningLinesForOneScreen(lines: readonly TextLine[], following = 0): readonly TextLine[] {
   const kept = Math.max(1, WARNINGS_ON_SCREEN - following);
   if (lines.length <= kept) return lines;
-  const rest = `(${pluralize(lines.length - kept, "more warning")}: --full)`.replaceAll(" ", "\u00a0");
-  return [...lines.slice(0, kept - 1), warn(`${lines[kept - 1].text} ${rest}`)];
+  const rest = `(${formatCountWithNoun(lines.length - kept, "more warning")}: --full)`.replaceAll(
+    " ",
+    "\u00a0",
+  );
+  return [...lines.slice(0, kept - 1), warningToneLine(`${lines[kept - 1].text} ${rest}`)];
 }
 
 /**
@@ -158,7 +163,11 @@ export function warningsSection(
   resumed: "together" | "batch" | "none" = "together",
 ): Blocks {
   const target = resumed === "none" ? undefined : { folder: ".", isBatch: resumed === "batch" };
-  const lines = [...studyWarningLines(runs), ...warningLines(runs), ...shortfallLines(runs, target, false)];
+  const lines = [
+    ...multiRunWarningLines(runs),
+    ...warningLines(runs),
+    ...precisionShortfallLines(runs, target, false),
+  ];
   const { length } = lines.filter(({ tone }) => tone === "warn");
   const fold = length > WARNINGS_MAX ? "screen" : undefined;
   return [
@@ -170,8 +179,8 @@ export function warningsSection(
 /**
  * Returns a warning if any of `runs` was simulated by a different engine version, and otherwise undefined.
  */
-export function engineBanner(runs: readonly StoredProvenance[]): Text | undefined {
+export function engineVersionMismatchWarning(runs: readonly StoredProvenance[]): TextBlock | undefined {
   const notices = [...new Set(runs.flatMap((run) => engineMismatchNotice(run) ?? []))];
   const stored = "This report shows the stored figures. Running it again may give different ones.";
-  return text(notices.length > 0 && warn(`${notices.join(" ")} ${stored}`));
+  return text(notices.length > 0 && warningToneLine(`${notices.join(" ")} ${stored}`));
 }

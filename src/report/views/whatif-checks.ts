@@ -1,21 +1,21 @@
 /** The checks behind an answer of `whatif`: a footer in the terminal, and a table in a change ticket. */
 import type { WhatIfAnswer, WhatIfCheck } from "../../analysis/whatif/answer.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
-import { type Blocks, list, quiet, section, table, text } from "../document/document.ts";
+import { type Blocks, list, quietLine, section, table, text } from "../document/document.ts";
 
 const TIMES = "Times come from defaults.";
 /** The longest text, in characters, that always fits two lines of 80 columns after word wrapping. */
 const MISSING_LENGTH_MAX = 140;
 
-export function checksView(
+export function whatifChecksView(
   { checks = [], limits = [] }: Pick<WhatIfAnswer, "checks" | "limits">,
   isWhole: boolean,
 ): Blocks {
   if (!isWhole)
     return text(
-      quiet(missingInputsText(checks)),
-      quiet(`--markdown lists all checks, and what no export shows. ${TIMES}`),
+      quietLine(missingInputsText(checks)),
+      quietLine(`--markdown lists all checks, and what no export shows. ${TIMES}`),
     );
   const hasSeveral = new Set(checks.map(({ platform }) => platform)).size > 1;
   return [
@@ -39,7 +39,7 @@ export function checksView(
 function missingInputsText(checks: readonly WhatIfCheck[]): string {
   const missing = checks.filter(({ result }) => result === "no input");
   if (missing.length === 0) return `All ${checks.length} checks had their input.`;
-  const groups = grouped(missing, ({ input }) => input);
+  const groups = groupByKey(missing, ({ input }) => input);
   const textOf = (shown: number): string => {
     const phrases = groups
       .slice(0, shown)

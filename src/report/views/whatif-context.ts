@@ -1,15 +1,15 @@
 /** Formats single findings of `whatif`, and the lines on the options and the age of the export. */
 import {
-  isUnsafe,
+  isUnsafeFinding,
   type WhatIfAcceptance,
   type WhatIfAnswer,
   type WhatIfContext,
   type WhatIfFinding,
 } from "../../analysis/whatif/answer.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import { shellWord } from "../../text/shell-word.ts";
+import { quoteForShell } from "../../text/shell-word.ts";
 import { DAY, MINUTE } from "../../text/units.ts";
-import { type Blocks, code, list, quiet, text, warn } from "../document/document.ts";
+import { type Blocks, code, list, quietLine, text, warningToneLine } from "../document/document.ts";
 
 export interface WhatIfViewOptions {
   /** If true, no list is cut to fit one screen. */
@@ -48,31 +48,31 @@ export function findingLine({
  * Lists the exports that could settle unknown findings or, if there are none, the flags that would make the
  * verdict safe.
  */
-export function suggestionView({ safe_with, next_steps, findings }: WhatIfAnswer): Blocks {
+export function whatifNextStepsView({ safe_with, next_steps, findings }: WhatIfAnswer): Blocks {
   if (next_steps) {
     const advice = "Export these again in full, and check by hand what then stays unknown:";
     return [text(advice), list(next_steps)];
   }
-  const losesData = findings.some((finding) => finding.kind === "erased" && isUnsafe(finding));
+  const losesData = findings.some((finding) => finding.kind === "erased" && isUnsafeFinding(finding));
   const what = losesData ? "this and the loss of data" : "this";
   return (
     safe_with && [text(`If you accept ${what}, these flags make the verdict safe:`), code(flagsOf(safe_with))]
   );
 }
 
-export function contextView(
+export function whatifCaveatsView(
   { warnings = [], exported_at, reboot_s }: WhatIfContext,
   { now }: WhatIfViewOptions,
 ): Blocks {
   const notes = [reboot_s && rebootSentence(reboot_s), exported_at && ageSentence(exported_at, now)];
-  return text(...warnings.map(warn), ...notes.flatMap((note) => (note ? quiet(note) : [])));
+  return text(...warnings.map(warningToneLine), ...notes.flatMap((note) => (note ? quietLine(note) : [])));
 }
 
 function flagsOf({ tolerate, ignore = [], force }: WhatIfAcceptance): string {
   const duration = tolerate && (tolerate > 2 * MINUTE ? `${tolerate / MINUTE}m` : `${tolerate}s`);
   const flags = [
     duration && `--tolerate ${duration}`,
-    ...ignore.map((pattern) => `--ignore ${shellWord(pattern)}`),
+    ...ignore.map((pattern) => `--ignore ${quoteForShell(pattern)}`),
     force && "--force",
   ].filter(Boolean);
   return flags.join(flags.join(" ").length > FLAGS_WIDTH ? " \\\n" : " ");

@@ -1,21 +1,21 @@
 /** Formats the answer of `whatif --roll`. */
 
 import {
-  isUnsafe,
-  UNSAFE_KINDS,
+  isUnsafeFinding,
+  UNSAFE_FINDING_KINDS,
   type WhatIfAnswer,
   type WhatIfRoll,
   type WhatIfStep,
 } from "../../analysis/whatif/answer.ts";
-import { formatDuration, pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
 import { joined } from "../../text/format/joined.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { type Blocks, list, section, text } from "../document/document.ts";
 import { findingLine } from "./whatif-context.ts";
 
 const NAMES_MAX = 3;
 
-export function rollTitle({ reboots = [] }: WhatIfAnswer, { parallel }: WhatIfRoll): string {
+export function rollingRebootTitle({ reboots = [] }: WhatIfAnswer, { parallel }: WhatIfRoll): string {
   const pace = parallel === 1 ? "one after another" : `${parallel} at a time`;
   // The names are not sorted, because the reboot order affects the verdict.
   const names =
@@ -25,16 +25,19 @@ export function rollTitle({ reboots = [] }: WhatIfAnswer, { parallel }: WhatIfRo
   return `reboot ${names}${reboots.length > 1 ? `, ${pace}` : ""}`;
 }
 
-export function rollSentences(roll: WhatIfRoll): string[] {
+export function rollingRebootSentences(roll: WhatIfRoll): string[] {
   const { steps, unreached, duration_s, largest_parallel, tested_parallel, tested_all } = roll;
   const stop = steps.findIndex((step) => step.duration_s === null);
   const before = steps.slice(0, stop).reduce((sum, step) => sum + (step.duration_s ?? 0), 0);
   const isBlocked = steps[stop]?.findings.some(({ kind, sometimes }) => kind === "blocked" && !sometimes);
-  const rest = unreached.length > 0 ? ` It does not reach ${nameList(unreached, NAMES_MAX, " and ")}.` : "";
+  const rest =
+    unreached.length > 0
+      ? ` It does not reach ${formatAbridgedNameList(unreached, NAMES_MAX, " and ")}.`
+      : "";
   const time =
     duration_s === null
       ? `The roll ${isBlocked ? "stops" : "may stop"} at step ${stop + 1}${stop > 0 ? `, after about ${formatDuration(before)}` : ""}.${rest}`
-      : `The roll takes about ${formatDuration(duration_s)}, in ${pluralize(steps.length, "step")}.`;
+      : `The roll takes about ${formatDuration(duration_s)}, in ${formatCountWithNoun(steps.length, "step")}.`;
   const largest =
     largest_parallel === null
       ? `No ${tested_all ? "" : "tested "}value of --parallel gives a safe verdict for this order.`
@@ -46,7 +49,7 @@ export function rollSentences(roll: WhatIfRoll): string[] {
 }
 
 /** Gives one line for each step that is not safe. */
-export function failedStepsView({ steps }: WhatIfRoll, isWhole: boolean): Blocks {
+export function stepsNotSafeView({ steps }: WhatIfRoll, isWhole: boolean): Blocks {
   const lines = steps.flatMap((step, i) => (step.verdict === "safe" ? [] : stepLine(step, i + 1, isWhole)));
   const title = "Steps that are not safe";
   return lines.length > 0 && (isWhole ? section({ title }, list(lines)) : [text(`${title}:`), list(lines)]);
@@ -57,10 +60,10 @@ function stepLine(
   number: number,
   isWhole: boolean,
 ): string {
-  const harms = UNSAFE_KINDS.flatMap((kind) =>
-    findings.filter((each) => each.kind === kind && isUnsafe(each)),
+  const harms = UNSAFE_FINDING_KINDS.flatMap((kind) =>
+    findings.filter((each) => each.kind === kind && isUnsafeFinding(each)),
   );
   const [first, ...others] = [...harms.map((harm) => findingLine({ ...harm, step: undefined })), ...unknowns];
   const more = others.length > 0 ? ` (${others.length} more ${isWhole ? "below" : "in --markdown"})` : "";
-  return `Step ${number} (${nameList(names, NAMES_MAX)}) is ${verdict}. ${first}${more}`;
+  return `Step ${number} (${formatAbridgedNameList(names, NAMES_MAX)}) is ${verdict}. ${first}${more}`;
 }

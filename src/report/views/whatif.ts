@@ -1,19 +1,24 @@
 /** The answers of `whatif`, for a terminal or a change ticket. */
 
 import {
-  isUnsafe,
-  UNSAFE_KINDS,
+  isUnsafeFinding,
+  UNSAFE_FINDING_KINDS,
   type WhatIfAnswer,
   type WhatIfFinding,
   type WhatIfTable,
 } from "../../analysis/whatif/answer.ts";
 import { formatDuration } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
-import { type Blocks, type Document, list, quiet, section, table, text } from "../document/document.ts";
-import { checksView } from "./whatif-checks.ts";
-import { contextView, findingLine, suggestionView, type WhatIfViewOptions } from "./whatif-context.ts";
-import { failedStepsView, rollSentences, rollTitle } from "./whatif-roll.ts";
+import { type Blocks, type Document, list, quietLine, section, table, text } from "../document/document.ts";
+import { whatifChecksView } from "./whatif-checks.ts";
+import {
+  findingLine,
+  type WhatIfViewOptions,
+  whatifCaveatsView,
+  whatifNextStepsView,
+} from "./whatif-context.ts";
+import { rollingRebootSentences, rollingRebootTitle, stepsNotSafeView } from "./whatif-roll.ts";
 
 const HEADINGS: Readonly<Record<WhatIfFinding["kind"], string>> = {
   blocked: "Blocks the drain",
@@ -44,19 +49,19 @@ export function whatifView(answer: WhatIfAnswer, view: WhatIfViewOptions): Docum
   );
   const most = view.isWhole ? Infinity : Math.ceil(ITEMS_ON_SCREEN / lists.length);
   return {
-    title: `What if you ${roll ? rollTitle(answer, roll) : stepsOf(answer)}?`,
+    title: `What if you ${roll ? rollingRebootTitle(answer, roll) : stepsOf(answer)}?`,
     blocks: [
       text(
         { text: `Verdict: ${verdict}`, tone: TONES[verdict] },
-        ...(roll ? rollSentences(roll) : drains.map(drainSentence)),
+        ...(roll ? rollingRebootSentences(roll) : drains.map(drainSentence)),
       ),
-      roll && failedStepsView(roll, view.isWhole),
+      roll && stepsNotSafeView(roll, view.isWhole),
       lists.map(([heading, items]) => listOf(heading, items, most)),
       mayOnlyWait(answer) &&
         text("If the drained nodes return soon, ask with --reboot, which lets pods wait."),
-      suggestionView(answer),
-      contextView(answer, view),
-      checksView(answer, view.isWhole),
+      whatifNextStepsView(answer),
+      whatifCaveatsView(answer, view),
+      whatifChecksView(answer, view.isWhole),
     ],
   };
 }
@@ -66,7 +71,7 @@ export function whatifView(answer: WhatIfAnswer, view: WhatIfViewOptions): Docum
  * other node and would stay pending.
  */
 function mayOnlyWait({ findings, failures, reboots }: WhatIfAnswer): boolean {
-  const harms = findings.filter(isUnsafe);
+  const harms = findings.filter(isUnsafeFinding);
   const isPending = ({ kind, checks }: WhatIfFinding): boolean =>
     kind === "stranded" && checks?.includes("scheduling") === true;
   return failures.length === 0 && reboots === undefined && harms.length > 0 && harms.every(isPending);
@@ -100,11 +105,11 @@ function listsOf({ findings, unknowns, already }: WhatIfAnswer): TitledList[] {
 
 /**
  * Returns the one-screen lists of findings for a roll, with each workload or other subject listed once.
- * Unsafe steps are listed separately by `failedStepsView`.
+ * Unsafe steps are listed separately by `stepsNotSafeView`.
  */
 function briefRollLists({ findings, already }: WhatIfAnswer): TitledList[] {
   const once = (some: readonly WhatIfFinding[]): string[] =>
-    grouped(some, ({ subject, workload = subject }) => workload).map(([, same]) => findingLine(same[0]));
+    groupByKey(some, ({ subject, workload = subject }) => workload).map(([, same]) => findingLine(same[0]));
   // Lasting exposures come before temporary ones. Within each group, exposures of a control plane's quorum
   // come first.
   const rankOf = ({ lasts, checks }: WhatIfFinding): number =>
@@ -144,16 +149,16 @@ export function whatifTableView(answers: WhatIfTable, view: WhatIfViewOptions): 
         ["reboot", ({ reboot }) => (reboot ? summaryOf(reboot) : "")],
       ]),
       listOf("Already broken or out of service", already, view.isWhole ? Infinity : ITEMS_ON_SCREEN / 2),
-      text(quiet("For the reasons, add --drain NAME, --fail NAME or --reboot NAME.")),
-      contextView(answers, view),
-      checksView(answers, view.isWhole),
+      text(quietLine("For the reasons, add --drain NAME, --fail NAME or --reboot NAME.")),
+      whatifCaveatsView(answers, view),
+      whatifChecksView(answers, view.isWhole),
     ],
   };
 }
 
 /** Returns the verdict with its gravest reason, such as "unsafe: 2 down". */
 function summaryOf({ verdict, findings }: WhatIfAnswer): string {
-  const gravest = UNSAFE_KINDS.map((kind) =>
+  const gravest = UNSAFE_FINDING_KINDS.map((kind) =>
     findings.filter((each) => each.kind === kind && !each.accepted),
   ).find(({ length }) => length > 0);
   if (gravest === undefined) return verdict;

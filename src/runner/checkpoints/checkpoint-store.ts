@@ -13,14 +13,14 @@ import {
   type CheckpointBlock,
   damagedCheckpointError,
   readCheckpointBlocks,
-  type StoredBlock,
+  type StoredCheckpointBlock,
   writeCheckpoint,
 } from "../../storage/folder/checkpoint-file.ts";
 import { withFileErrorContext } from "../../storage/results-error.ts";
 import { sha256 } from "../../storage/sha256.ts";
-import { batchOf, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
-import { batchesByteLength, type ColumnBatch, type Table } from "../../tables/table.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { columnBatchForTable, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
+import { batchesByteLength, type ColumnBatch, type TableDefinition } from "../../tables/table.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
  * The shortest and longest time between checkpoints, in milliseconds. Within these limits, the interval is a
@@ -38,7 +38,7 @@ export interface CheckpointedDesign {
   readonly model: Model;
   readonly plan: BranchPlan | undefined;
   /** The tables whose rows are saved. */
-  readonly tables: readonly Table[];
+  readonly tables: readonly TableDefinition[];
   /**
    * Filters the table rows before they are written to a checkpoint, and returns those to keep. By default,
    * all rows are saved.
@@ -52,7 +52,7 @@ export interface CheckpointedDesign {
 export class CheckpointStore {
   readonly #folder: string;
   readonly #key: string;
-  readonly #stored = new Map<string, StoredBlock[]>();
+  readonly #stored = new Map<string, StoredCheckpointBlock[]>();
   /** The name under which each design's checkpoint blocks are stored, keyed by design number. */
   readonly #names = new Map<number, string>();
   #isEmpty = true;
@@ -66,7 +66,7 @@ export class CheckpointStore {
    * ResultsError if one is damaged. `kept` holds the saved blocks of a finished result that is being
    * extended.
    */
-  constructor(folder: string, key: string, kept: readonly StoredBlock[] = []) {
+  constructor(folder: string, key: string, kept: readonly StoredCheckpointBlock[] = []) {
     this.#folder = folder;
     this.#key = key;
     this.#index(kept);
@@ -79,7 +79,7 @@ export class CheckpointStore {
   }
 
   /** Returns the blocks of the design with the index `number`, apart from those that are not yet flushed. */
-  blocksOf(number: number): readonly StoredBlock[] {
+  blocksOf(number: number): readonly StoredCheckpointBlock[] {
     return this.#stored.get(this.#names.get(number) ?? "") ?? [];
   }
 
@@ -102,7 +102,7 @@ export class CheckpointStore {
       },
       save: (batch) => {
         const filtered = thinned(batch.batches);
-        const kept = { ...batch, batches: tables.map((table) => batchOf(filtered, table)) };
+        const kept = { ...batch, batches: tables.map((table) => columnBatchForTable(filtered, table)) };
         this.#keep({ ...kept, design: name });
         return kept;
       },
@@ -114,7 +114,7 @@ export class CheckpointStore {
    * thrown.
    */
   flush(): void {
-    const blocks = grouped(this.#pending, ({ design }) => design).flatMap(([, ofDesign]) => ofDesign);
+    const blocks = groupByKey(this.#pending, ({ design }) => design).flatMap(([, ofDesign]) => ofDesign);
     this.#pending = [];
     this.#bytes = 0;
     if (blocks.length > 0) this.#add(writeCheckpoint(this.#folder, this.#key, blocks));
@@ -134,7 +134,7 @@ export class CheckpointStore {
     this.#index(readCheckpointBlocks(path));
   }
 
-  #index(blocks: readonly StoredBlock[]): void {
+  #index(blocks: readonly StoredCheckpointBlock[]): void {
     for (const block of blocks) {
       if (!this.#stored.has(block.design)) this.#stored.set(block.design, []);
       this.#stored.get(block.design)?.push(block);
@@ -143,7 +143,7 @@ export class CheckpointStore {
 }
 
 function readBlock(
-  block: StoredBlock,
+  block: StoredCheckpointBlock,
   { model, tables }: CheckpointedDesign,
   from: number,
   to: number,

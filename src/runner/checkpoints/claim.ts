@@ -20,7 +20,7 @@ export const CLAIM_EXPIRY_MS = 15_000;
  * One process's view of the claim on the work named `key`. Claim files are numbered, and a process takes over
  * an abandoned claim by creating the next number, which only one process can do.
  */
-export class Claim {
+export class WorkClaim {
   readonly #folder: string;
   readonly #key: string;
   /** The latest state of another process's claim, and the time at which this process first saw that state. */

@@ -15,15 +15,15 @@ import { formatCount } from "../../text/format/format.ts";
 import { WorkerError } from "../pool/worker-error.ts";
 import { type CheckpointedDesign, CheckpointStore } from "./checkpoint-store.ts";
 import { readKeptReplications, writeKeptReplications } from "./kept-replications.ts";
-import { type PilotChoice, PilotStore, type PilotWork } from "./pilot-store.ts";
+import { type PilotChoice, type PilotRunner, PilotStore } from "./pilot-store.ts";
 import {
   checkpointKeyOf,
-  earlierResultIn,
-  isSameWork,
+  readEarlierResult,
+  readUnfinishedRunRequest,
+  requestsDescribeSameWork,
   type StoredRequest,
-  unfinishedRequest,
   whyNotReusable,
-  withChecksum,
+  wrapRequestWithChecksum,
 } from "./request.ts";
 
 /** Shard `number` (counted from 1) out of `of` equal shards of a run's replications. */
@@ -32,7 +32,7 @@ export interface Shard {
   readonly of: number;
 }
 
-export interface JobOptions {
+export interface ResumableJobOptions {
   readonly folder: string;
   /** The names of the variants' subfolders in `folder`. */
   readonly variants?: readonly string[];
@@ -72,17 +72,17 @@ export class ResumableJob {
   readonly #output: LockedResultsFolder;
   readonly #pilot: PilotStore;
   readonly #request: StoredRequest;
-  readonly #options: JobOptions;
+  readonly #options: ResumableJobOptions;
   /** The error that `close` reports. Undefined while nothing has failed. */
   #failure: { readonly error: unknown } | undefined;
 
-  private constructor(output: LockedResultsFolder, request: StoredRequest, options: JobOptions) {
+  private constructor(output: LockedResultsFolder, request: StoredRequest, options: ResumableJobOptions) {
     const key = checkpointKeyOf(request);
     this.#output = output;
     this.#request = request;
     this.#options = options;
-    const earlier = options.resumes ? earlierResultIn(output.folder) : undefined;
-    const extended = earlier && isSameWork(earlier.request, request) ? earlier : undefined;
+    const earlier = options.resumes ? readEarlierResult(output.folder) : undefined;
+    const extended = earlier && requestsDescribeSameWork(earlier.request, request) ? earlier : undefined;
     this.earlierReplications = extended?.replications;
     this.earlierOfDesigns = extended?.ofDesigns ?? [];
     this.reusesResult = earlier !== undefined && checkpointKeyOf(earlier.request) === key;
@@ -95,11 +95,11 @@ export class ResumableJob {
     const kept = this.reusesResult && request.command === "sweep" ? readKeptReplications(output.folder) : [];
     this.checkpoints = new CheckpointStore(output.unfinished, key, kept);
     this.#pilot = new PilotStore(output.folder, key, this.reusesResult);
-    writeJson(output.unfinished, REQUEST_FILE, withChecksum(request));
+    writeJson(output.unfinished, REQUEST_FILE, wrapRequestWithChecksum(request));
   }
 
   /** Locks the results folder and indexes its checkpoints. Rejects with a ResultsError if it is unusable. */
-  static async open(request: StoredRequest, options: JobOptions): Promise<ResumableJob> {
+  static async open(request: StoredRequest, options: ResumableJobOptions): Promise<ResumableJob> {
     const purpose = { makes: options.part ? "part" : "result", key: checkpointKeyOf(request) } as const;
     const output = await LockedResultsFolder.open(options.folder, purpose, options.variants);
     try {
@@ -118,7 +118,7 @@ export class ResumableJob {
    * Returns the pilot's choice for each of `designs`. Calls `work` to run the pilot, unless another shard or
    * an earlier command has already run it. Returns undefined if the job is interrupted.
    */
-  pilot(designs: readonly number[], work: PilotWork): Promise<readonly PilotChoice[] | undefined> {
+  pilot(designs: readonly number[], work: PilotRunner): Promise<readonly PilotChoice[] | undefined> {
     if (this.#request.method === "plain") return work();
     return this.#pilot.obtain(designs, work, this.#options.signal);
   }
@@ -223,12 +223,12 @@ export function staleCheckpointKeys(folder: string, request: StoredRequest, isSh
   otherKeys.delete(checkpointKeyOf(request));
   const stale = [...otherKeys];
   if (stale.length === 0) return stale;
-  const earlier = earlierResultIn(folder);
+  const earlier = readEarlierResult(folder);
   if (earlier !== undefined) otherKeys.delete(checkpointKeyOf(earlier.request));
-  const begun = otherKeys.size > 0 ? unfinishedRequest(folder) : undefined;
+  const begun = otherKeys.size > 0 ? readUnfinishedRunRequest(folder) : undefined;
   if (
     begun !== undefined &&
-    isSameWork(begun, request) &&
+    requestsDescribeSameWork(begun, request) &&
     otherKeys.delete(checkpointKeyOf(begun)) &&
     isShard
   ) {

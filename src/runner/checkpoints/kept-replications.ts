@@ -9,10 +9,10 @@ import {
   type CheckpointBlock,
   encodeCheckpoint,
   readConcatenatedBlocks,
-  type StoredBlock,
+  type StoredCheckpointBlock,
   tableNamed,
 } from "../../storage/folder/checkpoint-file.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { KEPT_REPLICATIONS_FILE } from "../../storage/run-folder.ts";
 import { rowsOfReplicationRange } from "../../tables/batch-rows.ts";
@@ -30,12 +30,12 @@ const BYTES_MAX = 1e9;
  * The saved checkpoint blocks of one design. They must cover at least the design's first `replications`
  * replications.
  */
-export interface SavedDesign {
-  readonly blocks: readonly StoredBlock[];
+export interface DesignCheckpointBlocks {
+  readonly blocks: readonly StoredCheckpointBlock[];
   readonly replications: number;
 }
 
-export function writeKeptReplications(folder: string, designs: readonly SavedDesign[]): void {
+export function writeKeptReplications(folder: string, designs: readonly DesignCheckpointBlocks[]): void {
   function* contents(): Generator<Uint8Array> {
     let bytes = 0;
     for (const design of designs)
@@ -55,9 +55,9 @@ export function writeKeptReplications(folder: string, designs: readonly SavedDes
  * pieces of the stored blocks. Event counts are set to 0, because they would depend on how the stored blocks
  * were split.
  */
-function* evenBlocks({ blocks, replications }: SavedDesign): Generator<CheckpointBlock[]> {
+function* evenBlocks({ blocks, replications }: DesignCheckpointBlocks): Generator<CheckpointBlock[]> {
   let pieces: CheckpointBlock[] = [];
-  let open: { readonly block: StoredBlock; readonly batches: ColumnBatch[] } | undefined;
+  let open: { readonly block: StoredCheckpointBlock; readonly batches: ColumnBatch[] } | undefined;
   for (let from = 0; from < replications; ) {
     if (open === undefined || open.block.to <= from) {
       const block = blocks.find((each) => each.from <= from && from < each.to);
@@ -78,9 +78,9 @@ function* evenBlocks({ blocks, replications }: SavedDesign): Generator<Checkpoin
 }
 
 /** Returns the kept blocks in `folder`, or none if their file is missing or damaged. */
-export function readKeptReplications(folder: string): StoredBlock[] {
+export function readKeptReplications(folder: string): StoredCheckpointBlock[] {
   try {
-    return readConcatenatedBlocks(verifiedPath(folder, KEPT_REPLICATIONS_FILE));
+    return readConcatenatedBlocks(verifiedResultFilePath(folder, KEPT_REPLICATIONS_FILE));
   } catch (error) {
     if (error instanceof ResultsError) return [];
     throw error;

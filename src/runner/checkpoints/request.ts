@@ -4,19 +4,19 @@ import { join } from "node:path";
 import { z } from "zod";
 import { MANIFEST_SCENARIO_SCHEMA } from "../../metrics/estimates/manifest.ts";
 import { REAL_NAMES_SCHEMA } from "../../scenario/real-names.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { entryExists, isFolder } from "../../storage/folder/entries.ts";
 import {
   currentProvenance,
   ENGINE_VERSION,
   engineMismatchNotice,
   PROVENANCE_SCHEMA,
-  readableProvenance,
+  requireSupportedProvenance,
   STORED_FORMAT,
 } from "../../storage/provenance.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { ResultsError } from "../../storage/results-error.ts";
-import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
+import { REQUEST_FILE, RUN_MANIFEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
 import type { RunScenario } from "../stored/scenario.ts";
 import { SWEEP_DESIGNS_MAX } from "./limits.ts";
@@ -87,7 +87,7 @@ export const REQUEST_SCHEMA = PROVENANCE_SCHEMA.extend({
 });
 
 export type StoredRequest = z.infer<typeof REQUEST_SCHEMA>;
-export type GateRequest = z.infer<typeof GATE>;
+export type RegressionGateRequest = z.infer<typeof GATE>;
 export type StoredSweepRequest = z.infer<typeof SWEEP>;
 
 /** Returns the first fields of request.json: the quorate version, the command and the scenarios. */
@@ -149,7 +149,7 @@ function workOf({
   ];
 }
 
-export function isSameWork(first: StoredRequest, second: StoredRequest): boolean {
+export function requestsDescribeSameWork(first: StoredRequest, second: StoredRequest): boolean {
   return JSON.stringify(workOf(first)) === JSON.stringify(workOf(second));
 }
 
@@ -180,7 +180,7 @@ export function whyNotReusable(request: StoredRequest): string | undefined {
  * Throws a ResultsError if there is neither.
  */
 export function readRequestInFolder(folder: string): StoredRequest {
-  const request = unfinishedRequest(folder) ?? finishedRequest(folder);
+  const request = readUnfinishedRunRequest(folder) ?? finishedRequest(folder);
   if (request !== undefined) return request;
   throw new ResultsError(
     `${folder} contains nothing to resume (${REQUEST_FILE} is missing); specify a folder written by run, compare, sweep, advise or size`,
@@ -191,29 +191,29 @@ export function readRequestInFolder(folder: string): StoredRequest {
  * Returns the saved description of what the unfinished run in `folder` was asked to do, which is needed to
  * resume it. Returns undefined if there is none, and throws a ResultsError if the file is damaged.
  */
-export function unfinishedRequest(folder: string): StoredRequest | undefined {
+export function readUnfinishedRunRequest(folder: string): StoredRequest | undefined {
   const path = join(folder, UNFINISHED_FOLDER, REQUEST_FILE);
   if (!isFolder(join(folder, UNFINISHED_FOLDER)) || !entryExists(path)) return undefined;
-  const request = readWithChecksum(path, REQUEST_SCHEMA);
-  readableProvenance(request, path);
+  const request = readChecksummedRequest(path, REQUEST_SCHEMA);
+  requireSupportedProvenance(request, path);
   return request;
 }
 
 function finishedRequest(folder: string): StoredRequest | undefined {
   if (!entryExists(join(folder, REQUEST_FILE))) return undefined;
-  const path = verifiedPath(folder, REQUEST_FILE);
+  const path = verifiedResultFilePath(folder, REQUEST_FILE);
   const request = readJson(path, REQUEST_SCHEMA);
-  readableProvenance(request, path);
+  requireSupportedProvenance(request, path);
   return request;
 }
 
 /** Wraps a request with its checksum, because an unfinished run has no SHA256SUMS file yet. */
-export function withChecksum<T>(request: T): { request: T; sha256: string } {
+export function wrapRequestWithChecksum<T>(request: T): { request: T; sha256: string } {
   return { request, sha256: sha256([JSON.stringify(request)]) };
 }
 
-/** Reads a request that `withChecksum` wrapped. Throws a ResultsError if it is damaged. */
-export function readWithChecksum<T>(path: string, schema: z.ZodType<T>): T {
+/** Reads a request that `wrapRequestWithChecksum` wrapped. Throws a ResultsError if it is damaged. */
+export function readChecksummedRequest<T>(path: string, schema: z.ZodType<T>): T {
   const envelope = z
     .object({ request: z.unknown(), sha256: z.string() })
     .refine(({ request, sha256: checksum }) => sha256([JSON.stringify(request)]) === checksum);
@@ -249,10 +249,13 @@ export interface EarlierResult {
  * Returns the request and size of the result in `folder`, or undefined if there is no result with a
  * request.json. Throws a ResultsError if the result is damaged.
  */
-export function earlierResultIn(folder: string): EarlierResult | undefined {
-  const request = entryExists(join(folder, RUN_FILE)) ? finishedRequest(folder) : undefined;
+export function readEarlierResult(folder: string): EarlierResult | undefined {
+  const request = entryExists(join(folder, RUN_MANIFEST_FILE)) ? finishedRequest(folder) : undefined;
   if (request === undefined) return undefined;
-  const { interrupted, replications, designs } = readJson(verifiedPath(folder, RUN_FILE), SIZE);
+  const { interrupted, replications, designs } = readJson(
+    verifiedResultFilePath(folder, RUN_MANIFEST_FILE),
+    SIZE,
+  );
   if (replications.per_point === undefined)
     return { request, interrupted, replications: replications.finished, ofDesigns: [] };
   if (interrupted) return { request, interrupted, replications: 0, ofDesigns: [] };

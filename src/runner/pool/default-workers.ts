@@ -8,7 +8,7 @@ import { join, posix } from "node:path";
  * Node 20 ignores that quota. A fraction is rounded up, so that all of the quota can be used. `root` is the
  * folder that contains /proc and /sys.
  */
-export function defaultWorkers(cores = availableParallelism(), root = "/"): number {
+export function defaultWorkerCount(cores = availableParallelism(), root = "/"): number {
   const read = (path: string): string => {
     try {
       return readFileSync(join(root, path), "utf8");

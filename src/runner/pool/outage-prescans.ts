@@ -2,10 +2,10 @@
  * Shares one outage prescan among designs with the same structure. A prescan forces each class of failure to
  * find the outages that it can cause.
  */
-import { outagesAtRatesOf, type PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
+import { type PrescannedOutage, scaleOutagesToModelRates } from "../../engine/rare-events/outage-prescan.ts";
 import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
-import { structureOf } from "../../model/structure/structure.ts";
+import { withUniformFailureRates } from "../../model/structure/structure.ts";
 import { Fingerprinter } from "../fingerprint.ts";
 
 /** The maximum number of cached prescans. A sweep can have thousands of different model structures. */
@@ -17,7 +17,7 @@ interface SharedPrescan {
   readonly means: readonly number[];
 }
 
-export class OutagePrescans {
+export class OutagePrescanCache {
   readonly #prescans = new Map<string, SharedPrescan>();
   readonly #durationRatio: number | undefined;
 
@@ -36,14 +36,14 @@ export class OutagePrescans {
   async of(model: Model, prescan: () => Promise<readonly PrescannedOutage[]>): Promise<PrescannedOutage[]> {
     if (!hasRandomFaults(model)) return [];
     const fingerprint = new Fingerprinter(this.#durationRatio);
-    const key = fingerprint.of(structureOf(model));
+    const key = fingerprint.of(withUniformFailureRates(model));
     const shared = this.#prescans.get(key) ?? { outages: prescan(), means: fingerprint.means };
     this.#prescans.set(key, shared);
     if (this.#prescans.size > PRESCANS_MAX) this.#prescans.delete(this.#prescans.keys().next().value!);
     // Any outage could depend on any duration. So find the mean duration that grew by the largest factor
     // relative to the prescanned design, and lengthen all outages by that factor.
     const stretch = fingerprint.means.reduce((most, own, i) => Math.max(most, own / shared.means[i]), 1);
-    const outages = outagesAtRatesOf(model, await shared.outages);
+    const outages = scaleOutagesToModelRates(model, await shared.outages);
     return outages.map((outage) => ({ ...outage, seconds: stretch * outage.seconds }));
   }
 }

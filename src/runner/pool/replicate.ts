@@ -22,7 +22,7 @@ export interface ReplicationRange {
   readonly count: number;
 }
 
-export interface ReplicateOptions {
+export interface ReplicationDeliveryOptions {
   /** The number of replications per worker task, chosen adaptively by default. */
   readonly batchSize?: number;
   /**
@@ -37,11 +37,11 @@ export interface ReplicateOptions {
  * possible. Returns the number delivered, which is less than requested if the run was aborted. Rejects if a
  * replication fails.
  */
-export async function replicate(
+export async function deliverReplicationsInOrder(
   runner: ReplicationRunner,
   range: ReplicationRange,
   deliver: (batch: ReplicationBatch) => void,
-  options: ReplicateOptions = {},
+  options: ReplicationDeliveryOptions = {},
 ): Promise<number> {
   const { checkpoints } = runner;
   if (checkpoints === undefined) return simulate(runner, range, deliver, options);
@@ -71,7 +71,7 @@ async function simulate(
   runner: ReplicationRunner,
   range: ReplicationRange,
   deliver: (batch: ReplicationBatch) => void,
-  options: ReplicateOptions,
+  options: ReplicationDeliveryOptions,
 ): Promise<number> {
   const { signal } = options;
   const batchSize = new BatchSizer(options.batchSize);

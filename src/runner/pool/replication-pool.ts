@@ -1,25 +1,25 @@
 /** Provides the worker threads that simulate replications. */
 
 import type { AuxiliaryTask, AuxiliaryTaskValue } from "../../../workers/auxiliary-tasks.ts";
-import type { PathRequest, RecordedPath } from "../../../workers/sample-paths.ts";
+import type { RecordedSamplePath, SamplePathRequest } from "../../../workers/sample-paths.ts";
 import {
-  type ModelTask,
   type ReplicationBatch,
   ReplicationError,
   type ReplicationRunner,
+  type ReplicationTaskWithModelIndex,
+  type ReplicationWorkerSetup,
   type TaskFailure,
-  type WorkerSetup,
 } from "../../../workers/task.ts";
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
 import type { UnluckyPlacements } from "../../engine/rare-events/unlucky-placements.ts";
 import type { Model } from "../../model/model.ts";
-import { OutagePrescans } from "./outage-prescans.ts";
+import { OutagePrescanCache } from "./outage-prescans.ts";
 import { ThreadCountEstimator } from "./thread-count.ts";
-import { type PoolOptions, WorkerPool } from "./worker-pool.ts";
+import { WorkerPool, type WorkerPoolOptions } from "./worker-pool.ts";
 
-type PoolTask = ModelTask | AuxiliaryTask;
+type PoolTask = ReplicationTaskWithModelIndex | AuxiliaryTask;
 type ReplicationFailure = TaskFailure & { readonly replication?: number };
 
 /**
@@ -43,7 +43,7 @@ export interface PooledRunner extends ReplicationRunner {
    * Finds and records the replication or branch that `request` identifies. Resolves to undefined if the
    * requested branch does not exist.
    */
-  record(request: PathRequest): Promise<RecordedPath | undefined>;
+  record(request: SamplePathRequest): Promise<RecordedSamplePath | undefined>;
 }
 
 /**
@@ -57,10 +57,14 @@ export class ReplicationPool extends WorkerPool<
 > {
   readonly #models: readonly Model[];
   readonly #count: ThreadCountEstimator;
-  readonly #prescans: OutagePrescans;
+  readonly #prescans: OutagePrescanCache;
 
   /** Creates the pool. Pass the same `prescans` to several pools to share their prescan results. */
-  constructor(setup: WorkerSetup, options: PoolOptions, prescans = new OutagePrescans()) {
+  constructor(
+    setup: ReplicationWorkerSetup,
+    options: WorkerPoolOptions,
+    prescans = new OutagePrescanCache(),
+  ) {
     const isUncertain = setup.models.some(({ unknowns }) => unknowns !== undefined);
     super(isUncertain ? "sampled-replications" : "replications", setup, options);
     this.#models = setup.models;
@@ -84,7 +88,7 @@ export class ReplicationPool extends WorkerPool<
       record: (request) => {
         const sampled = request.model === this.#models[model] ? undefined : request.model;
         const recorded = this.run({ kind: "path", model, request: { ...request, model: sampled } });
-        return recorded as Promise<RecordedPath | undefined>;
+        return recorded as Promise<RecordedSamplePath | undefined>;
       },
     };
   }
@@ -98,7 +102,7 @@ export class ReplicationPool extends WorkerPool<
     return new ReplicationError(`replication ${replication} of seed "${task.seed}" failed: ${message}`);
   }
 
-  async #replicate(task: ModelTask): Promise<ReplicationBatch> {
+  async #replicate(task: ReplicationTaskWithModelIndex): Promise<ReplicationBatch> {
     const batch = (await this.run(task)) as ReplicationBatch;
     this.#count.observe(task, batch.events);
     return batch;
@@ -109,7 +113,7 @@ export class ReplicationPool extends WorkerPool<
  * Runs the outage prescan for a model that has no importance sampling `plan`. Returns an empty list if there
  * is a plan or the run is interrupted.
  */
-export async function prescanIfPlain(
+export async function prescanIfPlainMonteCarlo(
   runner: Pick<PooledRunner, "prescan">,
   plan: BranchPlan | undefined,
   signal: AbortSignal | undefined,

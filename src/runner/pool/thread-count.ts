@@ -4,8 +4,8 @@
  * warmed up are unrepresentative.
  */
 
-import type { ModelTask } from "../../../workers/task.ts";
-import { overheadInEvents, relativeEventCost } from "../../engine/rare-events/branch-plan.ts";
+import type { ReplicationTaskWithModelIndex } from "../../../workers/task.ts";
+import { relativeEventCost, replicationOverheadInEvents } from "../../engine/rare-events/branch-plan.ts";
 import { REPLICATIONS_MIN } from "../../engine/rare-events/tuning.ts";
 import type { Model } from "../../model/model.ts";
 
@@ -44,7 +44,7 @@ export function workPerEvent(model: Model): number {
  */
 type TaskKind = "plain" | "pilot" | "probe" | "branching";
 
-function kindOf({ plan, isTuning }: ModelTask): TaskKind {
+function kindOf({ plan, isTuning }: ReplicationTaskWithModelIndex): TaskKind {
   if (plan === undefined) return "plain";
   if (plan.probe !== undefined) return "probe";
   return isTuning ? "pilot" : "branching";
@@ -65,7 +65,7 @@ export class ThreadCountEstimator {
   }
 
   /** Records that `task` took `events` events. */
-  observe(task: ModelTask, events: number): void {
+  observe(task: ReplicationTaskWithModelIndex, events: number): void {
     const count = task.to - task.from;
     if (count === 0) return;
     this.#events[kindOf(task)] = events / count;
@@ -73,7 +73,7 @@ export class ThreadCountEstimator {
   }
 
   /** Returns the number of threads for the work that remains when `task` starts. */
-  wantedFor(task: ModelTask): number {
+  wantedFor(task: ReplicationTaskWithModelIndex): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
     // Also count the work that follows this range: the remaining models or, during a pilot, one run for every
     // model.
@@ -87,10 +87,11 @@ export class ThreadCountEstimator {
     return 1 + Math.floor(expected / WORK_PER_THREAD);
   }
 
-  #workPerReplication(task: ModelTask): number {
+  #workPerReplication(task: ReplicationTaskWithModelIndex): number {
     const model = this.#models[task.model];
     return (
-      workPerEvent(model) * this.#events[kindOf(task)] + relativeEventCost(model) * overheadInEvents(model)
+      workPerEvent(model) * this.#events[kindOf(task)] +
+      relativeEventCost(model) * replicationOverheadInEvents(model)
     );
   }
 }

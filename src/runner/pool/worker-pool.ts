@@ -7,7 +7,7 @@ import { channel } from "node:diagnostics_channel";
 import type { MessagePort } from "node:worker_threads";
 import { Piscina } from "piscina";
 import type { TaskFailure } from "../../../workers/task.ts";
-import { Runaway } from "../../kernel/runaway.ts";
+import { RunawaySimulationError } from "../../kernel/runaway.ts";
 import { packagePath } from "../../package-path.ts";
 import { isOutOfMemory, type WorkerError, workerError } from "./worker-error.ts";
 
@@ -20,7 +20,7 @@ const TASKS_PER_THREAD = 2;
  */
 const TASKS = channel("quorate:task");
 
-export interface PoolOptions {
+export interface WorkerPoolOptions {
   /** The maximum number of threads. */
   readonly workers: number;
   /** An abort signal that closes the pool as soon as it fires. */
@@ -51,7 +51,7 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   constructor(
     file: string,
     setup: unknown,
-    { workers, signal, tasksPerThread = TASKS_PER_THREAD, youngGenerationMb }: PoolOptions,
+    { workers, signal, tasksPerThread = TASKS_PER_THREAD, youngGenerationMb }: WorkerPoolOptions,
   ) {
     this.workers = workers;
     this.#piscina = new Piscina({
@@ -96,7 +96,7 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
       });
     TASKS.publish({ task, result });
     if (result.ok) return result.value;
-    if (result.isRunaway) throw new Runaway(result.message);
+    if (result.isRunaway) throw new RunawaySimulationError(result.message);
     if (isOutOfMemory(result)) throw workerError(result);
     const error = this.errorOf(result, task);
     error.stack = result.stack;

@@ -3,7 +3,7 @@
 import { type TimelineColumns, timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { Model } from "../../model/model.ts";
 import { isFailedEvacuation } from "./failed-evacuations.ts";
-import { delayFilter, type MaintenanceDelay } from "./maintenance-delays.ts";
+import { type MaintenanceDelay, maintenanceDelayEventFilter } from "./maintenance-delays.ts";
 import type { EventFilter } from "./replay.ts";
 
 /**
@@ -44,7 +44,7 @@ export function eventFilter(
   const isHost = flags(dictionaries.hosts);
   const names = ({ part, at, target }: TimelineColumns, row: number) =>
     isPart[part[row]] === 1 || isPart[at[row]] === 1 || isHost[target[row]] === 1;
-  const isOfDelay = delayFilter(delays);
+  const isOfDelay = maintenanceDelayEventFilter(delays);
   const mayProlong = ({ event, time_s }: TimelineColumns, row: number): boolean =>
     isFailedEvacuation(event[row]) &&
     outages.some(({ start, duration }) => start <= time_s[row] && time_s[row] < start + duration);
@@ -62,18 +62,20 @@ export function eventFilter(
  * prefix, or all components in a cluster or group. Without such a match, returns the components whose names
  * start with `name`, if any.
  */
-export function partsNamed(model: Model, name: string): string[] {
+export function componentNamesMatching(model: Model, name: string): string[] {
   const fullNames = [...new Set(timelineDictionaries(model).parts)];
   const isMeant = (full: string): boolean =>
-    [full, partNameWithoutCluster(full)].some(
+    [full, componentNameWithoutCluster(full)].some(
       (form) => form === name || (form.startsWith(`${name}-`) && /^\d+$/.test(form.slice(name.length + 1))),
     ) || full.startsWith(`${name}/`);
   const meant = fullNames.filter(isMeant);
   if (meant.length > 0) return meant;
-  return fullNames.filter((full) => full.startsWith(name) || partNameWithoutCluster(full).startsWith(name));
+  return fullNames.filter(
+    (full) => full.startsWith(name) || componentNameWithoutCluster(full).startsWith(name),
+  );
 }
 
 /** Removes the `cluster/` prefix from a component's name, if it has one. */
-export function partNameWithoutCluster(name: string): string {
+export function componentNameWithoutCluster(name: string): string {
   return name.slice(name.indexOf("/") + 1);
 }

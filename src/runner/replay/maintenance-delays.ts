@@ -21,7 +21,7 @@ export interface MaintenanceDelay {
   isAbandoned?: boolean;
 }
 
-export class MaintenanceDelays {
+export class MaintenanceDelayFinder {
   readonly #drains = new Map<number, MaintenanceDelay>();
   readonly #longWaits: MaintenanceDelay[] = [];
   readonly #openWaits = new Map<number, MaintenanceDelay>();
@@ -57,7 +57,7 @@ export class MaintenanceDelays {
 }
 
 /** Returns a filter that keeps the events of `delays`. */
-export function delayFilter(
+export function maintenanceDelayEventFilter(
   delays: readonly MaintenanceDelay[],
 ): (columns: TimelineColumns, row: number) => boolean {
   const incidents = new Set(delays.map(({ incident }) => incident));

@@ -6,21 +6,21 @@
  */
 
 import {
-  type RecordedPath,
+  type RecordedSamplePath,
   type SamplePath,
-  type SimulatedPath,
-  simulatePath,
+  type SamplePathResult,
+  simulateSamplePath,
 } from "../../../workers/sample-paths.ts";
 import { type TimelineColumns, timelineDictionaries } from "../../engine/timeline/names.ts";
 import type { TimelineEvent } from "../../engine/timeline/table.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { causeNames, partNames } from "../../model/parts.ts";
+import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, TIMELINE } from "../../tables/tables.ts";
-import { type MaintenanceDelay, MaintenanceDelays } from "./maintenance-delays.ts";
+import { type MaintenanceDelay, MaintenanceDelayFinder } from "./maintenance-delays.ts";
 
 export interface ReplayedOutage {
   readonly service: string;
@@ -98,15 +98,15 @@ export type EventFilter = (columns: TimelineColumns, row: number) => boolean;
 /**
  * Simulates a sample path and returns its summary. `onEvents` receives all rows of the timeline in batches.
  */
-export function overviewOf(
+export function simulateReplayOverview(
   model: Model,
-  samplePath: SamplePath | RecordedPath,
+  samplePath: SamplePath | RecordedSamplePath,
   onEvents?: (batch: ColumnBatch) => void,
 ): ReplayOverview {
   const ends: number[] = [];
-  const delays = new MaintenanceDelays();
+  const delays = new MaintenanceDelayFinder();
   const { events, batches } = simulate(model, samplePath, (batch) => {
-    const { columns } = rowsOf([batch], TIMELINE);
+    const { columns } = taskRowsForTable([batch], TIMELINE);
     for (let row = 0; row < batch.rows; row++) {
       if (columns.incident[row] !== NONE) ends[columns.incident[row]] = columns.time_s[row];
       delays.add(columns, row);
@@ -128,9 +128,9 @@ export function overviewOf(
  * that pass `isKept`. If more events match, `cutAt` is the time from which they are missing. Times are in
  * seconds.
  */
-export function eventsOf(
+export function replayEvents(
   model: Model,
-  samplePath: SamplePath | RecordedPath,
+  samplePath: SamplePath | RecordedSamplePath,
   isKept: EventFilter,
   until: number,
   limit: number,
@@ -139,7 +139,7 @@ export function eventsOf(
   const events: ReplayedEvent[] = [];
   let cutAt: number | undefined;
   simulate(model, samplePath, (batch) => {
-    const { columns } = rowsOf([batch], TIMELINE);
+    const { columns } = taskRowsForTable([batch], TIMELINE);
     for (let row = 0; row < batch.rows; row++) {
       if (!isKept(columns, row)) continue;
       if (events.length === limit) {
@@ -159,12 +159,12 @@ export function eventsOf(
  */
 function simulate(
   model: Model,
-  source: SamplePath | RecordedPath,
+  source: SamplePath | RecordedSamplePath,
   onEvents: (batch: ColumnBatch) => boolean,
-): SimulatedPath {
-  const { path, rows }: RecordedPath = "path" in source ? source : { path: source };
+): SamplePathResult {
+  const { path, rows }: RecordedSamplePath = "path" in source ? source : { path: source };
   if (rows === undefined)
-    return simulatePath(sampledModel(model, path.seed, path.replication), path, onEvents);
+    return simulateSamplePath(sampledModel(model, path.seed, path.replication), path, onEvents);
   onEvents(rows.timeline);
   return rows;
 }
@@ -192,7 +192,7 @@ export function decodeTimelineEvent(
 }
 
 function services(model: Model, batches: readonly ColumnBatch[]): ReplayOverview["services"] {
-  const { rows, columns } = rowsOf(batches, REPLICATIONS);
+  const { rows, columns } = taskRowsForTable(batches, REPLICATIONS);
   return Array.from({ length: rows }, (_, row) => ({
     name: model.services[columns.service[row]].name,
     downtime: columns.downtime_s[row],
@@ -201,8 +201,8 @@ function services(model: Model, batches: readonly ColumnBatch[]): ReplayOverview
 }
 
 function outages(model: Model, batches: readonly ColumnBatch[]): ReplayedOutage[] {
-  const { rows, columns } = rowsOf(batches, OUTAGES);
-  const parts = partNames(model);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+  const parts = allComponentNames(model);
   const chains = chainsByOutage(batches);
   return Array.from({ length: rows }, (_, row): ReplayedOutage => {
     const incident = columns.incident[row];
@@ -221,7 +221,7 @@ function outages(model: Model, batches: readonly ColumnBatch[]): ReplayedOutage[
 
 /** Returns the causal chains as lists of component numbers, keyed by outage and then by incident. */
 function chainsByOutage(batches: readonly ColumnBatch[]): ReadonlyMap<number, Map<number, number[]>> {
-  const { rows, columns } = rowsOf(batches, CHAINS);
+  const { rows, columns } = taskRowsForTable(batches, CHAINS);
   const chains = new Map<number, Map<number, number[]>>();
   for (let row = 0; row < rows; row++) {
     const byIncident = chains.get(columns.outage[row]) ?? new Map<number, number[]>();
@@ -238,8 +238,8 @@ function incidents(
   batches: readonly ColumnBatch[],
   ends: readonly number[],
 ): ReplayedIncident[] {
-  const { rows, columns } = rowsOf(batches, INCIDENTS);
-  const parts = partNames(model);
+  const { rows, columns } = taskRowsForTable(batches, INCIDENTS);
+  const parts = allComponentNames(model);
   const causes = causeNames(model);
   return Array.from({ length: rows }, (_, row) => ({
     incident: columns.incident[row],

@@ -3,7 +3,12 @@
  * which splits off a replication by forcing failures.
  */
 
-import { beginPath, findPath, type PathRequest, type SamplePath } from "../../../workers/sample-paths.ts";
+import {
+  beginSamplePath,
+  findSamplePath,
+  type SamplePath,
+  type SamplePathRequest,
+} from "../../../workers/sample-paths.ts";
 import { planForParameterSample } from "../../engine/rare-events/branch-plan.ts";
 import type { Simulation, SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
@@ -11,7 +16,7 @@ import { sampledLifetimes } from "../../scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
 
-export { pathEndTime, type SamplePath } from "../../../workers/sample-paths.ts";
+export { type SamplePath, samplePathEndTime } from "../../../workers/sample-paths.ts";
 
 type SampledRun = Pick<StoredRun, "model" | "seed" | "plan">;
 
@@ -19,11 +24,11 @@ type SampledRun = Pick<StoredRun, "model" | "seed" | "plan">;
  * Returns the request to replay one replication of a run, or its branch number `branch`, using the uncertain
  * parameter values drawn for that replication.
  */
-export function pathRequest(
+export function samplePathRequest(
   { model, seed, plan }: SampledRun,
   replication: number,
   branch?: number,
-): PathRequest {
+): SamplePathRequest {
   const sampled = sampledModel(model, seed, replication);
   if (branch !== undefined && sampledLifetimes(model, seed, replication) !== undefined)
     return { model: sampled, seed, replication, branch, plan, reweighted: model };
@@ -37,13 +42,17 @@ export function pathRequest(
  * for the replication itself. Returns undefined if there is no such branch.
  */
 export function samplePathOf(run: SampledRun, replication: number, number?: number): SamplePath | undefined {
-  return findPath(pathRequest(run, replication, number));
+  return findSamplePath(samplePathRequest(run, replication, number));
 }
 
 /**
  * Returns a simulation at the start of a sample path, with the values that its replication drew for the
  * uncertain parameters.
  */
-export function beginSampledPath(model: Model, path: SamplePath, options: SimulationOptions): Simulation {
-  return beginPath(sampledModel(model, path.seed, path.replication), path, options);
+export function startSamplePathSimulation(
+  model: Model,
+  path: SamplePath,
+  options: SimulationOptions,
+): Simulation {
+  return beginSamplePath(sampledModel(model, path.seed, path.replication), path, options);
 }

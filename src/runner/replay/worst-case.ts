@@ -3,25 +3,25 @@
  */
 
 import {
-  findPath,
-  type PathRequest,
-  type RecordedPath,
-  recordPath,
+  findSamplePath,
+  type RecordedSamplePath,
+  recordSamplePath,
   type SamplePath,
+  type SamplePathRequest,
 } from "../../../workers/sample-paths.ts";
 import type { StoredRunSource } from "../../metrics/accumulators/stored-rows.ts";
-import type { Estimates } from "../../metrics/estimates/result.ts";
+import type { RunEstimates } from "../../metrics/estimates/result.ts";
 import type { Model } from "../../model/model.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
 import { eventFilter } from "./filter.ts";
 import {
-  eventsOf,
-  overviewOf,
   type ReplayedEvent,
   type ReplayedOutage,
   type ReplayOverview,
+  replayEvents,
+  simulateReplayOverview,
 } from "./replay.ts";
-import { pathRequest } from "./sample-path.ts";
+import { samplePathRequest } from "./sample-path.ts";
 import { worstOutage } from "./worst-outage.ts";
 import { worstStoredReplication } from "./worst-replication.ts";
 
@@ -72,7 +72,7 @@ type ReplayedRun = Pick<StoredRun, "folder" | "model" | "seed" | "finished" | "p
 export async function worstSamplePath(
   run: ReplayedRun,
   service: string,
-  record: PathRecorder = recordPathOnCurrentThread,
+  record: SamplePathRecorder = recordSamplePathOnCurrentThread,
 ): Promise<WorstSamplePath | undefined> {
   return (run.plan === undefined ? replayWorstReplication : replayWorstOutage)(run, service, record);
 }
@@ -81,28 +81,30 @@ export async function worstSamplePath(
  * Finds and records the replication or branch that `request` identifies. Resolves to undefined if the
  * requested branch does not exist.
  */
-export type PathRecorder = (request: PathRequest) => Promise<RecordedPath | undefined>;
+export type SamplePathRecorder = (request: SamplePathRequest) => Promise<RecordedSamplePath | undefined>;
 
 /** Finds and records a sample path on the current thread. */
-export async function recordPathOnCurrentThread(request: PathRequest): Promise<RecordedPath | undefined> {
-  const path = findPath(request);
-  return path && recordPath(request.model, path);
+export async function recordSamplePathOnCurrentThread(
+  request: SamplePathRequest,
+): Promise<RecordedSamplePath | undefined> {
+  const path = findSamplePath(request);
+  return path && recordSamplePath(request.model, path);
 }
 
 /**
  * Returns the service whose worst case a run shows. Among the services that had downtime, it is the first
  * with an SLO, or else the first.
  */
-export function featuredService({ services }: Pick<Estimates, "services">): string | undefined {
+export function worstCaseServiceName({ services }: Pick<RunEstimates, "services">): string | undefined {
   const down = services.filter(({ metrics }) => metrics.availability.estimate < 1);
-  return serviceToFeature(down, ({ thresholds }) => thresholds.length > 0);
+  return firstServiceNamePreferringSlo(down, ({ thresholds }) => thresholds.length > 0);
 }
 
 /**
  * Returns the name of the first service in `down` that has an SLO, or else of the first service. `down` holds
  * the services that had downtime.
  */
-export function serviceToFeature<T extends { readonly name: string }>(
+export function firstServiceNamePreferringSlo<T extends { readonly name: string }>(
   down: readonly T[],
   hasSlo: (service: T) => boolean,
 ): string | undefined {
@@ -112,14 +114,14 @@ export function serviceToFeature<T extends { readonly name: string }>(
 async function replayWorstReplication(
   run: ReplayedRun,
   service: string,
-  record: PathRecorder,
+  record: SamplePathRecorder,
 ): Promise<WorstSamplePath | undefined> {
   const { model } = run;
   const { replication, downtime, of } = await worstStoredReplication(run, service);
   if (replication === undefined) return undefined;
-  const recorded = await record(pathRequest(run, replication));
+  const recorded = await record(samplePathRequest(run, replication));
   if (recorded === undefined) return undefined;
-  const overview = overviewOf(model, recorded);
+  const overview = simulateReplayOverview(model, recorded);
   const outages = overview.outages.filter((outage) => outage.service === service);
   if (downtimeIn(overview, service) !== downtime || outages.length === 0) return undefined;
   const longest = outages.reduce((a, b) => (b.duration > a.duration ? b : a));
@@ -141,15 +143,15 @@ async function replayWorstReplication(
 async function replayWorstOutage(
   run: ReplayedRun,
   service: string,
-  record: PathRecorder,
+  record: SamplePathRecorder,
 ): Promise<WorstSamplePath | undefined> {
   const worst = await worstOutage(run, service);
   if (worst === undefined) return undefined;
   const { start, duration, apart } = worst;
-  const recorded = await record(pathRequest(run, worst.replication, worst.branch));
+  const recorded = await record(samplePathRequest(run, worst.replication, worst.branch));
   if (recorded === undefined) return undefined;
   const { model, finished: of } = run;
-  const overview = overviewOf(model, recorded);
+  const overview = simulateReplayOverview(model, recorded);
   const longest = overview.outages.find(
     (outage) => outage.service === service && outage.start === start && outage.duration === duration,
   );
@@ -173,11 +175,11 @@ function downtimeIn({ services }: ReplayOverview, service: string): number {
 
 function eventsAround(
   model: Model,
-  recorded: RecordedPath,
+  recorded: RecordedSamplePath,
   { start, duration, incident, contributing }: ReplayedOutage,
 ): Pick<WorstSamplePath, "events" | "cutAt"> {
   const end = start + duration * (1 + AFTERMATH_FRACTION);
   const behind = [incident ?? [], contributing.slice(0, CONTRIBUTING_MAX)].flat();
   const filter = eventFilter(model, { incidents: new Set(behind), from: 0, to: end });
-  return eventsOf(model, recorded, filter, end, EVENTS_MAX);
+  return replayEvents(model, recorded, filter, end, EVENTS_MAX);
 }

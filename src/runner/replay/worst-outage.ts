@@ -7,8 +7,8 @@
 import { ParameterSampleSimulator } from "../../../workers/parameter-samples.ts";
 import { BranchingSimulation } from "../../engine/rare-events/branching-simulation.ts";
 import { NONE } from "../../kernel/none.ts";
-import { type StoredRunSource, storedRows } from "../../metrics/accumulators/stored-rows.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { readStoredRowBatches, type StoredRunSource } from "../../metrics/accumulators/stored-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { OUTAGES } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
@@ -97,9 +97,10 @@ async function outagesOf(run: RunWithOutages, service: string) {
   const code = run.model.services.findIndex(({ name }) => name === service);
   const outages: (Omit<WorstOutage, "apart"> & { readonly weight: number })[] = [];
   let replications = 0;
-  const source = "folder" in run && !run.lacksOutages ? storedRows(run, [OUTAGES]) : repeatedRows(run);
+  const source =
+    "folder" in run && !run.lacksOutages ? readStoredRowBatches(run, [OUTAGES]) : repeatedRows(run);
   for await (const { to, batches } of source) {
-    const { rows, columns } = rowsOf(batches, OUTAGES);
+    const { rows, columns } = taskRowsForTable(batches, OUTAGES);
     for (let row = 0; row < rows; row++) {
       if (columns.service[row] !== code) continue;
       outages.push({

@@ -1,12 +1,12 @@
 /** Finds the replication in which a service had the most downtime. */
 
-import { type StoredRunSource, storedRows } from "../../metrics/accumulators/stored-rows.ts";
+import { readStoredRowBatches, type StoredRunSource } from "../../metrics/accumulators/stored-rows.ts";
 import type { Model } from "../../model/model.ts";
-import { rowsOf } from "../../tables/batch-rows.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import { REPLICATIONS } from "../../tables/tables.ts";
 import { type Progress, secondsSince } from "../pool/progress.ts";
-import { replicate } from "../pool/replicate.ts";
+import { deliverReplicationsInOrder } from "../pool/replicate.ts";
 import { ReplicationPool } from "../pool/replication-pool.ts";
 
 export interface WorstReplication {
@@ -32,8 +32,8 @@ export async function worstStoredReplication(
   service: string,
 ): Promise<WorstReplication> {
   const search = new Search(run.model.services.findIndex(({ name }) => name === service));
-  for await (const { batches } of storedRows(run, [REPLICATIONS])) {
-    const { columns, rows } = rowsOf(batches, REPLICATIONS);
+  for await (const { batches } of readStoredRowBatches(run, [REPLICATIONS])) {
+    const { columns, rows } = taskRowsForTable(batches, REPLICATIONS);
     search.add(columns, rows);
   }
   return search.worst;
@@ -52,8 +52,8 @@ export async function worstSimulatedReplication(
   const started = performance.now();
   const pool = new ReplicationPool({ models: [model], migrations: false }, { workers });
   try {
-    await replicate(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
-      const { columns, rows } = rowsOf(batches, REPLICATIONS);
+    await deliverReplicationsInOrder(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
+      const { columns, rows } = taskRowsForTable(batches, REPLICATIONS);
       search.add(columns, rows);
       const elapsed = secondsSince(started);
       onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });

@@ -4,19 +4,19 @@
  */
 import { join } from "node:path";
 import { z } from "zod";
-import { REASONS_LOST, REASONS_UNAVAILABLE } from "../../engine/timeline/names.ts";
+import { INSTANCE_LOSS_REASONS, INSTANCE_UNAVAILABLE_REASONS } from "../../engine/timeline/names.ts";
 import { TIMELINE_EVENTS, type TimelineEvent } from "../../engine/timeline/table.ts";
-import { EFFECTS } from "../../model/effects.ts";
+import { FAILURE_EFFECTS } from "../../model/effects.ts";
 import type { Model } from "../../model/model.ts";
 import { writeAtomically } from "../../storage/atomic-file.ts";
-import { checksumsIn, verifiedPath } from "../../storage/folder/checksums.ts";
+import { readResultChecksums, verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { readJson } from "../../storage/read-json.ts";
 import { WORST_TIMELINE_FILE } from "../../storage/run-folder.ts";
 import type { ReplayedEvent, ReplayedIncident, ReplayedOutage } from "./replay.ts";
-import { pathEndTime } from "./sample-path.ts";
+import { samplePathEndTime } from "./sample-path.ts";
 import type { WorstSamplePath } from "./worst-case.ts";
 
-export interface WorstTimeline
+export interface WorstCaseTimeline
   extends Pick<
     WorstSamplePath,
     "service" | "seed" | "replication" | "of" | "downtime" | "apart" | "longest"
@@ -41,7 +41,7 @@ const OUTAGES_MAX = 10_000;
  * Extracts the outages and events that the report shows for a service's worst case, which is a replication or
  * a branch.
  */
-export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline {
+export function extractWorstCaseTimeline(worst: WorstSamplePath, model: Model): WorstCaseTimeline {
   const { service, seed, replication, of, downtime, apart, longest, overview, events } = worst;
   const outages = overview.outages
     .toSorted((a, b) => b.duration - a.duration)
@@ -58,7 +58,7 @@ export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline 
     of,
     downtime,
     apart,
-    end: pathEndTime(model, worst),
+    end: samplePathEndTime(model, worst),
     longest,
     outageCount: overview.outages.length,
     outages,
@@ -69,7 +69,7 @@ export function timelineOf(worst: WorstSamplePath, model: Model): WorstTimeline 
   };
 }
 
-export function writeWorstTimeline(folder: string, timeline: WorstTimeline): void {
+export function writeWorstTimeline(folder: string, timeline: WorstCaseTimeline): void {
   writeAtomically(join(folder, WORST_TIMELINE_FILE), [`${JSON.stringify(timeline)}\n`]);
 }
 
@@ -77,9 +77,9 @@ export function writeWorstTimeline(folder: string, timeline: WorstTimeline): voi
  * Reads the worst.json of a run, or returns undefined if there is none. Throws a ResultsError if it is
  * damaged.
  */
-export function readWorstTimeline(folder: string): WorstTimeline | undefined {
-  return checksumsIn(folder).has(WORST_TIMELINE_FILE)
-    ? readJson(verifiedPath(folder, WORST_TIMELINE_FILE), STORED)
+export function readWorstTimeline(folder: string): WorstCaseTimeline | undefined {
+  return readResultChecksums(folder).has(WORST_TIMELINE_FILE)
+    ? readJson(verifiedResultFilePath(folder, WORST_TIMELINE_FILE), STORED)
     : undefined;
 }
 
@@ -113,10 +113,10 @@ const OUTAGE = z.object({
  * field.
  */
 const DETAILS: Partial<Record<TimelineEvent, readonly (string | undefined)[]>> = {
-  "effect began": EFFECTS,
-  "effect ended": EFFECTS,
-  "instance unavailable": REASONS_UNAVAILABLE,
-  "instance lost": REASONS_LOST,
+  "effect began": FAILURE_EFFECTS,
+  "effect ended": FAILURE_EFFECTS,
+  "instance unavailable": INSTANCE_UNAVAILABLE_REASONS,
+  "instance lost": INSTANCE_LOSS_REASONS,
 };
 
 const STORED = z.object({

@@ -17,7 +17,7 @@ const LASTING_EFFECT = z.strictObject({
 /**
  * The schemas of a plan's fields, except `frequencies`. Storage formats before version 8 have only `classes`.
  */
-export const PLAN_FIELDS = {
+export const SAMPLING_PLAN_FIELD_SCHEMAS = {
   classes: z.array(z.string()),
   lasting: z.array(z.string()).optional(),
   effects: z.array(LASTING_EFFECT).optional(),

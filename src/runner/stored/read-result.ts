@@ -1,24 +1,24 @@
 /** Reads the result of a run from its results folder. */
 import { join } from "node:path";
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../metrics/definitions/cost.ts";
-import { collectFamilyValues, collectMetricValues } from "../../metrics/definitions/metric.ts";
+import { collectMetricFamilyValues, collectMetricValues } from "../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../metrics/definitions/platform.ts";
-import { RULE_METRICS } from "../../metrics/definitions/rule.ts";
-import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
-import { objectiveOf } from "../../metrics/definitions/service/objective.ts";
-import { DOWNTIME_SHARES } from "../../metrics/definitions/service/shares.ts";
+import { PLACEMENT_RULE_METRICS } from "../../metrics/definitions/rule.ts";
+import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
+import { availabilitySloWithVerdict } from "../../metrics/definitions/service/objective.ts";
+import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../../metrics/definitions/service/shares.ts";
 import { slosWithVerdicts } from "../../metrics/definitions/service/thresholds.ts";
 import { SERVICE_SET_METRICS } from "../../metrics/definitions/service-set.ts";
-import { inferredInputs } from "../../metrics/estimates/inferred-inputs.ts";
+import { reconstructResolvedInputs } from "../../metrics/estimates/inferred-inputs.ts";
 import type { RunManifest } from "../../metrics/estimates/manifest.ts";
 import { MetricLookup } from "../../metrics/estimates/metric-rows.ts";
 import { type ResolvedInputs, readResolvedInputs } from "../../metrics/estimates/resolved-inputs.ts";
 import type { Result, ServiceResult } from "../../metrics/estimates/result.ts";
 import { identicalServiceSets } from "../../metrics/estimates/sets.ts";
-import { verifiedPath } from "../../storage/folder/checksums.ts";
+import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
-import type { Table } from "../../tables/table.ts";
+import type { TableDefinition } from "../../tables/table.ts";
 import { CAUSES, CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
 import { readStoredScenario, type StoredScenario } from "./stored-run.ts";
 
@@ -36,9 +36,10 @@ export interface StoredResult {
  */
 export async function readResult(folder: string, run: RunManifest): Promise<StoredResult> {
   const scenario = readStoredScenario(folder, run.scenario.sha256);
-  const read = <T extends Table>(table: T) => readRows(verifiedPath(folder, table.file), table);
+  const read = <T extends TableDefinition>(table: T) =>
+    readRows(verifiedResultFilePath(folder, table.file), table);
   const rows = await read(METRICS);
-  const inputs = run.format < 3 ? inferredInputs(run, rows) : readResolvedInputs(folder);
+  const inputs = run.format < 3 ? reconstructResolvedInputs(run, rows) : readResolvedInputs(folder);
   const metrics = new MetricLookup(rows);
   const importance = byService(run.metrics_only ? [] : await read(IMPORTANCE));
   const cutSets = byService(run.metrics_only ? [] : await read(CUT_SETS));
@@ -48,15 +49,17 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
     if (values.availability === undefined) {
       throw damagedFileError(join(folder, METRICS.file), `it has no availability for the service ${name}`);
     }
-    const each = collectFamilyValues(SERVICE_FAMILIES, (family) => metrics.each(name, family));
+    const each = collectMetricFamilyValues(SERVICE_METRIC_FAMILIES, (family) => metrics.each(name, family));
     return {
       name,
       observed: run.horizon_s - run.warm_up_s,
-      objective: objectiveOf(objective, values.availability),
+      objective: availabilitySloWithVerdict(objective, values.availability),
       thresholds: slosWithVerdicts(service, values.availability, each),
       metrics: values,
       each,
-      shares: collectFamilyValues(DOWNTIME_SHARES, (family) => metrics.each(name, family)),
+      shares: collectMetricFamilyValues(DOWNTIME_SHARE_METRIC_FAMILIES, (family) =>
+        metrics.each(name, family),
+      ),
       costOfDowntime: metrics.find(name, "cost_downtime_period"),
       importance: importance.get(name) ?? [],
       cutSets: cutSets.get(name) ?? [],
@@ -77,7 +80,7 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
     rules: inputs.rules.map(({ name, must = false }) => ({
       name,
       must,
-      metrics: collectMetricValues(RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
+      metrics: collectMetricValues(PLACEMENT_RULE_METRICS, (metric) => ofScenario(`${metric}/${name}`)),
     })),
     cost: collectMetricValues({ ...COST_TOTAL_METRICS, ...DOWNTIME_COST_METRICS }, ofScenario),
   };

@@ -3,16 +3,16 @@
 import { basename } from "node:path";
 import type { Model } from "../../model/model.ts";
 import {
-  type DefaultRate,
-  defaultRates,
+  type DefaultFailureRate,
+  defaultFailureRates,
   type ExplainedValue,
   type FileTexts,
   type ResolvedScenario,
   scenarioHash,
 } from "../../scenario/index.ts";
-import { type ImportedValues, importedValues } from "../../scenario/load/imported-values.ts";
+import { type EstateValueLookup, estateValueLookup } from "../../scenario/load/imported-values.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
-import { overrideWarning, suspectOverrides } from "../../warnings/override-paths.ts";
+import { suspectOverrides, suspectOverrideWarning } from "../../warnings/override-paths.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { plainWarning, type ScenarioWarning, scenarioWarnings } from "../../warnings/warnings.ts";
 
@@ -37,7 +37,7 @@ export interface RunScenario {
    */
   readonly values: readonly ExplainedValue[];
   /** The failure rates that the scenario leaves at their defaults. */
-  readonly defaultRates: readonly DefaultRate[];
+  readonly defaultRates: readonly DefaultFailureRate[];
   /** Returns the warnings about the scenario's settings. The checks run once, on the first call. */
   readonly warnings: () => readonly Warning[];
   /**
@@ -45,7 +45,7 @@ export interface RunScenario {
    * lacks or the model leaves out.
    */
   readonly gaps?: () => readonly Warning[];
-  readonly imported?: () => ImportedValues | undefined;
+  readonly imported?: () => EstateValueLookup | undefined;
 }
 
 /**
@@ -73,14 +73,14 @@ export function describeScenarioForRun(
     files,
     sha256: scenarioHash(text, files),
     values,
-    defaultRates: defaultRates(resolved),
+    defaultRates: defaultFailureRates(resolved),
     warnings: () =>
       (warnings ??= [
-        ...suspectOverrides(resolved).map(overrideWarning),
-        ...storedWarnings(resolved, scenarioWarnings(resolved, model), file),
+        ...suspectOverrides(resolved).map(suspectOverrideWarning),
+        ...warningsWithoutLocalPaths(resolved, scenarioWarnings(resolved, model), file),
       ]),
     gaps: () => importGapWarnings(resolved, model),
-    imported: () => importedValues(resolved),
+    imported: () => estateValueLookup(resolved),
   };
 }
 
@@ -88,7 +88,7 @@ export function describeScenarioForRun(
  * Returns the scenario's warnings without local paths. Locations refer to the scenario as `file`, and to an
  * included file by the path that the scenario uses.
  */
-export function storedWarnings(
+export function warningsWithoutLocalPaths(
   resolved: ResolvedScenario,
   warnings: readonly ScenarioWarning[],
   file: string,

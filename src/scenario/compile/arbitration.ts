@@ -1,17 +1,17 @@
 /** Compiles the sides and voters of mirrored arrays, stretched datastores and datastores with monitors. */
 import { fixed } from "../../kernel/distributions.ts";
-import type { Arbitration, StorageSide } from "../../model/arbitration.ts";
+import type { DatastoreArbitration, StorageSide } from "../../model/arbitration.ts";
 import type { MirroredDatastore } from "../../model/datastores.ts";
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import { enclosingSite, siteOfDomain } from "../../model/sites.ts";
 import type { KeyPath } from "../paths.ts";
 import type { NameAtPath } from "../schema/reference.ts";
-import type { MirrorSpec, VotingSpec } from "../schema/storage.ts";
+import type { DatastoreVotingSpec, MirroredArraysSpec } from "../schema/storage.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
 import { domainMatcher } from "./dependencies.ts";
 import { locationsOf } from "./domains/domain-graph.ts";
 import { groupIndicesBy } from "./positions-by.ts";
-import type { RuleScope } from "./rules.ts";
+import type { PlacementRuleScope } from "./rules.ts";
 
 type MirrorFields = Omit<MirroredDatastore, "name" | "cluster">;
 
@@ -27,11 +27,11 @@ const PAIR_RULES = {
 };
 
 /** Compiles a mirrored pair of arrays. */
-export function compileMirror(
+export function compileMirroredArrays(
   compilation: Compilation,
-  scope: RuleScope,
-  { arrays: listed, preferred, pause, resync, takeover, restore }: MirrorSpec,
-  witness: Part | undefined,
+  scope: PlacementRuleScope,
+  { arrays: listed, preferred, pause, resync, takeover, restore }: MirroredArraysSpec,
+  witness: ComponentRef | undefined,
 ): MirrorFields {
   const { domains, hosts, names } = compilation;
   const isArray = (domain: number): boolean => domains[domain].level === "array";
@@ -85,7 +85,7 @@ function mirrorProblem(
  */
 export function compileRemoteArray(
   compilation: Compilation,
-  scope: RuleScope,
+  scope: PlacementRuleScope,
   array: number,
 ): MirrorFields | undefined {
   const { domains, hosts, sites } = compilation;
@@ -122,10 +122,10 @@ export function arbitrationOf(
     apart,
     voting,
     replicas,
-  }: { readonly apart: string; readonly voting: VotingSpec; readonly replicas: number },
-  witness: Part | undefined,
+  }: { readonly apart: string; readonly voting: DatastoreVotingSpec; readonly replicas: number },
+  witness: ComponentRef | undefined,
   path: KeyPath,
-): Arbitration | undefined {
+): DatastoreArbitration | undefined {
   const { ownerAfter, ownerHasMajority, preferred, monitors, hasMonitors } = voting;
   const rules = { ownerAfter, ownerHasMajority, prefersWithoutWitness: false };
   const matches = domainMatcher(compilation, apart);
@@ -165,7 +165,7 @@ function monitorsOf(
   monitors: number | readonly NameAtPath[],
   holders: readonly number[],
   path: KeyPath,
-): Part[] {
+): ComponentRef[] {
   if (typeof monitors === "number") {
     const inTurn = spreadOrder(compilation, holders, 0);
     if (inTurn.length < monitors)
@@ -175,7 +175,7 @@ function monitorsOf(
       );
     return inTurn.slice(0, monitors).map((index) => ({ kind: "host", index }));
   }
-  const parts = monitors.flatMap((name): Part[] => {
+  const parts = monitors.flatMap((name): ComponentRef[] => {
     const found = compilation.names.find(name, ["host", "domain"], "host or domain");
     return found?.indices.map((index) => ({ kind: found.kind, index })) ?? [];
   });

@@ -4,14 +4,14 @@
  */
 
 import { mean } from "../../kernel/distributions.ts";
-import type { BadChange, Change, OperatorError, Stage } from "../../model/changes.ts";
+import type { OperatorError, PlannedChange, RolloutDefect, RolloutStage } from "../../model/changes.ts";
 import type { FailureOwnerKind } from "../../model/failures.ts";
 import { crashFlagFor } from "../../model/failures.ts";
 import type { Model } from "../../model/model.ts";
 import type { ChangeSpec } from "../schema/changes.ts";
 import type { NameAtPath } from "../schema/reference.ts";
 import { type Compilation, NEVER } from "./compilation.ts";
-import { groupsOf } from "./groups.ts";
+import { instanceGroupsOf } from "./groups.ts";
 
 /** The maximum number of rollouts within the horizon. A higher number suggests a wrong unit. */
 const ROLLOUTS_MAX = 1e6;
@@ -32,7 +32,7 @@ export function compileChanges(
   };
 }
 
-function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): Change {
+function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): PlannedChange {
   const { every, first = every / 2, hours, pause = 0, atOnce, takes, blocked: whenBlocked } = spec;
   const path = ["changes", name];
   const stages = stagesOf(compilation, spec);
@@ -56,7 +56,7 @@ function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): Cha
         `"${key}" does not apply to pods, whose update follows the workload's "maxSurge", "maxUnavailable" and "start"; remove it`,
         true,
       );
-  const withWork = (stage: Stage): Stage => {
+  const withWork = (stage: RolloutStage): RolloutStage => {
     const { kind: owner, subjects } = stage;
     if (owner === "host" || owner === "instance" || takes === undefined || mean(takes) === 0) return stage;
     const cause = compilation.cause(name);
@@ -75,14 +75,14 @@ function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): Cha
   return { name, every, first, hours, stages: active, pause, atOnce, takes, whenBlocked };
 }
 
-function isWorkload({ instances, groups }: Compilation, { kind, subjects }: Stage): boolean {
+function isWorkload({ instances, groups }: Compilation, { kind, subjects }: RolloutStage): boolean {
   return kind === "instance" && groups[instances[subjects[0]].group].workload !== undefined;
 }
 
 /**
  * Returns whether a stage drains its targets, which it does if they are hosts or the VMs of Kubernetes nodes.
  */
-function drains({ hosts, clusters }: Compilation, { kind, subjects }: Stage): boolean {
+function drains({ hosts, clusters }: Compilation, { kind, subjects }: RolloutStage): boolean {
   if (kind !== "instance") return kind === "host";
   return hosts.some(
     ({ nestedIn, cluster }) => nestedIn === subjects[0] && clusters[cluster].kubernetes !== undefined,
@@ -93,7 +93,7 @@ function drains({ hosts, clusters }: Compilation, { kind, subjects }: Stage): bo
  * Returns the rollout stages of a change, which are the batches of targets that are changed in turn. A target
  * belongs only to the first stage that names it, so `[esx-01, prod]` means one host and then the other hosts.
  */
-function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[] {
+function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): RolloutStage[] {
   const taken = new Set<string>();
   return to
     .flatMap((name) => stagesForName(compilation, name, atOnce))
@@ -109,12 +109,12 @@ function stagesOf(compilation: Compilation, { to, atOnce }: ChangeSpec): Stage[]
  * are updated one group after another. A set of identical services is split into stages of `atOnce` services.
  * An instance group with one copy per service (key `per`) gets one stage per copy.
  */
-function stagesForName({ names, scenario }: Compilation, name: NameAtPath, atOnce: number): Stage[] {
+function stagesForName({ names, scenario }: Compilation, name: NameAtPath, atOnce: number): RolloutStage[] {
   const perService = Object.keys(scenario.clusters).flatMap((cluster) =>
-    groupsOf(scenario, cluster)
+    instanceGroupsOf(scenario, cluster)
       .filter(({ key, spec }) => spec.per !== undefined && [key, `${cluster}/${key}`].includes(name.name))
       .map(
-        (group): Stage => ({
+        (group): RolloutStage => ({
           kind: "instance",
           subjects: names.indicesOf(`${cluster}/${group.name}`, ["instance"]),
         }),
@@ -134,10 +134,10 @@ function stagesForName({ names, scenario }: Compilation, name: NameAtPath, atOnc
 
 function badChangesOf(
   compilation: Compilation,
-  { name, stages }: Change,
+  { name, stages }: PlannedChange,
   change: number,
   { failures = {} }: ChangeSpec,
-): BadChange[] {
+): RolloutDefect[] {
   return Object.entries(failures).map(([failure, spec]) => {
     const { chance: probability, dormant, after, noticed, repair, by } = spec;
     const fullName = `${name} ${failure}`;
@@ -167,7 +167,7 @@ function badChangesOf(
  */
 function operatorErrorsOf(
   compilation: Compilation,
-  { name, stages }: Change,
+  { name, stages }: PlannedChange,
   change: number,
 ): OperatorError[] {
   return [...compilation.processGroups.values()].flatMap(({ spec: { trigger }, processes: candidates }) => {

@@ -6,25 +6,25 @@ import { fixed } from "../../kernel/distributions.ts";
 import type { Cluster } from "../../model/clusters.ts";
 import type { CommonCause } from "../../model/common-causes.ts";
 import type { Datastore } from "../../model/datastores.ts";
-import type { Domain, Requirement } from "../../model/domains.ts";
+import type { Domain, DomainRequirement } from "../../model/domains.ts";
 import type { FailureOwnerKind, FailureProcess } from "../../model/failures.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { Instance, InstanceGroup } from "../../model/instances.ts";
 import type { Quorum } from "../../model/quorums.ts";
-import type { AffinityGroup, Rule } from "../../model/rules.ts";
+import type { AffinityGroup, PlacementRule } from "../../model/rules.ts";
 import type { ServiceData } from "../../model/service-data.ts";
 import type { Service } from "../../model/services.ts";
-import { type KeyPath, pathText } from "../paths.ts";
+import { formatKeyPath, type KeyPath } from "../paths.ts";
 import { type Diagnostic, SUGGESTIONS_MAX } from "../schema/config-node.ts";
 import type { DomainSpec } from "../schema/domains.ts";
-import type { FailureSpec } from "../schema/failures.ts";
+import type { FailureModeSpec } from "../schema/failures.ts";
 import type { NameAtPath } from "../schema/reference.ts";
 import type { Scenario } from "../schema/scenario.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
 import { backingGroupsByName } from "./groups.ts";
-import type { SizeLimits } from "./limits.ts";
+import type { ModelSizeLimiter } from "./limits.ts";
 import { candidatesWithKeywords, type NameCandidates, suggestName } from "./name-suggestions.ts";
-import { Names } from "./names.ts";
+import { ScenarioNameTable } from "./names.ts";
 
 /**
  * The maximum expected number of failures of one component within the horizon. More suggests a wrong unit.
@@ -41,9 +41,9 @@ export const NEVER = fixed(Number.POSITIVE_INFINITY);
  * The failure processes created from one failure mode of a scenario, one per component. They can share a
  * common cause.
  */
-export interface ProcessGroup {
+export interface FailureProcessGroup {
   readonly path: KeyPath;
-  readonly spec: FailureSpec;
+  readonly spec: FailureModeSpec;
   /** The name of the failure mode, such as "crash". The `cause` adds the kind of component: "host crash". */
   readonly failure: string;
   readonly cause: string;
@@ -53,15 +53,15 @@ export interface ProcessGroup {
 /** Collects the model under construction and the diagnostics while one scenario is compiled. */
 export class Compilation {
   readonly scenario: Scenario;
-  readonly limits: SizeLimits;
+  readonly limits: ModelSizeLimiter;
   readonly diagnostics: Diagnostic[] = [];
-  readonly names = new Names(this);
+  readonly names = new ScenarioNameTable(this);
   readonly nestGroups: ReturnType<typeof backingGroupsByName>;
-  readonly domains: (Domain & { readonly requirements: Requirement[] })[] = [];
+  readonly domains: (Domain & { readonly requirements: DomainRequirement[] })[] = [];
   /** The scenario entry that each domain was created from, by domain index. */
   readonly domainSpecs: DomainSpec[] = [];
   /** The networks that hosts need to reach a storage array, by the domain index of the array. */
-  readonly arrayNetworks = new Map<number, readonly Requirement[]>();
+  readonly arrayNetworks = new Map<number, readonly DomainRequirement[]>();
   /** The domains that belong to a single host, such as its power supplies, by `hostKey`. */
   readonly perHostDomains = new Map<string, readonly number[]>();
   /**
@@ -79,7 +79,7 @@ export class Compilation {
   readonly groups: InstanceGroup[] = [];
   readonly instances: Instance[] = [];
   readonly clusters: Cluster[] = [];
-  readonly rules: Rule[] = [];
+  readonly rules: PlacementRule[] = [];
   readonly affinityGroups: AffinityGroup[] = [];
   readonly stores: Datastore[] = [];
   readonly quorums: Quorum[] = [];
@@ -91,7 +91,7 @@ export class Compilation {
    * For each failure mode in the scenario, keyed by its dotted path, the failure processes compiled from it.
    * A process simulates that mode on one component.
    */
-  readonly processGroups = new Map<string, ProcessGroup>();
+  readonly processGroups = new Map<string, FailureProcessGroup>();
   readonly causes: string[] = [];
   #domainsOfHost: readonly ReadonlySet<number>[] | undefined;
   readonly #resolutions = new Map<string, Set<string>>();
@@ -102,7 +102,7 @@ export class Compilation {
   readonly #causes = new Map<string, number>();
   readonly #people: readonly string[];
 
-  constructor(scenario: Scenario, limits: SizeLimits) {
+  constructor(scenario: Scenario, limits: ModelSizeLimiter) {
     this.limits = limits;
     this.scenario = scenario;
     this.nestGroups = backingGroupsByName(scenario);
@@ -124,7 +124,7 @@ export class Compilation {
    * problem.
    */
   report(path: KeyPath, message: string, atKey = false, code?: Diagnostic["code"]): void {
-    const key = `${pathText(path)}: ${message}`;
+    const key = `${formatKeyPath(path)}: ${message}`;
     if (this.#reported.has(key)) return;
     this.#reported.add(key);
     this.diagnostics.push({ path, message, atKey, ...(code && { code }) });
@@ -140,7 +140,7 @@ export class Compilation {
    */
   recordResolution(path: KeyPath, names: () => readonly string[], isNearest = false): void {
     const resolutions = isNearest ? this.#nearestResolutions : this.#resolutions;
-    const key = pathText(path);
+    const key = formatKeyPath(path);
     const known = resolutions.get(key) ?? new Set();
     // With `needs: feed`, hosts in different racks can get different power feeds. Keep up to three of these
     // results, which is enough for `quorate explain` to show that they differ.
@@ -182,7 +182,7 @@ export class Compilation {
     const message = `there is no ${kind} ${JSON.stringify(name)}`;
     // Skip an error that was already reported, before searching for a "did you mean" suggestion. Thousands of
     // hosts can refer to the same unknown name.
-    const key = `${pathText(path)}: ${message}`;
+    const key = `${formatKeyPath(path)}: ${message}`;
     if (this.#reported.has(key)) return;
     if (this.diagnostics.length >= SUGGESTIONS_MAX) {
       this.report(path, message);

@@ -3,14 +3,14 @@
  * expanded into individual components.
  */
 
-import { applyLegacy } from "../../compat/scenario/apply/apply.ts";
+import { beginApplyingLegacySettings } from "../../compat/scenario/apply/apply.ts";
 import { infrastructureOnlyModel } from "../../model/causes/infrastructure.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { withSiteFactors } from "../../model/uncertainty/site-factors.ts";
 import type { ResolvedScenario } from "../load/load.ts";
-import { scenarioError } from "../load/problems.ts";
-import { isResponseMeasured } from "../load/task-response.ts";
+import { errorFromDiagnostics } from "../load/problems.ts";
+import { isRestartResponseTimeStated } from "../load/task-response.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import { storageSoftwareDomainName } from "../schema/platform-software.ts";
 import type { Scenario } from "../schema/scenario.ts";
@@ -19,31 +19,31 @@ import { valueAtQuantile } from "../uncertainty/ranges.ts";
 import { assumedRecoveries } from "./assumptions/assumed-recoveries.ts";
 import { compileAssumptions } from "./assumptions/assumptions.ts";
 import { compileChanges } from "./changes.ts";
-import { Compilation, CompilationStopped, type ProcessGroup } from "./compilation.ts";
+import { Compilation, CompilationStopped, type FailureProcessGroup } from "./compilation.ts";
 import { areControllersDedicated, controllerHosts } from "./controllers.ts";
 import { compileCost } from "./cost.ts";
-import { countOf } from "./counts.ts";
+import { declaredItemCount } from "./counts.ts";
 import { dedupeRequirements } from "./dependencies.ts";
 import { addDomains } from "./domains/domains.ts";
-import { addStandbys } from "./domains/standbys.ts";
+import { addBackupPower } from "./domains/standbys.ts";
 import { addCommonCauses } from "./failures/common-causes.ts";
 import { compileOutageLog } from "./failures/recorded-outages.ts";
-import { addTriggers } from "./failures/triggers.ts";
-import { groupsOf } from "./groups.ts";
+import { addFailureTriggers } from "./failures/triggers.ts";
+import { instanceGroupsOf } from "./groups.ts";
 import { addHosts } from "./hosts.ts";
 import { addInstances, addRealVms, placeVmsOnRealHosts } from "./instances.ts";
-import { hasDaemonSets, withDaemonCounts } from "./kubernetes/daemon-sets.ts";
+import { hasDaemonSets, withDaemonSetReplicaCounts } from "./kubernetes/daemon-sets.ts";
 import { addPodNeeds } from "./kubernetes/pod-needs.ts";
 import { addWorkloads, withStaticPods } from "./kubernetes/workloads.ts";
-import { checkLateHosts } from "./late-hosts.ts";
-import { ModelTooLargeError, SizeLimits } from "./limits.ts";
-import { checkNesting } from "./nesting.ts";
-import { ASSUMED_RESPONSE, compileCrews } from "./people.ts";
-import { addAffinityGroups, addInitialPlacement, compileRules } from "./rules.ts";
+import { checkLateJoiningHosts } from "./late-hosts.ts";
+import { ModelSizeLimiter, ModelTooLargeError } from "./limits.ts";
+import { checkClusterNesting } from "./nesting.ts";
+import { ASSUMED_RESPONSE_SECONDS, compileCrews } from "./people.ts";
+import { addAffinityGroups, addInitialPlacement, compilePlacementRules } from "./rules.ts";
 import { compileScript } from "./script.ts";
-import { checkRecoveryObjectives, withScriptOnlySlos } from "./services/objectives.ts";
-import { addServices, finishedServices, serviceNames } from "./services/services.ts";
-import { compileStore, storesOf, witnessOf } from "./stores.ts";
+import { checkRecoveryObjectives, withSlosAdaptedToScriptedRun } from "./services/objectives.ts";
+import { addServices, serviceNames, servicesWithSelfFailureFlags } from "./services/services.ts";
+import { compileDatastore, datastoresOfCluster, datastoreWitnessLocation } from "./stores.ts";
 
 const ONLY = { script: withoutRandomFaults, infrastructure: infrastructureOnlyModel };
 
@@ -106,10 +106,10 @@ export function resolveNames(resolved: ResolvedScenario): ReadonlyMap<string, st
  * Caches the failure modes of each compiled scenario, so that computing its warnings does not need a second
  * compilation.
  */
-const FAILURE_MODES = new WeakMap<ResolvedScenario, readonly ProcessGroup[]>();
+const FAILURE_MODES = new WeakMap<ResolvedScenario, readonly FailureProcessGroup[]>();
 
 /** Returns each failure mode of a scenario with its path and its processes in the model. */
-export function failureModesOf(resolved: ResolvedScenario): readonly ProcessGroup[] {
+export function failureModesOf(resolved: ResolvedScenario): readonly FailureProcessGroup[] {
   return FAILURE_MODES.get(resolved) ?? [...runCompiler(resolved).compilation.processGroups.values()];
 }
 
@@ -122,7 +122,7 @@ function runCompiler(resolved: ResolvedScenario): { model: Model; compilation: C
       // built. A preliminary pass therefore counts the nodes.
       addSite(compilation);
       compilation.stopIfInvalid();
-      compilation = beginCompilation(withDaemonCounts(compilation));
+      compilation = beginCompilation(withDaemonSetReplicaCounts(compilation));
     }
     const stated = assemble(compilation, resolved);
     compilation.stopIfInvalid();
@@ -130,10 +130,10 @@ function runCompiler(resolved: ResolvedScenario): { model: Model; compilation: C
     const selected = scenario.only === undefined ? model : ONLY[scenario.only](model);
     checkRecoveryObjectives(compilation, selected);
     compilation.stopIfInvalid();
-    return { model: withScriptOnlySlos(selected), compilation };
+    return { model: withSlosAdaptedToScriptedRun(selected), compilation };
   } catch (error) {
-    if (error instanceof CompilationStopped) throw scenarioError(source, error.diagnostics);
-    throw error instanceof ModelTooLargeError ? scenarioError(source, [error.diagnostic]) : error;
+    if (error instanceof CompilationStopped) throw errorFromDiagnostics(source, error.diagnostics);
+    throw error instanceof ModelTooLargeError ? errorFromDiagnostics(source, [error.diagnostic]) : error;
   }
 }
 
@@ -141,7 +141,7 @@ function beginCompilation(scenario: Scenario): Compilation {
   const compilation = new Compilation(scenario, checkSizes(scenario));
   checkBasics(compilation, scenario);
   compilation.stopIfInvalid();
-  checkNesting(compilation);
+  checkClusterNesting(compilation);
   compilation.stopIfInvalid();
   return compilation;
 }
@@ -156,7 +156,7 @@ function checkBasics(compilation: Compilation, scenario: Scenario): void {
   const { clusters, horizon, warmUp } = scenario;
   if (warmUp >= horizon) compilation.report(["warmUp"], "the warm-up must be shorter than the horizon");
   for (const [name, spec] of Object.entries(scenario.domains ?? {}))
-    if (countOf(scenario, spec) === 0)
+    if (declaredItemCount(scenario, spec) === 0)
       compilation.report(
         ["domains", name, "in"],
         '"in" creates no domains; specify at least one, as in {rack-1: 2}',
@@ -169,9 +169,9 @@ function checkBasics(compilation: Compilation, scenario: Scenario): void {
  * Counts the components of a scenario before any is created. Throws a ModelTooLargeError if there are too
  * many.
  */
-function checkSizes(scenario: Scenario): SizeLimits {
+function checkSizes(scenario: Scenario): ModelSizeLimiter {
   const { clusters, domains = {}, services = {} } = scenario;
-  const limits = new SizeLimits();
+  const limits = new ModelSizeLimiter();
   for (const [name, { count = 1 }] of Object.entries(services))
     limits.take("services", count, ["services", name]);
   for (const [cluster, { hosts, instances = {} }] of Object.entries(clusters)) {
@@ -179,7 +179,7 @@ function checkSizes(scenario: Scenario): SizeLimits {
     limits.take("clusters", 1, path);
     for (const [name, spec] of Object.entries(hosts))
       if (spec.instances === undefined)
-        limits.take("hosts", countOf(scenario, spec), [...path, "hosts", name]);
+        limits.take("hosts", declaredItemCount(scenario, spec), [...path, "hosts", name]);
     for (const [name, { count, per }] of Object.entries(instances)) {
       const times = per === undefined ? 1 : (services[per]?.count ?? 1);
       limits.take("groups of instances", times, [...path, "instances", name]);
@@ -187,13 +187,13 @@ function checkSizes(scenario: Scenario): SizeLimits {
     }
   }
   for (const [name, spec] of Object.entries(domains))
-    limits.take("domains", countOf(scenario, spec), ["domains", name]);
+    limits.take("domains", declaredItemCount(scenario, spec), ["domains", name]);
   return limits;
 }
 
 function assemble(compilation: Compilation, { name, scenario, record, legacy }: ResolvedScenario): Model {
   addSite(compilation);
-  const complete = legacy && applyLegacy(compilation, legacy);
+  const complete = legacy && beginApplyingLegacySettings(compilation, legacy);
   for (const cluster of compilation.clusters.keys()) addRulesAndStores(compilation, cluster);
   for (const cluster of compilation.clusters.keys()) addWorkloads(compilation, cluster);
   addRealVms(compilation);
@@ -201,8 +201,8 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
   placeVmsOnRealHosts(compilation);
   addPodNeeds(compilation);
   addCommonCauses(compilation);
-  addTriggers(compilation);
-  addStandbys(compilation);
+  addFailureTriggers(compilation);
+  addBackupPower(compilation);
   const changes = compileChanges(compilation);
   const script = compileScript(compilation);
   const traces = compileOutageLog(compilation, record);
@@ -227,12 +227,12 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
     ...(compilation.affinityGroups.length > 0 && { affinityGroups: compilation.affinityGroups }),
     stores: compilation.stores,
     quorums: compilation.quorums,
-    services: finishedServices(compilation),
+    services: servicesWithSelfFailureFlags(compilation),
     ...(compilation.data.length > 0 && { data: compilation.data }),
     cost: compileCost(compilation),
   };
   const model = complete?.(assembled) ?? withStaticPods(assembled);
-  checkLateHosts(compilation);
+  checkLateJoiningHosts(compilation);
   return model;
 }
 
@@ -261,8 +261,8 @@ function addCluster(compilation: Compilation, name: string, spec: ClusterSpec): 
     ...policies,
     ...(spec.overcommit.used !== undefined && { usedMemoryLimit: spec.overcommit.used }),
     ...(spec.overload !== "none" && { overload: spec.overload }),
-    isResponseMeasured: isResponseMeasured(spec),
-    assumedResponse: ASSUMED_RESPONSE,
+    isResponseMeasured: isRestartResponseTimeStated(spec),
+    assumedResponse: ASSUMED_RESPONSE_SECONDS,
   });
 }
 
@@ -298,24 +298,24 @@ function addRulesAndStores(compilation: Compilation, cluster: number): void {
     ? controlPlaneHosts
     : [];
   const baseScope = { cluster: name, hosts, closed: controllers };
-  const stores = storesOf(spec, names).map((storage) => ({
+  const stores = datastoresOfCluster(spec, names).map((storage) => ({
     storage,
-    witness: witnessOf(compilation, baseScope, storage),
+    witness: datastoreWitnessLocation(compilation, baseScope, storage),
   }));
   const witnessHosts = stores.flatMap(({ witness }) => (witness?.kind === "host" ? [witness.index] : []));
   const scope = { ...baseScope, closed: [...controllers, ...witnessHosts] };
   const roles = { controllers: controllerHosts(names, name, spec), witnesses: witnessHosts };
   compilation.clusters[cluster] = { ...compilation.clusters[cluster], ...roles };
   let next = 0;
-  for (const group of groupsOf(scenario, name)) {
+  for (const group of instanceGroupsOf(scenario, name)) {
     const members = instances.slice(next, next + group.spec.count);
     next += members.length;
-    compilation.rules.push(...compileRules(compilation, scope, group, members));
+    compilation.rules.push(...compilePlacementRules(compilation, scope, group, members));
     addInitialPlacement(compilation, scope, group, members);
   }
   addAffinityGroups(compilation, name, instances);
   for (const { storage, witness } of stores) {
-    const store = compileStore(compilation, scope, cluster, storage, witness);
+    const store = compileDatastore(compilation, scope, cluster, storage, witness);
     compilation.stores.push(store);
     if (store.kind === "external" && compilation.arrayNetworks.has(store.domain))
       compilation.report(

@@ -2,7 +2,7 @@
 import type { ClusterSpec } from "../schema/clusters.ts";
 import type { Compilation } from "./compilation.ts";
 import { chooseControllers } from "./controller-choice.ts";
-import type { Names } from "./names.ts";
+import type { ScenarioNameTable } from "./names.ts";
 
 /** The number of controller hosts in a cluster that names no controller group. */
 const CONTROLLERS = 3;
@@ -43,7 +43,11 @@ export function selectControllerHosts(
  * Returns the hosts that run the control plane of `cluster`. If the scenario defines its own management
  * plane, these are the host groups that are named as controllers.
  */
-export function controllerHosts(names: Names, cluster: string, spec: ClusterSpec): readonly number[] {
+export function controllerHosts(
+  names: ScenarioNameTable,
+  cluster: string,
+  spec: ClusterSpec,
+): readonly number[] {
   const hasControllers = spec.on.management?.controllers !== undefined && spec.management !== "none";
   const groups = spec.isSelfManaged || !hasControllers ? ["controllers"] : controllerGroupNames(spec);
   return groups.flatMap((group) => names.indicesOf(`${cluster}/${group}`, ["host"]));

@@ -2,11 +2,11 @@
  * Compiles the cost of components and teams, totaled over the horizon in one currency, and the cost of
  * downtime.
  */
-import type { Cost, CostItem } from "../../model/cost.ts";
+import type { CostItem, CostModel } from "../../model/cost.ts";
 import type { KeyPath } from "../paths.ts";
 import type { Money } from "../schema/money.ts";
 import type { Compilation } from "./compilation.ts";
-import { type CountKeys, countOf } from "./counts.ts";
+import { declaredItemCount, type ItemCountKeys } from "./counts.ts";
 import { expandedServiceNames } from "./groups.ts";
 
 interface PricedItem {
@@ -17,14 +17,14 @@ interface PricedItem {
 }
 
 type PricedEntries = Readonly<
-  Record<string, CountKeys & { readonly cost?: Money; readonly between?: unknown }>
+  Record<string, ItemCountKeys & { readonly cost?: Money; readonly between?: unknown }>
 >;
 
 /**
  * Returns the cost model, or undefined if the scenario specifies no costs. Call this after the services have
  * been added.
  */
-export function compileCost(compilation: Compilation): Cost | undefined {
+export function compileCost(compilation: Compilation): CostModel | undefined {
   const services = compilation.services.map(({ name }) => name);
   const { scenario } = compilation;
   const { horizon: period, services: serviceSpecs = {} } = scenario;
@@ -69,7 +69,7 @@ function pricedItems({ scenario, names }: Compilation): PricedItem[] {
     Object.entries(entries).flatMap(([name, { cost: amount, ...entry }]): PricedItem[] => {
       if (amount === undefined) return [];
       const isLink = entry.between !== undefined;
-      const count = isLink ? names.indicesOf(name, ["domain"]).length : countOf(scenario, entry);
+      const count = isLink ? names.indicesOf(name, ["domain"]).length : declaredItemCount(scenario, entry);
       return [{ name: `${prefix}${name}`, path: [...path, name, "cost"], amount, count }];
     });
   return [

@@ -6,8 +6,8 @@ import type { DomainSpec } from "../schema/domains.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
 import type { LocationSpec } from "../schema/places.ts";
 import type { Scenario } from "../schema/scenario.ts";
-import { CHAIN_DEPTH_MAX, MODEL_LIMITS } from "./limits.ts";
-import { type HostOrDomainMember, membersOf } from "./members.ts";
+import { CHAIN_DEPTH_MAX, MODEL_SIZE_LIMITS } from "./limits.ts";
+import { expandHostOrDomainGroup, type HostOrDomainMember } from "./members.ts";
 
 /** A host that the scenario declares, before it has an index in the model. */
 export interface DeclaredHost {
@@ -25,14 +25,18 @@ export function hostKey(cluster: string, group: string, index: number): string {
 }
 
 /** The keys of a scenario entry that determine how many hosts, domains or other items it creates. */
-export type CountKeys = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
+export type ItemCountKeys = Partial<Pick<HostGroupSpec, "count" | "in" | "per">>;
 
 /**
  * Returns the total number of items that the scenario entry `entry` creates. An unknown name under the key
  * `per` counts as one and is reported elsewhere. `visiting` holds the entries that are already being counted,
  * so that a cycle terminates.
  */
-export function countOf(scenario: Scenario, entry: CountKeys, visiting: readonly CountKeys[] = []): number {
+export function declaredItemCount(
+  scenario: Scenario,
+  entry: ItemCountKeys,
+  visiting: readonly ItemCountKeys[] = [],
+): number {
   const { count = 1, in: places, per } = entry;
   // The count is not rounded, because a repair team can have a fractional size.
   if (per === undefined)
@@ -50,8 +54,9 @@ export function countOf(scenario: Scenario, entry: CountKeys, visiting: readonly
   for (const parent of parents) {
     // Give up if the count already exceeds the limit on domains or the nesting is too deep, because counting
     // further could take practically forever.
-    if (parentCount > MODEL_LIMITS.domains || chain.length > CHAIN_DEPTH_MAX) return Number.POSITIVE_INFINITY;
-    if (!chain.includes(parent)) parentCount += countOf(scenario, parent, chain);
+    if (parentCount > MODEL_SIZE_LIMITS.domains || chain.length > CHAIN_DEPTH_MAX)
+      return Number.POSITIVE_INFINITY;
+    if (!chain.includes(parent)) parentCount += declaredItemCount(scenario, parent, chain);
   }
   return count * Math.max(1, parentCount);
 }
@@ -70,10 +75,10 @@ function domainsNamed({ domains = {} }: Scenario, word: string): DomainSpec[] {
  * hosts. Hosts of nested clusters are excluded. If `word` also names failure domains, the domains take
  * precedence and the result is empty.
  */
-export function hostsNamed(scenario: Scenario, word: string): DeclaredHost[] {
+export function hostsOfGroupOrCluster(scenario: Scenario, word: string): DeclaredHost[] {
   if (domainsNamed(scenario, word).length > 0) return [];
   return hostGroupsNamed(scenario, word).flatMap(({ cluster, group, hosts }) =>
-    membersOf(countOf(scenario, hosts), hosts.in, String).map((member, i) => ({
+    expandHostOrDomainGroup(declaredItemCount(scenario, hosts), hosts.in, String).map((member, i) => ({
       key: hostKey(cluster, group, i),
       member,
       places: hosts.in,

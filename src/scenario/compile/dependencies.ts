@@ -1,12 +1,12 @@
-import type { Requirement } from "../../model/domains.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
 import type { KeyPath } from "../paths.ts";
 import type { DomainSpec } from "../schema/domains.ts";
-import { effectName } from "../schema/effects.ts";
+import { failureEffectKeyword } from "../schema/effects.ts";
 import { DOMAIN_KINDS } from "../schema/kinds.ts";
-import { type LocationSpec, NO_PLACE } from "../schema/places.ts";
-import type { Reference } from "../schema/reference.ts";
+import { type LocationSpec, UNKNOWN_LOCATION } from "../schema/places.ts";
+import type { ComponentReference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import { ancestorsOf } from "./domains/domain-graph.ts";
+import { ancestorDomainsOf } from "./domains/domain-graph.ts";
 import type { HostOrDomainMember } from "./members.ts";
 import { candidatesWithKeywords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
@@ -22,7 +22,7 @@ const REQUIREMENT_COST = 10;
  * Returns what the loss of a domain does to its dependents: the `effect` that its failure modes specify, or
  * else the default of its kind.
  */
-export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "effect" | "slow"> {
+export function domainLossEffect({ kind, failures }: DomainSpec): Pick<DomainRequirement, "effect" | "slow"> {
   const withEffect = Object.values(failures).find(({ effect }) => effect !== undefined);
   const { effect = DOMAIN_KINDS[kind].effect, slow } = withEffect ?? {};
   return { effect, ...(slow && { slow }) };
@@ -38,14 +38,14 @@ export function effectOf({ kind, failures }: DomainSpec): Pick<Requirement, "eff
  *
  * Error messages suggest other domains to use. `suits` filters those suggestions.
  */
-export function locationsOfMember(
+export function enclosingLocationIndexes(
   compilation: Compilation,
   places: LocationSpec | undefined,
   { index, of, place }: HostOrDomainMember,
   isCounted: boolean,
   suits: (domain: number) => boolean = () => true,
 ): number[] {
-  if (place?.name === NO_PLACE) return [];
+  if (place?.name === UNKNOWN_LOCATION) return [];
   const locations = place === undefined ? (places?.distributed ?? []) : [place];
   return locations.flatMap((location) => {
     const found = compilation.names.find(location, ["domain"], "domain", {
@@ -79,11 +79,11 @@ export function locationsOfMember(
  */
 export function requirementsForNeeds(
   compilation: Compilation,
-  needs: readonly Reference[],
+  needs: readonly ComponentReference[],
   places: readonly number[],
   perHost: readonly number[] = [],
   suits: (domain: number) => boolean = () => true,
-): Requirement[] {
+): DomainRequirement[] {
   const { names: known, domainSpecs } = compilation;
   return needs.flatMap((reference) => {
     const { names, path, amount } = reference;
@@ -136,7 +136,10 @@ export function requirementsForNeeds(
  * the scenario key `needs`. `places` holds the enclosing domains, nearest first. Those that are not locations
  * are skipped.
  */
-export function inheritedRequirementsOf(compilation: Compilation, places: readonly number[]): Requirement[] {
+export function inheritedRequirementsOf(
+  compilation: Compilation,
+  places: readonly number[],
+): DomainRequirement[] {
   return places.flatMap((place, i) => {
     const { kind, needs = [] } = compilation.domainSpecs[place];
     return DOMAIN_KINDS[kind].isPlace ? requirementsForNeeds(compilation, needs, places.slice(i)) : [];
@@ -149,7 +152,7 @@ export function inheritedRequirementsOf(compilation: Compilation, places: readon
  * requirement from its rack, and also requires that feed itself with a battery. The host's own requirement
  * comes last, so the battery is kept.
  */
-export function dedupeRequirements(requirements: readonly Requirement[]): Requirement[] {
+export function dedupeRequirements(requirements: readonly DomainRequirement[]): DomainRequirement[] {
   return [
     ...new Map(
       requirements.map((required) => [`${required.need} of ${required.domains}`, required]),
@@ -181,7 +184,7 @@ export function nearestDomains(
       limits.take("searches", candidates.length, path);
       known.set(
         place,
-        candidates.filter((domain) => domain === place || ancestorsOf(domains, domain).has(place)),
+        candidates.filter((domain) => domain === place || ancestorDomainsOf(domains, domain).has(place)),
       );
     }
     const near = known.get(place) ?? [];
@@ -196,13 +199,15 @@ export function nearestDomains(
  */
 function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly number[]): string[] {
   const specs = [...new Set(redundant.map((domain) => domainSpecs[domain]))];
-  const effects = new Set(specs.map((spec) => effectOf(spec).effect));
+  const effects = new Set(specs.map((spec) => domainLossEffect(spec).effect));
   const problems: string[] = [];
   if (effects.size > 1)
     problems.push(
-      `redundant domains must have the same effect, not ${[...effects].map(effectName).join(" and ")}`,
+      `redundant domains must have the same effect, not ${[...effects].map(failureEffectKeyword).join(" and ")}`,
     );
-  if (new Set(specs.map((spec) => JSON.stringify([rideThroughOf(spec), effectOf(spec).slow]))).size > 1)
+  if (
+    new Set(specs.map((spec) => JSON.stringify([rideThroughOf(spec), domainLossEffect(spec).slow]))).size > 1
+  )
     problems.push(
       'redundant domains must have the same "lasts", "recharge", "shutsDown" and "slow" settings',
     );
@@ -219,12 +224,17 @@ function requirement(
   need: number,
   domains: readonly number[],
   battery = domains[0],
-): Requirement {
-  return { ...effectOf(domainSpecs[domains[0]]), need, domains, ...rideThroughOf(domainSpecs[battery]) };
+): DomainRequirement {
+  return {
+    ...domainLossEffect(domainSpecs[domains[0]]),
+    need,
+    domains,
+    ...rideThroughOf(domainSpecs[battery]),
+  };
 }
 
 /** Returns the requirement that makes a host or domain depend on `domain`, its enclosing location. */
-export function locationRequirement(compilation: Compilation, domain: number): Requirement {
+export function locationRequirement(compilation: Compilation, domain: number): DomainRequirement {
   return { ...requirement(compilation, 1, [domain]), isIn: true };
 }
 
@@ -235,7 +245,7 @@ export function locationRequirement(compilation: Compilation, domain: number): R
  */
 function rideThroughOf(
   spec: DomainSpec,
-): Pick<Requirement, "after" | "recharge" | "inOrder" | "isIrrevocable"> {
+): Pick<DomainRequirement, "after" | "recharge" | "inOrder" | "isIrrevocable"> {
   const { lasts, recharge, shutsDown } = spec;
   if (lasts === undefined) return {};
   return {
@@ -258,7 +268,7 @@ export function domainMatcher({ domains, names }: Compilation, word: string): (d
  * such as "rack". `places` holds each component's domain, or undefined. `kinds` returns the domain kinds to
  * suggest instead.
  */
-export function checkAllInDomain(
+export function checkGroupingByDomain(
   compilation: Compilation,
   places: readonly (number | undefined)[],
   domainName: string,
@@ -284,7 +294,7 @@ export function checkAllInDomain(
  * `rack` if each component is in some rack. `enclosing` lists the domains of each component. With `isSingle`,
  * each component must be in exactly one domain of the kind.
  */
-export function sharedDomainKinds(
+export function domainKindsCoveringAll(
   { domains }: Compilation,
   enclosing: readonly Iterable<number>[],
   isSingle = false,

@@ -9,7 +9,7 @@ import type { Scenario } from "../schema/scenario.ts";
  * An instance group after expansion. A group with the scenario key `per`, such as `per: tenant`, expands to
  * one copy for each of those services.
  */
-export interface ExpandedGroup {
+export interface ExpandedInstanceGroup {
   readonly name: string;
   /** The key of the group in the scenario. Unlike `name`, it has no service prefix. */
   readonly key: string;
@@ -29,9 +29,9 @@ export function expandedServiceNames({ services = {} }: Scenario, name: string):
  * Returns the instance groups of `cluster` in scenario order. Groups that are copied per service (key `per`)
  * are listed service by service.
  */
-export function groupsOf(scenario: Scenario, cluster: string): ExpandedGroup[] {
+export function instanceGroupsOf(scenario: Scenario, cluster: string): ExpandedInstanceGroup[] {
   const entries = Object.entries(scenario.clusters[cluster].instances ?? {});
-  return entries.flatMap(([key, spec], i): ExpandedGroup[] => {
+  return entries.flatMap(([key, spec], i): ExpandedInstanceGroup[] => {
     const { per } = spec;
     if (per === undefined) return [{ name: key, key, spec }];
     const siblings = entries.filter(([, other]) => other.per === per);
@@ -59,7 +59,7 @@ export function backingGroupsByName(scenario: Scenario): ReadonlyMap<string, Bac
   const known = new Map<string, BackingGroup | undefined>();
   let next = 0;
   for (const cluster of Object.keys(scenario.clusters)) {
-    for (const { name, spec } of groupsOf(scenario, cluster)) {
+    for (const { name, spec } of instanceGroupsOf(scenario, cluster)) {
       const group = { cluster, name: `${cluster}/${name}`, spec, first: next };
       next += spec.count;
       known.set(group.name, group);

@@ -1,24 +1,24 @@
 /** Compiles the hosts of a cluster: their names, locations, capacity and failure processes. */
 import { fixed } from "../../kernel/distributions.ts";
-import type { Requirement } from "../../model/domains.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { KeyPath } from "../paths.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
 import type { HostGroupSpec } from "../schema/hosts.ts";
 import type { Compilation } from "./compilation.ts";
 import { selectControllerHosts } from "./controllers.ts";
-import { countOf, hostKey } from "./counts.ts";
+import { declaredItemCount, hostKey } from "./counts.ts";
 import {
   dedupeRequirements,
+  enclosingLocationIndexes,
   inheritedRequirementsOf,
   locationRequirement,
-  locationsOfMember,
   requirementsForNeeds,
 } from "./dependencies.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
-import { linkRequirements } from "./domains/links.ts";
-import { addProcesses } from "./failures/processes.ts";
-import { type HostOrDomainMember, membersOf } from "./members.ts";
+import { interSiteLinkRequirements } from "./domains/links.ts";
+import { addFailureProcesses } from "./failures/processes.ts";
+import { expandHostOrDomainGroup, type HostOrDomainMember } from "./members.ts";
 import { type BackingInstance, backingInstancesOf } from "./nesting.ts";
 import { isStorageArray } from "./stores.ts";
 
@@ -35,8 +35,8 @@ export function addHosts(
     const at = [...path, group];
     const backingInstances = spec.instances && backingInstancesOf(compilation, spec.instances);
     compilation.limits.take("hosts", backingInstances?.length ?? 0, at);
-    const members = membersOf(
-      backingInstances?.length ?? countOf(compilation.scenario, spec),
+    const members = expandHostOrDomainGroup(
+      backingInstances?.length ?? declaredItemCount(compilation.scenario, spec),
       spec.in,
       (number) => `${group}-${String(number).padStart(2, "0")}`,
     );
@@ -54,7 +54,7 @@ export function addHosts(
       const requirements = requirementsOf(compilation, cluster, spec, member, perHost);
       const host = makeHost(compilation, spec, backingInstances?.[i], at);
       const index = hosts.push({ name, cluster: clusters.length, ...host, requirements }) - 1;
-      addProcesses(compilation, "host", index, "host", spec, at);
+      addFailureProcesses(compilation, "host", index, "host", spec, at);
       return index;
     });
     return { name: `${clusterName}/${group}`, indices };
@@ -109,7 +109,7 @@ function requirementsOf(
   member: HostOrDomainMember,
   perHost: readonly number[],
 ): Host["requirements"] {
-  const inside = locationsOfMember(compilation, spec.in, member, true);
+  const inside = enclosingLocationIndexes(compilation, spec.in, member, true);
   const places = withAncestorDomains(compilation, inside);
   const array = isStorageArray(storage, compilation.names)
     ? [{ names: [storage.name], path: storage.path }]
@@ -120,7 +120,11 @@ function requirementsOf(
     ...requirementsForNeeds(compilation, [...array, ...(spec.needs ?? [])], places, perHost),
   ];
   const kept = dedupeRequirements(combined);
-  return [...kept, ...storageNetworkRequirements(compilation, kept), ...linkRequirements(compilation, kept)];
+  return [
+    ...kept,
+    ...storageNetworkRequirements(compilation, kept),
+    ...interSiteLinkRequirements(compilation, kept),
+  ];
 }
 
 /**
@@ -129,8 +133,8 @@ function requirementsOf(
  */
 function storageNetworkRequirements(
   { arrayNetworks }: Compilation,
-  needs: readonly Requirement[],
-): Requirement[] {
+  needs: readonly DomainRequirement[],
+): DomainRequirement[] {
   const networks = needs.flatMap(({ domains }) =>
     domains.flatMap((domain) => arrayNetworks.get(domain) ?? []),
   );

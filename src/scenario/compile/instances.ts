@@ -4,24 +4,24 @@
  */
 import { fitsNumaOfEmptyHost } from "../../engine/state/numa.ts";
 import { isNever } from "../../kernel/distributions.ts";
-import { minimumHostOf } from "../../model/host-size.ts";
+import { minimumHostSizeForVm } from "../../model/host-size.ts";
 import type { Host } from "../../model/hosts.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { KeyPath } from "../paths.ts";
 import { mergedRecoveryPolicy } from "../schema/cluster-policies.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
-import { type InstanceGroupSpec, PRIORITIES } from "../schema/instances.ts";
+import { INSTANCE_PRIORITIES, type InstanceGroupSpec } from "../schema/instances.ts";
 import type { StorageSpec } from "../schema/storage.ts";
-import type { GroupSpec } from "../schema/workloads.ts";
+import type { AnyInstanceGroupSpec } from "../schema/workloads.ts";
 import type { Compilation } from "./compilation.ts";
 import { domainMatcher } from "./dependencies.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
-import { addProcesses } from "./failures/processes.ts";
-import { type ExpandedGroup, groupsOf } from "./groups.ts";
+import { addFailureProcesses } from "./failures/processes.ts";
+import { type ExpandedInstanceGroup, instanceGroupsOf } from "./groups.ts";
 import { memoryOverheadOf } from "./overhead.ts";
 import { isStartedByHand, restartSettingsOf } from "./restart-settings.ts";
-import { isStorageArray, reportUnknownStorage, storesOf } from "./stores.ts";
+import { datastoresOfCluster, isStorageArray, reportUnknownStorage } from "./stores.ts";
 
 /** The CPU shares per vCPU for each named level. */
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
@@ -49,10 +49,10 @@ export function addInstances(
 ): readonly number[] {
   const { scenario, names, clusters, instances, groups } = compilation;
   const before = Object.values(scenario.clusters).slice(0, clusters.length);
-  const firstStore = before.flatMap((earlier) => storesOf(earlier, names)).length;
-  const stores = new Map(storesOf(cluster, names).map((store, i) => [store.name, firstStore + i]));
+  const firstStore = before.flatMap((earlier) => datastoresOfCluster(earlier, names)).length;
+  const stores = new Map(datastoresOfCluster(cluster, names).map((store, i) => [store.name, firstStore + i]));
   const scope = { name, cluster, hosts: hosts.map((host) => compilation.hosts[host]), stores };
-  const expanded = groupsOf(scenario, name);
+  const expanded = instanceGroupsOf(scenario, name);
   const cpu = reservationsOf(compilation, scope, expanded, "cpu");
   const memory = reservationsOf(compilation, scope, expanded, "memory");
   const members = expanded.map((group, i) => {
@@ -87,9 +87,13 @@ export function addInstances(
     names.add("instance", `${name}/${group.name}`, members[i]);
   });
   const tagged = expanded.flatMap(({ key, spec }, i) =>
-    [...new Set((spec as GroupSpec).workload?.tags)].map((tag) => ({ tag, key, pods: members[i] })),
+    [...new Set((spec as AnyInstanceGroupSpec).workload?.tags)].map((tag) => ({
+      tag,
+      key,
+      pods: members[i],
+    })),
   );
-  for (const [tag, same] of grouped(tagged, (each) => each.tag)) {
+  for (const [tag, same] of groupByKey(tagged, (each) => each.tag)) {
     if (names.has(`${name}/${tag}`, ["instance", "host"]))
       compilation.report(
         ["clusters", name, "instances", same[0].key, "tags"],
@@ -115,7 +119,7 @@ export function addInstances(
 function addFailures(
   compilation: Compilation,
   cluster: ClusterSpec,
-  { key, spec }: ExpandedGroup,
+  { key, spec }: ExpandedInstanceGroup,
   members: readonly number[],
   path: KeyPath,
 ): void {
@@ -125,7 +129,8 @@ function addFailures(
     failures: Object.fromEntries(modes),
     ...(spec.recovery === undefined && !isStartedByHand(spec) && { resetsAfter }),
   };
-  for (const member of members) addProcesses(compilation, "instance", member, key, failureSettings, path);
+  for (const member of members)
+    addFailureProcesses(compilation, "instance", member, key, failureSettings, path);
   const [crash] = modes.find(([, { repair }]) => repair === undefined) ?? [];
   if (
     crash !== undefined &&
@@ -142,7 +147,7 @@ function addFailures(
 function makeGroup(
   compilation: Compilation,
   scope: ClusterScope,
-  { name, spec }: ExpandedGroup,
+  { name, spec }: ExpandedInstanceGroup,
 ): Omit<InstanceGroup, "reservedCpu" | "reservedMemory" | "guaranteedCpu" | "guaranteedMemory"> {
   const { cluster } = scope;
   const { cpu, memory, start, disk, dirtyRate, workingSet, hugePages, pinned } = spec;
@@ -158,7 +163,7 @@ function makeGroup(
     memory,
     shares: (typeof level === "number" ? level : SHARES[level]) * cpu,
     pool: spec.pool === undefined ? -1 : Object.keys(pools).indexOf(spec.pool),
-    priority: PRIORITIES.indexOf(spec.priority),
+    priority: INSTANCE_PRIORITIES.indexOf(spec.priority),
     ...restartSettingsOf(cluster, spec),
     ...(spec.preemptionPolicy === "Never" && { neverPreempts: true }),
     start,
@@ -177,7 +182,7 @@ function makeGroup(
     eviction: spec.eviction ?? cluster.eviction,
     numaBound: pinned || hugePages,
     hugePages,
-    minimumHost: minimumHostOf(cluster.policies.placement, spec),
+    minimumHost: minimumHostSizeForVm(cluster.policies.placement, spec),
     cpuClass: spec.generation,
     dirtyRate,
     neededMemory: Math.max(spec.activeMemory ?? cluster.activeMemory, 1 - reclaimable) * memory,
@@ -257,7 +262,7 @@ function diskPlace(
 function reservationsOf(
   compilation: Compilation,
   { cluster, hosts, name }: ClusterScope,
-  members: readonly ExpandedGroup[],
+  members: readonly ExpandedInstanceGroup[],
   kind: "cpu" | "memory",
 ): { readonly guaranteed: readonly number[]; readonly counted: readonly number[] } {
   const { pools = {}, overcommit } = cluster;
@@ -267,7 +272,7 @@ function reservationsOf(
   });
   const countedOf = (amount: number, i: number): number =>
     Math.max(amount, members[i].spec[kind] / overcommit[kind]);
-  const totalOfGroups = (of: readonly ExpandedGroup[], amount: (spec: InstanceGroupSpec) => number) =>
+  const totalOfGroups = (of: readonly ExpandedInstanceGroup[], amount: (spec: InstanceGroupSpec) => number) =>
     of.reduce((subtotal, { spec }) => subtotal + amount(spec) * spec.count, 0);
   const outsidePools = members.map(({ spec }, i) =>
     spec.pool === undefined ? countedOf(own[i], i) * spec.count : 0,

@@ -2,13 +2,14 @@
  * Checks that quorums, admission control, services and datastores work at time 0, without the hosts that join
  * their cluster later.
  */
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import type { Compilation } from "./compilation.ts";
 
-export function checkLateHosts(compilation: Compilation): void {
+export function checkLateJoiningHosts(compilation: Compilation): void {
   const { hosts, quorums, clusters, services } = compilation;
   if (hosts.every(({ joins }) => joins === undefined)) return;
-  const isPresentAtStart = ({ kind, index }: Part) => kind !== "host" || hosts[index].joins === undefined;
+  const isPresentAtStart = ({ kind, index }: ComponentRef) =>
+    kind !== "host" || hosts[index].joins === undefined;
   for (const { name, members } of quorums) {
     const late = members.find((member) => !isPresentAtStart(member));
     if (late !== undefined)
@@ -38,7 +39,7 @@ export function checkLateHosts(compilation: Compilation): void {
   checkStores(compilation, isPresentAtStart);
 }
 
-function checkStores(compilation: Compilation, isPresentAtStart: (part: Part) => boolean): void {
+function checkStores(compilation: Compilation, isPresentAtStart: (part: ComponentRef) => boolean): void {
   const { hosts, clusters, stores } = compilation;
   for (const store of stores) {
     if (store.kind !== "replicated") continue;

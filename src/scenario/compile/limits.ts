@@ -11,7 +11,7 @@ import type { Diagnostic } from "../schema/config-node.ts";
  * The limits on the size of a model, such as its number of hosts. They are chosen so that one worker can hold
  * a model in a few gigabytes and simulate it in minutes.
  */
-export const MODEL_LIMITS = {
+export const MODEL_SIZE_LIMITS = {
   clusters: 1000,
   services: 2000,
   domains: 200_000,
@@ -33,8 +33,10 @@ export const MODEL_LIMITS = {
   "failures in a history": 10_000_000,
 } as const;
 
-/** The wording that error messages use for those keys of `MODEL_LIMITS` that users would not understand. */
-const LABELS: Partial<Record<keyof typeof MODEL_LIMITS, string>> = {
+/**
+ * The wording that error messages use for those keys of `MODEL_SIZE_LIMITS` that users would not understand.
+ */
+const LABELS: Partial<Record<keyof typeof MODEL_SIZE_LIMITS, string>> = {
   "groups of instances": "instance groups",
   "ways to fail": "failure modes across all components",
   ties: "dependencies between components",
@@ -55,18 +57,18 @@ export class ModelTooLargeError extends Error {
   }
 }
 
-/** Keeps running totals of what the compiler creates, and enforces `MODEL_LIMITS`. */
-export class SizeLimits {
-  readonly #taken = new Map<keyof typeof MODEL_LIMITS, number>();
+/** Keeps running totals of what the compiler creates, and enforces `MODEL_SIZE_LIMITS`. */
+export class ModelSizeLimiter {
+  readonly #taken = new Map<keyof typeof MODEL_SIZE_LIMITS, number>();
 
   /**
    * Counts `count` more items of the kind `what` toward the model's size limit. If the limit is exceeded,
    * throws a ModelTooLargeError that points to the scenario entry at `path`.
    */
-  take(what: keyof typeof MODEL_LIMITS, count: number, path: KeyPath): void {
+  take(what: keyof typeof MODEL_SIZE_LIMITS, count: number, path: KeyPath): void {
     const total = (this.#taken.get(what) ?? 0) + count;
     this.#taken.set(what, total);
-    if (total <= MODEL_LIMITS[what]) return;
+    if (total <= MODEL_SIZE_LIMITS[what]) return;
     const label = LABELS[what] ?? what;
     const advice =
       what === "failures in a history"
@@ -74,7 +76,7 @@ export class SizeLimits {
         : "simulate a smaller part of the infrastructure";
     throw new ModelTooLargeError(
       path,
-      `this brings the scenario to more than ${MODEL_LIMITS[what].toLocaleString("en-US")} ${label}; check the numbers, or ${advice}`,
+      `this brings the scenario to more than ${MODEL_SIZE_LIMITS[what].toLocaleString("en-US")} ${label}; check the numbers, or ${advice}`,
     );
   }
 }
@@ -83,7 +85,7 @@ export class SizeLimits {
  * Throws a ModelTooLargeError if a graph of `count` nodes, whose edges `next` returns, has a chain longer
  * than `CHAIN_DEPTH_MAX`. Cycles are not reported here.
  */
-export function checkDepth(
+export function checkChainDepth(
   count: number,
   next: (node: number) => readonly number[],
   pathOf: (node: number) => KeyPath,

@@ -22,7 +22,7 @@ export interface HostOrDomainMember {
  * counted from 1. If `places` gives a count or a list of names for each location (such as a rack), those
  * override `count`, and listed names override `nameOf`.
  */
-export function membersOf(
+export function expandHostOrDomainGroup(
   count: number,
   places: LocationSpec | undefined,
   nameOf: (number: number) => string,

@@ -4,12 +4,16 @@
  * only what is valid for the key where the name appears.
  */
 
-import { majority } from "../../model/structure/terms.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
 import { expectedOneOfText, mostSimilarName } from "../../text/nearest.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import type { KeyPath } from "../paths.ts";
-import { kindOfName } from "../schema/kinds.ts";
-import { isAmount, type MultiWordReference, parseMultiWordReference } from "../schema/reference.ts";
+import { domainKindImpliedBy } from "../schema/kinds.ts";
+import {
+  isRequiredAmountText,
+  type MultiWordReference,
+  parseMultiWordReference,
+} from "../schema/reference.ts";
 
 /** The names that can be suggested at one key of a scenario. */
 export interface NameCandidates {
@@ -119,7 +123,7 @@ const NUMBERED = /[\s-]\d+$/;
 function corrected(name: string, candidates: NameCandidates): string | undefined {
   const { names } = candidates;
   // Try the synonyms of domain kinds first: `az` means `zone`.
-  const kind = /^[a-z]+$/i.test(name) ? kindOfName(name) : undefined;
+  const kind = /^[a-z]+$/i.test(name) ? domainKindImpliedBy(name) : undefined;
   if (kind !== undefined && names.includes(kind)) return kind;
   const [number = ""] = NUMBERED.exec(name) ?? [];
   const stem = name.slice(0, name.length - number.length);
@@ -155,9 +159,9 @@ function rephrased(
   if (key === "needs" && amount !== undefined) {
     if (amount === "majority" && path[0] === "services" && names.every(candidates.canVote))
       return `to require a majority, specify a quorum on the service: quorum: {voters: ${names.join(" + ")}}`;
-    const need = amount === "majority" ? String(majority(members.length)) : amount;
+    const need = amount === "majority" ? String(majoritySize(members.length)) : amount;
     if (!candidates.accepts(names, true)) return undefined;
-    const isValid = isAmount(need) && !(Number(need) > members.length);
+    const isValid = isRequiredAmountText(need) && !(Number(need) > members.length);
     if (isValid) return `write ${need} of ${names.join(" + ")}`;
     return `the amount must be 1 to ${members.length} or a percentage; to require all, write all of ${names.join(" + ")}`;
   }
@@ -168,7 +172,7 @@ function rephrased(
   if (chosen.length > MEMBERS_MAX || !chosen.every((name) => candidates.accepts([name], false)))
     return undefined;
   const [first] = chosen;
-  if (duration !== undefined && "value" in parseUnit(duration, "duration") && chosen.length === 1) {
+  if (duration !== undefined && "value" in parseNumberWithUnit(duration, "duration") && chosen.length === 1) {
     if (key === "fail") return `the duration is a separate key; write \`fail: ${first}, for: ${duration}\``;
     if (key === "needs" && path[0] !== "services")
       return `set \`lasts: ${duration}\` on the domain, and here write ${first}`;

@@ -3,18 +3,18 @@
  * `name` if that is unique. A numbered name also matches with a space or without leading zeros (`rack 2`,
  * `esx-3`).
  */
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import type { KeyPath } from "../paths.ts";
-import type { NameAtPath, Reference } from "../schema/reference.ts";
+import type { ComponentReference, NameAtPath } from "../schema/reference.ts";
 import { isPlainVmSelector, type ListedVm, vmSelector } from "../schema/vms.ts";
-import type { SizeLimits } from "./limits.ts";
+import type { ModelSizeLimiter } from "./limits.ts";
 import type { NameCandidates } from "./name-suggestions.ts";
 
-export type PartKind = Part["kind"];
+export type ComponentKind = ComponentRef["kind"];
 
 /** The components, all of one kind, that a name refers to. */
 export interface NameMatch {
-  readonly kind: PartKind;
+  readonly kind: ComponentKind;
   readonly indices: readonly number[];
   /** The index of the cluster, if the name is a cluster's name and so refers to all its hosts. */
   readonly cluster?: number;
@@ -28,7 +28,7 @@ interface LookupOptions {
    */
   readonly referrer?: string;
   /** The whole dependency expression in which the name occurs, such as `1 of feed + battery`. */
-  readonly reference?: Reference;
+  readonly reference?: ComponentReference;
   /**
    * Returns whether `found` is valid at the scenario key being read, so that it may be suggested as the
    * correction of an unknown name. `hasAmount` is true if an amount such as `1 of` precedes the names.
@@ -36,7 +36,7 @@ interface LookupOptions {
   readonly suits?: (found: NameMatch, hasAmount: boolean) => boolean;
 }
 
-const KINDS: Readonly<Record<PartKind, string>> = {
+const KINDS: Readonly<Record<ComponentKind, string>> = {
   host: "hosts",
   instance: "instances",
   domain: "a domain",
@@ -49,7 +49,7 @@ const KINDS: Readonly<Record<PartKind, string>> = {
  * documented on that class.
  */
 interface LookupReporter {
-  readonly limits: SizeLimits;
+  readonly limits: ModelSizeLimiter;
   report(path: KeyPath, message: string): void;
   reportUnknown(
     path: KeyPath,
@@ -62,7 +62,7 @@ interface LookupReporter {
 }
 
 /** The name table of a scenario. It reports unknown and ambiguous names. */
-export class Names {
+export class ScenarioNameTable {
   readonly #reporter: LookupReporter;
   /**
    * Maps each name, in normalized spelling, to the components that it can refer to. An ambiguous name has
@@ -72,7 +72,7 @@ export class Names {
   /** The name of each individual component, keyed by its kind and index. */
   readonly #componentNames = new Map<string, string>();
   /** The kind of each registered name, keyed by its original spelling. */
-  readonly #known = new Map<string, PartKind>();
+  readonly #known = new Map<string, ComponentKind>();
 
   readonly #vms: { readonly vm: ListedVm; readonly instance: number }[] = [];
   /** Maps the lower-case name of each real VM to the indexes of the instances with that name. */
@@ -84,7 +84,7 @@ export class Names {
     this.#reporter = reporter;
   }
 
-  add(kind: PartKind, name: string, indices: readonly number[], cluster?: number): void {
+  add(kind: ComponentKind, name: string, indices: readonly number[], cluster?: number): void {
     const match = { kind, indices, ...(cluster !== undefined && { cluster }) };
     this.#known.set(name, kind);
     if (indices.length === 1 && !this.#componentNames.has(`${kind} ${indices[0]}`))
@@ -125,7 +125,7 @@ export class Names {
    */
   find(
     name: NameAtPath,
-    kinds: readonly PartKind[],
+    kinds: readonly ComponentKind[],
     kindsText: string,
     lookup: LookupOptions = {},
   ): NameMatch | undefined {
@@ -145,7 +145,7 @@ export class Names {
 
   #find(
     { name, path }: NameAtPath,
-    kinds: readonly PartKind[],
+    kinds: readonly ComponentKind[],
     kindsText: string,
     lookup: LookupOptions = {},
   ): NameMatch | undefined {
@@ -173,7 +173,7 @@ export class Names {
    */
   #meanings(
     name: string,
-    kinds: readonly PartKind[],
+    kinds: readonly ComponentKind[],
     referrer: string | undefined,
     hasAmount: boolean,
   ): NameMatch[] {
@@ -195,7 +195,7 @@ export class Names {
    * the given `kinds` and are valid at the scenario key being read.
    */
   candidates(
-    kinds: readonly PartKind[],
+    kinds: readonly ComponentKind[],
     { referrer, reference, suits = () => true }: LookupOptions = {},
   ): NameCandidates {
     const hasAmount = reference?.amount !== undefined;
@@ -230,7 +230,7 @@ export class Names {
    * the name would be ambiguous without it. The group `rack` is yielded, but its members, such as `rack-1`,
    * are skipped.
    */
-  *#namesOf(kinds: readonly PartKind[]): Iterable<string> {
+  *#namesOf(kinds: readonly ComponentKind[]): Iterable<string> {
     for (const [name, kind] of this.#known) {
       const group = name.replace(/-\d+$/, "");
       if (!kinds.includes(kind) || (group !== name && this.#known.has(group))) continue;
@@ -239,7 +239,7 @@ export class Names {
     }
   }
 
-  #lookUp(name: string, kinds: readonly PartKind[]): NameMatch[] {
+  #lookUp(name: string, kinds: readonly ComponentKind[]): NameMatch[] {
     const matches =
       this.#matches.get(normalizeName(name)) ?? (kinds.includes("instance") ? this.#select(name) : []);
     return matches.filter(({ kind }) => kinds.includes(kind));
@@ -260,12 +260,12 @@ export class Names {
   /**
    * Returns the indices of all components of the given `kinds` that `name` matches, without reporting errors.
    */
-  indicesOf(name: string, kinds: readonly PartKind[]): readonly number[] {
+  indicesOf(name: string, kinds: readonly ComponentKind[]): readonly number[] {
     return this.#lookUp(name, kinds).flatMap(({ indices }) => indices);
   }
 
   /** Returns whether `name` matches any component of the given `kinds`. */
-  has(name: string, kinds: readonly PartKind[]): boolean {
+  has(name: string, kinds: readonly ComponentKind[]): boolean {
     return this.#lookUp(name, kinds).length > 0;
   }
 
@@ -274,12 +274,12 @@ export class Names {
    * ambiguous name and returns undefined.
    */
   parts(
-    reference: Reference,
-    kinds: readonly PartKind[],
+    reference: ComponentReference,
+    kinds: readonly ComponentKind[],
     kindsText: string,
     referrer?: string,
     areAllNeeded = true,
-  ): { need: number; parts: Part[] } | undefined {
+  ): { need: number; parts: ComponentRef[] } | undefined {
     const { names, path } = reference;
     const lookup = { referrer, reference };
     const found = names.flatMap((name) => this.#find({ name, path }, kinds, kindsText, lookup) ?? []);
@@ -303,7 +303,7 @@ export class Names {
    * Returns how many of the `total` matching components must be up, such as 2 for the scenario text `2 of
    * feed`. Reports an error if more are required than exist.
    */
-  needOf({ amount, path }: Reference, total: number): number {
+  needOf({ amount, path }: ComponentReference, total: number): number {
     if (amount === undefined) return total;
     // The epsilon keeps a product that is slightly too large in floating point from being rounded up to the
     // next integer.
@@ -317,7 +317,7 @@ export class Names {
   }
 }
 
-function textOf({ names, amount }: Reference): string {
+function textOf({ names, amount }: ComponentReference): string {
   if (amount === undefined) return names.join(" + ");
   const need = amount.isShare ? `${Number((100 * amount.value).toPrecision(12))}%` : amount.value;
   return `${need} of ${names.join(" + ")}`;

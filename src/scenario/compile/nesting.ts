@@ -1,6 +1,6 @@
 /** Resolves nested clusters, whose hosts are instances of other clusters. */
 import type { Distribution } from "../../kernel/distributions.ts";
-import type { Reference } from "../schema/reference.ts";
+import type { ComponentReference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
 import type { BackingGroup } from "./groups.ts";
 import { reachableFrom } from "./reach.ts";
@@ -18,11 +18,11 @@ export interface BackingInstance {
 
 /**
  * Returns the instances that serve as the hosts of a nested cluster, given the scenario's `references` to
- * them. Unknown names are skipped, because `checkNesting` reports them.
+ * them. Unknown names are skipped, because `checkClusterNesting` reports them.
  */
 export function backingInstancesOf(
   { nestGroups }: Compilation,
-  references: readonly Reference[],
+  references: readonly ComponentReference[],
 ): readonly BackingInstance[] {
   return references.flatMap(({ names: [name] }) => {
     const group = nestGroups.get(name);
@@ -36,7 +36,7 @@ export function backingInstancesOf(
  * Reports unknown instance groups, groups that are used as hosts twice, and clusters that run on themselves,
  * directly or indirectly.
  */
-export function checkNesting(compilation: Compilation): void {
+export function checkClusterNesting(compilation: Compilation): void {
   const { nestGroups, scenario } = compilation;
   const users = new Map<BackingGroup, string>();
   for (const [cluster, { hosts }] of Object.entries(scenario.clusters))

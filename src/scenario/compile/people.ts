@@ -14,7 +14,9 @@ import { serviceNames } from "./services/services.ts";
 const USER_REPORT_DELAY = lognormalWithQuantile(40 * 60, 0.95, 250 * 60);
 
 /** The response time of a team for which the scenario specifies none, in seconds. */
-export const ASSUMED_RESPONSE: Distribution = mergedRecoveryPolicy({ recovery: RESPONDER_TIMES }).operator;
+export const ASSUMED_RESPONSE_SECONDS: Distribution = mergedRecoveryPolicy({
+  recovery: RESPONDER_TIMES,
+}).operator;
 
 export function compileCrews(compilation: Compilation): Crew[] {
   const services = serviceNames(compilation);

@@ -2,7 +2,7 @@
  * Compiles the keys `recovery` and `runStrategy` of an instance group, which say who starts its instances.
  */
 import type { Distribution } from "../../kernel/distributions.ts";
-import type { GroupRecovery, InstanceGroup } from "../../model/instances.ts";
+import type { GroupRecoverySettings, InstanceGroup } from "../../model/instances.ts";
 import type { SelectedChoice } from "../schema/choices.ts";
 import { mergedRecoveryPolicy } from "../schema/cluster-policies.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
@@ -33,7 +33,7 @@ export function restartSettingsOf(
  * Returns the recovery policy of an instance group: the platform's policy, overridden by the group's own key
  * `recovery`.
  */
-function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecovery {
+function recoveryOf({ on }: ClusterSpec, { policies, values }: SelectedChoice): GroupRecoverySettings {
   const { by, restartOnReturn } = mergedRecoveryPolicy(on.policies, policies({}));
   return {
     by,

@@ -2,19 +2,19 @@
  * Compiles placement rules from the scenario keys `apart` (anti-affinity), `spread` (topology spread), `in`
  * (host affinity) and `together` (VM-VM affinity).
  */
-import type { Rule } from "../../model/rules.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import type { PlacementRule } from "../../model/rules.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { KeyPath } from "../paths.ts";
 import type { InstanceGroupSpec } from "../schema/instances.ts";
 import type { NameAtPath } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import { checkAllInDomain, domainMatcher, sharedDomainKinds } from "./dependencies.ts";
+import { checkGroupingByDomain, domainKindsCoveringAll, domainMatcher } from "./dependencies.ts";
 import { locationsOf } from "./domains/domain-graph.ts";
-import { type ExpandedGroup, groupsOf } from "./groups.ts";
+import { type ExpandedInstanceGroup, instanceGroupsOf } from "./groups.ts";
 import type { NameMatch } from "./names.ts";
 
 /** The cluster to which a placement rule applies, with its hosts as indices into `Model.hosts`. */
-export interface RuleScope {
+export interface PlacementRuleScope {
   readonly cluster: string;
   readonly hosts: readonly number[];
   /** The hosts that run no instances, because they are dedicated controllers or datastore witnesses. */
@@ -29,30 +29,31 @@ type RuleSetting = "apart" | "spread" | "in";
  * Returns the name of a placement rule: the instance group's full name, a hyphen and the scenario key that
  * creates the rule, as in `web-apart`.
  */
-export function ruleName(group: string, setting: RuleSetting): string {
+export function placementRuleName(group: string, setting: RuleSetting): string {
   return `${group}-${setting}`;
 }
 
 /** Returns the placement rules of one instance group, whose members are `instances`. */
-export function compileRules(
+export function compilePlacementRules(
   compilation: Compilation,
-  scope: RuleScope,
-  { name, key, spec }: ExpandedGroup,
+  scope: PlacementRuleScope,
+  { name, key, spec }: ExpandedInstanceGroup,
   instances: readonly number[],
-): Rule[] {
+): PlacementRule[] {
   const path = ["clusters", scope.cluster, "instances", key];
   const { apart, spread } = spec;
-  const rules: Rule[] = [];
+  const rules: PlacementRule[] = [];
   const add = (
     setting: RuleSetting,
-    rule: Omit<Rule, "name" | "instances" | "allowed">,
+    rule: Omit<PlacementRule, "name" | "instances" | "allowed">,
     allowed: Uint8Array = new Uint8Array(0),
-  ) => rules.push({ name: ruleName(`${scope.cluster}/${name}`, setting), instances, allowed, ...rule });
+  ) =>
+    rules.push({ name: placementRuleName(`${scope.cluster}/${name}`, setting), instances, allowed, ...rule });
   const only = JSON.stringify(spec.in?.only?.map((place) => place.name));
   const allowed = cached(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, spec));
   const placesOver = (over: string, at: KeyPath) =>
     cached(compilation, scope, `over ${over}`, () =>
-      numberDomainsOfHosts(compilation, hostsToPlace(compilation, scope, over), over, at),
+      domainOrdinalsByHost(compilation, hostsToPlace(compilation, scope, over), over, at),
     );
   if (apart !== undefined) {
     const places = placesOver(apart, [...path, "apart"]);
@@ -93,7 +94,7 @@ export function addAffinityGroups(
 ): void {
   const labeled: { label: string; instance: number }[] = [];
   let next = 0;
-  for (const { key, spec } of groupsOf(compilation.scenario, cluster)) {
+  for (const { key, spec } of instanceGroupsOf(compilation.scenario, cluster)) {
     const { together: label, count, apart } = spec;
     next += count;
     if (label === undefined) continue;
@@ -104,7 +105,7 @@ export function addAffinityGroups(
         '"together" puts all instances of the group on one host, which "apart" forbids; remove one of them',
       );
   }
-  for (const [name, same] of grouped(labeled, ({ label }) => label))
+  for (const [name, same] of groupByKey(labeled, ({ label }) => label))
     compilation.affinityGroups.push({ name, instances: same.map(({ instance }) => instance) });
 }
 
@@ -114,7 +115,7 @@ export function addAffinityGroups(
  */
 function hostsToPlace(
   compilation: Compilation,
-  { hosts, closed }: RuleScope,
+  { hosts, closed }: PlacementRuleScope,
   over: string,
 ): readonly number[] {
   const matches = domainMatcher(compilation, over);
@@ -127,14 +128,19 @@ function hostsToPlace(
   return hosts.filter((host) => !outside.includes(host));
 }
 
-const CACHE = new WeakMap<RuleScope, Map<string, unknown>>();
+const CACHE = new WeakMap<PlacementRuleScope, Map<string, unknown>>();
 
 /**
  * Returns the result of `compute`, cached by cluster and `key`, because thousands of instance groups can have
  * the same rule over thousands of hosts. Nothing is cached after an error, so that each group reports its own
  * error.
  */
-function cached<T>({ diagnostics }: Compilation, scope: RuleScope, key: string, compute: () => T): T {
+function cached<T>(
+  { diagnostics }: Compilation,
+  scope: PlacementRuleScope,
+  key: string,
+  compute: () => T,
+): T {
   const known = CACHE.get(scope) ?? new Map<string, unknown>();
   CACHE.set(scope, known);
   if (known.has(key)) return known.get(key) as T;
@@ -162,7 +168,7 @@ interface HostPlaces {
  * Assigns each of `hosts` the zero-based number of the failure domain that it is in, among the domains with
  * the name or kind `over`, such as "rack". If `over` is "host", each host gets its own number.
  */
-export function numberDomainsOfHosts(
+export function domainOrdinalsByHost(
   compilation: Compilation,
   hosts: readonly number[],
   over: string,
@@ -184,8 +190,8 @@ export function numberDomainsOfHosts(
       `nested hosts can migrate, so they have no fixed ${over}; separate the VMs that act as hosts by ${over}, and these instances by host`,
     );
   else
-    checkAllInDomain(compilation, at, over, path, "hosts", () =>
-      sharedDomainKinds(
+    checkGroupingByDomain(compilation, at, over, path, "hosts", () =>
+      domainKindsCoveringAll(
         compilation,
         hosts.map((host) => domainsOfHost[host]),
       ),
@@ -199,7 +205,7 @@ export function numberDomainsOfHosts(
  */
 function allowedHosts(
   compilation: Compilation,
-  scope: RuleScope,
+  scope: PlacementRuleScope,
   spec: InstanceGroupSpec,
 ): Uint8Array | undefined {
   const places = spec.in?.only ?? [];
@@ -224,8 +230,8 @@ function allowedHosts(
  */
 export function addInitialPlacement(
   compilation: Compilation,
-  scope: RuleScope,
-  { spec }: ExpandedGroup,
+  scope: PlacementRuleScope,
+  { spec }: ExpandedInstanceGroup,
   members: readonly number[],
 ): void {
   const { instances } = compilation;
@@ -242,8 +248,8 @@ export function addInitialPlacement(
  * Returns the cluster's hosts that match `place`, the name of a host or failure domain. Reports an error if
  * there are none.
  */
-function requireHostsAt(compilation: Compilation, scope: RuleScope, place: NameAtPath): number[] {
-  const matched = hostsAt(compilation, scope, place)?.hosts;
+function requireHostsAt(compilation: Compilation, scope: PlacementRuleScope, place: NameAtPath): number[] {
+  const matched = resolveHostsAndDomains(compilation, scope, place)?.hosts;
   if (matched?.length === 0)
     compilation.report(place.path, `no host of the cluster is in ${JSON.stringify(place.name)}`);
   return matched ?? [];
@@ -263,9 +269,9 @@ function hostsByDomain({ domainsOfHost }: Compilation, hosts: readonly number[])
  * error suggests only names that pass `suits`: by default, those that cover at least one of the cluster's
  * hosts.
  */
-export function hostsAt(
+export function resolveHostsAndDomains(
   compilation: Compilation,
-  { cluster, hosts }: RuleScope,
+  { cluster, hosts }: PlacementRuleScope,
   place: NameAtPath,
   suits: (hosts: number, domains: number) => boolean = (count) => count > 0,
 ): { hosts: number[]; domains: readonly number[] } | undefined {

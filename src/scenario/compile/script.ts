@@ -9,15 +9,19 @@ import type { FailureOwnerKind, FailureProcess } from "../../model/failures.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import { scopeOfInjection } from "../../model/injection/injection-points.ts";
 import type { ImpairmentPath, ScriptedEvent } from "../../model/script.ts";
-import type { Dependent } from "../../model/structure/dependents.ts";
+import type { RequirementWithDependent } from "../../model/structure/dependents.ts";
 import type { KeyPath } from "../paths.ts";
-import { DEFRAGMENTED_DOMAIN_ERROR, type EffectSpec, instanceEffectProblem } from "../schema/effects.ts";
+import {
+  DEFRAGMENTED_DOMAIN_ERROR,
+  type FailureEffectSpec,
+  instanceEffectProblem,
+} from "../schema/effects.ts";
 import type { NameAtPath } from "../schema/reference.ts";
 import type { ScriptEvent } from "../schema/script.ts";
 import type { Compilation } from "./compilation.ts";
 import { type DomainEffects, scriptedDomainEffects } from "./domains/domain-effects.ts";
-import { compileKubectl, KUBECTL_KEYS, type KubectlKey } from "./kubernetes/kubectl.ts";
-import type { NameMatch, PartKind } from "./names.ts";
+import { compileKubectlEvent, KUBECTL_KEYS, type KubectlKey } from "./kubernetes/kubectl.ts";
+import type { ComponentKind, NameMatch } from "./names.ts";
 
 /**
  * The maximum number of component names in the label that results show as the cause of a scripted event. A
@@ -57,16 +61,18 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
       );
     if (targets === undefined) {
       const causeOfTargets = (named: readonly NameAtPath[]): number => causeOf(compilation, named);
-      return [compileKubectl(compilation, line, i, actions[0] as KubectlKey, causeOfTargets) ?? []].flat();
+      return [
+        compileKubectlEvent(compilation, line, i, actions[0] as KubectlKey, causeOfTargets) ?? [],
+      ].flat();
     }
     const isFailure = fail !== undefined;
-    const kinds: PartKind[] = isFailure ? ["domain", "host", "instance"] : ["host"];
+    const kinds: ComponentKind[] = isFailure ? ["domain", "host", "instance"] : ["host"];
     const kindsText = isFailure
       ? "domain, host, host group, cluster or instance"
       : "host, host group or cluster";
     // If a domain and hosts share a name, the name means the domain, because the hosts can still be written
     // as `cluster/name`. A service matches only if nothing else does.
-    const kindsOf = ({ name }: NameAtPath): PartKind[] => {
+    const kindsOf = ({ name }: NameAtPath): ComponentKind[] => {
       if (!isFailure || Object.hasOwn(compilation.scenario.clusters, name)) return kinds;
       if (names.has(name, ["domain"])) return ["domain"];
       return names.has(name, kinds) || !names.has(name, ["service"]) ? kinds : ["service"];
@@ -74,7 +80,7 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const found = targets.flatMap((target) => names.find(target, kindsOf(target), kindsText) ?? []);
     if (found.length < targets.length) return [];
     checkFields(compilation, path, line, found);
-    const indices = (kind: PartKind) => [
+    const indices = (kind: ComponentKind) => [
       ...new Set(found.flatMap((match) => (match.kind === kind ? match.indices : []))),
     ];
     const cause = causeOf(compilation, targets);
@@ -174,14 +180,14 @@ function processesOfMode(
  */
 function pathsOf(
   { inside, outside }: DomainEffects,
-  effectSpec: EffectSpec | undefined,
+  effectSpec: FailureEffectSpec | undefined,
   namedHosts: readonly number[],
   addProcess: AddProcess,
 ): ImpairmentPath[] {
   const processes = new Map<string, number>();
   const withProcess = (
-    dependent: Dependent,
-    settings: EffectSpec | undefined,
+    dependent: RequirementWithDependent,
+    settings: FailureEffectSpec | undefined,
     suffix = "",
   ): ImpairmentPath => {
     const key = `${dependent.subject}${suffix}`;
@@ -198,7 +204,7 @@ function pathsOf(
     return { ...dependent, process: processes.get(key) };
   };
   const named = new Set(namedHosts);
-  const ofHosts = (dependents: readonly Dependent[]): Dependent[] =>
+  const ofHosts = (dependents: readonly RequirementWithDependent[]): RequirementWithDependent[] =>
     dependents
       .filter(({ owner, subject }) => owner === "host" && !named.has(subject))
       .sort((a, b) => a.subject - b.subject);

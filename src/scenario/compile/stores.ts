@@ -5,23 +5,23 @@
 
 import { NONE } from "../../kernel/none.ts";
 import type { Datastore } from "../../model/datastores.ts";
-import { DATASTORE_SOFTWARE } from "../../model/domains.ts";
-import type { Part } from "../../model/services.ts";
+import { STORAGE_SOFTWARE_DOMAIN_KIND } from "../../model/domains.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import type { ClusterSpec } from "../schema/clusters.ts";
-import { kindOfName } from "../schema/kinds.ts";
-import { isAmount, type NameAtPath, parseMultiWordReference } from "../schema/reference.ts";
+import { domainKindImpliedBy } from "../schema/kinds.ts";
+import { isRequiredAmountText, type NameAtPath, parseMultiWordReference } from "../schema/reference.ts";
 import type { StorageSpec } from "../schema/storage.ts";
-import { arbitrationOf, compileMirror, compileRemoteArray } from "./arbitration.ts";
+import { arbitrationOf, compileMirroredArrays, compileRemoteArray } from "./arbitration.ts";
 import type { Compilation } from "./compilation.ts";
 import { candidatesWithKeywords, correctedPhraseNames, type NameCandidates } from "./name-suggestions.ts";
-import type { Names } from "./names.ts";
-import { hostsAt, numberDomainsOfHosts, type RuleScope } from "./rules.ts";
+import type { ScenarioNameTable } from "./names.ts";
+import { domainOrdinalsByHost, type PlacementRuleScope, resolveHostsAndDomains } from "./rules.ts";
 
 /**
  * Returns whether a `storage` setting refers to an external storage array, which is the case if it names a
  * failure domain.
  */
-export function isStorageArray({ name, isName }: StorageSpec, names: Names): boolean {
+export function isStorageArray({ name, isName }: StorageSpec, names: ScenarioNameTable): boolean {
   return isName && names.has(name, ["domain"]);
 }
 
@@ -44,7 +44,7 @@ export function reportUnknownStorage(
   // Neither restriction applies on a cluster.
   const isValid = (domain: number) =>
     compilation.domains[domain].effect === "stall" &&
-    compilation.domains[domain].level !== DATASTORE_SOFTWARE &&
+    compilation.domains[domain].level !== STORAGE_SOFTWARE_DOMAIN_KIND &&
     (isOfCluster || !compilation.arrayNetworks.has(domain));
   const arrays = () =>
     compilation.names.candidates(["domain"], {
@@ -62,7 +62,7 @@ export function reportUnknownStorage(
     compilation.report(path, `"storage" takes one name; for redundant arrays, ${advice}`);
     return;
   }
-  if (kindOfName(name) === "array" && arrays().names.length === 0) {
+  if (domainKindImpliedBy(name) === "array" && arrays().names.length === 0) {
     const advice = `an array is a domain, so add \`domains: {${name}: {}}\``;
     compilation.report(path, `there is no storage ${JSON.stringify(name)}; ${advice}`);
     return;
@@ -79,7 +79,8 @@ function redundantArrays(
   arrays: () => NameCandidates,
 ): { amount: string; names: readonly string[] } | undefined {
   const phrase = parseMultiWordReference(written);
-  if (phrase?.amount === undefined || !isAmount(phrase.amount) || phrase.amount === "all") return undefined;
+  if (phrase?.amount === undefined || !isRequiredAmountText(phrase.amount) || phrase.amount === "all")
+    return undefined;
   const candidates = arrays();
   const names = correctedPhraseNames(phrase, candidates);
   if (names === undefined || !candidates.accepts(names, true)) return undefined;
@@ -92,7 +93,10 @@ function redundantArrays(
  * is never included, even if a group names it explicitly. That array is modeled as a dependency of every host
  * instead.
  */
-export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names): StorageSpec[] {
+export function datastoresOfCluster(
+  { storage, instances = {} }: ClusterSpec,
+  names: ScenarioNameTable,
+): StorageSpec[] {
   const used = Object.values(instances).map((group) => group.storage ?? storage);
   const isStore = (candidate: StorageSpec) =>
     isStorageArray(candidate, names)
@@ -105,14 +109,14 @@ export function storesOf({ storage, instances = {} }: ClusterSpec, names: Names)
  * Returns the location of a datastore's witness, if the scenario names one: the named host, the only host in
  * the named domain, or else the domain itself.
  */
-export function witnessOf(
+export function datastoreWitnessLocation(
   compilation: Compilation,
-  scope: RuleScope,
+  scope: PlacementRuleScope,
   { store, mirror }: StorageSpec,
-): Part | undefined {
+): ComponentRef | undefined {
   const { witness } = store?.voting ?? mirror ?? {};
   if (witness === undefined) return undefined;
-  const found = hostsAt(
+  const found = resolveHostsAndDomains(
     compilation,
     scope,
     witness,
@@ -145,18 +149,18 @@ export function witnessOf(
  * Compiles one datastore of a cluster. `scope` holds the cluster's hosts. `witnessAt` is the host or failure
  * domain of the datastore's tie-breaking witness, if the scenario names one.
  */
-export function compileStore(
+export function compileDatastore(
   compilation: Compilation,
-  scope: RuleScope,
+  scope: PlacementRuleScope,
   cluster: number,
   storage: StorageSpec,
-  witnessAt: Part | undefined,
+  witnessAt: ComponentRef | undefined,
 ): Datastore {
   const { name, path, store, mirror } = storage;
   const common = { name: `${scope.cluster}/${name}`, cluster };
   const isArray = isStorageArray(storage, compilation.names);
   if (mirror !== undefined && !isArray)
-    return { ...common, ...compileMirror(compilation, scope, mirror, witnessAt) };
+    return { ...common, ...compileMirroredArrays(compilation, scope, mirror, witnessAt) };
   if (store === undefined || isArray) {
     const domain = arrayOf(compilation, { name, path });
     const remote = compilation.arrayNetworks.has(domain)
@@ -170,7 +174,7 @@ export function compileStore(
   );
   if (holders.length === 0 && scope.hosts.length > 0)
     compilation.report(path, 'no host can hold data; raise "disk" above 0B');
-  const { placeOfHost, places } = numberDomainsOfHosts(compilation, holders, apart, path);
+  const { placeOfHost, places } = domainOrdinalsByHost(compilation, holders, apart, path);
   const { replicas, witnesses, need } = policy;
   const arbitration = arbitrationOf(compilation, holders, store, witnessAt, path);
   const sharesPlaces =

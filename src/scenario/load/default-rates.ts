@@ -2,12 +2,12 @@
  * Lists the default failure rates that a scenario uses, because results can depend on them although the user
  * never chose them.
  */
-import { grouped } from "../../text/format/grouped.ts";
-import { parsePath } from "../paths.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { parseKeyPath } from "../paths.ts";
 import type { ExplainedValue } from "../schema/config-node.ts";
 import type { ResolvedScenario } from "./load.ts";
 
-export interface DefaultRate {
+export interface DefaultFailureRate {
   /** The name of the failure's cause in results, such as "host crash" or "rack outage". */
   readonly cause: string;
   /** The rate as text, such as "every 10y" or "5% a year". */
@@ -20,16 +20,16 @@ export interface DefaultRate {
  * Returns the default and assumed failure rates of components and changes. A rate from field data is left
  * out, because the user chose it by naming its data set. Returns none if only scripted failures occur.
  */
-export function defaultRates({
+export function defaultFailureRates({
   assumed,
   scenario,
-}: Pick<ResolvedScenario, "assumed" | "scenario">): DefaultRate[] {
+}: Pick<ResolvedScenario, "assumed" | "scenario">): DefaultFailureRate[] {
   if (scenario.only === "script") return [];
   const rates = assumed.flatMap((value) => {
     const isUnused = isSoftwareSetting(value.path) && scenario.only === "infrastructure";
     return value.origin === "field data" || isUnused ? [] : (rateOf(value) ?? []);
   });
-  return grouped(rates, ({ cause, rate }) => `${cause} ${rate}`).map(([, group]) => ({
+  return groupByKey(rates, ({ cause, rate }) => `${cause} ${rate}`).map(([, group]) => ({
     ...group[0],
     paths: group.flatMap(({ paths }) => paths),
   }));
@@ -37,12 +37,12 @@ export function defaultRates({
 
 /** Returns whether the setting at `path` belongs to a service, a change or an instance group. */
 export function isSoftwareSetting(path: string): boolean {
-  const [top, , section] = parsePath(path);
+  const [top, , section] = parseKeyPath(path);
   return top === "clusters" ? section === "instances" : top !== "domains";
 }
 
-function rateOf({ path, value }: ExplainedValue): DefaultRate | undefined {
-  const keys = parsePath(path);
+function rateOf({ path, value }: ExplainedValue): DefaultFailureRate | undefined {
+  const keys = parseKeyPath(path);
   const [owner, section, failure, key] = keys.slice(-4);
   if (section !== "failures") return undefined;
   const cause = `${keys[0] === "clusters" && keys[2] === "hosts" ? "host" : owner} ${failure}`;

@@ -8,24 +8,24 @@ import { basename } from "node:path";
 import { z } from "zod";
 import { REFERENCED_FILES_FILE } from "../../storage/run-folder.ts";
 import { decodeText } from "../../text/decode.ts";
-import { scenarioText, TABLE_FILE_BYTES_MAX } from "../input-files.ts";
+import { readScenarioText, TABLE_FILE_BYTES_MAX } from "../input-files.ts";
 import type { KeyPath, RawMap } from "../paths.ts";
 import { describeValue } from "../schema/type.ts";
 import {
+  baselineAndVariantsOf,
   type FileTexts,
   parseYamlMap,
   type ResolvedScenario,
   readScenario,
   resolveInclude,
-  variantsIn,
 } from "./load.ts";
-import { collectOrThrow, type ScenarioSource, scenarioError } from "./problems.ts";
+import { errorFromDiagnostics, runAllOrThrowProblems, type ScenarioSource } from "./problems.ts";
 import { readReferencedFile, UnreadableFileError } from "./read-file.ts";
-import { readStoredInput } from "./stored-inputs.ts";
+import { readJsonBesideStoredScenario } from "./stored-inputs.ts";
 
 /** Reads a scenario file. Throws a ScenarioError if the file is unreadable or invalid. */
 export function loadScenario(path: string): ResolvedScenario {
-  return parseScenario(scenarioText(path), path);
+  return parseScenario(readScenarioText(path), path);
 }
 
 /**
@@ -73,12 +73,16 @@ export function readReferencedText(
   } catch (error) {
     if (!(error instanceof UnreadableFileError)) throw error;
     const stored =
-      readStoredInput(source.fileName, REFERENCED_FILES_FILE, z.record(z.string(), z.string())) ?? {};
+      readJsonBesideStoredScenario(
+        source.fileName,
+        REFERENCED_FILES_FILE,
+        z.record(z.string(), z.string()),
+      ) ?? {};
     if (Object.hasOwn(stored, name)) return stored[name];
     // Error messages must not reveal values from an included file, so the file name is omitted if it comes
     // from one.
     const subject = source.includedAt?.(path)?.isIncluded ? "this file" : describeValue(name);
-    throw scenarioError(source, [{ path, message: `${subject} cannot be read: ${error.message}` }]);
+    throw errorFromDiagnostics(source, [{ path, message: `${subject} cannot be read: ${error.message}` }]);
   }
 }
 
@@ -93,13 +97,13 @@ export function parseVariants(
 ): ResolvedScenario[] {
   const { name: _, ...changes } = overrides;
   const main = parseYamlMap(text, fileName);
-  const { variants } = variantsIn(
+  const { variants } = baselineAndVariantsOf(
     resolveInclude(main, readReferencedText),
     scenarioNameOf(fileName),
     overrides,
   );
   const readVariant = (name: string) => () => parseScenario(text, fileName, changes, {}, name);
-  return collectOrThrow([
+  return runAllOrThrowProblems([
     () => parseScenario(text, fileName, overrides),
     ...[...variants.keys()].map(readVariant),
   ]);

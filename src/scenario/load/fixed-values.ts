@@ -1,12 +1,12 @@
 /** Marks the resolved values of a scenario that the user cannot set by their path. */
 
 import { parse } from "yaml";
-import { parsePath, pathText, valueAt } from "../paths.ts";
+import { formatKeyPath, parseKeyPath, valueAt } from "../paths.ts";
 import type { ExplainedValue } from "../schema/config-node.ts";
 import { type ResolvedScenario, readWithOverrides } from "./load.ts";
 import { ScenarioError } from "./problems.ts";
 
-export interface ValueWithFixedFlag extends ExplainedValue {
+export interface ValueWithUnsettableFlag extends ExplainedValue {
   /** True if the path cannot be set, either in a scenario file or with `--set`. */
   readonly fixed?: true;
   /** For a fixed value, the path of another key that controls it, if there is one. */
@@ -24,17 +24,17 @@ const KEY_OF_TIMING: ReadonlyMap<string, string> = new Map([
  * Returns the resolved values of a scenario, with `fixed` set on those that the user cannot set by their
  * path.
  */
-export function valuesWithFixedFlags(resolved: ResolvedScenario): ValueWithFixedFlag[] {
+export function valuesWithUnsettableFlags(resolved: ResolvedScenario): ValueWithUnsettableFlag[] {
   const isRefused = refusalTest(resolved);
-  return resolved.values.flatMap((row): ValueWithFixedFlag | [] => {
-    const path = parsePath(row.path);
+  return resolved.values.flatMap((row): ValueWithUnsettableFlag | [] => {
+    const path = parseKeyPath(row.path);
     const [section, name, inner] = path;
     if (section === "services" && inner === "quorum" && path.length === 5) {
       const key = KEY_OF_TIMING.get(path[4]);
       // If the scenario sets `rebuild`, that key has its own row, so the row of the unused built-in restore
       // time is dropped.
       if (key === "rebuild" && valueAt(resolved.written, [section, name, key]) !== undefined) return [];
-      return { ...row, fixed: true, ...(key && { setWith: pathText([section, name, key]) }) };
+      return { ...row, fixed: true, ...(key && { setWith: formatKeyPath([section, name, key]) }) };
     }
     const isConditional = resolved.legacy !== undefined || (section === "services" && inner === "failover");
     return isEngineParameterPath(row.path) || (isConditional && isRefused(row))
@@ -46,7 +46,7 @@ export function valuesWithFixedFlags(resolved: ResolvedScenario): ValueWithFixed
 /** Returns whether `path` leads to a parameter of the engine, which the platform's options determine. */
 export function isEngineParameterPath(path: string): boolean {
   if (!path.includes(".policies.")) return false;
-  const [section, , inner, next] = parsePath(path);
+  const [section, , inner, next] = parseKeyPath(path);
   return section === "clusters" && (inner === "policies" || (inner === "storage" && next === "policies"));
 }
 

@@ -3,7 +3,7 @@ import { asMap, type KeyPath, valueAt } from "../paths.ts";
 import type { ResolvedScenario } from "./load.ts";
 import type { ScenarioSource } from "./problems.ts";
 
-export interface ImportedValues {
+export interface EstateValueLookup {
   /** Returns the value at `path` in the imported estate file, ignoring overlays, variants and overrides. */
   at(path: KeyPath): unknown;
   /** Returns whether an overlay, a variant or an override gives the value at `path`. */
@@ -14,7 +14,7 @@ export interface ImportedValues {
  * Returns a lookup of the values in the scenario's imported estate, which is identified as the file that
  * defines the import's `gaps`. Returns undefined if the scenario has no gaps.
  */
-export function importedValues({ source, written }: ResolvedScenario): ImportedValues | undefined {
+export function estateValueLookup({ source, written }: ResolvedScenario): EstateValueLookup | undefined {
   const [first] = Object.keys(asMap(written.gaps));
   if (first === undefined) return undefined;
   const fileAt = (path: KeyPath): ScenarioSource => source.includedAt?.(path) ?? source;

@@ -4,10 +4,10 @@
  */
 
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
-import { otherSpelling } from "../renamed-keys.ts";
-import { scenario } from "../schema/scenario.ts";
-import { locateDiagnostics, ScenarioError, type ScenarioSource, scenarioError } from "./problems.ts";
-import { withResizedHosts } from "./resized-hosts.ts";
+import { otherSpellingOfRenamedKey } from "../renamed-keys.ts";
+import { scenarioSchemaType } from "../schema/scenario.ts";
+import { errorFromDiagnostics, locateDiagnostics, ScenarioError, type ScenarioSource } from "./problems.ts";
+import { withHostListsMatchingCounts } from "./resized-hosts.ts";
 
 /** The unvalidated data of a YAML file, with the source that is needed to report positions in it. */
 export interface ParsedScenarioFile {
@@ -24,7 +24,7 @@ export interface ParsedScenarioFile {
 function includedName({ file, data: { include } }: ParsedScenarioFile): string | undefined {
   if (include === undefined || (typeof include === "string" && include.trim() !== "")) return include;
   const message = "expected a single file name, as in `include: estate.yaml`";
-  throw scenarioError(file, [{ path: ["include"], message }]);
+  throw errorFromDiagnostics(file, [{ path: ["include"], message }]);
 }
 
 /**
@@ -42,7 +42,7 @@ const INCLUDES_MAX = 10;
  * shows none of the file's contents, which could be secret. `chain` holds the names of the files from the
  * outermost one to `main`.
  */
-export function withIncluded(
+export function withIncludedFiles(
   main: ParsedScenarioFile,
   read: IncludeReader,
   chain: readonly string[] = [main.file.fileName.slice(folderOf(main.file.fileName).length)],
@@ -61,10 +61,10 @@ export function withIncluded(
     throw new ScenarioError(locateDiagnostics(main.file, [{ path: ["include"], message }]));
   }
   const own = scenarioIn(main.file, name, read(name, folderOf(main.file.fileName) + written, main.file));
-  const base = withIncluded(own, read, [...chain, name]);
+  const base = withIncludedFiles(own, read, [...chain, name]);
   // If the included file is itself an overlay, resize its host groups in the same way as when that file is
   // run directly.
-  const included = base.included ? withResizedHosts(base.data, [base.included]) : base.data;
+  const included = base.included ? withHostListsMatchingCounts(base.data, [base.included]) : base.data;
   const { include: _, ...overlay } = main.data;
   const includedAt = (path: KeyPath) =>
     matchedDepth(base.data, path) > matchedDepth(overlay, path)
@@ -141,7 +141,7 @@ function scenarioIn(
   if (data.clusters === undefined && data.domains === undefined && typeof data.include !== "string")
     throw refused("it has no clusters or domains");
   const file = { ...parsed.file, isIncluded: true, data };
-  const unknownKey = Object.keys(data).find((key) => !Object.hasOwn(scenario.settings ?? {}, key));
+  const unknownKey = Object.keys(data).find((key) => !Object.hasOwn(scenarioSchemaType.settings ?? {}, key));
   if (unknownKey !== undefined) {
     const [{ line, column }] = locateDiagnostics(file, [{ path: [unknownKey], message: "", atKey: true }]);
     throw refused(`it has an unknown key at ${file.fileName}:${line}:${column}`);
@@ -165,7 +165,9 @@ function merge(base: unknown, overlay: unknown, path: KeyPath): unknown {
     typeof value === "number" && isEntry(path) ? { count: value } : value,
   );
   if (!isMap(lower) || !isMap(upper) || !isMergeable(path, lower, upper)) return overlay;
-  const kept = Object.keys(lower).filter((key) => upper[otherSpelling(path, key) ?? ""] === undefined);
+  const kept = Object.keys(lower).filter(
+    (key) => upper[otherSpellingOfRenamedKey(path, key) ?? ""] === undefined,
+  );
   const keys = new Set([...kept, ...Object.keys(upper)]);
   return Object.fromEntries(
     [...keys].map((key) => [key, merge(valueAt(lower, [key]), valueAt(upper, [key]), [...path, key])]),

@@ -2,32 +2,41 @@
  * Reads YAML text into a resolved scenario, with SI units, all defaults filled in, and the origin of each
  * value.
  */
-import { isLegacy } from "../../compat/scenario/detect.ts";
-import { effectiveValues, oldScenarioWithDefaults } from "../../compat/scenario/explained.ts";
-import { type LegacyScenario, openLegacy } from "../../compat/scenario/open.ts";
-import type { WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
+import { isLegacyScenario } from "../../compat/scenario/detect.ts";
+import { legacyEffectiveValues, oldScenarioWithDefaults } from "../../compat/scenario/explained.ts";
+import { type LegacyScenario, openLegacyScenario } from "../../compat/scenario/open.ts";
+import type { ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import { groupIndicesBy } from "../compile/positions-by.ts";
-import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
-import { withColdStarts } from "../schema/cold-starts.ts";
+import { formatKeyPath, isMap, type KeyPath, parseKeyPath, type RawMap, valueAt } from "../paths.ts";
+import { withColdStartFailureModes } from "../schema/cold-starts.ts";
 import { ConfigNode, type Diagnostic, type ExplainedValue, ReadContext } from "../schema/config-node.ts";
-import { managementDefaults } from "../schema/management.ts";
-import { withPlatformSoftware } from "../schema/platform-software.ts";
-import { type Scenario, scenario as scenarioType } from "../schema/scenario.ts";
+import { managementPlaneDefaults } from "../schema/management.ts";
+import { withSoftwareFailureModes } from "../schema/platform-software.ts";
+import { type Scenario, scenarioSchemaType as scenarioType } from "../schema/scenario.ts";
 import { formatValueForDisplay } from "../schema/type.ts";
 import type { TranslationNote } from "../translation/draft.ts";
-import { applyWithTranslation, translationHint } from "../translation/translate.ts";
-import { type QuantileChooser, substituteRanges, type WrittenRange } from "../uncertainty/ranges.ts";
+import { translateAndApplyChanges, translationHint } from "../translation/translate.ts";
+import {
+  type QuantileChooser,
+  substituteUncertainParameters,
+  type UncertainRangeAtPath,
+} from "../uncertainty/ranges.ts";
 import { withoutDoubleCountedRanges } from "../uncertainty/replaced-ranges.ts";
-import { type ParsedScenarioFile, readFileViaIncludeFolders, withIncluded } from "./include.ts";
-import { type OutageRecord, readOutageRecord } from "./outage-record.ts";
+import { type ParsedScenarioFile, readFileViaIncludeFolders, withIncludedFiles } from "./include.ts";
+import { parseScenarioOutageLog, type ScenarioOutageLog } from "./outage-record.ts";
 import { applyOverrides } from "./overrides.ts";
-import { ScenarioError, type ScenarioSource, scenarioError, syntaxError } from "./problems.ts";
+import {
+  errorFromDiagnostics,
+  firstYamlSyntaxError,
+  ScenarioError,
+  type ScenarioSource,
+} from "./problems.ts";
 import { withoutRemovedServices } from "./removed-services.ts";
-import { withResizedHosts } from "./resized-hosts.ts";
+import { withHostListsMatchingCounts } from "./resized-hosts.ts";
 import { defaultResponseTimeRows } from "./task-response.ts";
 import { unresolvedNamesIn } from "./unresolved-names.ts";
 import { type BaselineAndVariants, splitOffVariants, variantPathMapper } from "./variants.ts";
-import { checkDocument, parseYaml } from "./yaml.ts";
+import { checkYamlSizeAndFeatures, parseYaml } from "./yaml.ts";
 
 /**
  * The contents of the files that a scenario refers to, keyed by the file names as written in the scenario.
@@ -56,17 +65,17 @@ export interface ResolvedScenario {
   /** The built-in failure rates and repair times that are in effect and have a plausible range. */
   readonly assumed: readonly ExplainedValue[];
   /** The uncertain parameters. `scenario` and `raw` hold one concrete value for each. */
-  readonly ranges: readonly WrittenRange[];
+  readonly ranges: readonly UncertainRangeAtPath[];
   /**
    * The inputs that are needed to read the scenario again, for example with other values of the uncertain
    * parameters.
    */
-  readonly asWritten: WrittenScenario;
+  readonly asWritten: ReloadableScenario;
   readonly source: ScenarioSource;
   /** Notes on how the `translate` key moved the scenario to another platform, if the variant has that key. */
   readonly translation?: readonly TranslationNote[];
   /** The log of real outages that the scenario replays as scripted events, if it names one. */
-  readonly record?: OutageRecord;
+  readonly record?: ScenarioOutageLog;
   /** The contents of the other files that were read, keyed by the file names as written in the scenario. */
   readonly files: FileTexts;
   /** The names of the variants that the scenario defines. */
@@ -104,13 +113,13 @@ interface ReadOptions {
   readonly forConversion?: boolean;
 }
 
-const SOURCES = new WeakMap<WrittenScenario, ParsedScenarioFile["file"]>();
+const SOURCES = new WeakMap<ReloadableScenario, ParsedScenarioFile["file"]>();
 
 /**
  * Parses a scenario's YAML and caches the syntax tree, because the scenario is read again for every sample of
  * its uncertain parameters.
  */
-function parsedOnce(written: WrittenScenario): ParsedScenarioFile {
+function parsedOnce(written: ReloadableScenario): ParsedScenarioFile {
   const known = SOURCES.get(written);
   if (known !== undefined) return { file: known, data: plainData(known) };
   const parsed = parseYamlMap(written.text, written.fileName);
@@ -122,8 +131,8 @@ function parsedOnce(written: WrittenScenario): ParsedScenarioFile {
  * Reads the scenario `written` again with `overrides` in place of its own overrides, reusing its parsed YAML.
  */
 export function readWithOverrides(
-  written: WrittenScenario,
-  overrides: WrittenScenario["overrides"],
+  written: ReloadableScenario,
+  overrides: ReloadableScenario["overrides"],
   options?: ReadOptions,
 ): ResolvedScenario {
   const other = { ...written, overrides };
@@ -133,7 +142,7 @@ export function readWithOverrides(
 
 /** Reads a scenario or one of its variants. Throws a ScenarioError that lists all problems found. */
 export function readScenario(
-  scenarioText: WrittenScenario,
+  scenarioText: ReloadableScenario,
   { textOf = throwMissingFile, levelOf = () => 0.5, forConversion = false }: ReadOptions = {},
 ): ResolvedScenario {
   const { text, fileName, ownName, overrides, files: fileTexts, variant } = scenarioText;
@@ -143,9 +152,13 @@ export function readScenario(
     return files[name];
   };
   const main = parsedOnce(scenarioText);
-  const isOld = isLegacy(main.data);
+  const isOld = isLegacyScenario(main.data);
   const { file, data, included } = resolveInclude(main, textAt);
-  const { base, variants, diagnostics: variantErrors } = variantsIn({ file, data }, ownName, overrides);
+  const {
+    base,
+    variants,
+    diagnostics: variantErrors,
+  } = baselineAndVariantsOf({ file, data }, ownName, overrides);
   // Fall back on the variants as written in the file, so that the selected variant still applies if a
   // caller's override has removed it from `variants`.
   const changes =
@@ -153,7 +166,7 @@ export function readScenario(
       ? {}
       : (variants.get(variant) ?? splitOffVariants(data, ownName).variants.get(variant));
   if (changes === undefined)
-    throw scenarioError(file, [
+    throw errorFromDiagnostics(file, [
       { path: ["variants"], message: `there is no variant ${JSON.stringify(variant)}`, atKey: true },
     ]);
   const inFile = {
@@ -165,23 +178,23 @@ export function readScenario(
   const { name = variant ?? (isOld ? data.name : ownName), ...others } = overrides;
   const ofBase = Object.entries(others).filter(([path]) => !isOfVariants(path));
   const all = { ...changes, ...Object.fromEntries(ofBase) };
-  const { written: edited, notes } = applyWithTranslation(inFile, base, all, (data, own) =>
+  const { written: edited, notes } = translateAndApplyChanges(inFile, base, all, (data, own) =>
     changed(file, data, own),
   );
-  const written = isOld ? edited : withResizedHosts(edited, included ? [included, base] : [base]);
-  if (isOld && variantErrors.length > 0) throw scenarioError(inFile, variantErrors);
+  const written = isOld ? edited : withHostListsMatchingCounts(edited, included ? [included, base] : [base]);
+  if (isOld && variantErrors.length > 0) throw errorFromDiagnostics(inFile, variantErrors);
   const { legacy, source } = isOld
-    ? openLegacy(written, inFile, { textOf: textAt, forConversion })
+    ? openLegacyScenario(written, inFile, { textOf: textAt, forConversion })
     : { legacy: undefined, source: inFile };
   const current = legacy?.translation ?? withoutRemovedServices(written, base);
-  const { numbers, ranges, findings: rangeErrors } = substituteRanges(current, source, levelOf);
-  if (rangeErrors.length > 0) throw scenarioError(source, rangeErrors);
+  const { numbers, ranges, findings: rangeErrors } = substituteUncertainParameters(current, source, levelOf);
+  if (rangeErrors.length > 0) throw errorFromDiagnostics(source, rangeErrors);
 
   const context = new ReadContext();
-  const builtIn = withPlatformSoftware(managementDefaults(current), current);
+  const builtIn = withSoftwareFailureModes(managementPlaneDefaults(current), current);
   // The 0.1.0 format has no way to disable cold-start failures, so they are not added to files in that
   // format.
-  const defaults = legacy ? builtIn : withColdStarts(builtIn, current);
+  const defaults = legacy ? builtIn : withColdStartFailureModes(builtIn, current);
   const root = new ConfigNode(context, [], numbers, defaults, "platform default");
   const scenario = root.read(scenarioType);
   const diagnostics = [...variantErrors, ...context.diagnostics];
@@ -196,16 +209,16 @@ export function readScenario(
       Object.keys(files),
       textOf,
     );
-  const record = recorded && readOutageRecord(recorded, files[recorded.file]);
-  if (Array.isArray(record)) throw scenarioError(source, record);
+  const record = recorded && parseScenarioOutageLog(recorded, files[recorded.file]);
+  if (Array.isArray(record)) throw errorFromDiagnostics(source, record);
   const aboveRanges = new Set(
-    ranges.flatMap(({ path }) => path.map((_, i) => pathText(path.slice(0, i + 1)))),
+    ranges.flatMap(({ path }) => path.map((_, i) => formatKeyPath(path.slice(0, i + 1)))),
   );
   const read = withoutDoubleCountedRanges(
     [...context.values, ...defaultResponseTimeRows(scenario)],
     ranges,
   ).map((value) => (aboveRanges.has(value.path) ? withRanges(value, written) : value));
-  const values = bySection(legacy === undefined ? read : effectiveValues(legacy, scenario, read));
+  const values = bySection(legacy === undefined ? read : legacyEffectiveValues(legacy, scenario, read));
   return {
     name: String(name),
     scenario,
@@ -235,10 +248,10 @@ export function readScenario(
  * Returns the variants of a scenario. `overrides` holds the caller's changes to the scenario, by dotted path.
  * Changes at or under `variants` affect the result. For example, `{variants: null}` removes all variants.
  */
-export function variantsIn(
+export function baselineAndVariantsOf(
   { file, data }: ParsedScenarioFile,
   ownName: string,
-  overrides: WrittenScenario["overrides"],
+  overrides: ReloadableScenario["overrides"],
 ): BaselineAndVariants {
   const variantOverrides = Object.entries(overrides).filter(([path]) => isOfVariants(path));
   return splitOffVariants(
@@ -256,8 +269,8 @@ export function resolveInclude(
   main: ParsedScenarioFile,
   textOf: NonNullable<ReadOptions["textOf"]>,
 ): ParsedScenarioFile {
-  if (isLegacy(main.data)) return main;
-  return withIncluded(main, (name, fileName, source) => {
+  if (isLegacyScenario(main.data)) return main;
+  return withIncludedFiles(main, (name, fileName, source) => {
     // The included file is read from the folder of `main`, but an error points at the `include` key that
     // names the file.
     const text = textOf(
@@ -274,13 +287,13 @@ export function resolveInclude(
  * `5y..20y`. The row's original value, the median, moves to `standsFor`.
  */
 function withRanges(explained: ExplainedValue, written: RawMap): ExplainedValue {
-  const value = formatValueForDisplay(valueAt(written, parsePath(explained.path)));
+  const value = formatValueForDisplay(valueAt(written, parseKeyPath(explained.path)));
   return { ...explained, value, standsFor: `median ${explained.value}` };
 }
 
 function throwMissingFile(name: string, source: ScenarioSource, path: KeyPath): string {
   const message = `${JSON.stringify(name)} was not saved or supplied with the scenario`;
-  throw scenarioError(source, [{ path, message }]);
+  throw errorFromDiagnostics(source, [{ path, message }]);
 }
 
 /**
@@ -289,9 +302,9 @@ function throwMissingFile(name: string, source: ScenarioSource, path: KeyPath): 
  */
 export function parseYamlMap(text: string, fileName: string, notAMap?: string): ParsedScenarioFile {
   const file = parseYaml(text, fileName);
-  const error = syntaxError(file);
+  const error = firstYamlSyntaxError(file);
   if (error !== undefined) throw error;
-  checkDocument(file);
+  checkYamlSizeAndFeatures(file);
   return { file, data: plainData(file, notAMap) };
 }
 
@@ -311,7 +324,7 @@ const OLD_KEY_ERRORS_MAX = 5;
 
 function validationError(source: ScenarioSource, diagnostics: readonly Diagnostic[]): ScenarioError {
   const old = diagnostics.filter(({ isOld }) => isOld);
-  const { problems } = scenarioError(source, old.length > OLD_KEY_ERRORS_MAX ? old : diagnostics);
+  const { problems } = errorFromDiagnostics(source, old.length > OLD_KEY_ERRORS_MAX ? old : diagnostics);
   if (old.length <= OLD_KEY_ERRORS_MAX) return new ScenarioError(problems);
   const message = `more keys are from version 0.1.0; add the "name" key that this format requires, then run the file as it is or upgrade it with "quorate convert ${source.fileName}"`;
   return new ScenarioError([
@@ -325,10 +338,11 @@ function plainData(
   source: ScenarioSource,
   notAMap = "a scenario must be a YAML map with keys such as clusters and services",
 ): RawMap {
-  const errorWith = (message: string) => scenarioError(source, [{ path: [], message }]);
+  const errorWith = (message: string) => errorFromDiagnostics(source, [{ path: [], message }]);
   let data: unknown;
   try {
-    // The library's alias limit is not needed, because `checkDocument` has already bounded the expanded size.
+    // The library's alias limit is not needed, because `checkYamlSizeAndFeatures` has already bounded the
+    // expanded size.
     data = source.document.toJS({ maxAliasCount: -1 });
   } catch (error) {
     throw errorWith(error instanceof Error ? error.message : String(error));
@@ -347,6 +361,6 @@ function changed(
     return applyOverrides(written, overrides);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
-    throw scenarioError(source, [{ path: [], message: `override: ${error.message}` }]);
+    throw errorFromDiagnostics(source, [{ path: [], message: `override: ${error.message}` }]);
   }
 }

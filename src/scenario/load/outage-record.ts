@@ -1,19 +1,19 @@
 /** Reads the outage log that a scenario's script replays. */
 import { canonicalHostNames } from "../../text/host-names.ts";
-import type { Log } from "../logs/log.ts";
-import { componentNamesInLog, outagesByPart } from "../logs/outages.ts";
-import { logNameTranslator } from "../logs/part-names.ts";
-import { LogError } from "../logs/problems.ts";
-import { readLog } from "../logs/read.ts";
-import { UTC, zoneCalled, zonedTimeToEpoch } from "../logs/zones.ts";
+import type { ParsedOutageLog } from "../logs/log.ts";
+import { componentNamesInOutageLog, outagesByComponent } from "../logs/outages.ts";
+import { outageLogNameTranslator } from "../logs/part-names.ts";
+import { OutageLogError } from "../logs/problems.ts";
+import { parseOutageLog } from "../logs/read.ts";
+import { timeZoneNamed, UTC, zonedTimeToEpoch } from "../logs/zones.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import type { OutageLogSpec } from "../schema/script.ts";
 
-export interface OutageRecord {
+export interface ScenarioOutageLog {
   /** The base name of the log file, without its extension. */
   readonly name: string;
   readonly spec: OutageLogSpec;
-  readonly log: Log;
+  readonly log: ParsedOutageLog;
   /** The start of the observation period, in seconds on the log's clock. The period ends at `until`. */
   readonly from: number;
   readonly until: number;
@@ -22,16 +22,16 @@ export interface OutageRecord {
 /**
  * Parses `text` as the outage log that `spec` describes. Returns diagnostics instead if the log is invalid.
  */
-export function readOutageRecord(spec: OutageLogSpec, text: string): OutageRecord | Diagnostic[] {
+export function parseScenarioOutageLog(spec: OutageLogSpec, text: string): ScenarioOutageLog | Diagnostic[] {
   const { file, part, start, end, duration, unit, dates, step } = spec;
   const diagnostic = (message: string): Diagnostic => ({
     path: ["script", "file"],
     message: `${file}:${message}`,
   });
-  const zone = spec.zone === undefined ? undefined : zoneCalled(spec.zone);
-  let log: Log;
+  const zone = spec.zone === undefined ? undefined : timeZoneNamed(spec.zone);
+  let log: ParsedOutageLog;
   try {
-    log = readLog(text, {
+    log = parseOutageLog(text, {
       namedBy: "scenario",
       withoutCauses: true,
       part,
@@ -44,7 +44,7 @@ export function readOutageRecord(spec: OutageLogSpec, text: string): OutageRecor
       step,
     });
   } catch (error) {
-    if (!(error instanceof LogError)) throw error;
+    if (!(error instanceof OutageLogError)) throw error;
     return error.problems.map(({ line, column, message }) => diagnostic(`${line}:${column} ${message}`));
   }
   if (!log.columns.some(({ role }) => role === "part"))
@@ -66,11 +66,11 @@ export function readOutageRecord(spec: OutageLogSpec, text: string): OutageRecor
  * Returns notes that tell the user how the scenario's outage log was interpreted, including any periods that
  * it did not observe.
  */
-export function outageRecordNotes({ log, spec }: OutageRecord): string[] {
+export function scenarioOutageLogNotes({ log, spec }: ScenarioOutageLog): string[] {
   if (log.watched === undefined) return [...log.notes];
-  const renamed = logNameTranslator(spec.names ?? {});
-  const spellings = canonicalHostNames(componentNamesInLog(log).map(renamed));
-  const { notes } = outagesByPart(log, (name) => spellings.get(renamed(name)), UNOBSERVED_IN_REPLAY);
+  const renamed = outageLogNameTranslator(spec.names ?? {});
+  const spellings = canonicalHostNames(componentNamesInOutageLog(log).map(renamed));
+  const { notes } = outagesByComponent(log, (name) => spellings.get(renamed(name)), UNOBSERVED_IN_REPLAY);
   return [...log.notes, ...notes];
 }
 

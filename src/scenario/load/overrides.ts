@@ -1,7 +1,7 @@
 /** Applies changes to a scenario by path, for variants, sweeps and command-line options. */
-import { FORBIDDEN_KEYS, isMap, parsePath, type RawMap } from "../paths.ts";
-import { otherSpelling } from "../renamed-keys.ts";
-import { NESTING_MAX, SCALAR_LENGTH_MAX } from "./yaml.ts";
+import { FORBIDDEN_KEYS, isMap, parseKeyPath, type RawMap } from "../paths.ts";
+import { otherSpellingOfRenamedKey } from "../renamed-keys.ts";
+import { SCALAR_LENGTH_MAX, YAML_DEPTH_MAX } from "./yaml.ts";
 
 /**
  * Returns a copy of `written` with each override set at its dotted path, creating maps as needed. A null
@@ -11,7 +11,7 @@ import { NESTING_MAX, SCALAR_LENGTH_MAX } from "./yaml.ts";
 export function applyOverrides(written: RawMap, overrides: Readonly<Record<string, unknown>>): RawMap {
   const raw = copyTree(written) as RawMap;
   for (const [text, value] of Object.entries(overrides)) {
-    const path = parsePath(text);
+    const path = parseKeyPath(text);
     check(path, value);
     const key = path.pop() ?? "";
     let parent: unknown = raw;
@@ -21,7 +21,7 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
     });
     if (typeof parent !== "object" || parent === null)
       throw new SyntaxError(`${text} cannot be set, because one of its parents is not a map`);
-    const other = otherSpelling(path, key);
+    const other = otherSpellingOfRenamedKey(path, key);
     if (other !== undefined) delete (parent as RawMap)[other];
     if (value === null) delete (parent as RawMap)[key];
     else (parent as RawMap)[key] = copyTree(value);
@@ -36,7 +36,7 @@ export function applyOverrides(written: RawMap, overrides: Readonly<Record<strin
 function check(path: readonly string[], value: unknown): void {
   const forbidden = path.find((step) => FORBIDDEN_KEYS.includes(step));
   if (forbidden !== undefined) throw new SyntaxError(`"${forbidden}" cannot be overridden`);
-  if (path.length > NESTING_MAX) throw new SyntaxError("nested too deeply");
+  if (path.length > YAML_DEPTH_MAX) throw new SyntaxError("nested too deeply");
   if ([...path, value].some((part) => typeof part === "string" && part.length > SCALAR_LENGTH_MAX))
     throw new SyntaxError("a key or value is too long");
   if (typeof value === "object")

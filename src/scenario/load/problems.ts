@@ -18,9 +18,9 @@ import {
 } from "yaml";
 import { InputError } from "../../input-error.ts";
 import { escapeAndTruncate, utf8ByteLength } from "../../text/visible.ts";
-import { type KeyPath, pathText } from "../paths.ts";
+import { formatKeyPath, type KeyPath } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
-import { redact } from "./redact.ts";
+import { redactIncludedText } from "./redact.ts";
 
 /** An error in a scenario, with its line and column counted from 1. */
 export interface Problem {
@@ -74,7 +74,7 @@ export class ScenarioError extends InputError {
   declare readonly code?: string;
 
   constructor(problems: readonly Problem[], code?: string) {
-    super(problemsText(problems));
+    super(formatScenarioProblems(problems));
     this.name = "ScenarioError";
     this.problems = problems;
     if (code !== undefined) this.code = code;
@@ -87,7 +87,7 @@ const PRINTED_MAX = 10;
 const PRINTED_BYTES_MAX = 3300;
 
 /** Formats the first few `problems`, followed by the number that were left out. */
-export function problemsText(problems: readonly Problem[]): string {
+export function formatScenarioProblems(problems: readonly Problem[]): string {
   const texts = problems.slice(0, PRINTED_MAX).map(formatProblem);
   while (texts.length > 1 && utf8ByteLength(texts.join("\n")) > PRINTED_BYTES_MAX) texts.pop();
   const more = problems.length - texts.length;
@@ -98,7 +98,7 @@ export function problemsText(problems: readonly Problem[]): string {
  * Calls all `tasks` and returns their results. If any throws a ScenarioError, throws one that combines the
  * distinct problems of all tasks.
  */
-export function collectOrThrow<T>(tasks: readonly (() => T)[]): T[] {
+export function runAllOrThrowProblems<T>(tasks: readonly (() => T)[]): T[] {
   const problems = new Map<string, Problem>();
   const results = tasks.flatMap((task) => {
     try {
@@ -125,7 +125,10 @@ function byPosition(a: Problem, b: Problem): number {
  * Returns a ScenarioError for `diagnostics`, sorted by position. Messages about an included file are
  * redacted.
  */
-export function scenarioError(source: ScenarioSource, diagnostics: readonly Diagnostic[]): ScenarioError {
+export function errorFromDiagnostics(
+  source: ScenarioSource,
+  diagnostics: readonly Diagnostic[],
+): ScenarioError {
   const problems = diagnostics.map((diagnostic) => {
     const [located, hint] = [locateDiagnostic(source, diagnostic, true), source.hintAt?.(diagnostic.path)];
     const problem = hint
@@ -147,8 +150,8 @@ export function diagnosticCodeOf(problem: Problem): Diagnostic["code"] {
 
 /**
  * Adds a file position to each diagnostic, and returns the resulting problems in file order. Unlike
- * `scenarioError`, it does not hide text from included files, which could be secret. Use it only for warnings
- * and for messages that repeat nothing from the file.
+ * `errorFromDiagnostics`, it does not hide text from included files, which could be secret. Use it only for
+ * warnings and for messages that repeat nothing from the file.
  */
 export function locateDiagnostics(source: ScenarioSource, diagnostics: readonly Diagnostic[]): Problem[] {
   return sortedUnique(diagnostics.map((diagnostic) => locateDiagnostic(source, diagnostic)));
@@ -167,7 +170,7 @@ const YAML_MESSAGES: Readonly<Record<string, string>> = {
  * Returns the first error or warning of the YAML parser, if any, since later ones usually follow from it. An
  * error about a non-string key is usually a side effect too, so it is returned only if there is no other.
  */
-export function syntaxError(source: ScenarioSource): ScenarioError | undefined {
+export function firstYamlSyntaxError(source: ScenarioSource): ScenarioError | undefined {
   const errors = [...source.document.errors, ...source.document.warnings];
   const first = errors.find(({ code }) => code !== "NON_STRING_KEY") ?? errors[0];
   if (first === undefined) return undefined;
@@ -177,7 +180,7 @@ export function syntaxError(source: ScenarioSource): ScenarioError | undefined {
     ? 'brackets are not allowed after "of"; join the names with +, as in 1 of feed + battery'
     : YAML_MESSAGES[code];
   // Drop everything after the colon, where the parser quotes the rest of the source line.
-  return errorAt(
+  return scenarioErrorAtOffset(
     source,
     pos[0],
     advice ?? escapeAndTruncate(message.replace(/(?<=\w): .*/s, ""), MESSAGE_MAX),
@@ -185,7 +188,7 @@ export function syntaxError(source: ScenarioSource): ScenarioError | undefined {
 }
 
 /** Returns a ScenarioError at the character `offset` of the source text. */
-export function errorAt(
+export function scenarioErrorAtOffset(
   source: Pick<ScenarioSource, "fileName" | "lines">,
   offset: number,
   message: string,
@@ -198,7 +201,7 @@ export function errorAt(
 
 /** Returns a ScenarioError that points at and quotes the YAML node `invalid`. */
 export function errorAtNode(source: ScenarioSource, invalid: Node, message: string): ScenarioError {
-  const [problem] = errorAt(source, startOf(invalid) ?? 0, message).problems;
+  const [problem] = scenarioErrorAtOffset(source, startOf(invalid) ?? 0, message).problems;
   const quote = invalid === source.document.contents ? undefined : quoteOf(source, { invalid });
   return new ScenarioError([{ ...problem, ...(quote && { quote }) }]);
 }
@@ -234,10 +237,10 @@ export function locateDiagnostic(
   return {
     file: written.fileName,
     ...positionOf(written, startOf(spot.invalid ?? written.document.contents) ?? 0),
-    path: pathText(isHidden && isKeyInvalid ? path.slice(0, -1) : path),
+    path: formatKeyPath(isHidden && isKeyInvalid ? path.slice(0, -1) : path),
     message: escapeAndTruncate(
       isHidden
-        ? redact(
+        ? redactIncludedText(
             message,
             written.document,
             written.data,

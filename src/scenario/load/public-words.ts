@@ -1,7 +1,7 @@
 /** Lists the words that an error about an included file may show, even though the file contains them. */
 import { isMap } from "../paths.ts";
 import { DOMAIN_KINDS } from "../schema/kinds.ts";
-import { jsonSchema } from "../schema/scenario.ts";
+import { scenarioJsonSchema } from "../schema/scenario.ts";
 
 /**
  * Matches each word in a message or a YAML scalar. A word may contain digits, dots, hyphens and percent
@@ -27,7 +27,7 @@ let vocabulary: ReadonlySet<string> | undefined;
  */
 export function isScenarioVocabulary(word: string): boolean {
   vocabulary ??= new Set(
-    `${JSON.stringify(jsonSchema())} ${Object.keys(DOMAIN_KINDS)} ${MESSAGE_WORDS}`
+    `${JSON.stringify(scenarioJsonSchema())} ${Object.keys(DOMAIN_KINDS)} ${MESSAGE_WORDS}`
       .match(WORD_PATTERN)
       ?.filter((each) => !/^\d/.test(each)),
   );

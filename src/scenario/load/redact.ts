@@ -31,7 +31,7 @@ const FILE_WORDS = new WeakMap<Document, FileWords>();
  * vocabulary and the names that the file's `data` defines. `value` is the YAML node at the error's position,
  * and `key` is its key node if the key is invalid.
  */
-export function redact(
+export function redactIncludedText(
   message: string,
   document: Document,
   data: unknown,

@@ -1,6 +1,6 @@
 /** Lets a scenario remove an imported service without having to edit everything that depends on it. */
 
-import { textOf } from "../../text/json/values.ts";
+import { trimmedTextOrEmpty } from "../../text/json/values.ts";
 import { asMap, isMap, type RawMap, transformNestedMaps, valueAt } from "../paths.ts";
 import { isPodServiceName, isSharedTagName } from "./imported-names.ts";
 
@@ -21,7 +21,8 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
     // The service of a single pod is removed together with the service of the pod's workload.
     const [whole, ...others] = Object.keys(asMap(asMap(services[name]).calls));
     if (isPodServiceName(name) && others.length === 0 && removed.has(whole)) return true;
-    const [, cluster, tag] = /^\d+ of (\S+)\/(\S+)$/.exec(textOf(asMap(services[name]).needs)) ?? [];
+    const [, cluster, tag] =
+      /^\d+ of (\S+)\/(\S+)$/.exec(trimmedTextOrEmpty(asMap(services[name]).needs)) ?? [];
     if (tag === undefined || !isSharedTagName(tag)) return false;
     const groups = Object.entries(asMap(valueAt(written, ["clusters", cluster, "instances"])));
     return (

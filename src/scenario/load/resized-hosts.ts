@@ -1,6 +1,6 @@
 /** Lets a variant, an override or an including file change the number of hosts that are listed by name. */
 
-import { textOf } from "../../text/json/values.ts";
+import { trimmedTextOrEmpty } from "../../text/json/values.ts";
 import { asMap, isMap, type RawMap, transformNestedMaps, valueAt } from "../paths.ts";
 import { InvalidValueError } from "../schema/config-node.ts";
 import { expandNameRange } from "../schema/reference.ts";
@@ -23,7 +23,7 @@ type Listing = [place: string, hosts: (string | undefined)[]][];
  * count. Instances lose their initial placement on removed hosts, and the stopped VMs of those hosts are
  * dropped.
  */
-export function withResizedHosts(written: RawMap, originals: readonly RawMap[]): RawMap {
+export function withHostListsMatchingCounts(written: RawMap, originals: readonly RawMap[]): RawMap {
   if (!isMap(written.clusters)) return written;
   const clusters = transformNestedMaps(written.clusters, (cluster, name) => {
     if (!isMap(cluster.hosts)) return cluster;
@@ -85,7 +85,7 @@ function listingOf(group: RawMap): Listing {
   try {
     return Object.entries(asMap(group.in)).map(([place, hosts]) => {
       if (typeof hosts !== "number")
-        return [place, [hosts].flat().flatMap((host) => expandNameRange(textOf(host), budget))];
+        return [place, [hosts].flat().flatMap((host) => expandNameRange(trimmedTextOrEmpty(host), budget))];
       budget.countExpandedNames(hosts);
       return [place, Array.from({ length: hosts }, () => undefined)];
     });

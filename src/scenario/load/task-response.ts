@@ -19,7 +19,7 @@ export function responseTimePath(cluster: string): string[] {
 }
 
 /** Returns whether the scenario states how long responders take to restart the instances of a cluster. */
-export function isResponseMeasured({ policies, recovery }: Scenario["clusters"][string]): boolean {
+export function isRestartResponseTimeStated({ policies, recovery }: Scenario["clusters"][string]): boolean {
   return policies.recovery.by === "operator" && recovery.values.takes !== undefined;
 }
 
@@ -36,7 +36,7 @@ export function defaultResponseTimeRows({
   if (!hasData || Object.values(people)[0]?.response !== undefined) return [];
   const context = new ReadContext();
   for (const [name, cluster] of Object.entries(clusters))
-    if (isResponseMeasured(cluster) || isNever(cluster.policies.recovery.operator))
+    if (isRestartResponseTimeStated(cluster) || isNever(cluster.policies.recovery.operator))
       new ConfigNode(context, responseTimePath(name), undefined, RESPONSE).read(durationDistribution);
   return context.values;
 }

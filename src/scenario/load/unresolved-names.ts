@@ -6,7 +6,7 @@
 import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { type Diagnostic, type ReadContext, SUGGESTIONS_MAX } from "../schema/config-node.ts";
-import { kindOfName } from "../schema/kinds.ts";
+import { domainKindImpliedBy } from "../schema/kinds.ts";
 
 /** The words that are valid in place of a name at some keys. */
 const BUILT_IN_NAMES = ["nobody", "controllers", "automatic", "people", "none", "host", "hypervisor"];
@@ -44,7 +44,7 @@ function definedNames({ people, domains, clusters, changes, services }: RawMap):
   const names = [people, domains, clusters, changes, services, ...groups].flatMap((entries) =>
     Object.keys(entries ?? {}),
   );
-  const kinds = Object.keys(domains ?? {}).flatMap((name) => kindOfName(name) ?? []);
+  const kinds = Object.keys(domains ?? {}).flatMap((name) => domainKindImpliedBy(name) ?? []);
   return [...names, ...kinds, ...BUILT_IN_NAMES].map(stem);
 }
 

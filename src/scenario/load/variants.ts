@@ -3,10 +3,10 @@
  * 5`. Each variant is read as a separate scenario, named after the variant. If a changed setting is invalid,
  * the error points to its line in the variant.
  */
-import { isLegacy } from "../../compat/scenario/detect.ts";
-import { isMap, type KeyPath, parsePath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { isLegacyScenario } from "../../compat/scenario/detect.ts";
+import { formatKeyPath, isMap, type KeyPath, parseKeyPath, type RawMap, valueAt } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
-import { scenario } from "../schema/scenario.ts";
+import { scenarioSchemaType } from "../schema/scenario.ts";
 import { formatValueForDisplay } from "../schema/type.ts";
 
 /**
@@ -42,7 +42,7 @@ export function splitOffVariants(user: RawMap, scenario: string): BaselineAndVar
     return { base, variants, diagnostics: [{ path: ["variants"], message }] };
   }
   const diagnostics: Diagnostic[] = [];
-  const isOld = isLegacy(user);
+  const isOld = isLegacyScenario(user);
   for (const [name, changes] of Object.entries(written)) {
     const errors =
       name === (isOld ? user.name : scenario)
@@ -80,7 +80,7 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
     `this would replace the whole map; write each change with its full path: ${changeByPath(path, value)}`;
   let changed: KeyPath;
   try {
-    changed = parsePath(key);
+    changed = parseKeyPath(key);
   } catch (error) {
     return (error as Error).message;
   }
@@ -91,7 +91,7 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
   const current = valueAt(base, changed);
   const [cluster] = Object.keys(isMap(base.clusters) ? base.clusters : {});
   if (changed.length === 1 && cluster !== undefined && isClusterKey(key))
-    return `this key belongs to a cluster; its path is ${pathText(["clusters", cluster, key])}`;
+    return `this key belongs to a cluster; its path is ${formatKeyPath(["clusters", cluster, key])}`;
   if (
     key === "clusters" &&
     Object.values(value ?? {}).some((entry) => valueAt(entry, ["count"]) !== undefined)
@@ -107,7 +107,7 @@ function checkChange(key: string, value: unknown, base: RawMap, isOld: boolean):
  * is.
  */
 function isClusterKey(key: string): boolean {
-  const { [key]: top, clusters } = scenario.settings ?? {};
+  const { [key]: top, clusters } = scenarioSchemaType.settings ?? {};
   return top === undefined && clusters?.type.each?.settings?.[key] !== undefined;
 }
 
@@ -130,7 +130,7 @@ function isPartialCopy(value: unknown, current: unknown): boolean {
  */
 function changeByPath(path: KeyPath, value: unknown): string {
   const inside = isMap(value) ? Object.entries(value) : [];
-  if (inside.length === 0) return `${pathText(path)}: ${formatValueForDisplay(value)}`;
+  if (inside.length === 0) return `${formatKeyPath(path)}: ${formatValueForDisplay(value)}`;
   return inside.map(([key, inner]) => changeByPath([...path, key], inner)).join(", ");
 }
 
@@ -148,7 +148,7 @@ export function variantPathMapper(
   changes: Readonly<Record<string, unknown>>,
   base: RawMap,
 ): (path: KeyPath) => KeyPath {
-  const changed = Object.keys(changes).map((key) => ({ key, to: parsePath(key) }));
+  const changed = Object.keys(changes).map((key) => ({ key, to: parseKeyPath(key) }));
   return (path) => {
     const within = changed.find(({ to }) => isPrefix(to, path));
     if (within !== undefined) return ["variants", name, within.key, ...path.slice(within.to.length)];

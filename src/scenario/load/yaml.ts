@@ -19,7 +19,7 @@ import {
 import { FORBIDDEN_KEYS } from "../paths.ts";
 import type { Diagnostic } from "../schema/config-node.ts";
 import type { ScenarioError } from "./problems.ts";
-import { errorAt, errorAtNode, type ScenarioSource } from "./problems.ts";
+import { errorAtNode, type ScenarioSource, scenarioErrorAtOffset } from "./problems.ts";
 
 /**
  * The maximum number of lexical tokens, including white space. The parser needs 300 bytes and 3 microseconds
@@ -27,7 +27,7 @@ import { errorAt, errorAtNode, type ScenarioSource } from "./problems.ts";
  */
 const TOKENS_MAX = 1_000_000;
 /** The limit on lexical tokens, formatted for error messages. */
-export const TOKEN_LIMIT_TEXT = `${TOKENS_MAX.toLocaleString("en-US")} YAML tokens`;
+export const YAML_TOKENS_MAX_TEXT = `${TOKENS_MAX.toLocaleString("en-US")} YAML tokens`;
 /**
  * The maximum number of keys and values after aliases are expanded. Every `CHARACTERS_PER_VALUE` characters
  * of a scalar count as one more.
@@ -36,7 +36,7 @@ const VALUES_MAX = 500_000;
 const CHARACTERS_PER_VALUE = 50;
 const ALIASES_MAX = 10_000;
 /** The maximum nesting depth of maps and lists. */
-export const NESTING_MAX = 40;
+export const YAML_DEPTH_MAX = 40;
 /**
  * The maximum length of a key or value, in characters. Some patterns that are matched against them take
  * superlinear time.
@@ -54,16 +54,16 @@ export function parseYaml(text: string, fileName: string): ScenarioSource {
   lines.addNewLine(0);
   const parser = new Parser(lines.addNewLine);
   const errorFor = (message: string, code?: Diagnostic["code"]): ScenarioError =>
-    errorAt({ fileName, lines }, parser.offset, message, code);
+    scenarioErrorAtOffset({ fileName, lines }, parser.offset, message, code);
   function* tokens() {
     let count = 0;
     for (const word of new Lexer().lex(text)) {
       if (++count > TOKENS_MAX)
         throw errorFor(
-          `the scenario exceeds the size limit here (${TOKEN_LIMIT_TEXT}); use "count" for identical components`,
+          `the scenario exceeds the size limit here (${YAML_TOKENS_MAX_TEXT}); use "count" for identical components`,
           "too-many-tokens",
         );
-      if (parser.stack.length > 2 * NESTING_MAX) throw errorFor(TOO_DEEP);
+      if (parser.stack.length > 2 * YAML_DEPTH_MAX) throw errorFor(TOO_DEEP);
       for (const token of parser.next(word)) {
         yield token;
         // Only the first syntax error is reported, so parsing stops there.
@@ -75,7 +75,7 @@ export function parseYaml(text: string, fileName: string): ScenarioSource {
   const composer = new Composer({ merge: true, stringKeys: true, uniqueKeys: false });
   const [document, second] = composer.compose(tokens(), true, text.length);
   if (second !== undefined && document.errors.length === 0)
-    throw errorAt(
+    throw scenarioErrorAtOffset(
       { fileName, lines },
       second.range[0],
       "a scenario file must contain a single YAML document; remove this line",
@@ -93,7 +93,7 @@ interface Extent {
  * Throws a ScenarioError at the first part of a document that is too large or unsupported. Runs in time
  * linear in the text.
  */
-export function checkDocument(source: ScenarioSource): void {
+export function checkYamlSizeAndFeatures(source: ScenarioSource): void {
   const errorFor = (node: Node, message: string) => errorAtNode(source, node, message);
   /**
    * For each YAML anchor, the number of values and the nesting depth of its node with aliases expanded.
@@ -104,10 +104,10 @@ export function checkDocument(source: ScenarioSource): void {
 
   function extentOf(node: unknown, above: number): Extent {
     if (!isNode(node)) return { values: 0, depth: 0 };
-    if (above > NESTING_MAX) throw errorFor(node, TOO_DEEP);
+    if (above > YAML_DEPTH_MAX) throw errorFor(node, TOO_DEEP);
     if (node.anchor !== undefined) anchors.set(node.anchor, undefined);
     const extent = measure(node, above);
-    if (above + extent.depth > NESTING_MAX) throw errorFor(node, TOO_DEEP);
+    if (above + extent.depth > YAML_DEPTH_MAX) throw errorFor(node, TOO_DEEP);
     if (extent.values > VALUES_MAX)
       throw errorFor(
         node,

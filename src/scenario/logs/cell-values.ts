@@ -1,5 +1,5 @@
 /** Interprets the objects and lists in a log's cells, whether they are JSON values or serialized as text. */
-import { fieldsOf, textOf } from "../../text/json/values.ts";
+import { objectOrEmpty, trimmedTextOrEmpty } from "../../text/json/values.ts";
 
 /** Returns a JSON value as text. An object that refers to another record is shown as that record's name. */
 export function cellTextOf(value: unknown): string {
@@ -12,11 +12,11 @@ export function cellTextOf(value: unknown): string {
 const SERVICENOW_TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
 
 function itemTextOf(item: unknown): string {
-  if (typeof item !== "object" || item === null) return textOf(item);
-  const { display_value, value } = fieldsOf(item);
+  if (typeof item !== "object" || item === null) return trimmedTextOrEmpty(item);
+  const { display_value, value } = objectOrEmpty(item);
   // ServiceNow displays a time in the user's format and zone, whereas its value is always in UTC.
-  if (display_value !== undefined && SERVICENOW_TIME.test(textOf(value))) return `${value}Z`;
-  return referencedRecordName(item) ?? JSON.stringify(Object.values(item).map(textOf));
+  if (display_value !== undefined && SERVICENOW_TIME.test(trimmedTextOrEmpty(value))) return `${value}Z`;
+  return referencedRecordName(item) ?? JSON.stringify(Object.values(item).map(trimmedTextOrEmpty));
 }
 
 const NAME_KEYS =
@@ -24,15 +24,15 @@ const NAME_KEYS =
 
 /** Returns the name of the record that `item` refers to, or undefined if it has no field for a name. */
 export function referencedRecordName(item: unknown): string | undefined {
-  if (typeof item !== "object" || item === null) return textOf(item);
-  const fields = fieldsOf(item);
-  const names = NAME_KEYS.filter((key) => key in fields).map((key) => textOf(fields[key]));
+  if (typeof item !== "object" || item === null) return trimmedTextOrEmpty(item);
+  const fields = objectOrEmpty(item);
+  const names = NAME_KEYS.filter((key) => key in fields).map((key) => trimmedTextOrEmpty(fields[key]));
   if (names.length === 0) return Object.keys(item).length === 0 ? "" : undefined;
   return names.find((name) => name !== "") ?? "";
 }
 
 /** Returns whether `text` is an object or a list that a script wrote into a cell. */
-export function isSerialized(text: string): boolean {
+export function isSerializedObjectOrList(text: string): boolean {
   if (/^(System\.[\w.`]+(\[.*)?|\[object \w+\])$/.test(text)) return true;
   return /^(@?\{|\[(?![\da-f]*:)|\(['"]|\w+\([[{])/i.test(text) && /[\]})]$/.test(text);
 }
@@ -41,7 +41,7 @@ const PYTHON_TOKEN = /"(?:[^"\\]|\\.)*"|u?'((?:[^'\\]|\\.)*)'|\b(?:None|True|Fal
 const SERIALIZED_MAX = 20_000;
 
 /** Parses an object or a list in JSON or Python notation. Returns undefined for any other text. */
-export function parseSerialized(text: string): unknown {
+export function parseJsonOrPythonLiteral(text: string): unknown {
   if (text.length > SERIALIZED_MAX) return undefined;
   const json = text.replaceAll(PYTHON_TOKEN, (token, single: string | undefined) => {
     if (single !== undefined) return JSON.stringify(single.replaceAll(/\\(['\\])/g, "$1"));

@@ -2,13 +2,13 @@
  * Detects the meaning of a log's columns from the names that ticket systems, PagerDuty and people commonly
  * use.
  */
-import { type Zone, zoneCalled } from "./zones.ts";
+import { type TimeZone, timeZoneNamed } from "./zones.ts";
 
 /**
  * The meaning of a column in an outage log. A `time` column holds either the start of an outage or the time
  * of an event. A `kind` column may mark a row as planned work.
  */
-export type LogColumnRole =
+export type OutageLogColumnRole =
   | "start"
   | "end"
   | "time"
@@ -31,7 +31,7 @@ const SERVICES = "service servicename affectedservice affectedservices impacteds
  * If several columns match, each row uses the first one that is not empty. A ticket that was closed without
  * being resolved therefore still has an end time.
  */
-const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
+const USUAL_NAMES: Readonly<Record<OutageLogColumnRole, readonly string[]>> = {
   start: [
     `outagestart failurestart downtimestart incidentstart impactstart start started starttime startedat startsat
     starttimestamp begin began begintime failedat failuretime failtime downat downsince wentdown detected detectedat
@@ -80,7 +80,7 @@ const USUAL_NAMES: Readonly<Record<LogColumnRole, readonly string[]>> = {
 const COLUMNS_MAX = 50;
 
 /** Returns the indices of the columns whose names suggest `role`, the most likely first. */
-export function detectColumnsByRole(names: readonly string[], role: LogColumnRole): number[] {
+export function detectColumnsByRole(names: readonly string[], role: OutageLogColumnRole): number[] {
   const plain = names.map((name) => parseColumnName(name).plain);
   for (const line of USUAL_NAMES[role]) {
     const columns = line.split(/\s+/).flatMap((usual) => columnsCalled(plain, usual));
@@ -90,7 +90,7 @@ export function detectColumnsByRole(names: readonly string[], role: LogColumnRol
 }
 
 /** Returns the indices of the columns named `wanted`. Case is ignored only if there is no exact match. */
-export function namedColumns(names: readonly string[], wanted: string): number[] {
+export function columnIndicesNamed(names: readonly string[], wanted: string): number[] {
   const exact = columnsCalled(names, wanted);
   const lower = names.map((name) => name.toLowerCase());
   return (exact.length > 0 ? exact : columnsCalled(lower, wanted.toLowerCase())).slice(0, COLUMNS_MAX);
@@ -102,7 +102,7 @@ export function normalizedColumnName(name: string): string {
 }
 
 /** Returns whether `names` includes a field name that is specific to ServiceNow. */
-export function isServiceNow(names: readonly string[]): boolean {
+export function hasServiceNowFields(names: readonly string[]): boolean {
   const plain = names.map(normalizedColumnName);
   return (
     plain.some((name) => /^(sysid|syscreatedon|cmdbci.*|incidentstate|closecode)$/.test(name)) ||
@@ -112,7 +112,7 @@ export function isServiceNow(names: readonly string[]): boolean {
 }
 
 /** Returns the time zone in a column name such as `Created (CET)` or `resolved_at_utc`. */
-export function zoneOfColumn(name: string): Zone | undefined {
+export function timeZoneInColumnName(name: string): TimeZone | undefined {
   return parseColumnName(name).zone;
 }
 
@@ -129,13 +129,13 @@ const NAME_MAX = 60;
  * Splits a column name into its normalized form and its time zone. The markers that Jira and ServiceNow add
  * to custom fields are removed.
  */
-function parseColumnName(name: string): { plain: string; zone?: Zone } {
+function parseColumnName(name: string): { plain: string; zone?: TimeZone } {
   if (name.length > NAME_MAX) return { plain: "" };
   const fieldName = name
     .replace(/^custom field \((.*)\)$/i, "$1")
     .replace(/^((u|inc)_|(fields|labels)\.)|\.(display_)?value$/g, "");
   const [, before, inBrackets, utc] = /^(.*?)(?:[([](.+)[)\]]|[ _](utc))$/i.exec(fieldName) ?? [];
-  const zone = before === undefined ? undefined : zoneCalled(inBrackets ?? utc);
+  const zone = before === undefined ? undefined : timeZoneNamed(inBrackets ?? utc);
   return {
     plain: (zone === undefined ? fieldName : before).toLowerCase().replaceAll(/[^a-z0-9]/g, ""),
     zone,

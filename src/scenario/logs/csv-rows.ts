@@ -1,23 +1,28 @@
 /** Reads the rows of a log or a table of durations from CSV text. */
 import { parseCsv } from "../../text/csv.ts";
-import { fullPageNotes } from "./paging.ts";
-import type { LogProblems } from "./problems.ts";
-import { LOG_ROWS_MAX, type LogRows, TOO_MANY_ROWS } from "./table.ts";
+import { possiblyTruncatedExportNotes } from "./paging.ts";
+import type { OutageLogProblemCollector } from "./problems.ts";
+import { INPUT_TABLE_ROWS_MAX, type OutageLogRows, TOO_MANY_ROWS_MESSAGE } from "./table.ts";
 
 /**
- * Parses the CSV `text` into rows. The header is the line near the top that passes one of `headerTests`,
- * which are tried in order. Throws a LogError if the text is invalid or has too many rows.
+ * Parses the CSV `text` into rows. The header is the line near the top that passes one of
+ * `headerLinePredicates`, which are tried in order. Throws a LogError if the text is invalid or has too many
+ * rows.
  */
 export function csvRows(
   text: string,
   headerTests: readonly ((names: readonly string[]) => boolean)[],
-  problems: LogProblems,
-): LogRows {
-  let found: LogRows = { names: [], length: 0, cell: () => ({ text: "" }) };
+  problems: OutageLogProblemCollector,
+): OutageLogRows {
+  let found: OutageLogRows = { names: [], length: 0, cell: () => ({ text: "" }) };
   for (const isHeader of headerTests) {
-    const csv = parseCsv(text, isHeader, { rows: LOG_ROWS_MAX, message: TOO_MANY_ROWS });
+    const csv = parseCsv(text, isHeader, { rows: INPUT_TABLE_ROWS_MAX, message: TOO_MANY_ROWS_MESSAGE });
     if ("message" in csv)
-      throw problems.fatal({ text: "", offset: csv.offset }, csv.message, csv.message !== TOO_MANY_ROWS);
+      throw problems.fatal(
+        { text: "", offset: csv.offset },
+        csv.message,
+        csv.message !== TOO_MANY_ROWS_MESSAGE,
+      );
     found = {
       names: csv.header.cells,
       length: csv.rows.length,
@@ -25,7 +30,7 @@ export function csvRows(
         const { cells, offsets } = csv.rows[row];
         return { text: cells[column]?.trim() ?? "", offset: offsets[column] ?? offsets[0] };
       },
-      notes: fullPageNotes(csv.header.cells, csv.rows.length),
+      notes: possiblyTruncatedExportNotes(csv.header.cells, csv.rows.length),
     };
     if (csv.header.offsets.length > 0) break;
   }

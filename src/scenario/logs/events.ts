@@ -1,8 +1,8 @@
 /** Reads a log in which the start and the end of an outage are separate rows, and pairs those events. */
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { normalizedColumnName } from "./columns.ts";
-import type { LogPart } from "./parts.ts";
-import { INSPECTED_COLUMNS_MAX, isEmptyCell, type LogTable } from "./table.ts";
+import type { OutageLogComponent } from "./parts.ts";
+import { INSPECTED_COLUMNS_MAX, isEmptyCell, type OutageLogTable } from "./table.ts";
 import { isDate } from "./time-fields.ts";
 
 // These patterns match a whole cell value after it has been converted to lowercase and stripped of everything
@@ -28,22 +28,22 @@ const WORKING = /^(up|ok|normal|online|reachable|available|ready)$/;
 const lettersOf = (text: string) => text.toLowerCase().replaceAll(/[^a-z]/g, "");
 
 /** Returns the column that says whether a row starts or ends an outage, or undefined if there is none. */
-export function eventColumn(
-  table: LogTable,
+export function findStartOrEndColumn(
+  table: OutageLogTable,
   time: number,
   part: number | undefined,
   hasDurations: boolean,
 ): number | undefined {
   const isDated = table.mostly(time, isDate);
   return [...table.names.keys()].slice(0, INSPECTED_COLUMNS_MAX).find((column) => {
-    if (column === part || !table.sample(column).some((text) => parseEventWord(text) !== undefined))
+    if (column === part || !table.sample(column).some((text) => parseStartOrEndKeyword(text) !== undefined))
       return false;
     const [starts, ends] = [new Set<string>(), new Set<string>()];
     const [failed, repaired] = [new Set<string>(), new Set<string>()];
-    const events = new Map<string, EventWord | undefined>();
+    const events = new Map<string, StartOrEndKeyword | undefined>();
     for (let row = 0; row < table.length; row++) {
       const { text } = table.peek(row, column);
-      if (!events.has(text)) events.set(text, parseEventWord(text));
+      if (!events.has(text)) events.set(text, parseStartOrEndKeyword(text));
       const event = events.get(text);
       if (event === undefined) continue;
       (event.isStart ? starts : ends).add(event.word);
@@ -60,7 +60,7 @@ export function eventColumn(
 }
 
 /** A keyword in a log cell, such as "down" or "resolved", and whether it starts or ends an outage. */
-export interface EventWord {
+export interface StartOrEndKeyword {
   readonly isStart: boolean;
   readonly word: string;
 }
@@ -69,16 +69,16 @@ export interface EventWord {
  * Returns the start or end keyword in a cell value such as `fault_start` or `OK`, or undefined if the value
  * is not an event.
  */
-export function parseEventWord(text: string): EventWord | undefined {
+export function parseStartOrEndKeyword(text: string): StartOrEndKeyword | undefined {
   const letters = text.length > 40 ? "" : lettersOf(text);
   const [start, end] = [STARTS.exec(letters), ENDS.exec(letters)];
   const word = (start ?? end)?.[1];
   return word === undefined ? undefined : { isStart: start !== null, word };
 }
 
-export interface OutageEvent extends EventWord {
+export interface OutageEvent extends StartOrEndKeyword {
   readonly row: number;
-  readonly part: LogPart;
+  readonly part: OutageLogComponent;
   readonly time: number;
 }
 
@@ -96,7 +96,7 @@ const FAULT_COLUMN =
  * Pairs start and end events into outages, separately for each component and fault. Adds a note to `table`
  * with the number of ignored events.
  */
-export function pairEvents(table: LogTable, events: readonly OutageEvent[]): PairedEvents[] {
+export function pairEventsIntoOutages(table: OutageLogTable, events: readonly OutageEvent[]): PairedEvents[] {
   const columns = table
     .unread()
     .slice(0, INSPECTED_COLUMNS_MAX)
@@ -138,8 +138,10 @@ export function pairEvents(table: LogTable, events: readonly OutageEvent[]): Pai
     for (const start of open) outages.push({ start, end: Infinity });
   }
   const counts = [
-    ...(unmatched > 0 ? [`${pluralize(unmatched, "end event")} with no outage in progress`] : []),
-    ...(repeated > 0 ? [`${pluralize(repeated, "start event")} during an outage of the same component`] : []),
+    ...(unmatched > 0 ? [`${formatCountWithNoun(unmatched, "end event")} with no outage in progress`] : []),
+    ...(repeated > 0
+      ? [`${formatCountWithNoun(repeated, "start event")} during an outage of the same component`]
+      : []),
   ];
   if (counts.length > 0) table.notes.push(`Ignored ${counts.join(" and ")}.`);
   return outages;
@@ -149,7 +151,7 @@ export function pairEvents(table: LogTable, events: readonly OutageEvent[]): Pai
  * Returns whether `column` identifies faults, which it does if most of its values in end events also occur in
  * a start event of the same component.
  */
-function identifies(table: LogTable, column: number, events: readonly OutageEvent[]): boolean {
+function identifies(table: OutageLogTable, column: number, events: readonly OutageEvent[]): boolean {
   const [starts, ends] = [new Set<string>(), new Set<string>()];
   for (const { row, part, isStart } of events) {
     const { text } = table.peek(row, column);

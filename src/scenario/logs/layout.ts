@@ -1,24 +1,36 @@
 /**
  * Detects the layout of a log: which columns give the start, end and duration, or whether rows are events.
  */
-import { detectColumnsByRole, type LogColumnRole, namedColumns, normalizedColumnName } from "./columns.ts";
-import { eventColumn } from "./events.ts";
-import { type DurationKind, durationKindOf, parseLogDuration, unitOfName } from "./lengths.ts";
-import { FILE_START, type LogProblems, quoted } from "./problems.ts";
-import { INSPECTED_COLUMNS_MAX, type LogTable, type LogTableOptions } from "./table.ts";
+import {
+  columnIndicesNamed,
+  detectColumnsByRole,
+  normalizedColumnName,
+  type OutageLogColumnRole,
+} from "./columns.ts";
+import { findStartOrEndColumn } from "./events.ts";
+import {
+  type DurationColumnKind,
+  durationKindImpliedByColumn,
+  parseOutageLogDuration,
+  timeUnitImpliedByColumn,
+} from "./lengths.ts";
+import { type OutageLogProblemCollector, quoteForTerminal, WHOLE_FILE_POSITION } from "./problems.ts";
+import { INSPECTED_COLUMNS_MAX, type OutageLogTable, type OutageLogTableOptions } from "./table.ts";
 import { dateColumns, isDate, isTimeOfDay } from "./time-fields.ts";
 
 /** The columns of a log by role. In a log of events, `start` holds the time of each event. */
-export type LogLayout = Readonly<
+export type OutageLogLayout = Readonly<
   Record<"start" | "end" | "duration" | "event" | "part" | "service" | "cause", readonly number[]>
 >;
 
 /**
  * Returns predicates that test whether a line of a CSV log is its header, ordered from strictest to loosest.
  */
-export function headerTests(options: LogTableOptions): ((names: readonly string[]) => boolean)[] {
-  const has = (names: readonly string[], role: LogColumnRole, name?: string) =>
-    (name === undefined ? detectColumnsByRole(names, role) : namedColumns(names, name)).length > 0;
+export function headerLinePredicates(
+  options: OutageLogTableOptions,
+): ((names: readonly string[]) => boolean)[] {
+  const has = (names: readonly string[], role: OutageLogColumnRole, name?: string) =>
+    (name === undefined ? detectColumnsByRole(names, role) : columnIndicesNamed(names, name)).length > 0;
   const rolesIn = (names: readonly string[]) =>
     names.filter((name) => name !== "").length < 2 || names.some(isDate)
       ? 0
@@ -27,7 +39,7 @@ export function headerTests(options: LogTableOptions): ((names: readonly string[
           has(names, "end", options.end),
           has(names, "part", options.part),
           has(names, "status"),
-          names.some((name) => name === options.duration || durationKindOf(name) !== undefined),
+          names.some((name) => name === options.duration || durationKindImpliedByColumn(name) !== undefined),
         ].filter(Boolean).length;
   return [
     (names) => has(names, "start", options.start) && has(names, "end", options.end) && !names.some(isDate),
@@ -37,19 +49,23 @@ export function headerTests(options: LogTableOptions): ((names: readonly string[
 }
 
 /** Returns the layout of `table`. Throws a LogError if a column is missing or its meaning is ambiguous. */
-export function layoutOf(table: LogTable, options: LogTableOptions, problems: LogProblems): LogLayout {
+export function detectOutageLogLayout(
+  table: OutageLogTable,
+  options: OutageLogTableOptions,
+  problems: OutageLogProblemCollector,
+): OutageLogLayout {
   const { names } = table;
   const [start, end, duration, part, cause] = (["start", "end", "duration", "part", "cause"] as const).map(
     (role) => {
       const name = options[role];
       if (name === undefined) return role === "duration" ? [] : detectColumnsByRole(names, role);
-      const columns = namedColumns(names, name);
+      const columns = columnIndicesNamed(names, name);
       if (columns.length === 0) throw problems.noColumn(name, names);
       return columns;
     },
   );
   if (options.start !== undefined && options.end !== undefined && options.duration !== undefined)
-    throw problems.fatal(FILE_START, "specify only two of the start, end and duration columns");
+    throw problems.fatal(WHOLE_FILE_POSITION, "specify only two of the start, end and duration columns");
   const service =
     options.withServices && options.part === undefined ? detectColumnsByRole(names, "service") : [];
   const named = { start, end, duration, event: [], part, service, cause: options.withoutCauses ? [] : cause };
@@ -60,14 +76,14 @@ export function layoutOf(table: LogTable, options: LogTableOptions, problems: Lo
 const IN_SERVICE = /install|deploy|commission|purchas|manufactur|inservice|built|birth|warranty/;
 
 function timeColumns(
-  table: LogTable,
-  named: LogLayout,
-  options: LogTableOptions,
-  problems: LogProblems,
-): Partial<LogLayout> {
+  table: OutageLogTable,
+  named: OutageLogLayout,
+  options: OutageLogTableOptions,
+  problems: OutageLogProblemCollector,
+): Partial<OutageLogLayout> {
   const { names } = table;
   const isDuration = (column: number) =>
-    durationKindOf(names[column]) !== undefined && holdsLengths(table, column);
+    durationKindImpliedByColumn(names[column]) !== undefined && holdsLengths(table, column);
   const holdsDates = (column: number) => table.mostly(column, isDate);
   // A column with a name such as "Recovery time" or "Down (min)" may hold durations instead of timestamps.
   let start = named.start.filter((i) => options.start !== undefined || !isDuration(i));
@@ -89,10 +105,10 @@ function timeColumns(
     start = times.filter((i) => others.includes(i) || /date|when/.test(plain[i])).slice(0, 1);
   if (named.duration.length === 0 && start.length > 0 && end.length > 0) return { start, end };
 
-  const ofKind = (kind: DurationKind) =>
+  const ofKind = (kind: DurationColumnKind) =>
     [...names.keys()]
       .slice(0, INSPECTED_COLUMNS_MAX)
-      .filter((i) => durationKindOf(names[i]) === kind && isDuration(i));
+      .filter((i) => durationKindImpliedByColumn(names[i]) === kind && isDuration(i));
   const isClockOfDate = (i: number) => plain[i] === "time" && table.mostly(i, isTimeOfDay);
   const length = [...named.duration, ...ofKind("repair"), ...ofKind("length"), ...ofKind("quantity")].find(
     (i) => named.duration.includes(i) || !isClockOfDate(i),
@@ -100,11 +116,11 @@ function timeColumns(
   const isUnusual = start.length === 0 && end.length === 0 && others.length === 1;
   const time = start[0] ?? (isUnusual ? others[0] : times[0]);
   if (time !== undefined && end.length === 0 && named.duration.length === 0) {
-    const event = eventColumn(table, time, named.part[0], length !== undefined && length !== time);
+    const event = findStartOrEndColumn(table, time, named.part[0], length !== undefined && length !== time);
     if (event !== undefined) return { start: [time], end, event: [event] };
   }
 
-  const kind = length === undefined ? undefined : durationKindOf(names[length]);
+  const kind = length === undefined ? undefined : durationKindImpliedByColumn(names[length]);
   const isSpecified = named.duration.length > 0 || options.start !== undefined || options.end !== undefined;
   const isCensored = plain.some((name) => /censored|^suspen|^(still)?running$/.test(name));
   const isTableOfDurations =
@@ -119,7 +135,7 @@ function timeColumns(
     const usual = role === "start" ? '"start", "Created", "opened_at"' : '"end", "Resolved", "closed_at"';
     const or = role === "end" ? `, or a column of durations with ${problems.option("duration", "NAME")}` : "";
     const message = `no ${role} time column was found (such as ${usual}); specify it with ${problems.option(role, "NAME")}${or}`;
-    throw problems.fatal(FILE_START, message, isTableOfDurations || dates.length === 0);
+    throw problems.fatal(WHOLE_FILE_POSITION, message, isTableOfDurations || dates.length === 0);
   }
 
   const isAge = kind === "quantity" && !start.some((i) => /start|beg[ai]n|down|outage/.test(plain[i]));
@@ -127,7 +143,7 @@ function timeColumns(
     const column = problems.describe({ text: names[length] }, "the column of durations");
     const lifetimes = options.namedBy === "command" ? ", or fit them as lifetimes with --column NAME" : "";
     throw problems.fatal(
-      FILE_START,
+      WHOLE_FILE_POSITION,
       `${column} may hold the durations of outages or lifetimes; read them as outages with ${problems.option("duration", "NAME")}${lifetimes}`,
     );
   }
@@ -136,20 +152,20 @@ function timeColumns(
   if (end.length > 0) return { start: [], end, duration };
   if (!isUnusual)
     throw problems.fatal(
-      FILE_START,
+      WHOLE_FILE_POSITION,
       `several columns have dates; specify the start of each outage with ${problems.option("start", "NAME")}`,
     );
   table.notes.push(
-    `${quoted(names[time])} is read as the start of each outage. If it is the end, use ${problems.option("end", "NAME")}.`,
+    `${quoteForTerminal(names[time])} is read as the start of each outage. If it is the end, use ${problems.option("end", "NAME")}.`,
   );
   return { start: [time], end, duration };
 }
 
 /** Returns whether a column holds durations. An empty column counts only if its name includes a unit. */
-function holdsLengths(table: LogTable, column: number): boolean {
-  if (table.sample(column).length === 0) return unitOfName(table.names[column]) !== undefined;
+function holdsLengths(table: OutageLogTable, column: number): boolean {
+  if (table.sample(column).length === 0) return timeUnitImpliedByColumn(table.names[column]) !== undefined;
   return table.mostly(
     column,
-    (text) => !isDate(text) && (/^-?\d/.test(text) || parseLogDuration(text, "h") !== "invalid"),
+    (text) => !isDate(text) && (/^-?\d/.test(text) || parseOutageLogDuration(text, "h") !== "invalid"),
   );
 }

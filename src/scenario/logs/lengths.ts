@@ -1,5 +1,5 @@
 /** Parses durations as logs write them, and recognizes the names of the columns that hold them. */
-import { DAY, HOUR, parseUnit, YEAR } from "../../text/units.ts";
+import { DAY, HOUR, parseNumberWithUnit, YEAR } from "../../text/units.ts";
 
 const UNITS: readonly (readonly [unit: string, seconds: number, spellings: string])[] = [
   ["ms", 1e-3, "ms msec msecs millis millisecond milliseconds"],
@@ -15,10 +15,10 @@ const UNIT_NAMES = new Map(UNITS.flatMap(([unit, , all]) => all.split(" ").map((
 const SECONDS = new Map(UNITS.map(([unit, seconds]) => [unit, seconds]));
 
 /** Returns the length of a unit of time in seconds, or NaN if it is not one. */
-export function secondsPer(unit: string): number {
+export function secondsPerUnit(unit: string): number {
   const parsed = SECONDS.has(unit)
     ? { value: SECONDS.get(unit) as number }
-    : parseUnit(`1${unit}`, "duration");
+    : parseNumberWithUnit(`1${unit}`, "duration");
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 
@@ -32,7 +32,7 @@ function wordsOf(name: string): string[] {
 }
 
 /** Returns the unit that a column name implies, such as `s` for `downtime_s` or `h` for `TTF (hours)`. */
-export function unitOfName(name: string): string | undefined {
+export function timeUnitImpliedByColumn(name: string): string | undefined {
   if (/\bh+:mm\b/i.test(name)) return "h";
   if (/\bm+:ss\b/i.test(name)) return "min";
   const words = wordsOf(name);
@@ -47,7 +47,7 @@ export function unitOfName(name: string): string | undefined {
  * an outage if the row has a date. A `quantity`, such as "hours", could be either an outage duration or an
  * age.
  */
-export type DurationKind = "lifetime" | "repair" | "length" | "quantity";
+export type DurationColumnKind = "lifetime" | "repair" | "length" | "quantity";
 
 const DOWN = "down|downtime|outage|offline|unavailable|unavailability|interruption|repair";
 const ENDING = "repair|restore|restoration|recover|recovery|resolve|resolution|fix|mitigate";
@@ -59,12 +59,12 @@ const REPAIR = new RegExp(
 const REPAIR_WITH_UNIT = new RegExp(`(${DOWN}|${ENDING}|impact|lost)$`);
 
 /** Returns the kind of duration that a column name suggests, or undefined if it suggests none. */
-export function durationKindOf(name: string): DurationKind | undefined {
+export function durationKindImpliedByColumn(name: string): DurationColumnKind | undefined {
   const words = wordsOf(name);
   const rest = words
     .filter((word) => !UNIT_NAMES.has(word) && !/^(in|of|total|m|hh|mm|ss)$/.test(word))
     .join("");
-  const unit = unitOfName(name);
+  const unit = timeUnitImpliedByColumn(name);
   if (LIFETIME.test(rest) && (unit !== undefined || !/^(run|running)$/.test(rest))) return "lifetime";
   if (REPAIR.test(rest) || (unit !== undefined && REPAIR_WITH_UNIT.test(rest))) return "repair";
   if (/^((calendar|event|alert)?duration|dur|length|elapsed(time)?|lasted|howlong)$/.test(rest))
@@ -85,7 +85,7 @@ const TERM = /(\d+(?:[.,]\d+)?) ?([a-z]+)\.?(?:,? and |,? ?)/giy;
  * Parses a duration such as `65`, `1h 5m`, `1 hour, 5 mins`, `01:05:00`, `2 days 01:05:00` or `PT1H5M`.
  * `unit` is the unit of a plain number, and of the first number in `01:05`, which may be hours or minutes.
  */
-export function parseLogDuration(written: string, unit: string | undefined): ParsedDuration {
+export function parseOutageLogDuration(written: string, unit: string | undefined): ParsedDuration {
   if (written.length > 80) return "invalid";
   // ServiceNow stores a duration as a timestamp in 1970, so the duration is the time since the start of that
   // year.
@@ -99,10 +99,10 @@ export function parseLogDuration(written: string, unit: string | undefined): Par
 
 function secondsIn(text: string, unit: string | undefined): ParsedDuration {
   if (NUMBER.test(text))
-    return unit === undefined ? "no unit" : Number(text.replace(",", ".")) * secondsPer(unit);
+    return unit === undefined ? "no unit" : Number(text.replace(",", ".")) * secondsPerUnit(unit);
   const [isClock, days, first, second, third] = CLOCK.exec(text) ?? [];
   if (isClock !== undefined) {
-    const step = third !== undefined || days !== undefined ? HOUR : secondsPer(unit ?? "?");
+    const step = third !== undefined || days !== undefined ? HOUR : secondsPerUnit(unit ?? "?");
     if (step !== HOUR && step !== 60) return "no unit";
     return Number(days ?? 0) * DAY + Number(first) * step + (Number(second) * step) / 60 + Number(third ?? 0);
   }

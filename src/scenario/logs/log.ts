@@ -1,16 +1,16 @@
 /** The format-independent representation of an outage log. Times are in seconds since the Unix epoch. */
-import type { LogPathOrigin } from "./problems.ts";
+import type { OutageLogPathOrigin } from "./problems.ts";
 import type { DateOrder } from "./times.ts";
-import type { Zone } from "./zones.ts";
+import type { TimeZone } from "./zones.ts";
 
-export interface Log {
+export interface ParsedOutageLog {
   /**
    * The outages, sorted by start time. The list can be empty only if the log records its monitored periods in
    * `watched`, or if the reader was given a `period`.
    */
-  readonly entries: readonly LogEntry[];
+  readonly entries: readonly OutageLogEntry[];
   /** The columns from which the start, end, component and cause were read. */
-  readonly columns: readonly LogColumn[];
+  readonly columns: readonly OutageLogColumn[];
   /** `first` and `last` are the earliest and the latest time in the log, in seconds since the Unix epoch. */
   readonly first: number;
   readonly last: number;
@@ -25,7 +25,7 @@ export interface Log {
    * The periods in which monitoring saw each component up and down, keyed by component name. Components that
    * never failed are included. Most log formats lack this information.
    */
-  readonly watched?: ReadonlyMap<string, ObservedPeriods>;
+  readonly watched?: ReadonlyMap<string, UpAndDownPeriods>;
   /**
    * `notes` holds messages about skipped rows and open outages, and `assumed` lists the assumptions made in
    * parsing the log. If a scenario named the log file, these messages quote nothing from it but column and
@@ -41,12 +41,12 @@ export interface Period {
 }
 
 /** The sorted periods in which a component was seen up and seen down. All other time is unobserved. */
-export interface ObservedPeriods {
+export interface UpAndDownPeriods {
   readonly up: readonly Period[];
   readonly down: readonly Period[];
 }
 
-export interface LogEntry {
+export interface OutageLogEntry {
   /** The name of the component as the log spells it, or an empty string if the log names no components. */
   readonly part: string;
   readonly start: number;
@@ -58,7 +58,7 @@ export interface LogEntry {
   readonly isEndGuessed?: true;
 }
 
-export interface LogColumn {
+export interface OutageLogColumn {
   readonly role: string;
   readonly name: string;
   /** True if the column was detected from its name rather than specified by the user. */
@@ -69,8 +69,8 @@ export interface LogColumn {
  * The options for reading an outage log. `namedBy` says whether the log's path came from the command line or
  * a scenario. The other options are detected or have a default if omitted.
  */
-export interface LogOptions {
-  readonly namedBy: LogPathOrigin;
+export interface OutageLogOptions {
+  readonly namedBy: OutageLogPathOrigin;
   /**
    * The name of the log column (or Prometheus label) that identifies the component. `start`, `end` and
    * `cause` name the other columns to read.
@@ -80,7 +80,7 @@ export interface LogOptions {
   readonly end?: string;
   readonly cause?: string;
   /** The time zone of timestamps that do not specify one. */
-  readonly zone?: Zone;
+  readonly zone?: TimeZone;
   readonly dates?: DateOrder;
   /** The step of the Prometheus range query, in seconds. */
   readonly step?: number;

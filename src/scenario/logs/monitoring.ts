@@ -1,8 +1,8 @@
 /** Combines what several monitored series show about one component, and finds the gaps in the data. */
-import { formatDuration, pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
 import { formatUtcTime } from "../../text/format/moment.ts";
-import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
-import { differenceOf, periodAt, totalLength, unionOf } from "./periods.ts";
+import type { OutageLogEntry, ParsedOutageLog, Period, UpAndDownPeriods } from "./log.ts";
+import { periodAt, subtractPeriods, totalPeriodDuration, unionOfPeriods } from "./periods.ts";
 
 /**
  * How long Prometheus repeats the last sample of a series that has stopped without a staleness marker, in
@@ -17,14 +17,14 @@ const LOOKBACK = 300;
  * There is one exception. If an exporter has long been down and the series that showed the host to be up
  * merely stops, no source has reported a failure, so that time is unobserved.
  */
-export function combineMonitoredStates(sources: readonly ObservedPeriods[], step: number): ObservedPeriods {
+export function combineMonitoredStates(sources: readonly UpAndDownPeriods[], step: number): UpAndDownPeriods {
   if (sources.length === 1) return sources[0];
-  const up = unionOf(sources.flatMap((source) => source.up));
+  const up = unionOfPeriods(sources.flatMap((source) => source.up));
   const reports = sources.flatMap((source) => source.down);
   const failures = Float64Array.from(reports, ({ from }) => from).sort();
   const delay = Math.max(step, LOOKBACK);
   let next = 0;
-  const down = differenceOf(unionOf(reports), up).filter(({ from, until }) => {
+  const down = subtractPeriods(unionOfPeriods(reports), up).filter(({ from, until }) => {
     while (failures[next] < from - delay) next++;
     return failures[next] < until;
   });
@@ -32,7 +32,11 @@ export function combineMonitoredStates(sources: readonly ObservedPeriods[], step
 }
 
 /** Returns the outages of a component. One that lasts until `last`, the end of the log, is still open. */
-export function outagesIn({ down }: ObservedPeriods, part: string, last: number): LogEntry[] {
+export function outagesFromDownPeriods(
+  { down }: UpAndDownPeriods,
+  part: string,
+  last: number,
+): OutageLogEntry[] {
   return down.map(({ from, until }) => ({
     part,
     start: from,
@@ -46,42 +50,46 @@ export function outagesIn({ down }: ObservedPeriods, part: string, last: number)
  * next gap in the samples. An outage that was already in progress when the samples began or resumed is
  * therefore excluded.
  */
-export function watchedPeriods(states: ObservedPeriods): Period[] {
-  return sampledPeriods([states]).flatMap(({ from, until }) => {
+export function failureObservablePeriods(states: UpAndDownPeriods): Period[] {
+  return periodsWithSamples([states]).flatMap(({ from, until }) => {
     const firstUp = periodAt(states.down, from)?.until ?? from;
     return firstUp < until ? [{ from: firstUp, until }] : [];
   });
 }
 
 /** Returns the periods in which any of `components` has samples. */
-export function sampledPeriods(components: Iterable<ObservedPeriods>): Period[] {
-  return unionOf([...components].flatMap(({ up, down }) => [...up, ...down]));
+export function periodsWithSamples(components: Iterable<UpAndDownPeriods>): Period[] {
+  return unionOfPeriods([...components].flatMap(({ up, down }) => [...up, ...down]));
 }
 
 /**
  * Returns notes on the time in `log` for which `components` have no samples. `treatment` is a sentence,
  * included in each note, that says how this time is treated.
  */
-export function gapNotes(log: Log, components: readonly ObservedPeriods[], treatment: string): string[] {
-  const sampled = sampledPeriods(log.watched?.values() ?? []);
-  const gaps = differenceOf([{ from: log.first, until: log.last }], sampled);
-  const sampledTime = totalLength(sampled);
+export function missingSampleNotes(
+  log: ParsedOutageLog,
+  components: readonly UpAndDownPeriods[],
+  treatment: string,
+): string[] {
+  const sampled = periodsWithSamples(log.watched?.values() ?? []);
+  const gaps = subtractPeriods([{ from: log.first, until: log.last }], sampled);
+  const sampledTime = totalPeriodDuration(sampled);
   // Ignore less than one step of missing time, because series of raw samples begin and end at different
   // moments within a step.
   const missing = components
-    .map((states) => sampledTime - totalLength(states.up) - totalLength(states.down))
+    .map((states) => sampledTime - totalPeriodDuration(states.up) - totalPeriodDuration(states.down))
     .filter((time) => time > log.resolution - 0.001);
   const notes: string[] = [];
   if (gaps.length > 0) {
-    const where = `${pluralize(gaps.length, "gap")}, starting ${formatUtcTime(gaps[0].from)}`;
+    const where = `${formatCountWithNoun(gaps.length, "gap")}, starting ${formatUtcTime(gaps[0].from)}`;
     notes.push(
-      `No series has samples for ${formatDuration(totalLength(gaps))} (${where}). ${treatment} An outage may have taken Prometheus down with it, and would then be missing from the log.`,
+      `No series has samples for ${formatDuration(totalPeriodDuration(gaps))} (${where}). ${treatment} An outage may have taken Prometheus down with it, and would then be missing from the log.`,
     );
   }
   if (missing.length > 0) {
     const total = formatDuration(missing.reduce((sum, time) => sum + time));
     notes.push(
-      `${pluralize(missing.length, "component has", "components have")} no samples for a total of ${total} while other series do. ${treatment} An outage may have removed a target from Prometheus or taken its Prometheus server down, and would then be missing from the log.`,
+      `${formatCountWithNoun(missing.length, "component has", "components have")} no samples for a total of ${total} while other series do. ${treatment} An outage may have removed a target from Prometheus or taken its Prometheus server down, and would then be missing from the log.`,
     );
   }
   return notes;

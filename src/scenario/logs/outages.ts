@@ -3,21 +3,26 @@
  * and a ticket that was left open by mistake gets an estimated end.
  */
 
-import { formatDuration, pluralize } from "../../text/format/format.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { formatUtcTime } from "../../text/format/moment.ts";
-import type { Log, LogEntry, ObservedPeriods, Period } from "./log.ts";
-import { combineMonitoredStates, gapNotes, outagesIn, watchedPeriods } from "./monitoring.ts";
-import { differenceOf, periodAt, totalLength } from "./periods.ts";
+import type { OutageLogEntry, ParsedOutageLog, Period, UpAndDownPeriods } from "./log.ts";
+import {
+  combineMonitoredStates,
+  failureObservablePeriods,
+  missingSampleNotes,
+  outagesFromDownPeriods,
+} from "./monitoring.ts";
+import { periodAt, subtractPeriods, totalPeriodDuration } from "./periods.ts";
 
-export type Outage = LogEntry;
+export type LoggedOutage = OutageLogEntry;
 
-export interface Outages<Part> {
+export interface GroupedComponentOutages<Part> {
   /**
    * The outages of each component, sorted by start and separated by uptime. The list is empty for a monitored
    * component that never failed.
    */
-  readonly byPart: ReadonlyMap<Part, readonly Outage[]>;
+  readonly byPart: ReadonlyMap<Part, readonly LoggedOutage[]>;
   /**
    * The sorted periods in which each component's failures could be observed, if the log records them. Each
    * begins with the component up. An outage that reaches the end of a period has an unknown end.
@@ -29,7 +34,7 @@ export interface Outages<Part> {
 }
 
 /** Returns the distinct component names in a log. */
-export function componentNamesInLog({ entries, watched }: Log): string[] {
+export function componentNamesInOutageLog({ entries, watched }: ParsedOutageLog): string[] {
   return [...new Set([...entries.map(({ part }) => part), ...(watched?.keys() ?? [])])];
 }
 
@@ -37,13 +42,13 @@ export function componentNamesInLog({ entries, watched }: Log): string[] {
  * Groups the outages in `log` by component. `partOf` resolves a name to a component and is called once per
  * name. `onGaps` is a sentence for the notes, which says how time without samples is treated.
  */
-export function outagesByPart<Part>(
-  log: Log,
+export function outagesByComponent<Part>(
+  log: ParsedOutageLog,
   partOf: (name: string) => Part | undefined,
   onGaps = "That time is unobserved, and does not count as uptime.",
-): Outages<Part> {
-  const parts = new Map(componentNamesInLog(log).map((name) => [name, partOf(name)]));
-  const byPart = new Map<Part, Outage[]>();
+): GroupedComponentOutages<Part> {
+  const parts = new Map(componentNamesInOutageLog(log).map((name) => [name, partOf(name)]));
+  const byPart = new Map<Part, LoggedOutage[]>();
   const unknown = new Map<string, number>();
   for (const [name, part] of parts) {
     if (part === undefined) unknown.set(name, 0);
@@ -92,8 +97,8 @@ export function outagesByPart<Part>(
  * Merges two consecutive outages if the second starts exactly when the first ends, because the component was
  * never up between them.
  */
-function withoutTouching(outages: readonly Outage[]): Outage[] {
-  const joined: Outage[] = [];
+function withoutTouching(outages: readonly LoggedOutage[]): LoggedOutage[] {
+  const joined: LoggedOutage[] = [];
   for (const outage of outages) {
     const last = joined.at(-1);
     if (last?.end === outage.start) joined[joined.length - 1] = { ...outage, ...last, end: outage.end };
@@ -107,30 +112,30 @@ function withoutTouching(outages: readonly Outage[]): Outage[] {
  * then up while any of them is up.
  */
 function monitoredOutages<Part>(
-  log: Log,
-  byName: ReadonlyMap<string, ObservedPeriods>,
+  log: ParsedOutageLog,
+  byName: ReadonlyMap<string, UpAndDownPeriods>,
   parts: ReadonlyMap<string, Part | undefined>,
   onGaps: string,
-): Omit<Outages<Part>, "unknown"> {
-  const byPart = new Map<Part, LogEntry[]>();
+): Omit<GroupedComponentOutages<Part>, "unknown"> {
+  const byPart = new Map<Part, OutageLogEntry[]>();
   const watched = new Map<Part, Period[]>();
-  const components: ObservedPeriods[] = [];
+  const components: UpAndDownPeriods[] = [];
   let joined = 0;
-  for (const [part, names] of grouped([...parts.keys()], (name) => parts.get(name))) {
+  for (const [part, names] of groupByKey([...parts.keys()], (name) => parts.get(name))) {
     if (part === undefined) continue;
     const states = combineMonitoredStates(
       names.flatMap((name) => byName.get(name) ?? []),
       log.resolution,
     );
     components.push(states);
-    byPart.set(part, outagesIn(states, names[0], log.last));
-    watched.set(part, watchedPeriods(states));
+    byPart.set(part, outagesFromDownPeriods(states, names[0], log.last));
+    watched.set(part, failureObservablePeriods(states));
     if (names.length > 1) joined++;
   }
-  const notes = gapNotes(log, components, onGaps);
+  const notes = missingSampleNotes(log, components, onGaps);
   if (joined > 0)
     notes.push(
-      `${pluralize(joined, "component has", "components have")} series under several names. A component counts as up while any of its series is up. To use one job only, query up{job="..."}.`,
+      `${formatCountWithNoun(joined, "component has", "components have")} series under several names. A component counts as up while any of its series is up. To use one job only, query up{job="..."}.`,
     );
   return { byPart, watched, notes };
 }
@@ -139,13 +144,13 @@ function monitoredOutages<Part>(
  * Returns notes on what an estimate for `period` leaves out: time before or after the log's samples, and
  * outages that were already in progress when the samples began or resumed.
  */
-export function unobservedNotes<Part>(
-  log: Log,
-  { byPart, watched }: Outages<Part>,
+export function unobservedTimeNotes<Part>(
+  log: ParsedOutageLog,
+  { byPart, watched }: GroupedComponentOutages<Part>,
   period: Period,
 ): string[] {
   if (watched === undefined) return [];
-  const beyond = totalLength(differenceOf([period], [{ from: log.first, until: log.last }]));
+  const beyond = totalPeriodDuration(subtractPeriods([period], [{ from: log.first, until: log.last }]));
   const inProgress = [...watched].flatMap(([part, periods]) =>
     (byPart.get(part) ?? []).filter(
       ({ start }) => start >= period.from && start < period.until && periodAt(periods, start) === undefined,
@@ -158,7 +163,7 @@ export function unobservedNotes<Part>(
     );
   if (inProgress > 0)
     notes.push(
-      `${pluralize(inProgress, "outage was", "outages were")} already in progress when samples began or resumed. Without a known start, an outage counts as neither a failure nor a repair time.`,
+      `${formatCountWithNoun(inProgress, "outage was", "outages were")} already in progress when samples began or resumed. Without a known start, an outage counts as neither a failure nor a repair time.`,
     );
   return notes;
 }
@@ -168,7 +173,7 @@ export function unobservedNotes<Part>(
  * only one entry has ended, a ticket log uses that end, whereas in a log of monitoring samples (`isSampled`)
  * the outage stays open.
  */
-function endOfBoth(a: LogEntry, b: LogEntry, isSampled: boolean): number {
+function endOfBoth(a: OutageLogEntry, b: OutageLogEntry, isSampled: boolean): number {
   const later = Math.max(a.end, b.end);
   return later < Infinity || isSampled ? later : Math.min(a.end, b.end);
 }
@@ -177,7 +182,7 @@ function endOfBoth(a: LogEntry, b: LogEntry, isSampled: boolean): number {
  * Returns the median duration of the outages that have ended, in seconds. If none has, it returns Infinity,
  * so that no end is estimated.
  */
-function medianDuration(entries: readonly LogEntry[]): number {
+function medianDuration(entries: readonly OutageLogEntry[]): number {
   const ended = Float64Array.from(entries, ({ start, end }) => end - start).filter(Number.isFinite);
   return ended.sort()[ended.length >> 1] ?? Infinity;
 }
@@ -186,7 +191,7 @@ function medianDuration(entries: readonly LogEntry[]): number {
  * Estimates the end of each open outage from the median duration of the outages that have ended. If none has
  * ended, the estimated duration is zero.
  */
-export function withGuessedEnds(entries: readonly LogEntry[]): LogEntry[] {
+export function withEstimatedOutageEnds(entries: readonly OutageLogEntry[]): OutageLogEntry[] {
   const median = medianDuration(entries);
   return entries.map((entry) =>
     entry.end < Infinity
@@ -199,11 +204,11 @@ function notesOn(merged: number, forgotten: number): string[] {
   const notes = [];
   if (merged > 0)
     notes.push(
-      `${pluralize(merged, "outage")} overlapped or continued an earlier outage of the same component and ${merged === 1 ? "was" : "were"} merged with it.`,
+      `${formatCountWithNoun(merged, "outage")} overlapped or continued an earlier outage of the same component and ${merged === 1 ? "was" : "were"} merged with it.`,
     );
   if (forgotten > 0)
     notes.push(
-      `${pluralize(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
+      `${formatCountWithNoun(forgotten, "ticket was", "tickets were")} still open when the same component failed again. The log's median duration is assumed instead.`,
     );
   return notes;
 }

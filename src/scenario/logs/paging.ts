@@ -1,11 +1,11 @@
 /** Builds warnings for API responses and exports that hold only some pages of a log. */
 import { formatCount } from "../../text/format/format.ts";
-import { missingPages, pagingOf } from "../../text/json/paging.ts";
+import { detectIncompletePaging, pagingOf } from "../../text/json/paging.ts";
 import type { JsonFields } from "../../text/json/values.ts";
-import { isServiceNow } from "./columns.ts";
+import { hasServiceNowFields } from "./columns.ts";
 
 /** One response of an API: the object around a list, and the number of records in that list. */
-export interface LogPage {
+export interface ApiResponsePage {
   readonly envelope: JsonFields;
   readonly count: number;
 }
@@ -13,9 +13,9 @@ export interface LogPage {
 const ADVICE = "Outages on the other pages are missing. Save all pages in one file, one after another.";
 
 /** Returns a note if the paging fields of `pages` show that other pages exist. */
-export function pagingNotes(pages: readonly LogPage[]): string[] {
+export function missingPageNotes(pages: readonly ApiResponsePage[]): string[] {
   const count = pages.reduce((sum, page) => sum + page.count, 0);
-  const missing = missingPages(
+  const missing = detectIncompletePaging(
     pages.map((page) => pagingOf(page.envelope, page.count)),
     count,
   );
@@ -32,8 +32,8 @@ export function pagingNotes(pages: readonly LogPage[]): string[] {
  * incomplete. ServiceNow reports further pages only in HTTP headers, and a Jira CSV export does not report
  * them at all. The page sizes are assumptions.
  */
-export function fullPageNotes(names: readonly string[], count: number): string[] {
+export function possiblyTruncatedExportNotes(names: readonly string[], count: number): string[] {
   const isRound = [100, 250, 500, 1000, 5000, 10_000].includes(count);
-  if (!isRound || !(isServiceNow(names) || names.includes("Issue key"))) return [];
+  if (!isRound || !(hasServiceNowFields(names) || names.includes("Issue key"))) return [];
   return [`The file has exactly ${formatCount(count)} records, so it may be one page of several.`];
 }

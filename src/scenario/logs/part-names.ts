@@ -7,7 +7,7 @@ import { hostFinder } from "../../text/host-names.ts";
  * such as ESX07 for esx-07 and "Kubernetes API" for kubernetes-api. It returns undefined unless exactly one
  * entry matches.
  */
-export function partFinder(names: readonly string[]): (name: string) => number | undefined {
+export function componentIndexFinder(names: readonly string[]): (name: string) => number | undefined {
   const [exactly, loosely] = [(name: string) => name, looseSpelling].map((normalize) => {
     const indices = new Map<string, number[]>();
     for (const [index, name] of names.entries()) {
@@ -37,7 +37,7 @@ function looseSpelling(name: string): string {
  * Returns a function that translates a name in a log through the user's mapping `names`. Keys match as host
  * names, so case and an omitted DNS domain do not matter. Other names are returned unchanged.
  */
-export function logNameTranslator(names: Readonly<Record<string, string>>): (name: string) => string {
+export function outageLogNameTranslator(names: Readonly<Record<string, string>>): (name: string) => string {
   const find = hostFinder(Object.keys(names));
   return (name) => {
     const found = find(name);

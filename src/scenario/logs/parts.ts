@@ -1,13 +1,13 @@
 /** Reads the components that each row of a log names. */
-import { pluralize } from "../../text/format/format.ts";
-import { fieldsOf, textOf } from "../../text/json/values.ts";
-import { isSerialized, parseSerialized, referencedRecordName } from "./cell-values.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { objectOrEmpty, trimmedTextOrEmpty } from "../../text/json/values.ts";
+import { isSerializedObjectOrList, parseJsonOrPythonLiteral, referencedRecordName } from "./cell-values.ts";
 import { normalizedColumnName } from "./columns.ts";
-import { type LogProblems, quoteFirstNames } from "./problems.ts";
-import { isEmptyCell, type LogTable, type LogTableCell } from "./table.ts";
+import { type OutageLogProblemCollector, quoteFirstNames } from "./problems.ts";
+import { isEmptyCell, type OutageLogTable, type OutageLogTableCell } from "./table.ts";
 
-/** A component of a log. Its `name` is final only after `PartReader.finish`. */
-export interface LogPart {
+/** A component of a log. Its `name` is final only after `RowComponentReader.finish`. */
+export interface OutageLogComponent {
   name: string;
   /**
    * Alternative names that include the component's group or ID, the most readable first. One of them is used
@@ -26,16 +26,16 @@ interface Mention {
 /** Matches terminal color codes and NUL characters, which are not part of a name. */
 const CONTROL = /\p{Cc}\[[\d;]*m|\0/gu;
 
-const UNNAMED: readonly LogPart[] = [{ name: "", longNames: [] }];
+const UNNAMED: readonly OutageLogComponent[] = [{ name: "", longNames: [] }];
 
 /** Reads the components that each row of a log names, and distinguishes components that share a name. */
-export class PartReader {
-  readonly #table: LogTable;
-  readonly #problems: LogProblems;
+export class RowComponentReader {
+  readonly #table: OutageLogTable;
+  readonly #problems: OutageLogProblemCollector;
   readonly #columns: readonly number[];
   readonly #services: readonly number[];
   readonly #qualifiers = new Map<number, { id: number; group: number }>();
-  readonly #parts = new Map<string, LogPart>();
+  readonly #parts = new Map<string, OutageLogComponent>();
   readonly #mentions = new Map<string, readonly Mention[]>();
   readonly #split: string[] = [];
   readonly #unsplit: string[] = [];
@@ -43,10 +43,10 @@ export class PartReader {
 
   /** `services` are the columns to read for a row that has no name in `columns`. */
   constructor(
-    table: LogTable,
+    table: OutageLogTable,
     columns: readonly number[],
     services: readonly number[],
-    problems: LogProblems,
+    problems: OutageLogProblemCollector,
   ) {
     this.#table = table;
     this.#problems = problems;
@@ -57,7 +57,7 @@ export class PartReader {
   }
 
   /** Returns the distinct components of a row. A log without a component column has one unnamed component. */
-  of(row: number): readonly LogPart[] {
+  of(row: number): readonly OutageLogComponent[] {
     if (this.#columns.length === 0) return UNNAMED;
     const [parts, services] = [this.#in(row, this.#columns), this.#in(row, this.#services)];
     return parts.length > 0 ? parts : services;
@@ -65,7 +65,7 @@ export class PartReader {
 
   /** Gives distinct names to components that share one, and adds the notes about names to the table. */
   finish(): void {
-    const byName = new Map<string, LogPart[]>();
+    const byName = new Map<string, OutageLogComponent[]>();
     for (const part of this.#parts.values()) {
       const key = part.name.toLowerCase();
       if (byName.get(key)?.push(part) === undefined) byName.set(key, [part]);
@@ -84,12 +84,12 @@ export class PartReader {
     const ids = [...byName.keys()].filter((name) => /^[\da-f]{32}$/.test(name)).length;
     if (ids > 0)
       notes.push(
-        `${pluralize(ids, "component is", "components are")} named only by ID. To get names from ServiceNow, export with sysparm_display_value=true.`,
+        `${formatCountWithNoun(ids, "component is", "components are")} named only by ID. To get names from ServiceNow, export with sysparm_display_value=true.`,
       );
   }
 
-  #in(row: number, columns: readonly number[]): LogPart[] {
-    const parts: LogPart[] = [];
+  #in(row: number, columns: readonly number[]): OutageLogComponent[] {
+    const parts: OutageLogComponent[] = [];
     for (const column of columns) {
       const cell = this.#table.read(row, column);
       if (isEmptyCell(cell.text)) continue;
@@ -108,7 +108,7 @@ export class PartReader {
     return isEmptyCell(text) ? "" : text;
   }
 
-  #partFor(mention: Mention, column: number, id: string, group: string): LogPart {
+  #partFor(mention: Mention, column: number, id: string, group: string): OutageLogComponent {
     const { name, fullName = "" } = mention;
     // Identify a JSON object by its ID alone, because the ID survives a rename. An ID from a separate column
     // may not be unique, so the key then combines it with the name and group.
@@ -127,18 +127,19 @@ export class PartReader {
     return part;
   }
 
-  #mentionsIn(cell: LogTableCell, column: number): readonly Mention[] {
+  #mentionsIn(cell: OutageLogTableCell, column: number): readonly Mention[] {
     const { text, value } = cell;
     if (typeof value === "object") return this.#mentionsOf(value, cell, column);
     let mentions = this.#mentions.get(text);
     if (mentions !== undefined) return mentions;
-    if (isSerialized(text)) mentions = this.#mentionsOf(parseSerialized(text), cell, column);
+    if (isSerializedObjectOrList(text))
+      mentions = this.#mentionsOf(parseJsonOrPythonLiteral(text), cell, column);
     else mentions = (value === undefined ? this.#namesIn(text) : [text]).map((name) => ({ name: name }));
     this.#mentions.set(text, mentions);
     return mentions;
   }
 
-  #mentionsOf(value: unknown, cell: LogTableCell, column: number): Mention[] {
+  #mentionsOf(value: unknown, cell: OutageLogTableCell, column: number): Mention[] {
     return (Array.isArray(value) ? value : [value]).flatMap((item): Mention[] => {
       const name = item === undefined ? undefined : referencedRecordName(item);
       if (name === undefined) {
@@ -151,11 +152,11 @@ export class PartReader {
           `${what} in ${where} is an object or list with no readable name; ${advice}`,
         );
       }
-      const fields = fieldsOf(item);
-      const link = textOf(fields.link).split("/").pop();
-      const id = textOf(fields.id ?? fields.sys_id ?? fields.hostid ?? (link || fields.value));
+      const fields = objectOrEmpty(item);
+      const link = trimmedTextOrEmpty(fields.link).split("/").pop();
+      const id = trimmedTextOrEmpty(fields.id ?? fields.sys_id ?? fields.hostid ?? (link || fields.value));
       const group = referencedRecordName(fields.group_name ?? fields.group_id ?? fields.group);
-      return isEmptyCell(name) ? [] : [{ name, id, group, fullName: textOf(fields.full_name) }];
+      return isEmptyCell(name) ? [] : [{ name, id, group, fullName: trimmedTextOrEmpty(fields.full_name) }];
     });
   }
 
@@ -217,7 +218,7 @@ function qualifiersOf(plain: readonly string[], column: number): { id: number; g
  * Gives distinct names to `namesakes`, which share one name, by adding their group or ID. Returns the new
  * names, or an empty list if fewer than two can be told apart.
  */
-function distinguish(namesakes: readonly LogPart[]): string[] {
+function distinguish(namesakes: readonly OutageLogComponent[]): string[] {
   const parts = namesakes.filter(({ longNames }) => longNames[2] !== "");
   const distinct = (form: number) => new Set(parts.map(({ longNames }) => longNames[form].toLowerCase()));
   const count = distinct(2).size;

@@ -5,7 +5,7 @@
 import type { Period } from "./log.ts";
 
 /** Merges `periods`, which may be unsorted, overlapping or empty, into a sorted list of separate periods. */
-export function unionOf(periods: readonly Period[]): Period[] {
+export function unionOfPeriods(periods: readonly Period[]): Period[] {
   const merged: { from: number; until: number }[] = [];
   for (const { from, until } of periods.filter((p) => p.from < p.until).sort((a, b) => a.from - b.from)) {
     const last = merged.at(-1);
@@ -16,7 +16,7 @@ export function unionOf(periods: readonly Period[]): Period[] {
 }
 
 /** Returns the parts of `periods` that are outside `removed`. */
-export function differenceOf(periods: readonly Period[], removed: readonly Period[]): Period[] {
+export function subtractPeriods(periods: readonly Period[], removed: readonly Period[]): Period[] {
   const left: Period[] = [];
   let next = 0;
   for (let { from, until } of periods) {
@@ -31,7 +31,7 @@ export function differenceOf(periods: readonly Period[], removed: readonly Perio
 }
 
 /** Returns the parts of `periods` that are inside `bounds`. */
-export function clippedTo(periods: readonly Period[], bounds: Period): Period[] {
+export function clipPeriods(periods: readonly Period[], bounds: Period): Period[] {
   return periods
     .map(({ from, until }) => ({ from: Math.max(from, bounds.from), until: Math.min(until, bounds.until) }))
     .filter(({ from, until }) => from < until);
@@ -48,6 +48,6 @@ export function periodAt(periods: readonly Period[], time: number): Period | und
   return periods[low]?.from <= time ? periods[low] : undefined;
 }
 
-export function totalLength(periods: readonly Period[]): number {
+export function totalPeriodDuration(periods: readonly Period[]): number {
   return periods.reduce((sum, { from, until }) => sum + (until - from), 0);
 }

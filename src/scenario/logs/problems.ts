@@ -10,21 +10,21 @@ import { escapeAndTruncate } from "../../text/visible.ts";
  * Whether the log's path came from the command line or from a scenario. That determines the syntax of
  * suggested options, and whether error messages may quote the file.
  */
-export type LogPathOrigin = "command" | "scenario";
+export type OutageLogPathOrigin = "command" | "scenario";
 
-export interface LogProblem {
+export interface OutageLogProblem {
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
-export class LogError extends Error {
+export class OutageLogError extends Error {
   override readonly name = "LogError";
-  readonly problems: readonly LogProblem[];
+  readonly problems: readonly OutageLogProblem[];
   /** True if the file is probably not an outage log at all, because it has no start and end columns. */
   readonly isNoLog: boolean;
 
-  constructor(problems: readonly LogProblem[], isNoLog: boolean) {
+  constructor(problems: readonly OutageLogProblem[], isNoLog: boolean) {
     super(problems.map(({ line, column, message }) => `${line}:${column} ${message}`).join("\n"));
     this.problems = problems;
     this.isNoLog = isNoLog;
@@ -32,7 +32,7 @@ export class LogError extends Error {
 }
 
 /** A value from a log, with its character offset in the file if that is known. */
-export interface LogCell {
+export interface OutageLogCell {
   readonly text: string;
   readonly offset?: number;
 }
@@ -43,24 +43,24 @@ const QUOTED_MAX = 40;
 const COMPARED_MAX = 1000;
 
 /** Returns `text` in double quotes, shortened to one line and escaped for a terminal. */
-export function quoted(text: string): string {
+export function quoteForTerminal(text: string): string {
   return `"${escapeAndTruncate(text, QUOTED_MAX)}"`;
 }
 
 /** Quotes the first three names and counts the rest: `"a", "b", "c" and 38 more`. */
 export function quoteFirstNames(names: readonly string[]): string {
-  const shown = names.slice(0, 3).map(quoted).join(", ");
+  const shown = names.slice(0, 3).map(quoteForTerminal).join(", ");
   return names.length > 3 ? `${shown} and ${names.length - 3} more` : shown;
 }
 
 /** Collects the problems in a log, so that the first few can be reported together. */
-export class LogProblems {
+export class OutageLogProblemCollector {
   readonly #text: string;
-  readonly #namedBy: LogPathOrigin;
-  readonly #reported: LogProblem[] = [];
+  readonly #namedBy: OutageLogPathOrigin;
+  readonly #reported: OutageLogProblem[] = [];
   #more = 0;
 
-  constructor(text: string, namedBy: LogPathOrigin) {
+  constructor(text: string, namedBy: OutageLogPathOrigin) {
     this.#text = text;
     this.#namedBy = namedBy;
   }
@@ -69,8 +69,8 @@ export class LogProblems {
    * Returns how an error message refers to an invalid cell: by its quoted text, or as `substitute` if the
    * log's contents must not be quoted.
    */
-  describe({ text }: LogCell, substitute = "this value"): string {
-    return this.#namedBy === "command" ? quoted(text) : substitute;
+  describe({ text }: OutageLogCell, substitute = "this value"): string {
+    return this.#namedBy === "command" ? quoteForTerminal(text) : substitute;
   }
 
   /**
@@ -84,7 +84,7 @@ export class LogProblems {
   /**
    * Records a problem with a cell. Throws a LogError once there are too many problems to continue reading.
    */
-  add({ text, offset }: LogCell, message: string): void {
+  add({ text, offset }: OutageLogCell, message: string): void {
     if (this.#more === COUNTED_MAX) throw this.#error(false);
     if (this.#reported.length === REPORTED_MAX) this.#more++;
     else {
@@ -97,17 +97,17 @@ export class LogProblems {
    * Records a problem that prevents further reading, and returns the error to throw. Set `isNoLog` if the
    * problem suggests that the file is not an outage log at all.
    */
-  fatal(cell: LogCell, message: string, isNoLog = false): LogError {
+  fatal(cell: OutageLogCell, message: string, isNoLog = false): OutageLogError {
     this.add(cell, message);
     return this.#error(isNoLog);
   }
 
   /** Returns the error for a column that the user specified as `wanted` but that is not among `names`. */
-  noColumn(wanted: string, names: readonly string[]): LogError {
+  noColumn(wanted: string, names: readonly string[]): OutageLogError {
     const near =
       this.#namedBy === "command" ? mostSimilarName(wanted, names.slice(0, COMPARED_MAX)) : undefined;
-    const suggestion = near === undefined ? "" : `; did you mean ${quoted(near)}?`;
-    return this.fatal(FILE_START, `the file has no column ${quoted(wanted)}${suggestion}`);
+    const suggestion = near === undefined ? "" : `; did you mean ${quoteForTerminal(near)}?`;
+    return this.fatal(WHOLE_FILE_POSITION, `the file has no column ${quoteForTerminal(wanted)}${suggestion}`);
   }
 
   /** Throws a LogError if any problem has been recorded. */
@@ -124,7 +124,7 @@ export class LogProblems {
     return at < 0 ? this.#text.indexOf(text) : at;
   }
 
-  #error(isNoLog: boolean): LogError {
+  #error(isNoLog: boolean): OutageLogError {
     const reported = this.#reported.map((problem, i) =>
       i === REPORTED_MAX - 1 && this.#more > 0
         ? {
@@ -133,9 +133,9 @@ export class LogProblems {
           }
         : problem,
     );
-    return new LogError(reported, isNoLog);
+    return new OutageLogError(reported, isNoLog);
   }
 }
 
 /** The position used for problems that concern the whole file. */
-export const FILE_START: LogCell = { text: "", offset: 0 };
+export const WHOLE_FILE_POSITION: OutageLogCell = { text: "", offset: 0 };

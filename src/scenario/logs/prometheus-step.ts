@@ -1,6 +1,6 @@
 /** Determines the step of a Prometheus range query, which the response does not state. */
 import { formatDuration } from "../../text/format/format.ts";
-import { FILE_START, type LogProblems } from "./problems.ts";
+import { type OutageLogProblemCollector, WHOLE_FILE_POSITION } from "./problems.ts";
 
 // All times in this module are in whole milliseconds, unless stated otherwise.
 const SECOND_MS = 1000;
@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000;
 /** Prometheus rejects a range query with more steps than this (web/api/v1/api.go). */
 const STEPS_MAX = 11_000;
 /** Two samples are consecutive if they are less than this many steps apart, which allows for jitter. */
-export const GAP_THRESHOLD_STEPS = 1.5;
+export const SAMPLE_GAP_THRESHOLD_STEPS = 1.5;
 
 /**
  * The longest spacing of timestamps that is accepted as the query's step. Anything longer may come from a
@@ -30,7 +30,7 @@ export function inferQueryStep(
   timestamps: readonly Float64Array[],
   isSparse: boolean,
   specified: number | undefined,
-  problems: LogProblems,
+  problems: OutageLogProblemCollector,
 ): number {
   const intervals = intervalsIn(timestamps);
   const usual = usualInterval(intervals);
@@ -38,7 +38,7 @@ export function inferQueryStep(
     const step = isSparse ? sparseStep(timestamps, intervals, usual) : usual;
     if (step !== undefined) return step;
     throw problems.fatal(
-      FILE_START,
+      WHOLE_FILE_POSITION,
       `the samples are too sparse to reveal the step of the Prometheus query; specify the step that you used, as in ${problems.option("step", "1h")}`,
     );
   }
@@ -50,7 +50,7 @@ export function inferQueryStep(
     formatDuration(time / SECOND_MS),
   );
   throw problems.fatal(
-    FILE_START,
+    WHOLE_FILE_POSITION,
     `a step of ${given} does not match samples that are ${found} apart; correct or omit ${problems.option("step", "DURATION")}`,
   );
 }
@@ -118,7 +118,7 @@ function intervalsIn(timestamps: readonly Float64Array[]): Float64Array {
  * 1.5 times the tenth percentile, a reference that a few stray samples do not affect.
  */
 function usualInterval(intervals: Float64Array): number | undefined {
-  const limit = GAP_THRESHOLD_STEPS * intervals[Math.floor(intervals.length / 10)];
+  const limit = SAMPLE_GAP_THRESHOLD_STEPS * intervals[Math.floor(intervals.length / 10)];
   return intervals[intervals.findLastIndex((interval) => interval < limit) >> 1];
 }
 

@@ -1,11 +1,11 @@
 /** Converts JSON to rows: a list of records, JSON Lines, or the pages that a ticket system's API returns. */
-import { pluralize } from "../../text/format/format.ts";
-import { fieldsOf, type JsonFields } from "../../text/json/values.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { type JsonFields, objectOrEmpty } from "../../text/json/values.ts";
 import { cellTextOf } from "./cell-values.ts";
-import { detectColumnsByRole, type LogColumnRole, namedColumns } from "./columns.ts";
-import { fullPageNotes, type LogPage, pagingNotes } from "./paging.ts";
+import { columnIndicesNamed, detectColumnsByRole, type OutageLogColumnRole } from "./columns.ts";
+import { type ApiResponsePage, missingPageNotes, possiblyTruncatedExportNotes } from "./paging.ts";
 import { statusPageOutages } from "./status-page.ts";
-import type { LogRows } from "./table.ts";
+import type { OutageLogRows } from "./table.ts";
 
 /** The keys under which APIs return their records, the most likely first. */
 const LIST_KEYS =
@@ -26,20 +26,23 @@ interface RecordList {
  * Returns the records in `documents` as rows, or undefined if they contain no list of records. `start` is the
  * name of the start column, if the user specified it.
  */
-export function recordsIn(documents: readonly unknown[], start: string | undefined): LogRows | undefined {
+export function rowsFromJsonDocuments(
+  documents: readonly unknown[],
+  start: string | undefined,
+): OutageLogRows | undefined {
   const isRecord = recordTest(start);
-  const pages: LogPage[] = [];
+  const pages: ApiResponsePage[] = [];
   const list: JsonFields[] = [];
   let others = 0;
   for (const item of documents.flat()) {
-    const envelope = fieldsOf(item);
+    const envelope = objectOrEmpty(item);
     const found = Array.isArray(item) ? { records: item, others: 0 } : listIn(envelope, isRecord, 1);
     if (found === undefined) {
       if (documents.length === 1 && item === documents[0] && !isRecord(envelope)) return undefined;
       list.push(envelope);
       continue;
     }
-    for (const record of found.records) list.push(fieldsOf(record));
+    for (const record of found.records) list.push(objectOrEmpty(record));
     pages.push({ envelope, count: found.records.length });
     others += found.others;
   }
@@ -48,7 +51,7 @@ export function recordsIn(documents: readonly unknown[], start: string | undefin
   const keys = new Set<string>();
   for (const record of records) for (const key in record) keys.add(key);
   const names = [...keys];
-  const paging = pages.length > 0 ? pagingNotes(pages) : [];
+  const paging = pages.length > 0 ? missingPageNotes(pages) : [];
   return {
     names,
     length: records.length,
@@ -57,9 +60,11 @@ export function recordsIn(documents: readonly unknown[], start: string | undefin
       return { text: cellTextOf(value), value };
     },
     notes: [
-      ...(paging.length > 0 ? paging : fullPageNotes(names, list.length)),
+      ...(paging.length > 0 ? paging : possiblyTruncatedExportNotes(names, list.length)),
       ...notes,
-      ...(others > 0 ? [`Skipped ${pluralize(others, "record")} in other lists of the response.`] : []),
+      ...(others > 0
+        ? [`Skipped ${formatCountWithNoun(others, "record")} in other lists of the response.`]
+        : []),
     ],
   };
 }
@@ -73,14 +78,15 @@ function listIn(
   // An object that is itself a ticket is not a response, even if it contains a list, such as its alerts.
   if (isRecord(envelope) && !Array.isArray(envelope.incidents)) return undefined;
   const lists = Object.keys(envelope).filter((key) => Array.isArray(envelope[key]));
-  const objectsIn = (key: string) => (envelope[key] as unknown[]).filter((item) => item === fieldsOf(item));
+  const objectsIn = (key: string) =>
+    (envelope[key] as unknown[]).filter((item) => item === objectOrEmpty(item));
   const key =
     LIST_KEYS.find((usual) => lists.includes(usual) && objectsIn(usual).length > 0) ??
     LIST_KEYS.find((usual) => lists.includes(usual) && (envelope[usual] as unknown[]).length === 0) ??
-    lists.find((name) => isRecord(fieldsOf((envelope[name] as unknown[])[0])));
+    lists.find((name) => isRecord(objectOrEmpty((envelope[name] as unknown[])[0])));
   if (key === undefined) {
     const inner = envelope.d ?? envelope.data ?? envelope.result;
-    return depth > 0 && inner !== undefined ? listIn(fieldsOf(inner), isRecord, depth - 1) : undefined;
+    return depth > 0 && inner !== undefined ? listIn(objectOrEmpty(inner), isRecord, depth - 1) : undefined;
   }
   const records = envelope[key] as unknown[];
   const others = lists.filter((name) => name !== key && name !== "links");
@@ -97,11 +103,11 @@ function recordTest(start: string | undefined): (fields: JsonFields) => boolean 
   return (fields) => {
     const names = Object.keys(flat(fields));
     const key = names.join("\0");
-    const has = (role: LogColumnRole) => detectColumnsByRole(names, role).length > 0;
+    const has = (role: OutageLogColumnRole) => detectColumnsByRole(names, role).length > 0;
     const hasStart = () =>
       start === undefined
         ? has("start") && (has("end") || has("part"))
-        : namedColumns(names, start).length > 0;
+        : columnIndicesNamed(names, start).length > 0;
     if (!results.has(key)) results.set(key, hasStart() || (has("time") && has("part")));
     return results.get(key) as boolean;
   };
@@ -110,9 +116,9 @@ function recordTest(start: string | undefined): (fields: JsonFields) => boolean 
 function flat(record: JsonFields): JsonFields {
   let fields = record;
   for (const key of WRAPPERS) {
-    if (record[key] === undefined || record[key] !== fieldsOf(record[key])) continue;
+    if (record[key] === undefined || record[key] !== objectOrEmpty(record[key])) continue;
     const { [key]: nested, ...outer } = fields;
-    fields = { ...fieldsOf(nested), ...outer };
+    fields = { ...objectOrEmpty(nested), ...outer };
   }
   return fields;
 }

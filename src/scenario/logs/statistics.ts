@@ -21,7 +21,7 @@ export type BacktestStatistic = (typeof BACKTEST_STATISTICS)[number];
 export const SAME_FAILURE_WINDOW = 600;
 
 /** Describes which outages a log could have recorded, and how precisely. */
-export interface LogCoverage {
+export interface OutageLogCoverage {
   /**
    * The number of subjects. A subject is a set of components counted together, such as the hosts of a
    * cluster.
@@ -63,9 +63,9 @@ export interface OutageSpan<Cause> {
  * group of components in the backtest. Times are rounded down to the log's resolution, and each list is
  * sorted by start time.
  */
-export function recordedOutages<Cause>(
+export function outagesAsLogged<Cause>(
   spans: readonly OutageSpan<Cause>[],
-  coverage: LogCoverage,
+  coverage: OutageLogCoverage,
 ): OutageSpan<Cause>[][] {
   const { parts, isMonitored, shortest, origin, resolution } = coverage;
   const onClock = (time: number) => origin + resolution * Math.floor((time - origin) / resolution + 1e-6);
@@ -97,8 +97,8 @@ export function groupOutagesIntoFailures<Cause>(spans: readonly OutageSpan<Cause
 }
 
 /**
- * Summarizes the outages of one group of components, in the order of `BACKTEST_STATISTICS`: failure count, median and
- * total duration, and so on. `spans` must be sorted by start. Without outages, the median is NaN.
+ * Summarizes the outages of one group of components, in the order of `BACKTEST_STATISTICS`: failure count,
+ * median and total duration, and so on. `spans` must be sorted by start. Without outages, the median is NaN.
  */
 export function outageStatistics(spans: readonly OutageSpan<unknown>[]): number[] {
   const failures = groupOutagesIntoFailures(spans);

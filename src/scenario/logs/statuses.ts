@@ -1,11 +1,11 @@
 /**
  * Decides from a ticket's status, resolution or close code whether it was an outage and whether it is over.
  */
-import { pluralize } from "../../text/format/format.ts";
-import { cellTextOf, isSerialized, parseSerialized } from "./cell-values.ts";
-import { detectColumnsByRole, isServiceNow, normalizedColumnName } from "./columns.ts";
-import { type LogPathOrigin, quoted, quoteFirstNames } from "./problems.ts";
-import { isEmptyCell, type LogTable } from "./table.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { cellTextOf, isSerializedObjectOrList, parseJsonOrPythonLiteral } from "./cell-values.ts";
+import { detectColumnsByRole, hasServiceNowFields, normalizedColumnName } from "./columns.ts";
+import { type OutageLogPathOrigin, quoteFirstNames, quoteForTerminal } from "./problems.ts";
+import { isEmptyCell, type OutageLogTable } from "./table.ts";
 
 /**
  * What a ticket's status implies: that it was not an outage (for example, a duplicate), that the outage is
@@ -52,8 +52,8 @@ const FLAG = /^(is)?(duplicate(of)?|false(alarm|positive)|cancell?ed)$/;
 const NO = /^(false|f|no|n|0)$/i;
 
 /** Classifies each ticket of a log by its status and resolution columns, and by flags such as "duplicate". */
-export class StatusReader {
-  readonly #table: LogTable;
+export class TicketStatusClassifier {
+  readonly #table: OutageLogTable;
   readonly #states: readonly number[];
   readonly #columns: readonly number[];
   readonly #flags: readonly number[];
@@ -63,7 +63,7 @@ export class StatusReader {
   readonly #unknown = new Set<string>();
   #usesCodes = false;
 
-  constructor(table: LogTable) {
+  constructor(table: OutageLogTable) {
     const { names } = table;
     this.#table = table;
     this.#states = detectColumnsByRole(names, "status");
@@ -72,7 +72,7 @@ export class StatusReader {
       (flag) => names.findIndex((name) => normalizedColumnName(name) === flag),
     );
     this.#causes = detectColumnsByRole(names, "cause");
-    this.#isServiceNow = isServiceNow(names);
+    this.#isServiceNow = hasServiceNowFields(names);
   }
 
   of(row: number): TicketStatus {
@@ -91,7 +91,7 @@ export class StatusReader {
   }
 
   /** Adds the notes about numeric and unknown statuses, and about planned work, to the table. */
-  finish(rows: readonly number[], namedBy: LogPathOrigin): void {
+  finish(rows: readonly number[], namedBy: OutageLogPathOrigin): void {
     const table = this.#table;
     if (this.#usesCodes)
       table.notes.push("Numeric states are read as ServiceNow's defaults: 6 resolved, 7 closed, 8 canceled.");
@@ -104,7 +104,7 @@ export class StatusReader {
       const planned = rows.filter((row) => PLANNED.test(table.peek(row, column).text)).length;
       if (planned > 0)
         table.notes.push(
-          `${pluralize(planned, "row")} that ${quoted(table.names[column])} marks as planned work ${planned === 1 ? "counts as an outage" : "count as outages"}.`,
+          `${formatCountWithNoun(planned, "row")} that ${quoteForTerminal(table.names[column])} marks as planned work ${planned === 1 ? "counts as an outage" : "count as outages"}.`,
         );
     }
   }
@@ -114,7 +114,7 @@ export class StatusReader {
     const key = isState ? text : `\0${text}`;
     let status = this.#known.get(key);
     if (status !== undefined) return status;
-    const written = (isSerialized(text) && cellTextOf(parseSerialized(text))) || text;
+    const written = (isSerializedObjectOrList(text) && cellTextOf(parseJsonOrPythonLiteral(text))) || text;
     const state =
       isState && this.#isServiceNow ? SERVICENOW_STATES.get(written.replace(/\.0$/, "")) : undefined;
     this.#usesCodes ||= state !== undefined;

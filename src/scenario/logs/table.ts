@@ -2,16 +2,16 @@
  * The table through which all log layouts are read. It records which columns were read and which rows were
  * skipped, so that the notes report every unread column and skipped row.
  */
-import { formatCount, pluralize } from "../../text/format/format.ts";
-import type { LogOptions } from "./log.ts";
-import { type LogCell, quoted } from "./problems.ts";
+import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
+import type { OutageLogOptions } from "./log.ts";
+import { type OutageLogCell, quoteForTerminal } from "./problems.ts";
 
 /** The maximum number of rows in a log or in a table of durations. */
-export const LOG_ROWS_MAX = 1_000_000;
+export const INPUT_TABLE_ROWS_MAX = 1_000_000;
 
-export const TOO_MANY_ROWS = `the file exceeds the limit: it has more than ${formatCount(LOG_ROWS_MAX)} rows; export a shorter period or fewer components`;
+export const TOO_MANY_ROWS_MESSAGE = `the file exceeds the limit: it has more than ${formatCount(INPUT_TABLE_ROWS_MAX)} rows; export a shorter period or fewer components`;
 
-export interface LogTableOptions extends LogOptions {
+export interface OutageLogTableOptions extends OutageLogOptions {
   /** The name of the column with the duration of each outage. */
   readonly duration?: string;
   /** The unit of durations and times that are plain numbers, such as `min`. */
@@ -20,16 +20,16 @@ export interface LogTableOptions extends LogOptions {
   readonly withoutCauses?: boolean;
 }
 
-export interface LogTableCell extends LogCell {
+export interface OutageLogTableCell extends OutageLogCell {
   /** The parsed value of a JSON field. It is undefined in a CSV file. */
   readonly value?: unknown;
 }
 
 /** The rows of a CSV file or the records of a JSON list. */
-export interface LogRows {
+export interface OutageLogRows {
   readonly names: readonly string[];
   readonly length: number;
-  cell(row: number, column: number): LogTableCell;
+  cell(row: number, column: number): OutageLogTableCell;
   /**
    * Notes for the user about records and pages that are missing from these rows. The notes must not quote the
    * file.
@@ -51,7 +51,7 @@ const SUMMARY = /^((grand |sub-?)?totals?|sum|average|mean|median):?$/i;
 /** The number of values that are sampled to detect what a column holds, such as dates or durations. */
 const SAMPLE_SIZE = 50;
 
-export class LogTable {
+export class OutageLogTable {
   readonly names: readonly string[];
   readonly length: number;
   /**
@@ -59,12 +59,12 @@ export class LogTable {
    * list.
    */
   readonly notes: string[] = [];
-  readonly #rows: LogRows;
+  readonly #rows: OutageLogRows;
   readonly #isRead: Uint8Array;
   readonly #samples = new Map<number, string[]>();
   readonly #skipped = new Map<string, number>();
 
-  constructor(rows: LogRows) {
+  constructor(rows: OutageLogRows) {
     this.#rows = rows;
     this.names = rows.names;
     this.length = rows.length;
@@ -73,13 +73,13 @@ export class LogTable {
   }
 
   /** Returns a cell whose value is used, and marks its column as read. */
-  read(row: number, column: number): LogTableCell {
+  read(row: number, column: number): OutageLogTableCell {
     this.#isRead[column] = 1;
     return this.#rows.cell(row, column);
   }
 
   /** Returns a cell without marking its column as read. */
-  peek(row: number, column: number): LogTableCell {
+  peek(row: number, column: number): OutageLogTableCell {
     return this.#rows.cell(row, column);
   }
 
@@ -127,7 +127,7 @@ export class LogTable {
 
   /** Returns sentences about the missing pages and the skipped rows. They do not quote the file. */
   omissions(): string[] {
-    const counts = [...this.#skipped].map(([why, count]) => `${pluralize(count, "row")} ${why}`);
+    const counts = [...this.#skipped].map(([why, count]) => `${formatCountWithNoun(count, "row")} ${why}`);
     return [...(this.#rows.notes ?? []), ...(counts.length > 0 ? [`Skipped ${counts.join("; ")}.`] : [])];
   }
 
@@ -163,5 +163,5 @@ function unreadColumnsNote(unread: readonly string[]): string[] {
   if (names.length === 0) return [];
   if (names.length > LISTED_MAX) names.sort((a, b) => Number(RELEVANT.test(b)) - Number(RELEVANT.test(a)));
   const more = names.length > LISTED_MAX ? ` and ${formatCount(names.length - LISTED_MAX)} more` : "";
-  return [`Columns not read: ${names.slice(0, LISTED_MAX).map(quoted).join(", ")}${more}.`];
+  return [`Columns not read: ${names.slice(0, LISTED_MAX).map(quoteForTerminal).join(", ")}${more}.`];
 }

@@ -1,34 +1,34 @@
 /** Converts a table of tickets or events to an outage log. */
 
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { DAY, YEAR } from "../../text/units.ts";
-import { type EventWord, pairEvents, parseEventWord } from "./events.ts";
-import { headerTests, type LogLayout, layoutOf } from "./layout.ts";
-import { parseLogDuration, unitOfName } from "./lengths.ts";
-import type { Log, LogColumn, LogEntry } from "./log.ts";
-import { withGuessedEnds } from "./outages.ts";
-import { type LogPart, PartReader } from "./parts.ts";
-import { FILE_START, type LogCell, type LogProblems } from "./problems.ts";
-import { StatusReader } from "./statuses.ts";
-import { isEmptyCell, type LogRows, LogTable, type LogTableOptions } from "./table.ts";
-import { TimeField } from "./time-fields.ts";
-import { LogTimeReader, type TimeCell } from "./time-reader.ts";
-import { DATE_ORDERS, parseTime, TIME_MAX } from "./times.ts";
+import { pairEventsIntoOutages, parseStartOrEndKeyword, type StartOrEndKeyword } from "./events.ts";
+import { detectOutageLogLayout, headerLinePredicates, type OutageLogLayout } from "./layout.ts";
+import { parseOutageLogDuration, timeUnitImpliedByColumn } from "./lengths.ts";
+import type { OutageLogColumn, OutageLogEntry, ParsedOutageLog } from "./log.ts";
+import { withEstimatedOutageEnds } from "./outages.ts";
+import { type OutageLogComponent, RowComponentReader } from "./parts.ts";
+import { type OutageLogCell, type OutageLogProblemCollector, WHOLE_FILE_POSITION } from "./problems.ts";
+import { TicketStatusClassifier } from "./statuses.ts";
+import { isEmptyCell, type OutageLogRows, OutageLogTable, type OutageLogTableOptions } from "./table.ts";
+import { RowTimestampReader } from "./time-fields.ts";
+import { OutageLogTimeReader, type TimeCell } from "./time-reader.ts";
+import { DATE_ORDERS, EPOCH_SECONDS_MAX, parseLoggedTimestamp } from "./times.ts";
 import { rowsWhere } from "./where.ts";
 
 interface Reading {
-  readonly table: LogTable;
-  readonly layout: LogLayout;
-  readonly options: LogTableOptions;
-  readonly problems: LogProblems;
+  readonly table: OutageLogTable;
+  readonly layout: OutageLogLayout;
+  readonly options: OutageLogTableOptions;
+  readonly problems: OutageLogProblemCollector;
 }
 
 interface Ticket {
   readonly row: number;
-  readonly parts: readonly LogPart[];
+  readonly parts: readonly OutageLogComponent[];
   readonly start: TimeCell | undefined;
   readonly end: TimeCell | undefined;
-  readonly duration: LogCell | undefined;
+  readonly duration: OutageLogCell | undefined;
 }
 
 const NO_END = /^(open|ongoing|unresolved|0|000[01]-.*|1970-01-01([T ]00:00.*)?|9999-.*)$/i;
@@ -45,29 +45,42 @@ const SKIPPED = {
 };
 
 /** Converts `rows` to an outage log. Throws a LogError if columns are missing or values are invalid. */
-export function readTickets(rows: LogRows, options: LogTableOptions, problems: LogProblems): Log {
-  const table = new LogTable(rowsWhere(rows, options.where, problems));
+export function outageLogFromRows(
+  rows: OutageLogRows,
+  options: OutageLogTableOptions,
+  problems: OutageLogProblemCollector,
+): ParsedOutageLog {
+  const table = new OutageLogTable(rowsWhere(rows, options.where, problems));
   // Accept a file without rows if its header is that of a log. If `--where` removed all rows, the layout is
   // detected from the unfiltered rows.
-  if (rows.length === 0 && headerTests(options)[1](rows.names))
-    return emptyLog(table.omissions(), options, problems);
-  const layout = layoutOf(table.length === 0 ? new LogTable(rows) : table, options, problems);
+  if (rows.length === 0 && headerLinePredicates(options)[1](rows.names))
+    return emptyOutageLog(table.omissions(), options, problems);
+  const layout = detectOutageLogLayout(
+    table.length === 0 ? new OutageLogTable(rows) : table,
+    options,
+    problems,
+  );
   const reading = { table, layout, options, problems };
   const { entries, times } = layout.event.length > 0 ? entriesOfEvents(reading) : entriesOfTickets(reading);
   problems.check();
   // Skipped rows may have been outages, so an empty log is accepted only if every skipped row had a status
   // such as "canceled" or "duplicate".
   if (entries.length === 0)
-    return emptyLog(table.omissions(), table.hasSkippedBesides(SKIPPED.cancelled) ? {} : options, problems);
+    return emptyOutageLog(
+      table.omissions(),
+      table.hasSkippedBesides(SKIPPED.cancelled) ? {} : options,
+      problems,
+    );
   entries.sort((a, b) => a.start - b.start);
   return {
-    entries: options.missingEnd === "unknown" ? withGuessedEnds(entries) : entries,
-    columns: (["start", "end", "duration", "event", "part", "cause"] as const).flatMap((role): LogColumn[] =>
-      layout[role].slice(0, 1).map((i) => ({
-        role: role === "start" && layout.event.length > 0 ? "time" : role,
-        name: table.names[i],
-        isGuessed: role === "event" || !options[role],
-      })),
+    entries: options.missingEnd === "unknown" ? withEstimatedOutageEnds(entries) : entries,
+    columns: (["start", "end", "duration", "event", "part", "cause"] as const).flatMap(
+      (role): OutageLogColumn[] =>
+        layout[role].slice(0, 1).map((i) => ({
+          role: role === "start" && layout.event.length > 0 ? "time" : role,
+          name: table.names[i],
+          isGuessed: role === "event" || !options[role],
+        })),
     ),
     first: entries[0].start,
     last: times.last,
@@ -81,22 +94,22 @@ export function readTickets(rows: LogRows, options: LogTableOptions, problems: L
 /**
  * Returns a log without outages. Throws a LogError unless both ends of the observation `period` are given.
  */
-export function emptyLog(
+export function emptyOutageLog(
   notes: readonly string[],
-  { period }: Pick<LogTableOptions, "period">,
-  problems: LogProblems,
-): Log {
+  { period }: Pick<OutageLogTableOptions, "period">,
+  problems: OutageLogProblemCollector,
+): ParsedOutageLog {
   const { from: first, until: last } = period ?? {};
   if (first !== undefined && last !== undefined)
     return { entries: [], columns: [], first, last, resolution: 1, isSampled: false, notes, assumed: [] };
   const remedy = period === undefined ? "" : "; to use that as evidence, specify --from and --until";
   throw problems.fatal(
-    FILE_START,
+    WHOLE_FILE_POSITION,
     [`the log contains no outages${remedy}`, ...(notes.length > 0 ? [notes.join(" ")] : [])].join(". "),
   );
 }
 
-function entriesOfTickets(reading: Reading): { entries: LogEntry[]; times: LogTimeReader } {
+function entriesOfTickets(reading: Reading): { entries: OutageLogEntry[]; times: OutageLogTimeReader } {
   const { table, layout, options, problems } = reading;
   const tickets = ticketsIn(reading);
   const cells: TimeCell[] = [];
@@ -104,12 +117,12 @@ function entriesOfTickets(reading: Reading): { entries: LogEntry[]; times: LogTi
     if (start !== undefined) cells.push(start);
     if (end !== undefined) cells.push(end);
   }
-  const times = new LogTimeReader(cells, table, options, problems, layout.duration.length > 0);
+  const times = new OutageLogTimeReader(cells, table, options, problems, layout.duration.length > 0);
   if (options.unit !== undefined && layout.duration.length === 0 && !times.isCounted)
     table.notes.push("The specified unit is not used, because the log has start and end times.");
-  const unit = options.unit ?? unitOfName(table.names[layout.duration[0]] ?? "");
+  const unit = options.unit ?? timeUnitImpliedByColumn(table.names[layout.duration[0]] ?? "");
   checkSeparators(tickets, problems);
-  const entries: LogEntry[] = [];
+  const entries: OutageLogEntry[] = [];
   let [open, overnight] = [0, 0];
   for (const ticket of tickets) {
     let start = ticket.start === undefined ? Number.NaN : times.read(ticket.start);
@@ -123,14 +136,14 @@ function entriesOfTickets(reading: Reading): { entries: LogEntry[]; times: LogTi
       end = times.read(ticket.end, start, DAY);
       overnight++;
     }
-    if (end < start) problems.add(ticket.end as LogCell, "the end time is before the start time");
+    if (end < start) problems.add(ticket.end as OutageLogCell, "the end time is before the start time");
     if (end === Infinity) open++;
     const cause = causeIn(reading, ticket.row);
     for (const { name } of ticket.parts) entries.push({ part: name, start, end, cause });
   }
   if (overnight > 0)
     table.notes.push(
-      `${pluralize(overnight, "end time is", "end times are")} read as being on the next day.`,
+      `${formatCountWithNoun(overnight, "end time is", "end times are")} read as being on the next day.`,
     );
   problems.check();
   if (open > 0 && open === tickets.length) reportNoEnds(reading, entries);
@@ -140,10 +153,10 @@ function entriesOfTickets(reading: Reading): { entries: LogEntry[]; times: LogTi
 
 function ticketsIn(reading: Reading): Ticket[] {
   const { table, layout, problems } = reading;
-  const starts = new TimeField(table, layout.start, problems);
-  const ends = new TimeField(table, layout.end, problems, starts);
-  const names = new PartReader(table, layout.part, layout.service, problems);
-  const statuses = new StatusReader(table);
+  const starts = new RowTimestampReader(table, layout.start, problems);
+  const ends = new RowTimestampReader(table, layout.end, problems, starts);
+  const names = new RowComponentReader(table, layout.part, layout.service, problems);
+  const statuses = new TicketStatusClassifier(table);
   const [timeColumn] = [...layout.start, ...layout.end];
   const tickets: Ticket[] = [];
   const isRecord = recordTest(reading);
@@ -170,7 +183,7 @@ function ticketsIn(reading: Reading): Ticket[] {
       closed++;
     } else tickets.push({ row, parts, start, end, duration });
   }
-  if (closed > 0 && tickets.length === 0) throw problems.fatal(FILE_START, noEndsMessage(problems));
+  if (closed > 0 && tickets.length === 0) throw problems.fatal(WHOLE_FILE_POSITION, noEndsMessage(problems));
   names.finish();
   statuses.finish(
     tickets.map(({ row }) => row),
@@ -179,17 +192,22 @@ function ticketsIn(reading: Reading): Ticket[] {
   return tickets;
 }
 
-function entriesOfEvents(reading: Reading): { entries: LogEntry[]; times: LogTimeReader } {
+function entriesOfEvents(reading: Reading): { entries: OutageLogEntry[]; times: OutageLogTimeReader } {
   const { table, layout, options, problems } = reading;
-  const field = new TimeField(table, layout.start, problems);
-  const names = new PartReader(table, layout.part, layout.service, problems);
+  const field = new RowTimestampReader(table, layout.start, problems);
+  const names = new RowComponentReader(table, layout.part, layout.service, problems);
   const isRecord = recordTest(reading);
-  const words = new Map<string, EventWord | undefined>();
-  const rows: { row: number; parts: readonly LogPart[]; cell: TimeCell; event: EventWord }[] = [];
+  const words = new Map<string, StartOrEndKeyword | undefined>();
+  const rows: {
+    row: number;
+    parts: readonly OutageLogComponent[];
+    cell: TimeCell;
+    event: StartOrEndKeyword;
+  }[] = [];
   for (let row = 0; row < table.length; row++) {
     if (!table.isData(row, layout.start[0], isRecord)) continue;
     const { text } = table.read(row, layout.event[0]);
-    if (!words.has(text)) words.set(text, parseEventWord(text));
+    if (!words.has(text)) words.set(text, parseStartOrEndKeyword(text));
     const [event, parts, cell] = [words.get(text), names.of(row), field.of(row)];
     if (parts.length === 0) table.skip(SKIPPED.part);
     else if (event === undefined) table.skip(SKIPPED.event);
@@ -198,13 +216,13 @@ function entriesOfEvents(reading: Reading): { entries: LogEntry[]; times: LogTim
   }
   names.finish();
   const cells = rows.map(({ cell }) => cell);
-  const times = new LogTimeReader(cells, table, options, problems, true);
+  const times = new OutageLogTimeReader(cells, table, options, problems, true);
   const events = rows.flatMap(({ row, parts, cell, event: { isStart, word } }) => {
     const time = times.read(cell);
     return parts.map((part) => ({ row, part, time, isStart, word }));
   });
   problems.check();
-  const entries = pairEvents(table, events).map(({ start: { part, time, row }, end }) => ({
+  const entries = pairEventsIntoOutages(table, events).map(({ start: { part, time, row }, end }) => ({
     part: part.name,
     start: time,
     end,
@@ -229,7 +247,9 @@ function recordTest({ table, layout }: Reading): (row: number) => boolean {
     const hasName = named.some((column) => column > 0 && /\p{L}/u.test(table.peek(row, column).text));
     return timeColumns.some((column) => {
       const { text } = table.peek(row, column);
-      const isDate = DATE_ORDERS.some((order) => (parseTime(text, order)?.seconds ?? 0) > 20 * YEAR);
+      const isDate = DATE_ORDERS.some(
+        (order) => (parseLoggedTimestamp(text, order)?.seconds ?? 0) > 20 * YEAR,
+      );
       return isDate || (hasName && /\d/.test(text));
     });
   };
@@ -244,9 +264,13 @@ function causeIn({ table, layout }: Reading, row: number): string {
 }
 
 /** Returns the duration in `cell` in seconds, or records a problem and returns NaN. */
-function durationIn(cell: LogCell, unit: string | undefined, problems: LogProblems): number {
-  const seconds = parseLogDuration(cell.text, unit);
-  if (typeof seconds === "number" && seconds < TIME_MAX) return seconds;
+function durationIn(
+  cell: OutageLogCell,
+  unit: string | undefined,
+  problems: OutageLogProblemCollector,
+): number {
+  const seconds = parseOutageLogDuration(cell.text, unit);
+  if (typeof seconds === "number" && seconds < EPOCH_SECONDS_MAX) return seconds;
   const value = problems.describe(cell);
   if (seconds === "no unit") {
     const [hours, minutes] = [problems.option("unit", "h"), problems.option("unit", "min")];
@@ -266,7 +290,7 @@ function durationIn(cell: LogCell, unit: string | undefined, problems: LogProble
  * Records a problem for a duration such as 1.490 if other durations use a decimal comma, because its point
  * may be a thousands separator.
  */
-function checkSeparators(tickets: readonly Ticket[], problems: LogProblems): void {
+function checkSeparators(tickets: readonly Ticket[], problems: OutageLogProblemCollector): void {
   const find = (form: RegExp) =>
     tickets.find(({ duration }) => duration && form.test(duration.text))?.duration;
   const cell = find(/^\d+,\d\d?\b/) && find(/^\d{1,3}\.\d{3}\b/);
@@ -275,7 +299,7 @@ function checkSeparators(tickets: readonly Ticket[], problems: LogProblems): voi
   problems.add(cell, `${problems.describe(cell)} is ambiguous next to decimal commas; ${advice}`);
 }
 
-function noEndsMessage(problems: LogProblems): string {
+function noEndsMessage(problems: OutageLogProblemCollector): string {
   return `no outage in the log has an end time; if another column has it, specify that with ${problems.option("end", "NAME")}, or a column of durations with ${problems.option("duration", "NAME")}`;
 }
 
@@ -283,16 +307,16 @@ function noEndsMessage(problems: LogProblems): string {
  * Adds a note that no outage has ended. Throws a LogError instead if a component failed twice and missing
  * ends mean "ongoing", because the log then has no duration to assume for the earlier outage.
  */
-function reportNoEnds({ table, problems, options }: Reading, entries: readonly LogEntry[]): void {
+function reportNoEnds({ table, problems, options }: Reading, entries: readonly OutageLogEntry[]): void {
   const message = noEndsMessage(problems);
   if (options.missingEnd !== "unknown" && new Set(entries.map(({ part }) => part)).size < entries.length)
-    throw problems.fatal(FILE_START, message);
+    throw problems.fatal(WHOLE_FILE_POSITION, message);
   table.notes.push(`N${message.slice(1)}.`);
 }
 
 function noteOngoing({ table, options }: Reading, open: number): void {
   if (open > 0)
     table.notes.push(
-      `${pluralize(open, "outage has no end time and is", "outages have no end time and are")} ${options.missingEnd === "unknown" ? "counted with an unknown duration" : "treated as ongoing"}.`,
+      `${formatCountWithNoun(open, "outage has no end time and is", "outages have no end time and are")} ${options.missingEnd === "unknown" ? "counted with an unknown duration" : "treated as ongoing"}.`,
     );
 }

@@ -1,11 +1,11 @@
 /** Reads a time from a row of a log, joining a date and a time of day that are in separate columns. */
-import { normalizedColumnName, zoneOfColumn } from "./columns.ts";
-import { unitOfName } from "./lengths.ts";
-import { FILE_START, type LogProblems } from "./problems.ts";
-import { INSPECTED_COLUMNS_MAX, isEmptyCell, type LogTable } from "./table.ts";
+import { normalizedColumnName, timeZoneInColumnName } from "./columns.ts";
+import { timeUnitImpliedByColumn } from "./lengths.ts";
+import { type OutageLogProblemCollector, WHOLE_FILE_POSITION } from "./problems.ts";
+import { INSPECTED_COLUMNS_MAX, isEmptyCell, type OutageLogTable } from "./table.ts";
 import type { TimeCell } from "./time-reader.ts";
-import { parseTime } from "./times.ts";
-import type { Zone } from "./zones.ts";
+import { parseLoggedTimestamp } from "./times.ts";
+import type { TimeZone } from "./zones.ts";
 
 const TIME_OF_DAY =
   /^\d\d?(:\d\d(:\d\d([.,]\d+)?)?( ?[ap]\.?m\.?)?| ?[ap]m)( ?(Z|[+-]\d[\d:]*)| [A-Z]{3,4})?$/i;
@@ -19,7 +19,7 @@ const MIDNIGHT = /[T ]00?:00(:00(\.0+)?)?$/;
 /** Returns whether `text` is a calendar date or a recent Unix time, as opposed to a number or a duration. */
 export function isDate(text: string): boolean {
   if (text.length < 6) return false;
-  const time = parseTime(text, "us") ?? parseTime(text, "european");
+  const time = parseLoggedTimestamp(text, "us") ?? parseLoggedTimestamp(text, "european");
   if (time === undefined || time.kind === "passed") return false;
   return /^[\d.]+$/.test(text) && time.kind !== "day"
     ? time.seconds > 9e8 && time.seconds < 3e9
@@ -31,7 +31,7 @@ export function isTimeOfDay(text: string): boolean {
 }
 
 /** Returns the indices of the columns that hold dates. */
-export function dateColumns(table: LogTable): number[] {
+export function dateColumns(table: OutageLogTable): number[] {
   return [...table.names.keys()]
     .slice(0, INSPECTED_COLUMNS_MAX)
     .filter((column) => table.mostly(column, (text) => isDate(text) || FOREIGN_DATE.test(text)));
@@ -49,21 +49,26 @@ interface TimeSource {
    * start then falls on the next day.
    */
   readonly isDateShared?: boolean;
-  readonly zone: Zone | undefined;
+  readonly zone: TimeZone | undefined;
   readonly unit?: string;
 }
 
 /** Reads one time, such as the start or the end of an outage, from each row of a log. */
-export class TimeField {
-  readonly #table: LogTable;
+export class RowTimestampReader {
+  readonly #table: OutageLogTable;
   readonly #sources: readonly TimeSource[];
-  readonly #start: TimeField | undefined;
+  readonly #start: RowTimestampReader | undefined;
 
   /**
    * When this field reads end times, pass the field of start times as `start`. It supplies the date for an
    * end that has only a time of day.
    */
-  constructor(table: LogTable, columns: readonly number[], problems: LogProblems, start?: TimeField) {
+  constructor(
+    table: OutageLogTable,
+    columns: readonly number[],
+    problems: OutageLogProblemCollector,
+    start?: RowTimestampReader,
+  ) {
     this.#table = table;
     this.#start = start;
     this.#sources = columns.map((column) => this.#sourceOf(column, problems));
@@ -96,9 +101,9 @@ export class TimeField {
     return { text: `${date} ${clockText}`, offset, zone, isDateShared: isDateShared || borrows };
   }
 
-  #sourceOf(column: number, problems: LogProblems): TimeSource {
+  #sourceOf(column: number, problems: OutageLogProblemCollector): TimeSource {
     const table = this.#table;
-    const zone = zoneOfColumn(table.names[column]);
+    const zone = timeZoneInColumnName(table.names[column]);
     const stem = stemOf(table.names[column]);
     const columns = [...table.names.keys()].slice(0, INSPECTED_COLUMNS_MAX);
     const isDay = (text: string) => isDate(text) && !/\d:\d|^\d{9}/.test(text.replace(MIDNIGHT, ""));
@@ -109,19 +114,24 @@ export class TimeField {
       const date = own ?? start?.column ?? (days.length === 1 ? days[0] : undefined);
       if (date === undefined || (own === undefined && start !== undefined && !days.includes(date)))
         throw problems.fatal(
-          table.length > 0 ? table.peek(0, column) : FILE_START,
+          table.length > 0 ? table.peek(0, column) : WHOLE_FILE_POSITION,
           "this column has times of day, but no column has their dates; put the date and the time in one column",
         );
       const isDateShared = start?.column === date;
-      return { column: date, clock: column, isDateShared, zone: zone ?? zoneOfColumn(table.names[date]) };
+      return {
+        column: date,
+        clock: column,
+        isDateShared,
+        zone: zone ?? timeZoneInColumnName(table.names[date]),
+      };
     }
     const isClock = (other: number) =>
       /time|hour|clock/i.test(table.names[other]) &&
       [stem, ...(this.#start === undefined ? [""] : [])].includes(stemOf(table.names[other])) &&
       table.mostly(other, isTimeOfDay);
     const clock = table.mostly(column, isDay) ? columns.find(isClock) : undefined;
-    if (clock === undefined) return { column, zone, unit: unitOfName(table.names[column]) };
-    return { column, clock, zone: zone ?? zoneOfColumn(table.names[clock]) };
+    if (clock === undefined) return { column, zone, unit: timeUnitImpliedByColumn(table.names[column]) };
+    return { column, clock, zone: zone ?? timeZoneInColumnName(table.names[clock]) };
   }
 }
 

@@ -3,22 +3,22 @@
  * March if the log also contains 03/25.
  */
 import { DAY } from "../../text/units.ts";
-import { secondsPer } from "./lengths.ts";
-import type { LogCell, LogProblems } from "./problems.ts";
-import { INSPECTED_COLUMNS_MAX, type LogTable, type LogTableOptions } from "./table.ts";
+import { secondsPerUnit } from "./lengths.ts";
+import type { OutageLogCell, OutageLogProblemCollector } from "./problems.ts";
+import { INSPECTED_COLUMNS_MAX, type OutageLogTable, type OutageLogTableOptions } from "./table.ts";
 import {
   type DateOrder,
+  EPOCH_SECONDS_MAX,
   impliedDateOrder,
-  type LogTime,
+  type OutageLogTimestamp,
+  parseLoggedTimestamp,
   parseSpreadsheetTime,
-  parseTime,
-  TIME_MAX,
 } from "./times.ts";
-import { UTC, type Zone, zonedTimeToEpoch } from "./zones.ts";
+import { type TimeZone, UTC, zonedTimeToEpoch } from "./zones.ts";
 
-export interface TimeCell extends LogCell {
+export interface TimeCell extends OutageLogCell {
   /** The time zone that the name of the cell's column specifies. */
-  readonly zone?: Zone;
+  readonly zone?: TimeZone;
   /** The unit that the name of the cell's column specifies for plain numbers. */
   readonly unit?: string;
   /** True if the cell is an end time that takes its date from the outage's start. */
@@ -28,15 +28,15 @@ export interface TimeCell extends LogCell {
 /** Matches a number that is too small to be a recent Unix time, and so counts from the start of the log. */
 const SMALL_NUMBER = /^\d{1,7}([.,]\d+)?$/;
 
-export class LogTimeReader {
+export class OutageLogTimeReader {
   /**
    * `last` is the latest time read so far, in seconds since the Unix epoch. `resolution` is the granularity
    * of those times in seconds: a day, a minute or a second.
    */
   last = -Infinity;
   resolution = DAY;
-  readonly #zone: Zone | undefined;
-  readonly #problems: LogProblems;
+  readonly #zone: TimeZone | undefined;
+  readonly #problems: OutageLogProblemCollector;
   readonly #order: DateOrder;
   readonly #isSpreadsheet: boolean;
   readonly #unit: string | undefined;
@@ -51,9 +51,9 @@ export class LogTimeReader {
    */
   constructor(
     cells: readonly TimeCell[],
-    table: LogTable,
-    { zone, dates, unit }: LogTableOptions,
-    problems: LogProblems,
+    table: OutageLogTable,
+    { zone, dates, unit }: OutageLogTableOptions,
+    problems: OutageLogProblemCollector,
     requiresUnit: boolean,
   ) {
     this.#zone = zone;
@@ -121,24 +121,28 @@ export class LogTimeReader {
     ];
   }
 
-  #parse({ text, unit }: TimeCell): LogTime | undefined {
+  #parse({ text, unit }: TimeCell): OutageLogTimestamp | undefined {
     if (this.#isSpreadsheet) return parseSpreadsheetTime(text);
-    if (!this.#isCounted) return parseTime(text, this.#order);
-    const seconds = Number(text.replace(",", ".")) * secondsPer(this.#unit ?? unit ?? "s");
-    return seconds < TIME_MAX ? { seconds, hasZone: true, kind: "passed" } : undefined;
+    if (!this.#isCounted) return parseLoggedTimestamp(text, this.#order);
+    const seconds = Number(text.replace(",", ".")) * secondsPerUnit(this.#unit ?? unit ?? "s");
+    return seconds < EPOCH_SECONDS_MAX ? { seconds, hasZone: true, kind: "passed" } : undefined;
   }
 
-  #describeProblem({ text }: LogCell, time: LogTime | undefined): string {
+  #describeProblem({ text }: OutageLogCell, time: OutageLogTimestamp | undefined): string {
     if (time !== undefined)
       return "differs in kind from the first time in the log; use either dates or offsets such as 36h throughout";
-    if (parseTime(text, this.#order === "us" ? "european" : "us") === undefined)
+    if (parseLoggedTimestamp(text, this.#order === "us" ? "european" : "us") === undefined)
       return "is not a valid time; use a format such as 2026-03-01 14:15, with an optional time zone";
     return `is not a valid date in the ${this.#order === "us" ? "month" : "day"}-first order used for this log; use one date order throughout`;
   }
 }
 
-function orderAmong(cells: readonly LogCell[], table: LogTable, problems: LogProblems): DateOrder {
-  let ambiguous: LogCell | undefined;
+function orderAmong(
+  cells: readonly OutageLogCell[],
+  table: OutageLogTable,
+  problems: OutageLogProblemCollector,
+): DateOrder {
+  let ambiguous: OutageLogCell | undefined;
   for (const cell of cells) {
     const order = impliedDateOrder(cell.text);
     if (order === "either") ambiguous ??= cell;
@@ -158,7 +162,7 @@ function orderAmong(cells: readonly LogCell[], table: LogTable, problems: LogPro
  * Returns the day and month order of the first unambiguous date anywhere in the table that uses the same
  * separator as `ambiguous`.
  */
-function orderElsewhere(table: LogTable, ambiguous: LogCell): DateOrder | undefined {
+function orderElsewhere(table: OutageLogTable, ambiguous: OutageLogCell): DateOrder | undefined {
   const separatorOf = (text: string) => /[-/.]/.exec(text)?.[0];
   const separator = separatorOf(ambiguous.text);
   for (let column = 0; column < Math.min(table.names.length, INSPECTED_COLUMNS_MAX); column++)
@@ -166,7 +170,7 @@ function orderElsewhere(table: LogTable, ambiguous: LogCell): DateOrder | undefi
       const { text } = table.peek(row, column);
       const order = impliedDateOrder(text);
       if (order === undefined || order === "either" || separatorOf(text) !== separator) continue;
-      if (parseTime(text, order) !== undefined) return order;
+      if (parseLoggedTimestamp(text, order) !== undefined) return order;
     }
   return undefined;
 }

@@ -1,13 +1,13 @@
 /** Parses the timestamp formats that occur in outage logs. */
 import { type IsoTime, parseIsoTime } from "../../text/iso-time.ts";
-import { DAY, parseUnit, YEAR } from "../../text/units.ts";
-import { zonedTimeToEpoch, zoneOfTimestampSuffix } from "./zones.ts";
+import { DAY, parseNumberWithUnit, YEAR } from "../../text/units.ts";
+import { timeZoneOfTimestampSuffix, zonedTimeToEpoch } from "./zones.ts";
 
 /** The two ways to read a date such as 03/01/2026: as March 1 (us) or as January 3 (european). */
 export const DATE_ORDERS = ["us", "european"] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
 
-export interface LogTime extends IsoTime {
+export interface OutageLogTimestamp extends IsoTime {
   /**
    * The form of the time: a date alone (`day`), a date with a time of day or a Unix timestamp (`moment`), or
    * an offset from the start of the log (`passed`).
@@ -18,7 +18,7 @@ export interface LogTime extends IsoTime {
 /** The maximum length of a timestamp, in characters. */
 const LENGTH_MAX = 80;
 /** The latest accepted time, in seconds since 1970 (about the year 2200). */
-export const TIME_MAX = 230 * YEAR;
+export const EPOCH_SECONDS_MAX = 230 * YEAR;
 
 const MONTHS = "january february march april may june july august september october november december".split(
   " ",
@@ -37,18 +37,18 @@ const MONTH_AND_DAY = /^([a-z]{3,})\.?[-/ ](\d\d?)(?:st|nd|rd|th)?,?[-/ ](\d{4}|
  * 2026 14:15 +0100`, a Unix timestamp in seconds to nanoseconds, or an offset such as `36h`. Returns
  * undefined for anything else.
  */
-export function parseTime(written: string, order: DateOrder): LogTime | undefined {
+export function parseLoggedTimestamp(written: string, order: DateOrder): OutageLogTimestamp | undefined {
   if (written.length > LENGTH_MAX) return undefined;
   const time = PLAIN_ISO.test(written) ? isoMoment(written) : anyTime(written, order);
-  return time !== undefined && time.seconds >= 0 && time.seconds < TIME_MAX ? time : undefined;
+  return time !== undefined && time.seconds >= 0 && time.seconds < EPOCH_SECONDS_MAX ? time : undefined;
 }
 
-function isoMoment(text: string): LogTime | undefined {
+function isoMoment(text: string): OutageLogTimestamp | undefined {
   const time = parseIsoTime(text);
   return time && { seconds: time.seconds, hasZone: time.hasZone, kind: "moment" };
 }
 
-function anyTime(written: string, order: DateOrder): LogTime | undefined {
+function anyTime(written: string, order: DateOrder): OutageLogTimestamp | undefined {
   const text = written.replaceAll(/\s+/g, " ").replace(WEEKDAY, "");
   return dateAndTime(text, order) ?? sinceEpoch(text) ?? elapsedTime(text);
 }
@@ -73,13 +73,13 @@ const SPREADSHEET_EPOCH = 25_569;
  * Parses a spreadsheet serial date between 1982 and 2119, such as `46082.59375`. Spreadsheets export dates in
  * this form when a cell has lost its date format.
  */
-export function parseSpreadsheetTime(text: string): LogTime | undefined {
+export function parseSpreadsheetTime(text: string): OutageLogTimestamp | undefined {
   if (!/^[3-7]\d{4}([.,]\d+)?$/.test(text)) return undefined;
   const seconds = Math.round((Number(text.replace(",", ".")) - SPREADSHEET_EPOCH) * DAY);
   return { seconds, hasZone: false, kind: seconds % DAY === 0 ? "day" : "moment" };
 }
 
-function dateAndTime(text: string, order: DateOrder): LogTime | undefined {
+function dateAndTime(text: string, order: DateOrder): OutageLogTimestamp | undefined {
   const clock = CLOCK.exec(text);
   if (clock === null) {
     const day = parseIsoTime(isoDate(text, order));
@@ -98,7 +98,7 @@ function dateAndTime(text: string, order: DateOrder): LogTime | undefined {
   if (wall === undefined || zoneName === "")
     return wall && { seconds: wall.seconds, hasZone: false, kind: "moment" };
   // If there are two zones, as in `+0100 CET` or `+01:00[Europe/Berlin]`, the first one is sufficient.
-  const zone = zoneOfTimestampSuffix(/(?:UTC|GMT) ?[+-][\d:]+|[^ ()[\]]+/.exec(zoneName)?.[0] ?? "?");
+  const zone = timeZoneOfTimestampSuffix(/(?:UTC|GMT) ?[+-][\d:]+|[^ ()[\]]+/.exec(zoneName)?.[0] ?? "?");
   return zone && { seconds: zonedTimeToEpoch(wall, zone), hasZone: true, kind: "moment" };
 }
 
@@ -133,15 +133,15 @@ function twoDigits(number: string | number): string {
  */
 const SECONDS_BELOW = 1e11;
 
-function sinceEpoch(text: string): LogTime | undefined {
+function sinceEpoch(text: string): OutageLogTimestamp | undefined {
   if (!/^\d{1,19}([.,]\d+)?$/.test(text)) return undefined;
   let seconds = Number(text.replace(",", "."));
   while (seconds >= SECONDS_BELOW) seconds /= 1000;
   return { seconds, hasZone: true, kind: "moment" };
 }
 
-function elapsedTime(text: string): LogTime | undefined {
-  const parsed = parseUnit(text, "duration");
+function elapsedTime(text: string): OutageLogTimestamp | undefined {
+  const parsed = parseNumberWithUnit(text, "duration");
   return /^\d/.test(text) && "value" in parsed
     ? { seconds: parsed.value, hasZone: true, kind: "passed" }
     : undefined;

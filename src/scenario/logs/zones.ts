@@ -6,9 +6,9 @@ import type { IsoTime } from "../../text/iso-time.ts";
 import { DAY, HOUR } from "../../text/units.ts";
 
 /** A time zone: a function from seconds since the Unix epoch to the zone's offset from UTC, in seconds. */
-export type Zone = (moment: number) => number;
+export type TimeZone = (moment: number) => number;
 
-export const UTC: Zone = () => 0;
+export const UTC: TimeZone = () => 0;
 
 /**
  * The known zone abbreviations. Each row has the standard name, the daylight saving name, the standard offset
@@ -34,14 +34,14 @@ const ABBREVIATIONS: readonly (readonly [string, string, number, string])[] = [
   ["PST", "PDT", -8, "America/Los_Angeles"],
 ];
 
-export const ZONE_EXAMPLES = "Europe/Berlin, CET, UTC or +01:00";
+export const TIME_ZONE_EXAMPLES = "Europe/Berlin, CET, UTC or +01:00";
 
 /**
  * Returns the time zone that `name` specifies for an entire log, or undefined if it is unknown. An
  * abbreviation such as `CET` stands for the region's local time, including daylight saving time, and not for
  * a fixed offset.
  */
-export function zoneCalled(name: string): Zone | undefined {
+export function timeZoneNamed(name: string): TimeZone | undefined {
   const word = name.toUpperCase();
   const place = ABBREVIATIONS.find(([winter, summer]) => word === winter || word === (summer || winter));
   return offsetZone(word) ?? ianaZone(place?.[3] ?? name);
@@ -51,7 +51,7 @@ export function zoneCalled(name: string): Zone | undefined {
  * Returns the time zone for `name` when it is written after a single timestamp. Abbreviations are fixed
  * offsets here: `CET` is UTC+1, and `CEST` is UTC+2.
  */
-export function zoneOfTimestampSuffix(name: string): Zone | undefined {
+export function timeZoneOfTimestampSuffix(name: string): TimeZone | undefined {
   const word = name.toUpperCase();
   for (const [winter, summer, hours] of ABBREVIATIONS) {
     if (word === winter) return () => hours * HOUR;
@@ -64,14 +64,18 @@ export function zoneOfTimestampSuffix(name: string): Zone | undefined {
  * Converts a time in `zone` to seconds since the Unix epoch. In the hour that repeats when daylight saving
  * time ends, it picks the first occurrence unless that is before `notBefore`.
  */
-export function zonedTimeToEpoch({ seconds, hasZone }: IsoTime, zone: Zone, notBefore = -Infinity): number {
+export function zonedTimeToEpoch(
+  { seconds, hasZone }: IsoTime,
+  zone: TimeZone,
+  notBefore = -Infinity,
+): number {
   if (hasZone) return seconds;
   const [before, after] = [seconds - zone(seconds - DAY), seconds - zone(seconds + DAY)];
   if (before === after || after + zone(after) !== seconds) return before;
   return before + zone(before) === seconds && before >= notBefore ? before : after;
 }
 
-function offsetZone(word: string): Zone | undefined {
+function offsetZone(word: string): TimeZone | undefined {
   if (word === "Z" || word === "UTC" || word === "GMT") return UTC;
   const [, sign, hours, minutes = "0"] = /^(?:UTC|GMT)? ?([+-])([01]?\d)(?::?([0-5]\d))?$/.exec(word) ?? [];
   const ahead = (sign === "-" ? -1 : 1) * (Number(hours) * HOUR + Number(minutes) * 60);
@@ -82,9 +86,9 @@ function offsetZone(word: string): Zone | undefined {
  * A cache of IANA zones, keyed by lowercase name. Creating one takes as long as parsing a thousand
  * timestamps.
  */
-const IANA_ZONES = new Map<string, Zone>();
+const IANA_ZONES = new Map<string, TimeZone>();
 
-function ianaZone(name: string): Zone | undefined {
+function ianaZone(name: string): TimeZone | undefined {
   // Accept only Area/City names, because `Intl` misreads abbreviations: it takes BST for Bangladesh.
   if (!/^[a-z]+\/[\w/+-]+$/i.test(name)) return undefined;
   try {
@@ -96,9 +100,9 @@ function ianaZone(name: string): Zone | undefined {
   }
 }
 
-function zoneOf(timeZone: string): Zone {
+function zoneOf(timeZone: string): TimeZone {
   const format = new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });
-  const exactly: Zone = (moment) => offsetZone(format.format(moment * 1000).split(" ")[1])?.(moment) ?? 0;
+  const exactly: TimeZone = (moment) => offsetZone(format.format(moment * 1000).split(" ")[1])?.(moment) ?? 0;
   const days = new Map<number, number>();
   const onDay = (day: number) => days.get(day) ?? (days.set(day, exactly(day * DAY)).get(day) as number);
   return (moment) => {

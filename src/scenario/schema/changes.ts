@@ -6,11 +6,11 @@
 import { DEPLOYMENT_ROLLBACK_TIME } from "../../catalog/field-data/software-default.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { asMap, type RawMap, valueAt } from "../paths.ts";
-import { withFieldData } from "./field-data.ts";
-import { hours } from "./hours.ts";
+import { withFailureDataSetSyntax } from "./field-data.ts";
+import { weeklyHoursType } from "./hours.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
-import { duration, intervalOrNever, percentage } from "./quantities.ts";
-import { name, names } from "./reference.ts";
+import { duration, meanIntervalOrNeverType, percentage } from "./quantities.ts";
+import { nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
 import { count, optional, required, setting, type ValueOf, word } from "./type.ts";
 
@@ -34,7 +34,7 @@ const badChangeKeys = map({
     durationDistribution,
     "rollback time once responders start work; for hosts, the repair time of each",
   ),
-  by: optional(name, "team that rolls back, or `nobody`; by default the first team"),
+  by: optional(nameAtPathType, "team that rolls back, or `nobody`; by default the first team"),
 });
 
 /**
@@ -76,14 +76,14 @@ function updatesDeployments(scenario: RawMap, targets: unknown): boolean {
     .every((target) => names.includes(target) || names.includes(String(target).replace(/-\d+$/, "")));
 }
 
-export const change = map({
+export const recurringChangeType = map({
   to: required(
-    names,
+    nameAtPathListType,
     "target clusters, hosts, instances, domains or services; a list defines rollout stages",
   ),
-  every: required(intervalOrNever, "interval between rollouts; `never` turns the change off"),
+  every: required(meanIntervalOrNeverType, "interval between rollouts; `never` turns the change off"),
   first: optional(duration, "start of the first rollout; by default half of `every`"),
-  hours: optional(hours, "maintenance window in which work can start"),
+  hours: optional(weeklyHoursType, "maintenance window in which work can start"),
   atOnce: setting(
     count(),
     "number of targets changed concurrently (maxUnavailable)",
@@ -96,9 +96,9 @@ export const change = map({
   ),
   blocked: optional(word("wait", "power-off"), "action if an instance blocks a drain: `wait` or `power-off`"),
   failures: optional(
-    withFieldData(mapOfNamedEntries(badChange, "failure modes"), "change"),
+    withFailureDataSetSyntax(mapOfNamedEntries(badChange, "failure modes"), "change"),
     "bad changes, which can fail every target that they reach",
   ),
 });
 
-export type ChangeSpec = ValueOf<typeof change>;
+export type ChangeSpec = ValueOf<typeof recurringChangeType>;

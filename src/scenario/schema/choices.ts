@@ -6,18 +6,18 @@
 
 import type {
   Platform,
-  PlatformMethods,
   PlatformOption,
   PlatformOptions,
   PolicyDefaults,
+  RecoveryOrRebalancingMethods,
 } from "../../catalog/platforms/platform.ts";
 import { type DefaultTree, type DefaultValue, mergeDefaults } from "../../catalog/sourced-default.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import { isMap, mapValues, type RawMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { exactKeyCountSchema, map } from "./maps.ts";
-import { podAmount } from "./pod-amounts.ts";
+import { podCountOrPercentType } from "./pod-amounts.ts";
 import { POLICY_SETTINGS, policyDefaultsWithSource } from "./policies.ts";
 import { duration, quantity } from "./quantities.ts";
 import { durationDistribution } from "./time.ts";
@@ -118,7 +118,7 @@ const TAKES = optional(
  * Returns the schema type of a scenario key that selects one named alternative from `choices`, optionally
  * with values for that alternative's parameters.
  */
-export function choiceTypeFor(choices: PlatformMethods): SchemaType<SelectedChoice> {
+export function choiceTypeFor(choices: RecoveryOrRebalancingMethods): SchemaType<SelectedChoice> {
   const types = mapValues(choices, ({ settings, recovery }) =>
     map({ ...optionsAsSettings(settings), ...(recovery?.by && { takes: TAKES }) }),
   );
@@ -217,11 +217,11 @@ function typeOf({
   otherwise: { value: example },
 }: PlatformOption): SchemaType<unknown> {
   if (words !== undefined) return word(...words);
-  if (type !== undefined) return { time: durationDistribution, amount: podAmount, rate }[type];
+  if (type !== undefined) return { time: durationDistribution, amount: podCountOrPercentType, rate }[type];
   if (usualUnit !== undefined) return quantity("duration", { usualUnit });
   if (typeof example === "boolean") return flag;
   if (typeof example === "number") return count(0);
-  return "value" in parseUnit(String(example), "duration") ? duration : quantity("percentage");
+  return "value" in parseNumberWithUnit(String(example), "duration") ? duration : quantity("percentage");
 }
 
 /**

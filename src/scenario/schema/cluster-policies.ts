@@ -8,7 +8,7 @@ import { type DefaultTree, mergeDefaults } from "../../catalog/sourced-default.t
 import { mapValues } from "../paths.ts";
 import type { SelectedChoice } from "./choices.ts";
 import { ConfigNode, ReadContext } from "./config-node.ts";
-import { resetPolicies } from "./people.ts";
+import { recoveryPoliciesFromReset } from "./people.ts";
 import { POLICY_TYPES, policyDefaultsWithSource } from "./policies.ts";
 import type { StorageSpec } from "./storage.ts";
 
@@ -57,7 +57,7 @@ export function clusterPolicies(node: ConfigNode, on: Platform, keys: PolicySett
       },
       { source: "" },
     ),
-    policyDefaultsWithSource({ recovery: resetPolicies(node.at("reset")) }, { source: "" }),
+    policyDefaultsWithSource({ recovery: recoveryPoliciesFromReset(node.at("reset")) }, { source: "" }),
     keys.networkGap &&
       policyDefaultsWithSource({ migration: { networkGap: node.at("networkGap").written } }, { source: "" }),
   );

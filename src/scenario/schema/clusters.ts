@@ -4,7 +4,7 @@ import {
   ALL_PLATFORMS,
   MACHINE_PLATFORMS,
   type Platform,
-  type PlatformMethods,
+  type RecoveryOrRebalancingMethods,
 } from "../../catalog/platforms/index.ts";
 import { kubernetes } from "../../catalog/platforms/kubernetes.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
@@ -14,13 +14,13 @@ import { choiceTypeFor, platformType, rebalancingTypeFor } from "./choices.ts";
 import { type ClusterPolicies, clusterPolicies } from "./cluster-policies.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { hostGroupType } from "./hosts.ts";
-import { demand, EVICTION_MODES, instanceGroupTypeFor } from "./instances.ts";
+import { cpuDemandType, EVICTION_MODES, instanceGroupTypeFor } from "./instances.ts";
 import { map, mapOfNamedEntries, withCountShorthand } from "./maps.ts";
-import { type Money, money } from "./money.ts";
-import { activeMemory, DEFAULT_ACTIVE_MEMORY, overload } from "./overload.ts";
-import { reset } from "./people.ts";
-import { resourceReservation, size } from "./quantities.ts";
-import { name as domainName, type NameAtPath } from "./reference.ts";
+import { type Money, moneyTypeFor } from "./money.ts";
+import { activeMemoryType, DEFAULT_ACTIVE_MEMORY, overloadThresholdsType } from "./overload.ts";
+import { manualGuestResetType } from "./people.ts";
+import { byteSizeType, resourceReservation } from "./quantities.ts";
+import { nameAtPathType as domainName, type NameAtPath } from "./reference.ts";
 import { storageTypeFor } from "./storage.ts";
 import { durationDistribution } from "./time.ts";
 import {
@@ -82,7 +82,7 @@ const spare = either(
   (written) => !isMap(written),
 );
 
-const stoppedVm = map({ cpu: optional(number(0), "vCPUs"), memory: optional(size, "memory") });
+const stoppedVm = map({ cpu: optional(number(0), "vCPUs"), memory: optional(byteSizeType, "memory") });
 
 const COMMON_DEFAULTS: DefaultTree = {
   eviction: sourced("migrate", "instances are live-migrated before host maintenance where possible"),
@@ -150,7 +150,7 @@ const keysOn = (platform: Platform) => ({
     "storage stall after which a guest needs a reset; a distribution, such as `diskTimeout: {60%: 1m..1h, rest: never}`, is drawn for each guest and stall",
   ),
   reset: optional(
-    reset,
+    manualGuestResetType,
     "time for one responder to reset or start a batch of guests: `reset: 2m` or `reset: {takes: 2m, atOnce: 1}`",
   ),
   eviction: setting(
@@ -162,13 +162,13 @@ const keysOn = (platform: Platform) => ({
     durationDistribution,
     "time that an instance is unreachable after a live migration; by default the platform's",
   ),
-  demand: setting(demand, "CPU utilization of instances, from night to day: `demand: 20%..40%`"),
+  demand: setting(cpuDemandType, "CPU utilization of instances, from night to day: `demand: 20%..40%`"),
   activeMemory: setting(
-    activeMemory,
+    activeMemoryType,
     "share of its memory that an instance keeps using: `activeMemory: 75%`",
   ),
   overload: setting(
-    overload,
+    overloadThresholdsType,
     "when a lack of CPU or memory harms an instance: `overload: {degraded: 5%, down: 60%}`; `none` ignores it",
   ),
   pools: optional(mapOfNamedEntries(pool), "resource pools, each with `shares` and `reserved`"),
@@ -244,8 +244,8 @@ function kubernetesCluster(): ReturnType<typeof clusterOn> {
 }
 
 const costs: SchemaType<Readonly<Record<string, Money>> | Money> = either(
-  money(),
-  mapOfNamedEntries(money()),
+  moneyTypeFor(),
+  mapOfNamedEntries(moneyTypeFor()),
   (written) => !isMap(written),
 );
 
@@ -271,7 +271,7 @@ export interface ClusterSpec extends ValueOf<ReturnType<typeof clusterOn>> {
   readonly isSelfManaged: boolean;
 }
 
-export const cluster: SchemaType<ClusterSpec> = {
+export const clusterType: SchemaType<ClusterSpec> = {
   words: "a cluster: {platform: vsphere, hosts: {esx: {count: 8}}, ...}",
   schema: {},
   get settings() {
@@ -279,19 +279,19 @@ export const cluster: SchemaType<ClusterSpec> = {
   },
   read: (node) => {
     if (!isMap(node.written))
-      throw new InvalidValueError(`${describeValue(node.written)} is not ${cluster.words}`);
+      throw new InvalidValueError(`${describeValue(node.written)} is not ${clusterType.words}`);
     const { per, count, ...single } = node.written;
     if (per !== undefined || count !== undefined) {
       const key = per === undefined ? "count" : "per";
       node.report(countedClusterMessage(String(node.path.at(-1)), single, per), [key], true);
-      return cluster.read(node.withValue(single));
+      return clusterType.read(node.withValue(single));
     }
     const on = node.at("platform").read<Platform | undefined>({ read: platformIn });
     if (on === undefined) {
       // The platform is invalid. Read the cluster as `plain`, so that errors in the keys that all platforms
       // share are still reported.
       const { recovery, rebalancing, storage, ...others } = single;
-      return cluster.read(node.withValue({ ...others, platform: "plain" }));
+      return clusterType.read(node.withValue({ ...others, platform: "plain" }));
     }
     const defaults = {
       ...(on !== kubernetes && COMMON_DEFAULTS),
@@ -327,7 +327,7 @@ function countedClusterMessage(name: string, { platform = "plain", hosts }: RawM
  * Returns the default `recovery` and `rebalancing` of a platform, which are the first choices that it lists.
  */
 function defaultChoices({ recovery, rebalancing }: Platform): DefaultTree {
-  const first = (choices: PlatformMethods) =>
+  const first = (choices: RecoveryOrRebalancingMethods) =>
     sourced(Object.keys(choices)[0], "the platform's default behavior");
   return { recovery: first(recovery), rebalancing: first(rebalancing) };
 }
@@ -351,7 +351,7 @@ function platformIn({ written }: ConfigNode): Platform {
  * Returns the JSON Schema of a cluster for editors: the common keys, plus a conditional schema with the
  * values that each platform accepts.
  */
-export function clusterSchema(): SchemaType<ClusterSpec>["schema"] {
+export function clusterJsonSchema(): SchemaType<ClusterSpec>["schema"] {
   const platformKeys = ["platform", "recovery", "rebalancing", "storage"];
   const keysIn = (platform: Platform) =>
     clusterTypeForPlatform(platform).schema.properties as Record<string, object>;

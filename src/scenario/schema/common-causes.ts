@@ -5,7 +5,7 @@
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
-import { interval, parseQuantity, percentage } from "./quantities.ts";
+import { meanIntervalType, parseQuantity, percentage } from "./quantities.ts";
 import { list, optional, required, type SchemaType, text, type ValueOf } from "./type.ts";
 
 /** The tolerance for the sum of alpha factors, since published factors are rounded. */
@@ -23,9 +23,9 @@ const models = map({
   ),
   shocks: optional(
     map({
-      mtbf: required(interval, "mean time between shocks"),
+      mtbf: required(meanIntervalType, "mean time between shocks"),
       chance: required(percentage, "probability that a shock fails each member, independently"),
-      lethal: optional(interval, "mean time between shocks that fail all members"),
+      lethal: optional(meanIntervalType, "mean time between shocks that fail all members"),
     }),
     "binomial failure rate model: shocks in addition to independent failures",
   ),
@@ -47,7 +47,7 @@ export interface CommonCauseModelSpec extends Omit<ValueOf<typeof models>, "amon
  * The schema of a common-cause model, such as `{beta: 10%, among: rack}` or the short forms `{10%: rack}` and
  * `{10%: all}`.
  */
-export const commonCauseModel: SchemaType<CommonCauseModelSpec> = {
+export const commonCauseModelType: SchemaType<CommonCauseModelSpec> = {
   ...models,
   read: (node) => {
     const { among = "all", ...model } = models.read(

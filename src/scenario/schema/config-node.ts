@@ -8,7 +8,7 @@ import {
   type PlausibleRange,
   type SourcedDefault,
 } from "../../catalog/sourced-default.ts";
-import { isMap, type KeyPath, pathText, type RawMap } from "../paths.ts";
+import { formatKeyPath, isMap, type KeyPath, type RawMap } from "../paths.ts";
 
 /** Signals an invalid value, with a message for the user. `ConfigNode.read` catches it and adds the path. */
 export class InvalidValueError extends Error {
@@ -118,7 +118,7 @@ export const SUGGESTIONS_MAX = 100;
 
 const EXPANDED_NAMES_MAX = 250_000;
 
-export interface Reader<T> {
+export interface ConfigNodeReader<T> {
   read(node: ConfigNode): T;
 }
 
@@ -188,7 +188,7 @@ export class ConfigNode {
   }
 
   /** Returns whether `written` would be a valid value of `type` at this node. */
-  accepts(type: Reader<unknown>, written: unknown): boolean {
+  accepts(type: ConfigNodeReader<unknown>, written: unknown): boolean {
     const dryRun = new ReadContext(true);
     new ConfigNode(dryRun, this.path, written, this.defaults, this.#origin).read(type);
     return dryRun.diagnostics.length === 0;
@@ -238,11 +238,11 @@ export class ConfigNode {
    * Reads this node as `type`. An invalid value adds a diagnostic and returns undefined despite the return
    * type. This is safe because a scenario with diagnostics is never returned to callers.
    */
-  read<T>(type: Reader<T>): T {
+  read<T>(type: ConfigNodeReader<T>): T {
     try {
       if (this.written === null)
         throw new InvalidValueError(
-          missingSpaceMessage(this.path) ?? "the value is empty; write a value or remove the key",
+          missingSpaceAfterColonMessage(this.path) ?? "the value is empty; write a value or remove the key",
         );
       return type.read(this);
     } catch (error) {
@@ -287,8 +287,8 @@ export class ConfigNode {
     if (source === "") return;
     this.#context.setEffective(this.path, this.value);
     this.#context.values.push({
-      section: pathText(this.path.slice(0, Math.min(sectionDepth(this.path), this.path.length - 1))),
-      path: pathText(this.path),
+      section: formatKeyPath(this.path.slice(0, Math.min(sectionDepth(this.path), this.path.length - 1))),
+      path: formatKeyPath(this.path),
       value,
       origin: isFromUser ? "set by you" : isAssumed ? "assumption" : this.#origin,
       ...(source !== undefined && { source }),
@@ -302,7 +302,7 @@ export class ConfigNode {
  * Returns an error message if the last key of `path` lacks a space after a colon. YAML reads `count:1` as a
  * key without a value.
  */
-export function missingSpaceMessage(path: KeyPath): string | undefined {
+export function missingSpaceAfterColonMessage(path: KeyPath): string | undefined {
   const [, before, after] = /^(\w+):(.+)$/.exec(String(path.at(-1))) ?? [];
   return after === undefined
     ? undefined

@@ -3,15 +3,15 @@
  * their dependents.
  */
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
-import { SITE_LINK } from "../../model/sites.ts";
+import { SITE_LINK_DOMAIN_KIND } from "../../model/sites.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { age, type FailureSpec, failureModesTypeFor } from "./failures.ts";
-import { DOMAIN_KINDS, defaultRechargeFactor, kindOfName } from "./kinds.ts";
+import { componentAgeType, type FailureModeSpec, failureModesTypeFor } from "./failures.ts";
+import { DOMAIN_KINDS, defaultRechargeFactor, domainKindImpliedBy } from "./kinds.ts";
 import { map } from "./maps.ts";
-import { money } from "./money.ts";
-import { checkPerExcludesIn, places } from "./places.ts";
-import { name, names, references } from "./reference.ts";
+import { moneyTypeFor } from "./money.ts";
+import { locationsType, rejectBothPerAndInKeys } from "./places.ts";
+import { componentReferenceListType, nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
 import {
   count,
@@ -60,14 +60,14 @@ const domainOf = (kind: string) =>
   map({
     kind: setting(word(...kinds), "kind of domain; by default inferred from the name"),
     count: optional(count(1, 10_000), "number of identical domains, named rack-1, rack-2, ..."),
-    per: optional(name, "creates `count` domains for each rack, room or host: `per: rack`"),
-    in: optional(places, "location: the enclosing domains"),
+    per: optional(nameAtPathType, "creates `count` domains for each rack, room or host: `per: rack`"),
+    in: optional(locationsType, "location: the enclosing domains"),
     between: optional(
-      names,
+      nameAtPathListType,
       "makes the domain a link that joins locations: `between: zone` or `between: [zone-1, zone-2]`",
     ),
     needs: optional(
-      references,
+      componentReferenceListType,
       "dependencies; those of a site, zone, room, row or rack apply to everything in it",
     ),
     lasts: optional(
@@ -87,18 +87,18 @@ const domainOf = (kind: string) =>
       "startup time after power returns; for a generator, after the primary supply fails",
       sourced("0s", "no startup delay"),
     ),
-    age,
+    age: componentAgeType,
     failures: setting(failureModesTypeFor(kind), "failure modes"),
-    cost: optional(money(), "cost per domain"),
+    cost: optional(moneyTypeFor(), "cost per domain"),
   });
 
 const types = mapValues(DOMAIN_KINDS, (_, kind) => domainOf(kind));
 
 export interface DomainSpec extends Omit<ValueOf<ReturnType<typeof domainOf>>, "failures"> {
-  readonly failures: Readonly<Record<string, FailureSpec>>;
+  readonly failures: Readonly<Record<string, FailureModeSpec>>;
 }
 
-export const domain: SchemaType<DomainSpec> = {
+export const failureDomainType: SchemaType<DomainSpec> = {
   ...types.rack,
   words: "a domain: {} for the defaults of its kind, or a map with count, in, needs, failures, ...",
   read: (node) => {
@@ -125,13 +125,16 @@ export const domain: SchemaType<DomainSpec> = {
       );
     checkLink(node, kind);
     const defaults = {
-      kind: sourced(kind, kind === SITE_LINK ? "inferred from `between`" : "inferred from the name"),
+      kind: sourced(
+        kind,
+        kind === SITE_LINK_DOMAIN_KIND ? "inferred from `between`" : "inferred from the name",
+      ),
       failures: { ...failures, ...(node.at("failures").defaults as DefaultTree | undefined) },
       ...(lasts && { lasts }),
       ...(hasRideThrough && { recharge: defaultRechargeFactor(DOMAIN_KINDS[kind]) }),
       ...(start && { start }),
     };
-    checkPerExcludesIn(node);
+    rejectBothPerAndInKeys(node);
     return types[kind].read(node.withDefaults(defaults));
   },
 };
@@ -142,10 +145,10 @@ export const domain: SchemaType<DomainSpec> = {
  */
 function checkLink(node: ConfigNode, kind: string): void {
   const keys = isMap(node.written) ? node.written : {};
-  if (kind !== SITE_LINK) {
+  if (kind !== SITE_LINK_DOMAIN_KIND) {
     if (keys.between !== undefined)
       node.report(
-        `"between" applies only to the kind ${SITE_LINK}; remove it, or remove "kind"`,
+        `"between" applies only to the kind ${SITE_LINK_DOMAIN_KIND}; remove it, or remove "kind"`,
         ["between"],
         true,
       );
@@ -162,10 +165,10 @@ function kindOf(node: ConfigNode): string {
   const name = String(path.at(-1));
   const explicitKind = isMap(written) ? written.kind : undefined;
   if (typeof explicitKind === "string" && kinds.includes(explicitKind)) return explicitKind;
-  if (isMap(written) && written.between !== undefined) return SITE_LINK;
+  if (isMap(written) && written.between !== undefined) return SITE_LINK_DOMAIN_KIND;
   // If the user specified an invalid `kind`, that error is reported when the key itself is read, so "rack"
   // serves as a placeholder here.
-  const kind = kindOfName(name) ?? (explicitKind === undefined ? undefined : "rack");
+  const kind = domainKindImpliedBy(name) ?? (explicitKind === undefined ? undefined : "rack");
   if (kind !== undefined) return kind;
   node.report(
     `the kind of ${JSON.stringify(name)} cannot be inferred from its name; specify it, as in {kind: switch}. The kinds are ${kinds.join(", ")}`,

@@ -3,7 +3,7 @@
  * hosts or instances.
  */
 
-import type { Effect, Slowness } from "../../model/effects.ts";
+import type { FailureEffect, SlowedHostCapacity } from "../../model/effects.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
@@ -12,17 +12,17 @@ import { map } from "./maps.ts";
 import { areMixtureWeights, duration, parseMixtureWeights, quantity } from "./quantities.ts";
 import { describeValue, optional, required, type SchemaType, value, word } from "./type.ts";
 
-export interface EffectSpec {
+export interface FailureEffectSpec {
   /**
    * What the failure does to hosts. The default is `down`, or for a failure domain the default of its kind.
    */
-  readonly effect?: Effect;
-  readonly slow?: Slowness;
+  readonly effect?: FailureEffect;
+  readonly slow?: SlowedHostCapacity;
   /** The probability that the failure destroys the disks of an affected host or instance. */
   readonly diskLoss: number;
 }
 
-const EFFECTS: Readonly<Record<string, EffectSpec>> = {
+const EFFECTS: Readonly<Record<string, FailureEffectSpec>> = {
   down: { effect: "down", diskLoss: 0 },
   destroyed: { effect: "down", diskLoss: 1 },
   "cut-off": { effect: "cut-off", diskLoss: 0 },
@@ -43,7 +43,7 @@ const agent = map({
 });
 
 /** Returns the word that scenarios use for a failure effect of the model, such as `hanging` for "stall". */
-export function effectName(effect: Effect): string {
+export function failureEffectKeyword(effect: FailureEffect): string {
   if (effect === "slow") return effect;
   if (effect === "stop-handler") return DEAD_HANDLER;
   return Object.keys(EFFECTS).find((name) => EFFECTS[name].effect === effect) ?? effect;
@@ -62,7 +62,7 @@ const WORDS = `${Object.keys(EFFECTS).join(", ")}, {slow: {network: 50%}}, ${DEA
  * The schema type of the `effect` key: a word such as `down`, `{slow: {network: 50%}}`, or a mix such as
  * `{90%: down, 10%: destroyed}`.
  */
-export const effect: SchemaType<EffectSpec> = {
+export const failureEffectType: SchemaType<FailureEffectSpec> = {
   words: WORDS,
   schema: {
     anyOf: [
@@ -115,7 +115,7 @@ function unknownEffectMessage(written: unknown): string {
 }
 
 /** Returns why an instance cannot have the given effect, or undefined if it can. */
-export function instanceEffectProblem({ effect, slow }: EffectSpec): string | undefined {
+export function instanceEffectProblem({ effect, slow }: FailureEffectSpec): string | undefined {
   const isDiskStall = slow !== undefined && slow.pause > 0 && slow.network === 1 && slow.cpu === 1;
   if (effect === undefined || effect === "down" || effect === "stall") return undefined;
   if (isDiskStall || isDefragmentation({ slow })) return undefined;
@@ -126,7 +126,7 @@ export function instanceEffectProblem({ effect, slow }: EffectSpec): string | un
 export const DEFRAGMENTED_DOMAIN_ERROR =
   "a domain cannot be defragmented; write defragmenting on the hosts or instances that are etcd members";
 
-function parseEffectMix(written: unknown): EffectSpec {
+function parseEffectMix(written: unknown): FailureEffectSpec {
   const entries = Object.entries(written as RawMap);
   const keys = entries.map(([key]) => key);
   if (!areMixtureWeights(keys) || entries.some(([, word]) => word !== "down" && word !== "destroyed"))

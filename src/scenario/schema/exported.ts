@@ -3,7 +3,7 @@
  * `quorate size` reads these totals.
  */
 import { spellingSuggestionText } from "../../text/nearest.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
 import type { SchemaType } from "./type.ts";
 
@@ -28,10 +28,10 @@ const KINDS = [
   "widest",
   "limited",
 ] as const;
-export type ExportedTotalKind = (typeof KINDS)[number];
+export type ExportedVmKind = (typeof KINDS)[number];
 
 /** The count and total resources of one kind of exported VM. Sizes are in bytes. */
-export interface ExportedTotal {
+export interface ExportedVmTotal {
   readonly count?: number;
   readonly cpu?: number;
   readonly memory?: number;
@@ -53,7 +53,7 @@ export interface ExportedTotal {
   readonly keep?: boolean;
 }
 
-export type ExportedTotals = Readonly<Partial<Record<ExportedTotalKind, ExportedTotal>>>;
+export type ExportedVmTotalsByKind = Readonly<Partial<Record<ExportedVmKind, ExportedVmTotal>>>;
 
 const SIZES = ["memory", "disk", "onArrays"];
 const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "name", "factor", "groups", "keep"];
@@ -62,7 +62,7 @@ const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "name", "factor", "gro
  * The schema type of the key `exported`, which maps each cluster to its totals. No simulation uses them, so
  * `explain` does not list them.
  */
-export const exportedByCluster: SchemaType<Readonly<Record<string, ExportedTotals>>> = {
+export const exportedVmTotalsType: SchemaType<Readonly<Record<string, ExportedVmTotalsByKind>>> = {
   words: "a map from each cluster to its totals",
   schema: { type: "object", additionalProperties: { type: "object" } },
   read: (node) => {
@@ -78,7 +78,7 @@ export const exportedByCluster: SchemaType<Readonly<Record<string, ExportedTotal
     };
     const fieldAt = (path: KeyPath, written: unknown): unknown => {
       if (SIZES.includes(String(path[2]))) {
-        const size = parseUnit(String(written), "size");
+        const size = parseNumberWithUnit(String(written), "size");
         return "value" in size && size.value >= 0
           ? size.value
           : node.report("expected a size with its unit", path);

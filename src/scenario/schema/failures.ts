@@ -3,7 +3,11 @@
  * default modes key by key, `none` removes a mode, and `from` replaces the defaults with field data.
  */
 
-import { AFTER_DISK_TIMEOUT, COLD_START, NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
+import {
+  COLD_START_TRIGGER,
+  DISK_TIMEOUT_TRIGGER,
+  START_FAILURE_MODE_NAME,
+} from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import {
   type Distribution,
@@ -13,27 +17,32 @@ import {
   mean,
   piecewiseHazard,
 } from "../../kernel/distributions.ts";
-import type { FailureWarning } from "../../model/failures.ts";
+import type { HostFailureForewarning } from "../../model/failures.ts";
 import { isDefragmentation } from "../../model/failures.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
 import { HOUR, YEAR } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { type CommonCauseModelSpec, commonCauseModel } from "./common-causes.ts";
+import { type CommonCauseModelSpec, commonCauseModelType } from "./common-causes.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { DEFRAGMENTED_DOMAIN_ERROR, type EffectSpec, effect, instanceEffectProblem } from "./effects.ts";
-import { withFieldData } from "./field-data.ts";
+import {
+  DEFRAGMENTED_DOMAIN_ERROR,
+  type FailureEffectSpec,
+  failureEffectType,
+  instanceEffectProblem,
+} from "./effects.ts";
+import { withFailureDataSetSyntax } from "./field-data.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
 import {
   duration,
-  interval,
+  jsonSchemaAllowingUncertain,
+  meanIntervalType,
   percentage,
   positiveDuration,
   quantity,
-  schemaOrUncertain,
 } from "./quantities.ts";
-import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
-import { type NameAtPath, name } from "./reference.ts";
-import { durationDistribution, lifetime as timeToFailure } from "./time.ts";
+import { parseMultiplier, withScaledFailureRate } from "./rate-multiplier.ts";
+import { type NameAtPath, nameAtPathType } from "./reference.ts";
+import { durationDistribution, lifetimeDistributionType as timeToFailure } from "./time.ts";
 import {
   count,
   either,
@@ -54,7 +63,7 @@ interface Chance {
 }
 
 /** A failure mode that has been read from a scenario, in SI units. */
-export interface FailureSpec extends EffectSpec {
+export interface FailureModeSpec extends FailureEffectSpec {
   /**
    * The time to the next failure, in seconds. If `isAgeing` is true, it is the age of a new component at its
    * first failure. It is undefined for a failure that occurs only at startup or through `trigger`.
@@ -87,7 +96,7 @@ export interface FailureSpec extends EffectSpec {
   readonly repair?: Distribution;
   readonly by?: NameAtPath;
   readonly hits?: CommonCauseModelSpec;
-  readonly warning?: FailureWarning;
+  readonly warning?: HostFailureForewarning;
   readonly scope?: "machine" | "process";
 }
 
@@ -111,13 +120,16 @@ const rate: SchemaType<number> = {
 };
 
 const settings = {
-  mtbf: optional(interval, "mean time between failures (MTBF) per component, or a rate: `mtbf: 4 per year`"),
+  mtbf: optional(
+    meanIntervalType,
+    "mean time between failures (MTBF) per component, or a rate: `mtbf: 4 per year`",
+  ),
   afr: optional(
     list(rate),
     "annualized failure rate (AFR), or a list by year of age whose last value continues",
   ),
   fit: optional(
-    { ...number(1e-9, 1e12), schema: schemaOrUncertain("number") },
+    { ...number(1e-9, 1e12), schema: jsonSchemaAllowingUncertain("number") },
     "failures in time (FIT): failures per billion hours",
   ),
   lifetime: optional(timeToFailure, "time to failure since the last renewal"),
@@ -130,7 +142,7 @@ const settings = {
     "probability of failure on demand: at each `when` event, or otherwise at each start after an outage",
   ),
   when: optional(
-    name,
+    nameAtPathType,
     "trigger for `chance`: a component that fails, a change, a service's `coldStart`, or a guest's `diskTimeout`",
   ),
   after: optional(
@@ -139,11 +151,11 @@ const settings = {
   ),
   count: optional(count(1, 100_000), "number of identical parts that can each cause this failure"),
   hits: optional(
-    either(commonCauseModel, word("another"), (written) => written !== "another"),
+    either(commonCauseModelType, word("another"), (written) => written !== "another"),
     "common-cause failure: `hits: {10%: rack}`; `another` means that a change breaks the wrong component",
   ),
   effect: optional(
-    effect,
+    failureEffectType,
     "effect on hosts; by default `down`, or the effect of the domain's kind. `hanging` stuns an instance",
   ),
   scope: optional(
@@ -169,7 +181,7 @@ const settings = {
   repair: optional(durationDistribution, "repair time; an instance without one hangs until it is reset"),
   mttr: optional(duration, "mean time to repair (MTTR), exponentially distributed"),
   by: optional(
-    name,
+    nameAtPathType,
     "team that repairs; `nobody` starts the repair immediately. By default the first team, or `nobody` for domains",
   ),
 };
@@ -196,15 +208,15 @@ const SOFTWARE_FAILURE_MAPS = {
   service: map(serviceSettings, { repair: "4h" }) as typeof failureMap,
 };
 
-function failureOf(kind: string): SchemaType<FailureSpec> {
+function failureOf(kind: string): SchemaType<FailureModeSpec> {
   const type = kind === "instance" || kind === "service" ? SOFTWARE_FAILURE_MAPS[kind] : failureMap;
-  const failure: SchemaType<FailureSpec> = {
+  const failure: SchemaType<FailureModeSpec> = {
     ...type,
     read: (node) => {
       const times = parseMultiplier(node.written);
       if (times !== undefined)
         return failure.read(
-          node.withValue({}).withDefaults(scaleRate((node.defaults ?? {}) as DefaultTree, times)),
+          node.withValue({}).withDefaults(withScaledFailureRate((node.defaults ?? {}) as DefaultTree, times)),
         );
       const userKeys = isMap(node.written) ? node.written : {};
       const replaced = ALTERNATIVES.filter((keys) => keys.some((key) => Object.hasOwn(userKeys, key))).flat();
@@ -212,8 +224,8 @@ function failureOf(kind: string): SchemaType<FailureSpec> {
       if (replaced.includes("chance") && userKeys.chance === undefined) replaced.push("after", "when");
       const defaults = Object.entries(node.defaults ?? {}).filter(([key]) => !replaced.includes(key));
       const values = type.read(node.withDefaults(Object.fromEntries(defaults)));
-      const isAfterDiskTimeout = kind === "instance" && values.when?.name === AFTER_DISK_TIMEOUT;
-      if (kind === "service" && values.when?.name === COLD_START && values.chance !== undefined) {
+      const isAfterDiskTimeout = kind === "instance" && values.when?.name === DISK_TIMEOUT_TRIGGER;
+      if (kind === "service" && values.when?.name === COLD_START_TRIGGER && values.chance !== undefined) {
         for (const keys of ALTERNATIVES) checkExactlyOne(node, values, keys);
         refuse(node, ["count", "renewed", "scope"], "does not apply to a cold start; remove it");
         return failureFrom(node, {
@@ -263,7 +275,7 @@ function failureOf(kind: string): SchemaType<FailureSpec> {
           [...(isUndelayed ? [] : ["after"]), "hits", "noticed", "tested", "by"],
           "does not apply to a failure at instance startup; remove it",
         );
-      if (isAtStart && kind === "service" && node.path.at(-1) !== NO_START_MODE_NAME)
+      if (isAtStart && kind === "service" && node.path.at(-1) !== START_FAILURE_MODE_NAME)
         refuse(node, ["chance"], 'requires "when" on a service: {chance: 5%, when: primary, repair: 1h}');
       if ((values.lifetime ?? userKeys.lifetime) === undefined)
         refuse(node, ["renewed"], 'requires "lifetime", because a constant failure rate has no age to reset');
@@ -281,7 +293,11 @@ function failureOf(kind: string): SchemaType<FailureSpec> {
  * Validates and returns a failure mode that is a stun, a disk stall or a defragmentation. Such a pause ends
  * by itself, so no team repairs it.
  */
-function pauseFrom(node: ConfigNode, values: ValueOf<typeof failureMap>, pause: EffectSpec): FailureSpec {
+function pauseFrom(
+  node: ConfigNode,
+  values: ValueOf<typeof failureMap>,
+  pause: FailureEffectSpec,
+): FailureModeSpec {
   const problem = instanceEffectProblem(pause);
   if (problem !== undefined) node.report(problem, ["effect"]);
   checkExactlyOne(node, values, ALTERNATIVES[0]);
@@ -328,7 +344,7 @@ function checkExactlyOne(node: ConfigNode, values: object, keys: readonly string
   );
 }
 
-function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): FailureSpec {
+function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): FailureModeSpec {
   const { effect = { diskLoss: 0 }, repair, mttr, by, hits, warning, chance, when, after } = values;
   const { lifetime, renewed, noticed, tested } = values;
   if (chance === undefined && (when !== undefined || (after !== undefined && lifetime === undefined)))
@@ -368,7 +384,7 @@ function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): Fail
 function lifetimeOf(
   node: ConfigNode,
   { mtbf, afr, fit, lifetime, count: parts = 1 }: ValueOf<typeof failureMap>,
-): Pick<FailureSpec, "lifetime" | "isAgeing"> {
+): Pick<FailureModeSpec, "lifetime" | "isAgeing"> {
   if (lifetime !== undefined && parts > 1)
     node.report('"count" requires a constant failure rate; specify "mtbf", "afr" or "fit"', ["count"], true);
   // An annualized failure rate corresponds to a hazard of -ln(1 - afr) per 8,760 h, here converted to per
@@ -388,7 +404,7 @@ function lifetimeOf(
  * The scenario key `age`: a component's age at the start of the simulation, which matters if `afr` is listed
  * by year of age.
  */
-export const age = setting(
+export const componentAgeType = setting(
   duration,
   "initial age, for `afr` by year of age",
   sourced("0s", "new at the start of the simulation"),
@@ -398,8 +414,8 @@ export const age = setting(
  * Returns the type of the `failures` map for `kind`, which is "host", "instance", "service" or a kind of
  * domain.
  */
-export function failureModesTypeFor(kind: string): SchemaType<Readonly<Record<string, FailureSpec>>> {
-  return withFieldData(
+export function failureModesTypeFor(kind: string): SchemaType<Readonly<Record<string, FailureModeSpec>>> {
+  return withFailureDataSetSyntax(
     mapOfNamedEntries(failureOf(kind), "failure modes", "{crash: {mtbf: 2y, repair: 10m}}"),
     kind,
   );

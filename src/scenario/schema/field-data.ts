@@ -4,13 +4,13 @@
  */
 
 import { FIELD_DATA } from "../../catalog/field-data/index.ts";
-import { NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
+import { START_FAILURE_MODE_NAME } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault } from "../../catalog/sourced-default.ts";
 import { expectedOneOfText, spellingSuggestionText } from "../../text/nearest.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { schemaOrUncertain } from "./quantities.ts";
-import { parseMultiplier, scaleRate } from "./rate-multiplier.ts";
+import { jsonSchemaAllowingUncertain } from "./quantities.ts";
+import { parseMultiplier, withScaledFailureRate } from "./rate-multiplier.ts";
 import { describeValue, type SchemaType } from "./type.ts";
 
 /**
@@ -18,12 +18,12 @@ import { describeValue, type SchemaType } from "./type.ts";
  * set and a rate multiplier such as `3x`. `kind` is what fails: "host", "instance", "service", "change" or a
  * kind of domain.
  */
-export function withFieldData<T>(base: SchemaType<T>, kind: string): SchemaType<T> {
+export function withFailureDataSetSyntax<T>(base: SchemaType<T>, kind: string): SchemaType<T> {
   const data = namesFor(kind);
   const from = {
     anyOf: [
       { enum: ["none", ...data] },
-      { ...schemaOrUncertain("string"), pattern: "^[0-9.]+ ?x( |$)", examples: ["3x"] },
+      { ...jsonSchemaAllowingUncertain("string"), pattern: "^[0-9.]+ ?x( |$)", examples: ["3x"] },
     ],
     description:
       "field data set that replaces the default failure modes, or a multiplier of their rates such as 3x",
@@ -84,9 +84,11 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
   // Choose the default failure modes to keep alongside the data set. Domains and services keep only their
   // failed-start mode, which data sets do not cover. Instances keep all their other modes, and hosts keep
   // none.
-  const { [NO_START_MODE_NAME]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
+  const { [START_FAILURE_MODE_NAME]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
   const kept =
-    kind === "instance" ? others : { ...(kind !== "host" && noStart && { [NO_START_MODE_NAME]: noStart }) };
+    kind === "instance"
+      ? others
+      : { ...(kind !== "host" && noStart && { [START_FAILURE_MODE_NAME]: noStart }) };
   const from = isDefault
     ? node
     : node.withDefaults(name === "none" ? {} : { ...kept, ...fieldData(name, kind) }, "field data");
@@ -96,7 +98,9 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
     );
   if (times === undefined) return from;
   return from.withDefaults(
-    mapValues(from.defaults as DefaultTree, (failure) => scaleRate(failure as DefaultTree, times)),
+    mapValues(from.defaults as DefaultTree, (failure) =>
+      withScaledFailureRate(failure as DefaultTree, times),
+    ),
   );
 }
 

@@ -42,12 +42,12 @@ export interface ImportGap {
 }
 
 /** The placeholder in a gap's `text` that is replaced with the names for which the gap is still open. */
-export const GAP_NAMES_PLACEHOLDER = "{}";
+export const IMPORT_GAP_NAMES_PLACEHOLDER = "{}";
 /**
  * The `key` of a gap about assumed calls. The gap closes once the scenario marks each assumed call of its
  * services as optional or required.
  */
-export const ASSUMED_CALLS_GAP_KEY = "calls.*";
+export const ASSUMED_CALLS_IMPORT_GAP_KEY = "calls.*";
 const TEXTS = ["text", "remedy", "key"];
 const LISTS = ["settings", "objects", "services", "groups", "clusters", "callees"];
 
@@ -55,7 +55,7 @@ const LISTS = ["settings", "objects", "services", "groups", "clusters", "callees
  * The schema type of the `gaps` key, which lists gaps by name. Gaps are not settings, so `quorate explain`
  * does not list them as values.
  */
-export const gapsByName: SchemaType<Readonly<Record<string, ImportGap | "accepted">>> = {
+export const importGapsType: SchemaType<Readonly<Record<string, ImportGap | "accepted">>> = {
   words: "a map from each gap to accepted, or to its description",
   schema: { type: "object", additionalProperties: { anyOf: [{ const: "accepted" }, { type: "object" }] } },
   read: (node) => {

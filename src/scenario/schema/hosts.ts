@@ -8,18 +8,18 @@ import {
 } from "../../catalog/sourced-default.ts";
 import { isMap } from "../paths.ts";
 import { ConfigNode, InvalidValueError, ReadContext } from "./config-node.ts";
-import { age, failureModesTypeFor } from "./failures.ts";
+import { componentAgeType, failureModesTypeFor } from "./failures.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
-import { money } from "./money.ts";
-import { checkPerExcludesIn, places } from "./places.ts";
-import { bandwidth, positiveDuration, quantity, resourceReservation, size } from "./quantities.ts";
-import { name, references } from "./reference.ts";
+import { moneyTypeFor } from "./money.ts";
+import { locationsType, rejectBothPerAndInKeys } from "./places.ts";
+import { bandwidth, byteSizeType, positiveDuration, quantity, resourceReservation } from "./quantities.ts";
+import { componentReferenceListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
 import { count, either, number, optional, type SchemaType, setting, type ValueOf } from "./type.ts";
 
 const hostKeys = {
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
-  per: optional(name, "creates `count` hosts in each rack, room or other domain"),
+  per: optional(nameAtPathType, "creates `count` hosts in each rack, room or other domain"),
   cpu: optional(number(0.01, 100_000), "CPU cores per host"),
   sockets: optional(count(1, 64), "CPU sockets per host, for the licenses of a sizing: `sockets: 2`"),
   threadsPerCore: optional(
@@ -29,28 +29,32 @@ const hostKeys = {
   memory: optional(quantity("size", { isPositive: true }), "memory per host"),
   reserved: optional(resourceReservation, "CPU and memory reserved for the platform (system overhead)"),
   disk: optional(
-    size,
+    byteSizeType,
     "raw disk capacity for the distributed datastore or local disks; a host with `disk: 0B` holds no data",
   ),
   network: setting(bandwidth, "network bandwidth for live migration and storage rebuilds"),
-  in: optional(places, "location: the enclosing domains"),
-  needs: optional(references, "dependencies, in addition to those of the location"),
+  in: optional(locationsType, "location: the enclosing domains"),
+  needs: optional(componentReferenceListType, "dependencies, in addition to those of the location"),
   start: optional(durationDistribution, "boot time after power returns or a reset"),
   joins: optional(positiveDuration, "time at which the hosts join the cluster; by default the start"),
-  age,
+  age: componentAgeType,
   instances: optional(
-    references,
+    componentReferenceListType,
     "nested cluster: the instances (VMs) of another cluster that act as these hosts",
   ),
   numa: setting(count(1, 64), "number of equal NUMA nodes per host", sourced(1, "NUMA topology is ignored")),
-  hugePages: setting(size, "memory reserved for huge pages", sourced("0B", "huge pages can use any memory")),
+  hugePages: setting(
+    byteSizeType,
+    "memory reserved for huge pages",
+    sourced("0B", "huge pages can use any memory"),
+  ),
   generation: setting(
     count(1, 1000),
     "CPU generation; a host runs instances of the same or an older generation",
     sourced(1, "all hosts have the same CPU generation"),
   ),
   failures: setting(failureModesTypeFor("host"), "failure modes of each host"),
-  cost: optional(money(), "cost per host"),
+  cost: optional(moneyTypeFor(), "cost per host"),
 };
 
 const hostSettings = map(hostKeys);
@@ -67,7 +71,7 @@ const nodeSettings = map({
     "counted resources of each node: `resources: {gpu: 2}`, or `resources: {gpu: {node-01: 2}}`",
   ),
   labels: optional(
-    mapOfNamedEntries(places, "labels"),
+    mapOfNamedEntries(locationsType, "labels"),
     "node labels for use as topology keys: `labels: {zone: a}`, or `labels: {zone: {a: node-01, b: node-02}}`",
   ),
 });
@@ -98,7 +102,7 @@ export function hostGroupType(defaults: DefaultTree, areNodes = false): SchemaTy
       const isNested = isMap(node.written) && node.written.instances !== undefined;
       if (isNested && isMap(node.written) && node.written.count !== undefined)
         node.report('nested hosts take their number from "instances"; remove "count"', ["count"]);
-      checkPerExcludesIn(node);
+      rejectBothPerAndInKeys(node);
       const hosts = settings.read(
         node.withDefaults(isNested ? nested : withRebootTime(defaults, node), "platform default"),
       );

@@ -2,7 +2,7 @@
  * The schema of weekly time windows, such as `Mon..Fri 22:00..04:00`. The days are those on which the window
  * opens. Days without times mean whole days, and times without days mean every day.
  */
-import { type Hours, WEEK } from "../../model/hours.ts";
+import { WEEK, type WeeklySchedule } from "../../model/hours.ts";
 import { DAY, HOUR } from "../../text/units.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { describeValue, list, type SchemaType, value } from "./type.ts";
@@ -19,9 +19,12 @@ const spans = list(
  * The schema type of one or more weekly time windows. It returns them sorted and merged, in seconds since
  * Monday 00:00.
  */
-export const hours: SchemaType<Hours> = { ...spans, read: (node) => merged(spans.read(node)?.flat() ?? []) };
+export const weeklyHoursType: SchemaType<WeeklySchedule> = {
+  ...spans,
+  read: (node) => merged(spans.read(node)?.flat() ?? []),
+};
 
-function parseSpans(written: unknown): Hours {
+function parseSpans(written: unknown): WeeklySchedule {
   const text = String(written)
     .trim()
     .replace(/\s+/g, " ")
@@ -39,7 +42,7 @@ function parseSpans(written: unknown): Hours {
     { length: ((lastDay - firstDay + 7) % 7) + 1 },
     (_, i) => ((firstDay + i) % 7) * DAY,
   );
-  return days.flatMap((day): Hours => {
+  return days.flatMap((day): WeeklySchedule => {
     const until = day + end + (end < begin ? DAY : 0);
     const span = [day + begin, Math.min(WEEK, until)] as const;
     return until > WEEK ? [span, [0, until - WEEK]] : [span];
@@ -63,7 +66,7 @@ function timeOfDay(text: string): number {
   return seconds;
 }
 
-function merged(windows: Hours): Hours {
+function merged(windows: WeeklySchedule): WeeklySchedule {
   const joined: [number, number][] = [];
   for (const [begin, end] of windows.toSorted((a, b) => a[0] - b[0])) {
     const last = joined.at(-1);

@@ -2,18 +2,25 @@
  * The schema of instance groups, each a named set of identical instances with their size and placement rules.
  */
 
-import type { Platform, PlatformMethods } from "../../catalog/platforms/platform.ts";
+import type { Platform, RecoveryOrRebalancingMethods } from "../../catalog/platforms/platform.ts";
 import { assumed, type DefaultTree, mergeDefaults, sourced } from "../../catalog/sourced-default.ts";
-import type { DemandProfile } from "../../model/instances.ts";
+import type { CpuDemandProfile } from "../../model/instances.ts";
 import { HOUR } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
 import { choiceTypeFor } from "./choices.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { failureModesTypeFor } from "./failures.ts";
 import { map } from "./maps.ts";
-import { activeMemory } from "./overload.ts";
-import { instancePlaces } from "./places.ts";
-import { bandwidth, parseQuantity, percentage, quantity, resourceReservation, size } from "./quantities.ts";
+import { activeMemoryType } from "./overload.ts";
+import { instanceLocationsType } from "./places.ts";
+import {
+  bandwidth,
+  byteSizeType,
+  parseQuantity,
+  percentage,
+  quantity,
+  resourceReservation,
+} from "./quantities.ts";
 import { storageTypeFor } from "./storage.ts";
 import { durationDistribution } from "./time.ts";
 import {
@@ -31,7 +38,7 @@ import {
   word,
 } from "./type.ts";
 
-export const PRIORITIES = ["highest", "high", "medium", "low", "lowest"] as const;
+export const INSTANCE_PRIORITIES = ["highest", "high", "medium", "low", "lowest"] as const;
 
 /** The time of day at which CPU demand peaks, in seconds: early afternoon. */
 const PEAK = 14 * HOUR;
@@ -47,13 +54,13 @@ const NOISE = 0.2;
  * The type of `demand`, the utilization of an instance's vCPUs: `20%..40%` from night to day, or a constant
  * `30%`.
  */
-export const demand: SchemaType<DemandProfile> = value(
+export const cpuDemandType: SchemaType<CpuDemandProfile> = value(
   "a CPU utilization: 20%..40% from night to day, or a constant 30%",
   { type: "string", examples: ["20%..40%", "30%"] },
   profileOf,
 );
 
-function profileOf(written: unknown): DemandProfile {
+function profileOf(written: unknown): CpuDemandProfile {
   const parts = String(written).split("..");
   if (parts.length === 2 && parts.some((part) => /^\s*\d+\s*$/.test(part))) {
     const withUnits = parts.map((part) => part.trim().replace(/\d$/, "$&%")).join("..");
@@ -100,7 +107,7 @@ const spread = either(
 export const EVICTION_MODES = ["migrate", "migrate-if-possible", "restart"] as const;
 
 const isShare = (written: unknown): boolean => isMap(written) || String(written).includes("%");
-const shareOrSize = either(percentage, size, isShare);
+const shareOrSize = either(percentage, byteSizeType, isShare);
 
 /**
  * The schema type of a working set, which is written as a size or as a percentage of the instance's memory.
@@ -119,10 +126,10 @@ const settingsOn = (platform: Platform) =>
       sourced(1, "a single instance"),
     ),
     cpu: setting(number(0.001, 100_000), "vCPUs per instance"),
-    memory: setting(size, "memory per instance"),
+    memory: setting(byteSizeType, "memory per instance"),
     reserved: optional(resourceReservation, "CPU and memory reservation per instance"),
     in: optional(
-      instancePlaces,
+      instanceLocationsType,
       "VM-host affinity: the permitted hosts or domains; with counts, the initial placement: `in: {esx-01: 2, esx-02: 1}`",
     ),
     apart: optional(place, "required anti-affinity: at most one instance per `host`, `rack`, `room`, ..."),
@@ -136,7 +143,7 @@ const settingsOn = (platform: Platform) =>
     ),
     per: optional(text, "creates `count` instances for each service of this name"),
     priority: setting(
-      word(...PRIORITIES),
+      word(...INSTANCE_PRIORITIES),
       "restart priority, from `highest` to `lowest`; on KubeVirt, a VM without room preempts lower ones",
       sourced("medium", "all instances have the same priority"),
     ),
@@ -147,7 +154,7 @@ const settingsOn = (platform: Platform) =>
     start: setting(durationDistribution, "startup time from power-on until ready"),
     failures: setting(failureModesTypeFor("instance"), "failure modes of the guest OS or application"),
     disk: setting(
-      size,
+      byteSizeType,
       "volume size",
       sourced(`${ASSUMED_DISK_BYTES / 1e9}GB`, "system disk of a Kubernetes node"),
     ),
@@ -181,8 +188,8 @@ const settingsOn = (platform: Platform) =>
     diskTimeout: optional(durationDistribution, "overrides the cluster's `diskTimeout`"),
     eviction: optional(word(...EVICTION_MODES), "overrides the cluster's `eviction`"),
     migration: optional(word("none"), "`none` disables live migration"),
-    demand: optional(demand, "overrides the cluster's `demand`"),
-    activeMemory: optional(activeMemory, "overrides the cluster's `activeMemory`"),
+    demand: optional(cpuDemandType, "overrides the cluster's `demand`"),
+    activeMemory: optional(activeMemoryType, "overrides the cluster's `activeMemory`"),
     pool: optional(text, "resource pool"),
     pinned: setting(
       flag,
@@ -211,7 +218,7 @@ export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
 function manualChoices({
   recovery: { none, people },
   manualGroupRecovery = people,
-}: Platform): PlatformMethods {
+}: Platform): RecoveryOrRebalancingMethods {
   return { none, ...(people && { people: manualGroupRecovery }) };
 }
 

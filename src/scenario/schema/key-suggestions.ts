@@ -5,9 +5,9 @@
 import { parse } from "yaml";
 import { isSourcedDefault } from "../../catalog/sourced-default.ts";
 import { expectedOneOfText, mostSimilarName } from "../../text/nearest.ts";
-import { isMap, pathText, type RawMap, valueAt } from "../paths.ts";
+import { formatKeyPath, isMap, type RawMap, valueAt } from "../paths.ts";
 import type { ConfigNode } from "./config-node.ts";
-import { DOMAIN_KINDS, kindOfName } from "./kinds.ts";
+import { DOMAIN_KINDS, domainKindImpliedBy } from "./kinds.ts";
 import {
   formatValueForDisplay,
   type JsonSchema,
@@ -63,7 +63,7 @@ export const KEY_SYNONYMS: Readonly<Record<string, readonly string[]>> = {
  * Hints for unknown keys that renaming would not fix. Each entry pairs a line of valid YAML with the mistaken
  * keys that it is shown for. For example, a user who writes `masters` is shown `hosts: {controller: 3}`.
  */
-export const EXAMPLE_LINE_HINTS: Readonly<Record<string, readonly string[]>> = {
+export const UNKNOWN_KEYS_BY_EXAMPLE_LINE: Readonly<Record<string, readonly string[]>> = {
   "in: {a07: [esx01, esx02], a08: esx03..esx08}": ["names"],
   "failures: {part: {afr: 2%, repair: 1d}}": ["disks"],
   "failures: {bug: {chance: 1%, after: 5m..1h, noticed: 1h, repair: 1h}}": ["bad"],
@@ -116,8 +116,9 @@ export function suggestKey(node: ConfigNode, key: string, settings: Settings): s
   }
   const choice = asChoice(node, key, settings);
   if (choice !== undefined) return choice;
-  const line = Object.keys(EXAMPLE_LINE_HINTS).find(
-    (example) => EXAMPLE_LINE_HINTS[example].includes(camelCase(key)) && isValidLine(node, settings, example),
+  const line = Object.keys(UNKNOWN_KEYS_BY_EXAMPLE_LINE).find(
+    (example) =>
+      UNKNOWN_KEYS_BY_EXAMPLE_LINE[example].includes(camelCase(key)) && isValidLine(node, settings, example),
   );
   if (line !== undefined) return `write \`${line.replace("to: prod", `to: ${firstClusterName(node)}`)}\``;
   if (settings.stacked !== undefined && ETCD_KEYS.includes(camelCase(key))) return ETCD_NOTE;
@@ -229,12 +230,14 @@ function asNestedKey(node: ConfigNode, key: string, settings: Settings): string 
     if (isRequired) {
       // The valid keys of a cluster depend on its other keys, so validate the suggestion together with the
       // cluster's existing keys.
-      const rest = isMap(entry.written) ? entry.written : Object.values(parse(exampleOf(type) ?? "{}"))[0];
+      const rest = isMap(entry.written)
+        ? entry.written
+        : Object.values(parse(exampleValueText(type) ?? "{}"))[0];
       const validValue = [written, withCorrectKeys(node, inner[word].type, written)].find((candidate) =>
         parent.accepts(type, { [name]: { ...(rest as RawMap), [word]: candidate } }),
       );
       return validValue === undefined
-        ? `this key belongs at ${pathText([...entry.path, word])}`
+        ? `this key belongs at ${formatKeyPath([...entry.path, word])}`
         : `write \`${line(validValue)}\``;
     }
     const value = suggestValue(entry.at(word), inner[word].type, written);
@@ -249,12 +252,12 @@ function asNestedKey(node: ConfigNode, key: string, settings: Settings): string 
  * must be declared under the scenario key `domains` and referred to by name.
  */
 function asPlace(node: ConfigNode, key: string, settings: Settings): string | undefined {
-  const kind = kindOfName(key);
+  const kind = domainKindImpliedBy(key);
   if (kind === undefined) return undefined;
   const { written } = node.at(key);
   // An unknown key that repeats the domain's own kind, such as `battery: 10m` on a battery, most likely means
   // the ride-through time (`lasts`).
-  const isItself = settings.lasts !== undefined && kindOfName(String(node.path.at(-1))) === kind;
+  const isItself = settings.lasts !== undefined && domainKindImpliedBy(String(node.path.at(-1))) === kind;
   if (isItself && node.accepts(settings.lasts.type, written)) return `write \`lasts: ${written}\``;
   const isPlace = DOMAIN_KINDS[kind].isPlace === true;
   // In a failure domain's entry, a count such as `racks: 4` says what the domain contains, not where it is.
@@ -263,9 +266,9 @@ function asPlace(node: ConfigNode, key: string, settings: Settings): string | un
     const { domains } = node.root;
     const declared = Object.entries(isMap(domains) ? domains : {});
     const isDeclared = declared.some(
-      ([name, entry]) => (valueAt(entry, ["kind"]) ?? kindOfName(name)) === kind,
+      ([name, entry]) => (valueAt(entry, ["kind"]) ?? domainKindImpliedBy(name)) === kind,
     );
-    const namesOneDomain = isName(written) && (isDeclared || kindOfName(written) === kind);
+    const namesOneDomain = isName(written) && (isDeclared || domainKindImpliedBy(written) === kind);
     const line = namesOneDomain
       ? `in: ${written}`
       : `${settings.spread === undefined ? "in" : "spread"}: ${kind}`;
@@ -274,9 +277,10 @@ function asPlace(node: ConfigNode, key: string, settings: Settings): string | un
     return `no ${kind} is defined; add \`domains: {${domain}}\`, and place hosts or domains there with \`in\``;
   }
   const names = isMap(written) ? Object.keys(written) : [written].flat().filter(isName);
-  const isNamed = names.length > 0 && (!isMap(written) || names.every((name) => kindOfName(name) === kind));
+  const isNamed =
+    names.length > 0 && (!isMap(written) || names.every((name) => domainKindImpliedBy(name) === kind));
   const declarations = names.map(
-    (name) => `${name}: ${kindOfName(name) === kind ? "{}" : `{kind: ${kind}}`}`,
+    (name) => `${name}: ${domainKindImpliedBy(name) === kind ? "{}" : `{kind: ${kind}}`}`,
   );
   const number = isMap(written) ? written.count : written;
   const count = Number.isInteger(number) && Number(number) > 0 ? number : "{}";
@@ -300,7 +304,7 @@ const LINE_MAX = 250;
 function suggestValue(node: ConfigNode, type: SchemaType<unknown>, written: unknown): string | undefined {
   // Do not suggest an example value for a name or location, because the example name would not exist in this
   // scenario.
-  const example = type.isName ? undefined : exampleOf(type);
+  const example = type.isName ? undefined : exampleValueText(type);
   const possible = [written, withCorrectKeys(node, type, written), example && parse(example)];
   const accepted = possible.find((candidate) => candidate !== undefined && node.accepts(type, candidate));
   const text = accepted === undefined ? undefined : toFlowYaml(accepted);
@@ -347,7 +351,7 @@ export function withCorrectKeys(node: ConfigNode, type: SchemaType<unknown>, wri
 }
 
 /** Returns an example value of a type as text, or undefined if it has no typical value. */
-export function exampleOf({ example, schema }: SchemaType<unknown>): string | undefined {
+export function exampleValueText({ example, schema }: SchemaType<unknown>): string | undefined {
   const typical = example ?? exampleIn(schema);
   return typical === undefined ? undefined : formatValueForDisplay(typical);
 }
@@ -365,7 +369,7 @@ function exampleIn({ $ref, examples, enum: words, anyOf, type, minimum = 1 }: Js
  * Returns a suggestion for a user who wrote a single value where a map is expected: a map with the keys that
  * accept that value.
  */
-export function suggestMap(node: ConfigNode, type: SchemaType<unknown>): string | undefined {
+export function suggestMapForSingleValue(node: ConfigNode, type: SchemaType<unknown>): string | undefined {
   const { settings = {}, besides = {} } = type;
   const takes = (written: unknown) => (key: string) => node.accepts(type, { ...besides, [key]: written });
   // Ignore keys that accept any text, because they would match every value and so do not show which key the

@@ -23,7 +23,7 @@ export function isManagementPlaneName(service: string): boolean {
  * Returns the default scenario entries, such as a `management-plane` service, that model each cluster's
  * management plane. The argument is the parsed but unvalidated scenario.
  */
-export function managementDefaults({ clusters, services }: RawMap): DefaultTree {
+export function managementPlaneDefaults({ clusters, services }: RawMap): DefaultTree {
   const shared = new Map<string, string>();
   let defaults: DefaultTree = {};
   const kubernetesApis: Record<string, DefaultTree> = {};

@@ -2,8 +2,13 @@
 import { parseDocument } from "yaml";
 import { replacementForOldKey } from "../../compat/scenario/old-keys.ts";
 import { isMap, mapValues } from "../paths.ts";
-import { type ConfigNode, InvalidValueError, missingSpaceMessage } from "./config-node.ts";
-import { firstClusterName, suggestKey, suggestMap, withCorrectKeys } from "./key-suggestions.ts";
+import { type ConfigNode, InvalidValueError, missingSpaceAfterColonMessage } from "./config-node.ts";
+import {
+  firstClusterName,
+  suggestKey,
+  suggestMapForSingleValue,
+  withCorrectKeys,
+} from "./key-suggestions.ts";
 import {
   describeValue,
   formatValueForDisplay,
@@ -11,8 +16,8 @@ import {
   nameProblem,
   type SchemaType,
   type Settings,
+  type SettingValues,
   toFlowYaml,
-  type Values,
 } from "./type.ts";
 
 /**
@@ -22,9 +27,9 @@ import {
 export function map<S extends Settings>(
   settings: S,
   besides?: SchemaType<unknown>["besides"],
-): SchemaType<Values<S>> {
+): SchemaType<SettingValues<S>> {
   const words = `a map with the keys ${Object.keys(settings).join(", ")}`;
-  const type: SchemaType<Values<S>> = {
+  const type: SchemaType<SettingValues<S>> = {
     words,
     schema: mapSchema(settings),
     settings,
@@ -41,7 +46,7 @@ export function map<S extends Settings>(
         node.report(`${JSON.stringify(key)} is missing (${meaning})`, [key]);
         return [key, undefined];
       });
-      return Object.fromEntries(entries) as Values<S>;
+      return Object.fromEntries(entries) as SettingValues<S>;
     },
   };
   return type;
@@ -70,7 +75,7 @@ function spellingOf(node: ConfigNode, key: string, formerly: string | undefined)
  */
 export function rejectSingleValue(node: ConfigNode, type: SchemaType<unknown>): void {
   const isSingle = node.written !== undefined && !isMap(node.written);
-  const advice = isSingle && node.wantsSuggestion ? suggestMap(node, type) : undefined;
+  const advice = isSingle && node.wantsSuggestion ? suggestMapForSingleValue(node, type) : undefined;
   if (advice !== undefined) throw new InvalidValueError(advice);
 }
 
@@ -167,7 +172,7 @@ function checkNames(node: ConfigNode, type: SchemaType<unknown>): void {
  * defaults.
  */
 function isBare({ written, path }: ConfigNode, { settings }: SchemaType<unknown>): boolean {
-  return written === null && settings !== undefined && missingSpaceMessage(path) === undefined;
+  return written === null && settings !== undefined && missingSpaceAfterColonMessage(path) === undefined;
 }
 
 function checkMap({ written }: ConfigNode, words: string): void {
@@ -181,7 +186,9 @@ function reportUnknown(node: ConfigNode, settings: Settings): void {
       continue;
     const old = oldKey(node, key, value, settings);
     const advice = () => (node.wantsSuggestion ? `; ${suggestKey(node, key, settings)}` : "");
-    const blank = Object.hasOwn(settings, key.split(":")[0]) ? missingSpaceMessage([key]) : undefined;
+    const blank = Object.hasOwn(settings, key.split(":")[0])
+      ? missingSpaceAfterColonMessage([key])
+      : undefined;
     node.report(old ?? blank ?? `unknown key${advice()}`, [key], true, old !== undefined);
   }
 }

@@ -32,15 +32,15 @@ const AMOUNT = new RegExp(
  * The amounts that a key accepts: "any" allows one-time and recurring costs, and "per time" only recurring
  * ones.
  */
-export type MoneyKind = "any" | "per time";
+export type AcceptedCostRecurrence = "any" | "per time";
 
-const EXAMPLES: Readonly<Record<MoneyKind, readonly string[]>> = {
+const EXAMPLES: Readonly<Record<AcceptedCostRecurrence, readonly string[]>> = {
   any: ["180 kUSD/y", "25 kEUR/5y", "50 kUSD"],
   "per time": ["10 kUSD/h", "250 EUR/min"],
 };
 
 /** Returns the type of an amount of money. */
-export function money(kind: MoneyKind = "any"): SchemaType<Money> {
+export function moneyTypeFor(kind: AcceptedCostRecurrence = "any"): SchemaType<Money> {
   const words = `an amount of money: ${EXAMPLES[kind].join(", ")}`;
   const schema = { type: "string", pattern: pattern(kind), examples: EXAMPLES[kind] };
   return {
@@ -67,7 +67,7 @@ function currencyIn(written: unknown, isAmount = false): string | undefined {
 /** Parses an amount of money. Throws an InvalidValueError with a suggestion if it is invalid. */
 export function parseMoney(
   written: unknown,
-  kind: MoneyKind,
+  kind: AcceptedCostRecurrence,
   usualCurrency?: () => string | undefined,
 ): Money {
   const wanted = `write a number, a currency and ${kind === "any" ? "optionally " : ""}a period: ${EXAMPLES[kind].join(", ")}`;
@@ -101,7 +101,7 @@ export function parseMoney(
   };
 }
 
-function missingCurrencyMessage(value: number, kind: MoneyKind, currency = "USD"): string {
+function missingCurrencyMessage(value: number, kind: AcceptedCostRecurrence, currency = "USD"): string {
   if (value < 0) return `${value} must not be negative`;
   // Pad three decimals to four, or the suggestion would be rejected as having a thousands separator.
   const amount = `${String(value).replace(/\.\d{3}$/, "$&0")} ${currency}`;
@@ -126,7 +126,7 @@ function badPeriodMessage(time: string): string {
   return `${JSON.stringify(time)} is not a valid period; ${hint === undefined ? `expected one of: ${known.join(", ")}` : `did you mean ${hint}?`}`;
 }
 
-function pattern(kind: MoneyKind): string {
+function pattern(kind: AcceptedCostRecurrence): string {
   const time = `\\s*\\/\\s*[0-9]*\\s*(${Object.keys(TIMES).join("|")})`;
   return `^\\s*(0\\s*\\.\\.\\s*)?${NUMBER}\\s*[kM]?[A-Z]{3}${kind === "any" ? `(${time})?` : time}\\s*$`;
 }

@@ -4,19 +4,19 @@
  */
 
 import { shareOfWeek, WEEK } from "../../model/hours.ts";
-import type { BudgetObjective, RecoveryObjective } from "../../model/services.ts";
+import type { ErrorBudgetSlo, RecoveryObjective } from "../../model/services.ts";
 import { formatRecoverySlo } from "../../text/format/objective.ts";
 import { HOUR, YEAR } from "../../text/units.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { hours } from "./hours.ts";
+import { weeklyHoursType } from "./hours.ts";
 import { map } from "./maps.ts";
 import { parseQuantity, quantity } from "./quantities.ts";
 import { either, flag, list, optional, type SchemaType, type ValueOf, value, word } from "./type.ts";
 
 /** One item of the key `objective`. It limits downtime, degraded time, recovery time or data loss. */
 export interface ObjectiveSpec {
-  readonly downtime?: BudgetObjective;
+  readonly downtime?: ErrorBudgetSlo;
   readonly degraded?: number;
   readonly recovery?: readonly RecoveryObjective[];
 }
@@ -65,7 +65,7 @@ const objectiveMap = map({
     "percentage of years that must meet `availability` and `longest`, with `window` in every window, and each of `rto` and `rpo`, for which 99% is assumed",
   ),
   excluding: optional(word("maintenance"), "downtime that does not count: planned `maintenance`"),
-  hours: optional(hours, "hours in which downtime counts; the error budget shrinks in proportion"),
+  hours: optional(weeklyHoursType, "hours in which downtime counts; the error budget shrinks in proportion"),
   degraded: optional(share, "maximum long-run percentage of time in which the service is degraded"),
 });
 
@@ -124,7 +124,7 @@ function problemOf(keys: ObjectiveKeys): string | undefined {
   return undefined;
 }
 
-function downtimeObjective(keys: ObjectiveKeys, node: ConfigNode): BudgetObjective {
+function downtimeObjective(keys: ObjectiveKeys, node: ConfigNode): ErrorBudgetSlo {
   const { availability, longest, window, rolling, windows, years, excluding } = keys;
   return {
     availability,
@@ -145,7 +145,7 @@ function downtimeObjective(keys: ObjectiveKeys, node: ConfigNode): BudgetObjecti
  * Returns whether an SLO needs its own error budget, because it has a window, excludes maintenance or applies
  * only in certain hours.
  */
-export function hasOwnBudget(slo: BudgetObjective): boolean {
+export function needsOwnErrorBudget(slo: ErrorBudgetSlo): boolean {
   return slo.window !== undefined || slo.hours !== undefined || slo.excludesMaintenance === true;
 }
 
@@ -156,7 +156,7 @@ const longRunObjective: SchemaType<ObjectiveSpec> = {
 
 const objectiveList = list(either(singleObjective, longRunObjective, isMap));
 
-export const objectives: SchemaType<readonly ObjectiveSpec[]> = {
+export const sloListType: SchemaType<readonly ObjectiveSpec[]> = {
   ...objectiveList,
   words:
     "an SLO: 99.95%, {availability: 99.9%, window: 30d}, {availability: 99.9%, longest: 1h, years: 95%}, {rto: 1h, rpo: 5m}, or a list of these",
@@ -165,14 +165,14 @@ export const objectives: SchemaType<readonly ObjectiveSpec[]> = {
     const parsed = objectiveList.read(node);
     if (!node.hasNoErrors) return parsed;
     const targets = parsed.flatMap(({ downtime }) => downtime ?? []);
-    if (targets.filter((slo) => slo.years === undefined && !hasOwnBudget(slo)).length > 1)
+    if (targets.filter((slo) => slo.years === undefined && !needsOwnErrorBudget(slo)).length > 1)
       throw new InvalidValueError(
         'a service can have only one long-run availability SLO; add "years" or "window" to the others',
       );
     if (parsed.filter(({ degraded }) => degraded !== undefined).length > 1)
       throw new InvalidValueError('a service can have only one limit on "degraded" time; remove the others');
     const named = [
-      ...targets.filter(hasOwnBudget).map((slo) => JSON.stringify(slo)),
+      ...targets.filter(needsOwnErrorBudget).map((slo) => JSON.stringify(slo)),
       ...parsed.flatMap(({ recovery = [] }) => recovery.map(formatRecoverySlo)),
     ];
     if (new Set(named).size < named.length)

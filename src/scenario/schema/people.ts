@@ -2,9 +2,9 @@
 import { sourced } from "../../catalog/sourced-default.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import type { ConfigNode } from "./config-node.ts";
-import { hours } from "./hours.ts";
+import { weeklyHoursType } from "./hours.ts";
 import { map } from "./maps.ts";
-import { money } from "./money.ts";
+import { moneyTypeFor } from "./money.ts";
 import { durationDistribution } from "./time.ts";
 import { count, either, number, optional, setting, text } from "./type.ts";
 
@@ -17,19 +17,22 @@ const reported = either(
   durationDistribution,
   map({
     after: optional(durationDistribution, "time until a user reports the outage, counting only `hours`"),
-    hours: optional(hours, "hours in which there are users; by default always"),
+    hours: optional(weeklyHoursType, "hours in which there are users; by default always"),
   }),
   (written) => !hasAnyKey(written, "after", "hours"),
 );
 
 /** The schema type of one responder team under the scenario key `people`. */
-export const people = map({
+export const responderTeamType = map({
   count: setting(
     number(1, 100_000),
     "team size: the number of concurrent repairs, quorum rebuilds and tasks on guests",
     sourced(1, "one repair at a time"),
   ),
-  hours: optional(hours, "working hours, such as `hours: Mon..Fri 08:00..18:00`; by default always"),
+  hours: optional(
+    weeklyHoursType,
+    "working hours, such as `hours: Mon..Fri 08:00..18:00`; by default always",
+  ),
   response: optional(
     durationDistribution,
     "time from an alert until a responder starts work (MTTA); by default repair times include it, and manual restarts use the platform's assumed delay",
@@ -46,14 +49,14 @@ export const people = map({
     reported,
     "time until users report an outage that `alarms` misses: `reported: 2h` or `reported: {after: 20m, hours: Mon..Fri 08:00..18:00}`; by default a median of 40 min at any hour",
   ),
-  cost: optional(money(), "cost per team member"),
+  cost: optional(moneyTypeFor(), "cost per team member"),
 });
 
 /**
  * The schema type of a cluster's `reset` key: the time for one responder to reset or start a batch of guests,
  * and optionally the batch size.
  */
-export const reset = either(
+export const manualGuestResetType = either(
   durationDistribution,
   map({
     takes: optional(durationDistribution, "time for one responder to reset or start one batch"),
@@ -63,9 +66,9 @@ export const reset = either(
 );
 
 /** Returns the recovery policies that a cluster's `reset` key sets. An invalid value sets none. */
-export function resetPolicies(node: ConfigNode): RawMap {
+export function recoveryPoliciesFromReset(node: ConfigNode): RawMap {
   const { written } = node;
-  if (written === undefined || !node.accepts(reset, written)) return {};
+  if (written === undefined || !node.accepts(manualGuestResetType, written)) return {};
   if (!hasAnyKey(written, "takes", "atOnce")) return { reset: written };
   const { takes, atOnce } = written;
   return { ...(takes !== undefined && { reset: takes }), ...(atOnce !== undefined && { batchSize: atOnce }) };

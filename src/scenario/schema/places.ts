@@ -4,7 +4,7 @@
  */
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { expandNameRange, type NameAtPath, name, names } from "./reference.ts";
+import { expandNameRange, type NameAtPath, nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { describeValue, either, formatValueForDisplay, list, type SchemaType } from "./type.ts";
 
 export interface LocationSpec {
@@ -21,13 +21,13 @@ export interface LocationSpec {
  * The type of the scenario key `in`, which gives the location of hosts and failure domains: `rack`, `[row,
  * feed]`, `{rack-1: 8, rack-2: 6}` or `{a07: [esx01, esx02], a08: esx03..esx09}`.
  */
-export const places: SchemaType<LocationSpec> = {
+export const locationsType: SchemaType<LocationSpec> = {
   words:
     "a location: a domain, a list of domains, or the members of each domain, as in {rack-1: 8, rack-2: 6} or {a07: [esx01, esx02], a08: esx03..esx09}",
   isName: true,
-  schema: { anyOf: [names.schema, { type: "object" }] },
+  schema: { anyOf: [nameAtPathListType.schema, { type: "object" }] },
   read: (node) => {
-    if (!isMap(node.value)) return { distributed: names.read(node) };
+    if (!isMap(node.value)) return { distributed: nameAtPathListType.read(node) };
     node.recordValue(describeValue(node.value));
     const explicit = Object.entries(node.value).map(([place, members]) => ({
       place: { name: place, path: [...node.path, place] },
@@ -38,7 +38,7 @@ export const places: SchemaType<LocationSpec> = {
 };
 
 /** The placeholder location under the key `in` for hosts or domains whose location is unknown. */
-export const NO_PLACE = "none";
+export const UNKNOWN_LOCATION = "none";
 
 /** The number of instances that start on a host or in a domain when a replication begins. */
 export interface InitialPlacement {
@@ -61,13 +61,13 @@ const initialPlacements: SchemaType<readonly InitialPlacement[]> = {
   },
 };
 
-const affinityAndPlacement = list(either(name, initialPlacements, (written) => !isMap(written)));
+const affinityAndPlacement = list(either(nameAtPathType, initialPlacements, (written) => !isMap(written)));
 
 /**
  * The type of the scenario key `in` for instances: an affinity to a location (`room-1`), initial instance
  * counts per host (`{esx01: 2, esx02: 1}`), or a list of both.
  */
-export const instancePlaces: SchemaType<{
+export const instanceLocationsType: SchemaType<{
   readonly only: readonly NameAtPath[];
   readonly begin: readonly InitialPlacement[];
 }> = {
@@ -94,7 +94,7 @@ function membersOf(written: unknown, node: ConfigNode): number | string[] {
  * Reports an error if an entry has both of the scenario keys `per` and `in`. `per: rack` creates copies in
  * each rack, so it already determines the location.
  */
-export function checkPerExcludesIn(node: ConfigNode): void {
+export function rejectBothPerAndInKeys(node: ConfigNode): void {
   if (isMap(node.written) && node.written.per !== undefined && node.written.in !== undefined)
     node.report('"per" already determines the location; remove "in"', ["in"], true);
 }

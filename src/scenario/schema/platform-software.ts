@@ -6,25 +6,25 @@
 
 import { softwareDefault } from "../../catalog/field-data/software-default.ts";
 import { ALL_PLATFORMS } from "../../catalog/platforms/index.ts";
-import { COLD_START, NO_START_MODE_NAME } from "../../catalog/recovery-tails.ts";
+import { COLD_START_TRIGGER, START_FAILURE_MODE_NAME } from "../../catalog/recovery-tails.ts";
 import { type DefaultTree, isSourcedDefault, mergeDefaults } from "../../catalog/sourced-default.ts";
-import { DATASTORE_SOFTWARE } from "../../model/domains.ts";
+import { STORAGE_SOFTWARE_DOMAIN_KIND } from "../../model/domains.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
-import { DOMAIN_KINDS, kindOfName } from "./kinds.ts";
+import { DOMAIN_KINDS, domainKindImpliedBy } from "./kinds.ts";
 import { managementPlaneOf } from "./management.ts";
 import { parseMultiplier } from "./rate-multiplier.ts";
 
 /** Returns the name of the failure domain that stands for the storage software of `cluster`. */
 export function storageSoftwareDomainName(cluster: string): string {
-  return `${cluster}-${DATASTORE_SOFTWARE}`;
+  return `${cluster}-${STORAGE_SOFTWARE_DOMAIN_KIND}`;
 }
 
 /**
  * Returns `defaults` with the assumed software failure modes added, if `scenario` enables them. `defaults`
  * must already describe the built-in management planes. The scenario is parsed but not validated.
  */
-export function withPlatformSoftware(defaults: DefaultTree, scenario: RawMap): DefaultTree {
-  const isOn = scenario.platformSoftware ?? firstSoftwareDefaultPath(scenario) !== undefined;
+export function withSoftwareFailureModes(defaults: DefaultTree, scenario: RawMap): DefaultTree {
+  const isOn = scenario.platformSoftware ?? firstPathUsingSoftwareDataSet(scenario) !== undefined;
   if (scenario.only !== undefined || isOn !== true) return defaults;
   const services: Record<string, DefaultTree> = {};
   const domains: Record<string, DefaultTree> = {};
@@ -56,7 +56,7 @@ function wordsIn(value: unknown): string[] {
  * Returns the path of the first `failures` key that names the data set `software-default`, or undefined if
  * none does. Using that data set turns `platformSoftware` on by default.
  */
-export function firstSoftwareDefaultPath(scenario: RawMap): KeyPath | undefined {
+export function firstPathUsingSoftwareDataSet(scenario: RawMap): KeyPath | undefined {
   const groups = entriesOf(scenario.clusters).map(([name]) => ["clusters", name, "instances"]);
   return [...groups, ["services"], ["changes"]]
     .flatMap((path) => entriesOf(valueAt(scenario, path)).map(([name]) => [...path, name, "failures"]))
@@ -85,7 +85,8 @@ function hasFailures(services: RawMap, name: string): boolean {
       isMap(failures) &&
       Object.keys(failures).length > 0 &&
       Object.keys(failures).every(
-        (mode) => mode === NO_START_MODE_NAME || valueAt(failures, [mode, "when"]) === COLD_START,
+        (mode) =>
+          mode === START_FAILURE_MODE_NAME || valueAt(failures, [mode, "when"]) === COLD_START_TRIGGER,
       );
     if (failures !== undefined && !isOnlyAtStart) return true;
     for (const key of ["needs", "primary", "standbys"])
@@ -120,7 +121,7 @@ function hasStorageLayer(cluster: RawMap): boolean {
 function arraysOf({ domains }: RawMap): Set<string> {
   return new Set(
     entriesOf(domains).flatMap(([name, domain]) => {
-      const kind = String(valueAt(domain, ["kind"]) ?? kindOfName(name));
+      const kind = String(valueAt(domain, ["kind"]) ?? domainKindImpliedBy(name));
       if (Object.hasOwn(DOMAIN_KINDS, kind) && DOMAIN_KINDS[kind].effect === "stall") return [name, kind];
       return wordsIn(valueAt(domain, ["failures"])).includes("hanging") ? [name] : [];
     }),

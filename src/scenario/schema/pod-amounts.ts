@@ -5,7 +5,7 @@ import { describeValue, type SchemaType, value } from "./type.ts";
 
 const WORDS = "a whole number, or a percentage such as 25%";
 
-export const podAmount: SchemaType<CountOrShare> = value(
+export const podCountOrPercentType: SchemaType<CountOrShare> = value(
   WORDS,
   { type: ["integer", "string"], minimum: 0, pattern: "^[\\d.]+ ?%$", examples: [1, "25%"] },
   (written): CountOrShare => {

@@ -14,7 +14,7 @@ import {
 } from "../../catalog/sourced-default.ts";
 import { mapValues } from "../paths.ts";
 import { map } from "./maps.ts";
-import { duration, durationOrNever, percentage, quantity, size } from "./quantities.ts";
+import { byteSizeType, duration, durationOrNever, percentage, quantity } from "./quantities.ts";
 import { durationDistribution } from "./time.ts";
 import { count, flag, list, number, type SchemaType, type Setting, setting, word } from "./type.ts";
 
@@ -193,7 +193,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     ),
     hosts: policy(count(0), 0, "host failures to tolerate"),
     slotCpu: policy(number(0), 0, "minimum CPU slot size in cores, for instances without a reservation"),
-    slotMemory: policy(size, "0B", "minimum memory slot size, for instances without a reservation"),
+    slotMemory: policy(byteSizeType, "0B", "minimum memory slot size, for instances without a reservation"),
   },
   placement: {
     strategy: which(
@@ -213,8 +213,8 @@ export const POLICY_SETTINGS: PolicySettings = {
       "time until a chosen host checks anti-affinity, if the scheduler ignores the moves in progress",
     ),
     maxPerHost: policy(count(), 1_000_000, "maximum number of instances on one host"),
-    overhead: policy(size, "0B", "memory overhead per instance"),
-    overheadPerCpu: policy(size, "0B", "additional memory overhead per vCPU"),
+    overhead: policy(byteSizeType, "0B", "memory overhead per instance"),
+    overheadPerCpu: policy(byteSizeType, "0B", "additional memory overhead per vCPU"),
     overheadShare: policy(percentage, "0%", "additional memory overhead, as a percentage of guest memory"),
   },
   migration: {
@@ -256,7 +256,11 @@ export const POLICY_SETTINGS: PolicySettings = {
       "never",
       "migration timeout per unit of memory",
     ),
-    timeoutLeastMemory: policy(size, "0B", "minimum memory size used to compute the migration timeout"),
+    timeoutLeastMemory: policy(
+      byteSizeType,
+      "0B",
+      "minimum memory size used to compute the migration timeout",
+    ),
     countsWholeGigabytes: does("the timeout counts each started gigabyte of memory as a GiB"),
     timeoutAction: which(
       ["abort", "post-copy", "pause"],

@@ -2,12 +2,12 @@
 import {
   type Dimension,
   dimensionName,
-  parseUnit,
+  numberWithUnitPattern,
+  parseNumberWithUnit,
   unitExamples,
-  unitPattern,
   YEAR,
 } from "../../text/units.ts";
-import { parseRange } from "../uncertainty/range.ts";
+import { parseUncertainRange } from "../uncertainty/range.ts";
 import { InvalidValueError, parsesWithoutError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { type JsonSchema, number, optional, type SchemaType, value } from "./type.ts";
@@ -31,7 +31,7 @@ interface QuantityOptions {
 /**
  * Returns the JSON Schema for a value of `type` that can also be an uncertain parameter, `{unknown: ...}`.
  */
-export function schemaOrUncertain(type: "string" | "number"): JsonSchema {
+export function jsonSchemaAllowingUncertain(type: "string" | "number"): JsonSchema {
   return { type: [type, "object"], $ref: "#/$defs/unknown" };
 }
 
@@ -53,11 +53,15 @@ export const UNCERTAIN_VALUE_SCHEMA: JsonSchema = {
 export function quantity(dimension: Dimension, options: QuantityOptions = {}): SchemaType<number> {
   const { infinite } = options;
   const examples = [...unitExamples(dimension), ...(infinite === undefined ? [] : [infinite])];
-  const pattern = `${unitPattern(dimension)}${infinite === undefined ? "" : `|^${infinite}$`}`;
+  const pattern = `${numberWithUnitPattern(dimension)}${infinite === undefined ? "" : `|^${infinite}$`}`;
   const words = `${dimensionName(dimension)}: ${examples.join(", ")}`;
   return value(
     words,
-    { ...(dimension === "size" ? { type: "string" } : schemaOrUncertain("string")), pattern, examples },
+    {
+      ...(dimension === "size" ? { type: "string" } : jsonSchemaAllowingUncertain("string")),
+      pattern,
+      examples,
+    },
     (written) =>
       written === infinite && infinite !== undefined
         ? Number.POSITIVE_INFINITY
@@ -76,7 +80,7 @@ export function parseQuantity(written: unknown, dimension: Dimension, options: Q
     );
   }
   const text = String(written);
-  const parsed = parseUnit(text, dimension, options.usualUnit);
+  const parsed = parseNumberWithUnit(text, dimension, options.usualUnit);
   if ("value" in parsed) return inRange(text, parsed.value, dimension, options);
   if (text.includes("..")) {
     const advice = canBeUnknown(text, dimension, options)
@@ -86,7 +90,7 @@ export function parseQuantity(written: unknown, dimension: Dimension, options: Q
   }
   // If the value would still be out of range with its spelling corrected, report the range error instead of
   // suggesting the correction.
-  const corrected = parsed.instead === undefined ? parsed : parseUnit(parsed.instead, dimension);
+  const corrected = parsed.instead === undefined ? parsed : parseNumberWithUnit(parsed.instead, dimension);
   if ("value" in corrected) inRange(text, corrected.value, dimension, options);
   throw new InvalidValueError(parsed.problem);
 }
@@ -103,7 +107,9 @@ function inRange(written: string, value: number, dimension: Dimension, options: 
 
 /** Returns whether the uncertain range `{unknown: text}` would be valid in place of a fixed quantity. */
 function canBeUnknown(text: string, dimension: Dimension, { isChosen }: QuantityOptions): boolean {
-  return !isChosen && parsesWithoutError(() => parseQuantity(`1${parseRange(text, []).unit}`, dimension));
+  return (
+    !isChosen && parsesWithoutError(() => parseQuantity(`1${parseUncertainRange(text, []).unit}`, dimension))
+  );
 }
 
 /** The schema of a duration, such as `90m`. The parsed value is in seconds. */
@@ -111,35 +117,35 @@ export const duration = quantity("duration");
 export const positiveDuration = quantity("duration", { isPositive: true });
 
 /** The schema of a mean time between events, in seconds. It also accepts a rate, such as `4 per year`. */
-export const interval: SchemaType<number> = value(
+export const meanIntervalType: SchemaType<number> = value(
   "a mean interval (5y, 6 months) or a rate (4 per year, once in 5 years)",
   {
-    ...schemaOrUncertain("string"),
-    pattern: `${unitPattern("duration")}|${unitPattern("eventRate")}|^(once in|every) .*[a-z]$`,
+    ...jsonSchemaAllowingUncertain("string"),
+    pattern: `${numberWithUnitPattern("duration")}|${numberWithUnitPattern("eventRate")}|^(once in|every) .*[a-z]$`,
     examples: ["5y", "6 months", "4 per year"],
   },
-  parseInterval,
+  parseMeanIntervalOrRate,
 );
 
-/** The schema of an `interval` that also accepts `never`, which is read as infinity. */
-export const intervalOrNever: SchemaType<number> = value(
-  `${interval.words}, or never`,
-  { ...interval.schema, pattern: `${interval.schema.pattern}|^never$` },
-  (written) => (written === "never" ? Number.POSITIVE_INFINITY : parseInterval(written)),
+/** The schema of a `meanIntervalType` that also accepts `never`, which is read as infinity. */
+export const meanIntervalOrNeverType: SchemaType<number> = value(
+  `${meanIntervalType.words}, or never`,
+  { ...meanIntervalType.schema, pattern: `${meanIntervalType.schema.pattern}|^never$` },
+  (written) => (written === "never" ? Number.POSITIVE_INFINITY : parseMeanIntervalOrRate(written)),
 );
 
 /**
  * Parses a mean interval (`5y`) or a rate (`4 per year`), and returns the mean interval in seconds. Throws an
  * InvalidValueError if it is invalid.
  */
-export function parseInterval(written: unknown): number {
+export function parseMeanIntervalOrRate(written: unknown): number {
   // An interval such as `mtbf: 5` lacks a unit, so the error message suggests one. Guess years up to 25,
   // hours from 1000 (as on data sheets), and days in between. Do not suggest seconds: `mtbf: 5s` would just
   // cause another error, about too many failures.
   const usualUnit = Number(written) >= 1000 ? "h" : Number(written) > 25 ? "d" : "y";
   const options: QuantityOptions = { isPositive: true, usualUnit };
   if (typeof written !== "string") return parseQuantity(written, "duration", options);
-  const rate = parseUnit(written, "eventRate");
+  const rate = parseNumberWithUnit(written, "eventRate");
   return "value" in rate && rate.value > 0
     ? 1 / rate.value
     : parseQuantity(written.replace(/^(once in|every) /, ""), "duration", options);
@@ -147,13 +153,13 @@ export function parseInterval(written: unknown): number {
 
 export const durationOrNever = quantity("duration", { infinite: "never" });
 /** The schema of a memory or disk size, read in bytes. */
-export const size = quantity("size");
+export const byteSizeType = quantity("size");
 /** The schema of a bandwidth, read in bytes per second. */
 export const bandwidth = quantity("bandwidth");
 /** The schema of a reservation of CPU cores and memory. */
 export const resourceReservation = map({
   cpu: optional(number(0), "reserved CPU cores"),
-  memory: optional(size, "reserved memory"),
+  memory: optional(byteSizeType, "reserved memory"),
 });
 /** The schema of a percentage up to 100%, read as a fraction from 0 to 1. */
 export const percentage = quantity("percentage", { most: 1 });

@@ -1,7 +1,7 @@
 /** The schema of a service's quorums, and the timings of each kind of quorum. */
 
-import { RKE2_TIMEOUTS } from "../../catalog/platforms/etcd.ts";
-import { TIME_GUESSED } from "../../catalog/plausible-ranges.ts";
+import { RKE2_ETCD_TIMEOUTS } from "../../catalog/platforms/etcd.ts";
+import { RANGE_OF_GUESSED_TIME } from "../../catalog/plausible-ranges.ts";
 import {
   assumed,
   type DefaultTree,
@@ -13,10 +13,10 @@ import type { Quorum as ModelQuorum } from "../../model/quorums.ts";
 import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { kindInName } from "./kinds.ts";
+import { lastDomainKindWordInName } from "./kinds.ts";
 import { map } from "./maps.ts";
 import { duration, positiveDuration } from "./quantities.ts";
-import { type Reference, references } from "./reference.ts";
+import { type ComponentReference, componentReferenceListType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
 import {
   flag,
@@ -24,8 +24,8 @@ import {
   optional,
   type SchemaType,
   type Setting,
+  type SettingValues,
   setting,
-  type Values,
   word,
 } from "./type.ts";
 
@@ -82,7 +82,7 @@ const ETCD: DefaultTree = {
   replacement: assumed(
     { median: "30m", p95: "4h" },
     "etcd operations guide: an operator or controller removes the member and adds it again; the duration is assumed",
-    TIME_GUESSED,
+    RANGE_OF_GUESSED_TIME,
   ),
   patience: assumed("1h..4h", "responders first wait for the hosts to return; no published figure was found"),
   coldStart: sourced(
@@ -92,7 +92,7 @@ const ETCD: DefaultTree = {
   restore: assumed(
     { median: "1h", p95: "6h" },
     "etcd operations guide: manual restore from a snapshot; assumed to take tens of minutes to hours",
-    TIME_GUESSED,
+    RANGE_OF_GUESSED_TIME,
   ),
 };
 
@@ -106,7 +106,7 @@ const GALERA: DefaultTree = {
   restore: assumed(
     "10m..1h",
     "kolla-ansible mariadb-recovery takes 5 to 10 min, then the other members copy all data",
-    TIME_GUESSED,
+    RANGE_OF_GUESSED_TIME,
   ),
 };
 
@@ -131,7 +131,7 @@ export const QUORUM_DEFAULTS_BY_KIND: Readonly<Record<string, DefaultTree>> = {
     restore: assumed(
       "5m..30m",
       '"pvecm expected 1" is run on the surviving node once the others are confirmed to be off',
-      TIME_GUESSED,
+      RANGE_OF_GUESSED_TIME,
     ),
   },
   rabbitmq: { ...ETCD, settle: sourced("1s..30s", "clients reconnect after 1 to 30 s (oslo.messaging)") },
@@ -144,7 +144,7 @@ export const QUORUM_DEFAULTS_BY_KIND: Readonly<Record<string, DefaultTree>> = {
 const RKE2_NAME = /(^|-)(rke2|k3s)(-|$)/i;
 
 /** Matches the names of Kafka's controller quorums. */
-export const KRAFT_NAME = /(^|-)kraft(-|$)/i;
+export const KRAFT_QUORUM_NAME_PATTERN = /(^|-)kraft(-|$)/i;
 const KRAFT_TIMEOUT = sourced("2s", "Apache Kafka, controller.quorum.fetch.timeout.ms");
 
 const STACKED_FAILOVER = assumed(
@@ -206,7 +206,7 @@ const TIMING_OF_KEY = {
 } as const;
 
 export interface QuorumSpec extends Pick<ModelQuorum, "isStacked" | "hangsWithHost"> {
-  readonly members: readonly Reference[];
+  readonly members: readonly ComponentReference[];
   readonly times: QuorumTimings;
 }
 
@@ -214,8 +214,8 @@ export interface QuorumSpec extends Pick<ModelQuorum, "isStacked" | "hangsWithHo
  * The schema type of a quorum's members. A word in the quorum's name, such as `etcd` in `staging-etcd` or
  * `galera`, selects its kind.
  */
-export const quorumMembers: SchemaType<readonly Reference[]> = {
-  ...references,
+export const quorumMembersType: SchemaType<readonly ComponentReference[]> = {
+  ...componentReferenceListType,
   read: (node) => {
     const name = String(node.path.at(-1));
     const kinds = Object.keys(QUORUM_DEFAULTS_BY_KIND);
@@ -225,7 +225,7 @@ export const quorumMembers: SchemaType<readonly Reference[]> = {
         true,
       );
     const similar = mostSimilarName(name, kinds);
-    if (kindInName(name, kinds) === undefined && similar !== undefined)
+    if (lastDomainKindWordInName(name, kinds) === undefined && similar !== undefined)
       throw new InvalidValueError(
         `this name resembles a known kind of quorum; did you mean ${JSON.stringify(similar)}?`,
         true,
@@ -234,7 +234,7 @@ export const quorumMembers: SchemaType<readonly Reference[]> = {
     const misplaced = keys.find((key) => Object.hasOwn(TIMING_OF_KEY, key));
     if (misplaced !== undefined)
       throw new InvalidValueError(`"${misplaced}" is a key of the service; move it next to "quorum"`, true);
-    return node.read(references);
+    return node.read(componentReferenceListType);
   },
 };
 
@@ -242,20 +242,20 @@ export const quorumMembers: SchemaType<readonly Reference[]> = {
  * Returns the quorums of the service at `node`. `members` lists the members of each quorum by its name, and
  * `values` holds the service's quorum settings, such as `election-timeout`.
  */
-export function quorumsOf(
+export function readServiceQuorums(
   node: ConfigNode,
-  members: Readonly<Record<string, readonly Reference[]>>,
-  values: Values<typeof QUORUM_KEYS>,
+  members: Readonly<Record<string, readonly ComponentReference[]>>,
+  values: SettingValues<typeof QUORUM_KEYS>,
 ): Record<string, QuorumSpec> {
   const names = Object.keys(members);
   const stacked = values.stacked ? (names.find((name) => /etcd/i.test(name)) ?? names[0]) : undefined;
   const entries = names.map((name): [string, QuorumSpec] => {
-    const kind = kindInName(name, Object.keys(QUORUM_DEFAULTS_BY_KIND));
+    const kind = lastDomainKindWordInName(name, Object.keys(QUORUM_DEFAULTS_BY_KIND));
     const quorum = node.at("quorum").at(name);
     // A built-in control plane does not hang with its host, because it keeps its log on the hosts' boot
     // disks, which a datastore stall does not affect.
     const hangsWithHost = kind === undefined && quorum.defaults === undefined;
-    const isEtcd = /etcd/i.test(name) || (hangsWithHost && !KRAFT_NAME.test(name));
+    const isEtcd = /etcd/i.test(name) || (hangsWithHost && !KRAFT_QUORUM_NAME_PATTERN.test(name));
     const defaults = {
       ...(kind === undefined ? ETCD : QUORUM_DEFAULTS_BY_KIND[kind]),
       ...(isEtcd && { clientFailover: EXTERNAL_FAILOVER }),
@@ -281,15 +281,16 @@ export function quorumsOf(
  * Returns the timings that override the defaults of the quorum `name`. They come from the user, the platform,
  * or the product that the name identifies, such as RKE2 or KRaft.
  */
-function overridesOf(node: ConfigNode, name: string, values: Values<typeof QUORUM_KEYS>): DefaultTree {
+function overridesOf(node: ConfigNode, name: string, values: SettingValues<typeof QUORUM_KEYS>): DefaultTree {
   const entries = Object.entries(TIMING_OF_KEY).flatMap(([key, timing]) => {
     const { written, defaults } = node.at(key);
     const isValid = values[key as keyof typeof TIMING_OF_KEY] !== undefined;
     if (written !== undefined && isValid)
       return [[timing, sourced(written as DefaultValue, `${key}, set by you`)]];
     if (isSourcedDefault(defaults)) return [[timing, defaults]];
-    if (KRAFT_NAME.test(name) && timing === "electionTimeout") return [[timing, KRAFT_TIMEOUT]];
-    return RKE2_NAME.test(name) && key in RKE2_TIMEOUTS ? [[timing, RKE2_TIMEOUTS[key]]] : [];
+    if (KRAFT_QUORUM_NAME_PATTERN.test(name) && timing === "electionTimeout")
+      return [[timing, KRAFT_TIMEOUT]];
+    return RKE2_NAME.test(name) && key in RKE2_ETCD_TIMEOUTS ? [[timing, RKE2_ETCD_TIMEOUTS[key]]] : [];
   });
   return Object.fromEntries(entries);
 }

@@ -3,7 +3,7 @@
  * `0.5x`.
  */
 import { type DefaultTree, type DefaultValue, isSourcedDefault } from "../../catalog/sourced-default.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import { mapValues } from "../paths.ts";
 
 /**
@@ -36,7 +36,7 @@ export function isRateKey(key: string): boolean {
 /**
  * Returns the default settings of one failure mode, with its failure rate multiplied by the factor `times`.
  */
-export function scaleRate(failure: DefaultTree, times: number): DefaultTree {
+export function withScaledFailureRate(failure: DefaultTree, times: number): DefaultTree {
   return mapValues(failure, (entry, key) =>
     isRateKey(key) && isSourcedDefault(entry)
       ? {
@@ -67,7 +67,7 @@ function scaleAfr(value: DefaultValue, times: number): DefaultValue {
 }
 
 function shareOf(value: DefaultValue): number {
-  const parsed = parseUnit(String(value), "percentage");
+  const parsed = parseNumberWithUnit(String(value), "percentage");
   return "value" in parsed ? parsed.value : Number.NaN;
 }
 

@@ -2,10 +2,10 @@
  * The schema of references, which are names with an optional required amount: `worker`, `80% of worker`, `1
  * of feed + battery`.
  */
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { kindOfName } from "./kinds.ts";
+import { domainKindImpliedBy } from "./kinds.ts";
 import { describeValue, formatValueForDisplay, list, type SchemaType, text } from "./type.ts";
 
 /** A name in a scenario, with the path where it was written. */
@@ -14,7 +14,7 @@ export interface NameAtPath {
   readonly path: KeyPath;
 }
 
-export interface Reference {
+export interface ComponentReference {
   /**
    * The names of the referenced components or groups, which are pooled so that they back each other up. Most
    * references have only one name.
@@ -28,7 +28,7 @@ export interface Reference {
   readonly path: KeyPath;
 }
 
-export const name: SchemaType<NameAtPath> = {
+export const nameAtPathType: SchemaType<NameAtPath> = {
   ...text,
   words: "a name",
   isName: true,
@@ -42,7 +42,7 @@ export const name: SchemaType<NameAtPath> = {
 
 const WORDS = "a name, optionally with the required amount: 80% of worker, 1 of feed + battery";
 
-export const reference: SchemaType<Reference> = {
+export const componentReferenceType: SchemaType<ComponentReference> = {
   ...text,
   words: WORDS,
   isName: true,
@@ -69,11 +69,11 @@ const AMOUNT_OF = /^([\d.]+ ?%?|all|any|one) of$/;
  * This means the same as the string `80% of small + large`, but is not subject to the length limit on
  * strings.
  */
-const referenceOfAnyLength: SchemaType<Reference> = {
-  ...reference,
+const referenceOfAnyLength: SchemaType<ComponentReference> = {
+  ...componentReferenceType,
   schema: {
     anyOf: [
-      reference.schema,
+      componentReferenceType.schema,
       {
         type: "object",
         patternProperties: { [AMOUNT_OF.source]: { type: "array", items: text.schema, minItems: 1 } },
@@ -85,16 +85,17 @@ const referenceOfAnyLength: SchemaType<Reference> = {
   },
   read: (node) => {
     const [key = "", ...others] = isMap(node.value) ? Object.keys(node.value) : [];
-    if (!AMOUNT_OF.test(key) || others.length > 0) return reference.read(node);
+    if (!AMOUNT_OF.test(key) || others.length > 0) return componentReferenceType.read(node);
     const { amount } = parseReference(`${key} x`);
-    const listed = node.at(key).read(names);
+    const listed = node.at(key).read(nameAtPathListType);
     // `listed` is undefined if a name was invalid, and that error has already been reported.
     return listed && { names: listed.map(({ name }) => name), amount, path: node.path };
   },
 };
 
-export const references: SchemaType<readonly Reference[]> = list(referenceOfAnyLength);
-export const names: SchemaType<readonly NameAtPath[]> = list(name);
+export const componentReferenceListType: SchemaType<readonly ComponentReference[]> =
+  list(referenceOfAnyLength);
+export const nameAtPathListType: SchemaType<readonly NameAtPath[]> = list(nameAtPathType);
 
 /**
  * Returns a suggestion for a map that was written in place of a reference, such as `{database: 1, web: 3}` or
@@ -107,15 +108,16 @@ function insteadOfMap(node: ConfigNode, written: RawMap): string | undefined {
   const isDeclared = (name: string) => declared.has(name.replace(/^.*\/|[\s-]\d+$/g, ""));
   if (entries.length === 1 && Array.isArray(several)) {
     const any = `1 of ${several.join(" + ")}`;
-    const isValid = several.every((item) => typeof item === "string") && node.accepts(reference, any);
+    const isValid =
+      several.every((item) => typeof item === "string") && node.accepts(componentReferenceType, any);
     return isValid && several.every(isDeclared)
       ? `expected a name, not a map; if any one of these is sufficient, write ${any}`
       : undefined;
   }
   const terms = entries.map(([name, amount]) => `${formatValueForDisplay(amount)} of ${name}`);
   if (
-    !entries.every(([name, amount]) => isAmount(String(amount)) && isDeclared(name)) ||
-    !node.accepts(references, terms)
+    !entries.every(([name, amount]) => isRequiredAmountText(String(amount)) && isDeclared(name)) ||
+    !node.accepts(componentReferenceListType, terms)
   )
     return undefined;
   const isBare = terms.length === 1 || typeof node.path.at(-1) === "number";
@@ -132,7 +134,7 @@ function declaredIn({ domains, clusters, services }: RawMap): Set<string> {
     keys(entries).flatMap((name) => keys(valueAt(entries, [name, key])));
   return new Set([
     ...[domains, clusters, services].flatMap(keys),
-    ...keys(domains).flatMap((name) => kindOfName(name) ?? []),
+    ...keys(domains).flatMap((name) => domainKindImpliedBy(name) ?? []),
     ...below(clusters, "hosts"),
     ...below(clusters, "instances"),
     ...below(services, "quorum"),
@@ -145,7 +147,7 @@ function declaredIn({ domains, clusters, services }: RawMap): Set<string> {
  */
 const AMOUNTS: Readonly<Record<string, string>> = { all: "100%", any: "1", one: "1" };
 
-function parseReference(written: string): Omit<Reference, "path"> {
+function parseReference(written: string): Omit<ComponentReference, "path"> {
   const [, amount, rest] = /^(?:([\d.]+(?:\s*%)?|all|any|one)\s+of\s+)?(.*)$/s.exec(written.trim()) ?? [];
   const names = rest.split("+").map((part) => part.trim());
   if (names.includes("")) throw new InvalidValueError(`a name is missing; write ${WORDS}`);
@@ -163,17 +165,17 @@ function parseReference(written: string): Omit<Reference, "path"> {
   return { names, amount: needed };
 }
 
-function amountOf(text: string): Reference["amount"] {
+function amountOf(text: string): ComponentReference["amount"] {
   const written = Object.hasOwn(AMOUNTS, text) ? AMOUNTS[text] : text;
   const isShare = written.endsWith("%");
-  const share = isShare ? parseUnit(written, "percentage") : { value: Number(written) };
+  const share = isShare ? parseNumberWithUnit(written, "percentage") : { value: Number(written) };
   const value = "value" in share ? share.value : Number.NaN;
   const isValid = isShare ? value > 0 && value <= 1 : Number.isInteger(value) && value > 0;
   return isValid ? { value, isShare } : undefined;
 }
 
 /** Returns whether `text` is a valid amount before `of`, such as `2`, `80%` or `any`. */
-export function isAmount(text: string): boolean {
+export function isRequiredAmountText(text: string): boolean {
   return amountOf(text) !== undefined;
 }
 
@@ -195,8 +197,8 @@ const PHRASE =
   /^(?:(?:at least |a (?=majority))?([\d.]+ ?%?|all|any|one|majority) (?:of )?)?(.*?)(?: for (.+))?$/;
 
 /**
- * Splits a multi-word reference such as `9 worker` or `feed or battery` into the fields of a `MultiWordReference`.
- * Returns undefined for a plain name.
+ * Splits a multi-word reference such as `9 worker` or `feed or battery` into the fields of a
+ * `MultiWordReference`. Returns undefined for a plain name.
  */
 export function parseMultiWordReference(written: string): MultiWordReference | undefined {
   const [, amount, rest = "", duration] = PHRASE.exec(written.trim().replace(/\s+/g, " ")) ?? [];

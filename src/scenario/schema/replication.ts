@@ -1,5 +1,5 @@
 /** The schema of the key `replication`, which says how far a copy of the data lags behind the original. */
-import type { Replication } from "../../model/service-data.ts";
+import type { DataReplicationMode } from "../../model/service-data.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
@@ -15,7 +15,7 @@ const asynchronous = map({
 const synchronous = word("synchronous");
 const WORDS = "synchronous, {lag: 2s} or {every: 5m}";
 
-export const replication: SchemaType<Replication> = {
+export const dataReplicationType: SchemaType<DataReplicationMode> = {
   words: WORDS,
   example: "synchronous",
   settings: asynchronous.settings,

@@ -2,21 +2,21 @@
 
 import { sourced } from "../../catalog/sourced-default.ts";
 import { YEAR } from "../../text/units.ts";
-import { change } from "./changes.ts";
-import { cluster, clusterSchema } from "./clusters.ts";
+import { recurringChangeType } from "./changes.ts";
+import { clusterJsonSchema, clusterType } from "./clusters.ts";
 import { InvalidValueError } from "./config-node.ts";
-import { domain } from "./domains.ts";
-import { exportedByCluster } from "./exported.ts";
-import { gapsByName } from "./gaps.ts";
+import { failureDomainType } from "./domains.ts";
+import { exportedVmTotalsType } from "./exported.ts";
+import { importGapsType } from "./gaps.ts";
 import { map, mapOfNamedEntries, withCountShorthand } from "./maps.ts";
-import { people } from "./people.ts";
+import { responderTeamType } from "./people.ts";
 import { quantity, UNCERTAIN_VALUE_SCHEMA } from "./quantities.ts";
 import { parseMultiplier } from "./rate-multiplier.ts";
-import { script } from "./script.ts";
-import { service } from "./services.ts";
-import { TIME_SCHEMA } from "./time.ts";
+import { scriptType } from "./script.ts";
+import { serviceType } from "./services.ts";
+import { DURATION_JSON_SCHEMA } from "./time.ts";
 import { flag, optional, required, setting, text, type ValueOf, value, word } from "./type.ts";
-import { vmsByGroup } from "./vms.ts";
+import { vmsByGroupType } from "./vms.ts";
 
 /**
  * The maximum horizon, in seconds. Times up to this value still have a floating-point resolution finer than a
@@ -50,7 +50,7 @@ const factor = value(
   },
 );
 
-export const scenario = map({
+export const scenarioSchemaType = map({
   include: optional(included, "scenario file that this file extends"),
   title: optional(text, "title shown in reports"),
   horizon: setting(
@@ -79,33 +79,36 @@ export const scenario = map({
     "how this site differs from the stated and assumed values, as quorate calibrate estimates it",
   ),
   people: optional(
-    mapOfNamedEntries(withCountShorthand(people), "teams", "{engineers: {count: 2}}"),
+    mapOfNamedEntries(withCountShorthand(responderTeamType), "teams", "{engineers: {count: 2}}"),
     "responder (on-call) teams",
   ),
   domains: optional(
-    mapOfNamedEntries(withCountShorthand(domain), "domains", "{rack: {count: 4}}"),
+    mapOfNamedEntries(withCountShorthand(failureDomainType), "domains", "{rack: {count: 4}}"),
     "failure domains and shared components",
   ),
   clusters: required(
-    mapOfNamedEntries(cluster, "clusters", "{prod: {platform: vsphere, hosts: {esx: 8}}}"),
+    mapOfNamedEntries(clusterType, "clusters", "{prod: {platform: vsphere, hosts: {esx: 8}}}"),
     "clusters of hosts and their instances",
   ),
   changes: optional(
-    mapOfNamedEntries(change, "changes", "{patches: {to: prod, every: 30d}}"),
+    mapOfNamedEntries(recurringChangeType, "changes", "{patches: {to: prod, every: 30d}}"),
     "planned maintenance and rollouts",
   ),
   services: optional(
-    mapOfNamedEntries(withCountShorthand(service), "services", "{shop: {needs: 80% of worker}}"),
+    mapOfNamedEntries(withCountShorthand(serviceType), "services", "{shop: {needs: 80% of worker}}"),
     "services whose availability is reported",
   ),
-  script: optional(script, "fault injection (game day): scheduled events, or an outage log to replay"),
-  vms: optional(vmsByGroup, "the real VMs of each instance group, in order, so that services can name them"),
+  script: optional(scriptType, "fault injection (game day): scheduled events, or an outage log to replay"),
+  vms: optional(
+    vmsByGroupType,
+    "the real VMs of each instance group, in order, so that services can name them",
+  ),
   exported: optional(
-    exportedByCluster,
+    exportedVmTotalsType,
     "the totals of the exports, for sizing; `exported: {prod: {stopped: {keep: false}}}` leaves stopped VMs behind",
   ),
   gaps: optional(
-    gapsByName,
+    importGapsType,
     "what an import could not read or had to assume, which results show until you accept it: `gaps: {missing-dns: accepted}`",
   ),
   variants: optional(
@@ -115,17 +118,17 @@ export const scenario = map({
 });
 
 /** A scenario that has been read, in SI units and with every default filled in. */
-export type Scenario = ValueOf<typeof scenario>;
+export type Scenario = ValueOf<typeof scenarioSchemaType>;
 
 const CLUSTER_NEEDS = ["platform", "hosts"];
 
 /** Returns the JSON Schema (draft 2020-12) of the scenario language, for editors. */
-export function jsonSchema(): Record<string, unknown> {
-  const { properties, required, ...schema } = scenario.schema as {
+export function scenarioJsonSchema(): Record<string, unknown> {
+  const { properties, required, ...schema } = scenarioSchemaType.schema as {
     properties: Record<string, object>;
     required: string[];
   };
-  const clusters = { ...properties.clusters, additionalProperties: clusterSchema() };
+  const clusters = { ...properties.clusters, additionalProperties: clusterJsonSchema() };
   return {
     $schema: "https://json-schema.org/draft/2020-12/schema",
     title: "quorate scenario",
@@ -136,6 +139,6 @@ export function jsonSchema(): Record<string, unknown> {
     // Require the mandatory keys only in a file without `include`, because an included file may supply them.
     if: { required: ["include"] },
     else: { required, properties: { clusters: { additionalProperties: { required: CLUSTER_NEEDS } } } },
-    $defs: { time: TIME_SCHEMA, unknown: UNCERTAIN_VALUE_SCHEMA },
+    $defs: { time: DURATION_JSON_SCHEMA, unknown: UNCERTAIN_VALUE_SCHEMA },
   };
 }

@@ -1,15 +1,15 @@
 /** The schema of `script`: faults to inject at fixed times, or an outage log to replay. */
 
 import { type IsoTime, parseIsoTime } from "../../text/iso-time.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import { DATE_ORDERS } from "../logs/times.ts";
-import { ZONE_EXAMPLES, zoneCalled } from "../logs/zones.ts";
+import { TIME_ZONE_EXAMPLES, timeZoneNamed } from "../logs/zones.ts";
 import { isMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
-import { effect } from "./effects.ts";
+import { failureEffectType } from "./effects.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
 import { duration, positiveDuration } from "./quantities.ts";
-import { names } from "./reference.ts";
+import { nameAtPathListType } from "./reference.ts";
 import {
   describeValue,
   flag,
@@ -26,24 +26,27 @@ import {
 /** The type of one scripted event. */
 export const scriptEventType = map({
   at: required(duration, "time since the start of the simulation"),
-  fail: optional(names, "domains, hosts, host groups, clusters, instances or services that fail"),
+  fail: optional(
+    nameAtPathListType,
+    "domains, hosts, host groups, clusters, instances or services that fail",
+  ),
   mode: optional(text, "failure mode that `fail` starts, with its own detection, team and repair time"),
-  maintain: optional(names, "hosts, host groups or clusters to drain for one-time maintenance"),
-  cordon: optional(names, "Kubernetes nodes that take no new pods, but keep theirs"),
-  drain: optional(names, "Kubernetes nodes to cordon and drain, as kubectl does"),
-  outOfService: optional(names, "Kubernetes nodes to taint as out of service"),
-  delete: optional(names, "Kubernetes nodes or pods to delete"),
+  maintain: optional(nameAtPathListType, "hosts, host groups or clusters to drain for one-time maintenance"),
+  cordon: optional(nameAtPathListType, "Kubernetes nodes that take no new pods, but keep theirs"),
+  drain: optional(nameAtPathListType, "Kubernetes nodes to cordon and drain, as kubectl does"),
+  outOfService: optional(nameAtPathListType, "Kubernetes nodes to taint as out of service"),
+  delete: optional(nameAtPathListType, "Kubernetes nodes or pods to delete"),
   force: optional(flag, "deletes pods without waiting for their kubelet"),
-  unready: optional(names, "pods that fail their readiness probe until they are replaced"),
-  update: optional(names, "workloads that get a new image"),
+  unready: optional(nameAtPathListType, "pods that fail their readiness probe until they are replaced"),
+  update: optional(nameAtPathListType, "workloads that get a new image"),
   broken: optional(flag, "makes an `update` deliver an image that never becomes ready"),
-  undo: optional(names, "workloads that return to their previous image"),
+  undo: optional(nameAtPathListType, "workloads that return to their previous image"),
   for: optional(
     positiveDuration,
     "duration of the fault, cordon or taint, regardless of restarts; by default permanent, except that an instance only crashes. For `maintain`, the time out of service after the drain",
   ),
   effect: optional(
-    effect,
+    failureEffectType,
     "effect on the affected hosts; by default `down`, which for a domain means its usual failure. `hanging` stuns an instance",
   ),
 });
@@ -57,7 +60,7 @@ export type ScriptEvent = ValueOf<typeof scriptEventType>;
  */
 function parseMoment(written: unknown): IsoTime {
   const date = parseIsoTime(String(written));
-  const passed = parseUnit(String(written), "duration");
+  const passed = parseNumberWithUnit(String(written), "duration");
   if (date !== undefined) return date;
   if ("value" in passed) return { seconds: passed.value, hasZone: true };
   throw new InvalidValueError(
@@ -67,10 +70,10 @@ function parseMoment(written: unknown): IsoTime {
 
 const moment = value("a date, or a date and time: 2026-03-01", { type: "string" }, parseMoment);
 
-const zone = value(ZONE_EXAMPLES, { type: "string" }, (written) => {
-  if (zoneCalled(String(written)) !== undefined) return String(written);
+const zone = value(TIME_ZONE_EXAMPLES, { type: "string" }, (written) => {
+  if (timeZoneNamed(String(written)) !== undefined) return String(written);
   throw new InvalidValueError(
-    `${describeValue(written)} is not a time zone; use a value such as ${ZONE_EXAMPLES}`,
+    `${describeValue(written)} is not a time zone; use a value such as ${TIME_ZONE_EXAMPLES}`,
   );
 });
 
@@ -121,7 +124,7 @@ const lines = list(scriptEventType);
 
 const EXAMPLE = "[{at: 30d, fail: rack-2, for: 4h}]";
 
-export const script: SchemaType<ScriptSpec> = {
+export const scriptType: SchemaType<ScriptSpec> = {
   words: `a list of events such as ${EXAMPLE}, or the name of an outage log`,
   example: EXAMPLE,
   schema: { anyOf: [{ type: "array", items: scriptEventType.schema }, { type: "string" }, record.schema] },
@@ -130,7 +133,7 @@ export const script: SchemaType<ScriptSpec> = {
       return { lines: [], record: node.withValue({ file: node.value }).read(record) };
     if (isMap(node.value) && node.value.file !== undefined) return { lines: [], record: node.read(record) };
     if (!Array.isArray(node.value))
-      throw new InvalidValueError(`this is not a valid script; write ${script.words}`);
+      throw new InvalidValueError(`this is not a valid script; write ${scriptType.words}`);
     return { lines: node.value.length === 0 ? [] : lines.read(node) };
   },
 };

@@ -12,8 +12,8 @@ import { isMap, type RawMap, valueAt } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { durationOrNever, percentage, positiveDuration } from "./quantities.ts";
-import { name, names } from "./reference.ts";
-import { replication } from "./replication.ts";
+import { nameAtPathListType, nameAtPathType } from "./reference.ts";
+import { dataReplicationType } from "./replication.ts";
 import { durationDistribution } from "./time.ts";
 import { count, flag, optional, type SchemaType, setting, type ValueOf, word } from "./type.ts";
 
@@ -35,10 +35,13 @@ const failoverKeys = map({
     "longest period of writes that an automatically promoted standby may lack",
   ),
   synchronousStandbys: optional(count(1), "number of standbys for which a synchronous primary waits"),
-  by: setting(name, "who decides: `automatic`, `people` or the name of a team"),
-  needs: optional(names, "services or quorums without which no standby is promoted, such as Patroni's etcd"),
+  by: setting(nameAtPathType, "who decides: `automatic`, `people` or the name of a team"),
+  needs: optional(
+    nameAtPathListType,
+    "services or quorums without which no standby is promoted, such as Patroni's etcd",
+  ),
   promotionNeeds: optional(
-    names,
+    nameAtPathListType,
     "services that a promotion needs but a serving primary does not: `promotionNeeds: operator`",
   ),
   lease: setting(
@@ -71,28 +74,31 @@ const failover: SchemaType<ValueOf<typeof failoverKeys>> = {
   },
 };
 
-export const backup = map({
+export const backupSchemaType = map({
   every: setting(positiveDuration, "interval between backups"),
   restore: setting(durationDistribution, "time to restore a backup, or to copy the data to an empty standby"),
 });
 
 /** The keys of a service that describe its data: the primary, standbys, replication, failover and backups. */
-export const DATA_KEYS = {
-  primary: optional(names, "instances, hosts or services, of which the first serves and the others stand by"),
-  standbys: optional(names, "further standbys, such as a copy in another cluster"),
+export const SERVICE_DATA_KEYS = {
+  primary: optional(
+    nameAtPathListType,
+    "instances, hosts or services, of which the first serves and the others stand by",
+  ),
+  standbys: optional(nameAtPathListType, "further standbys, such as a copy in another cluster"),
   replication: optional(
-    replication,
+    dataReplicationType,
     "how far standbys are behind: `synchronous`, `replication: {lag: 2s}` or `replication: {every: 5m}`",
   ),
   failover: optional(failover, "how the primary role moves to a standby"),
-  backup: optional(backup, "backups, which limit the data lost when every copy is destroyed"),
+  backup: optional(backupSchemaType, "backups, which limit the data lost when every copy is destroyed"),
 };
 
 /**
  * Returns the service's `node` with the defaults for replication, failover and backups added. Reports an
  * error for each key that requires `primary` or `failover.needs` if that setting is missing.
  */
-export function withDataDefaults(node: ConfigNode): ConfigNode {
+export function withServiceDataDefaults(node: ConfigNode): ConfigNode {
   const written = isMap(node.written) ? node.written : {};
   const defaults = isMap(node.defaults) ? node.defaults : {};
   if (written.primary === undefined) {

@@ -3,11 +3,11 @@
 import { DEPRECATED_KEY_SPELLINGS } from "../renamed-keys.ts";
 import { failureModesTypeFor } from "./failures.ts";
 import { map, mapOfNamedEntries, rejectSingleValue } from "./maps.ts";
-import { money } from "./money.ts";
-import { objectives } from "./objectives.ts";
-import { QUORUM_KEYS, type QuorumSpec, quorumMembers, quorumsOf } from "./quorums.ts";
-import { references } from "./reference.ts";
-import { DATA_KEYS, withDataDefaults } from "./service-data.ts";
+import { moneyTypeFor } from "./money.ts";
+import { sloListType } from "./objectives.ts";
+import { QUORUM_KEYS, type QuorumSpec, quorumMembersType, readServiceQuorums } from "./quorums.ts";
+import { componentReferenceListType } from "./reference.ts";
+import { SERVICE_DATA_KEYS, withServiceDataDefaults } from "./service-data.ts";
 import { durationDistribution } from "./time.ts";
 import { count, flag, list, optional, type SchemaType, text, type ValueOf, word } from "./type.ts";
 
@@ -17,7 +17,7 @@ const keys = map({
     "number of identical services (tenant-1, tenant-2, ...), each with its `per` instances",
   ),
   needs: optional(
-    references,
+    componentReferenceListType,
     "dependencies, all of which are required; each can be k-of-n: `needs: 80% of worker`",
   ),
   calls: optional(
@@ -33,11 +33,11 @@ const keys = map({
     "the application that it is a part of, which an import records: `application: shop`; an `entry` point is assumed to call the other parts that no entry point requires, and by default belongs to the applications of the services that it requires",
   ),
   quorum: optional(
-    mapOfNamedEntries(quorumMembers, "quorums", "{etcd: control-plane}"),
+    mapOfNamedEntries(quorumMembersType, "quorums", "{etcd: control-plane}"),
     "quorums, each needing a majority of its members up and reachable: `quorum: {etcd: control-plane}`",
   ),
   ...QUORUM_KEYS,
-  ...DATA_KEYS,
+  ...SERVICE_DATA_KEYS,
   rebuild: optional(
     durationDistribution,
     "time to rebuild a quorum from its survivors, or from backup if there are none; by default that of the quorum's kind",
@@ -48,23 +48,23 @@ const keys = map({
     formerly: DEPRECATED_KEY_SPELLINGS.coldStandby,
   },
   objective: optional(
-    objectives,
+    sloListType,
     "SLO: availability in the long run, per window or per year, and a limit on degraded time",
   ),
-  downtime: optional(money("per time"), "cost of downtime: `downtime: 10 kEUR/h`"),
+  downtime: optional(moneyTypeFor("per time"), "cost of downtime: `downtime: 10 kEUR/h`"),
 });
 
 export interface ServiceSpec extends Omit<ValueOf<typeof keys>, "quorum"> {
   readonly quorum: Readonly<Record<string, QuorumSpec>> | undefined;
 }
 
-export const service: SchemaType<ServiceSpec> = {
+export const serviceType: SchemaType<ServiceSpec> = {
   ...keys,
   read: (node) => {
     // If the user wrote a single value instead of a map, check the suggested fix against the whole `service`
     // type. Checking against `keys` alone would also suggest keys that are valid only with a quorum.
-    rejectSingleValue(node, service);
-    const values = keys.read(withDataDefaults(node));
+    rejectSingleValue(node, serviceType);
+    const values = keys.read(withServiceDataDefaults(node));
     if (node.at("quorum").isAbsent)
       for (const key of Object.keys(QUORUM_KEYS))
         if (node.at(key).written !== undefined)
@@ -73,6 +73,6 @@ export const service: SchemaType<ServiceSpec> = {
             [key],
             true,
           );
-    return { ...values, quorum: values.quorum && quorumsOf(node, values.quorum, values) };
+    return { ...values, quorum: values.quorum && readServiceQuorums(node, values.quorum, values) };
   },
 };

@@ -1,6 +1,10 @@
 /** The schema of `storage`: an array's name, mirrored arrays, or a datastore that is replicated on hosts. */
-import type { EnginePolicies, PlatformDatastore, StretchRules } from "../../catalog/platforms/platform.ts";
-import { MIRRORED_ARRAYS, OWNER_AFTER_DESCRIPTION } from "../../catalog/platforms/stretched.ts";
+import type {
+  EnginePolicies,
+  PlatformDatastore,
+  StretchedDatastoreVotingRules,
+} from "../../catalog/platforms/platform.ts";
+import { MIRRORED_ARRAYS, STRETCH_OWNER_DELAY_DESCRIPTION } from "../../catalog/platforms/stretched.ts";
 import {
   assumed,
   type DefaultTree,
@@ -9,18 +13,18 @@ import {
   sourced,
 } from "../../catalog/sourced-default.ts";
 import { type Distribution, fixed } from "../../kernel/distributions.ts";
-import type { Replication } from "../../model/service-data.ts";
-import { majority } from "../../model/structure/terms.ts";
+import type { DataReplicationMode } from "../../model/service-data.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
 import { isMap, type KeyPath, mapValues } from "../paths.ts";
 import { DEPRECATED_KEY_SPELLINGS } from "../renamed-keys.ts";
 import { choiceJsonSchema, selectedAlternativeIn } from "./choices.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { kindOfName } from "./kinds.ts";
+import { domainKindImpliedBy } from "./kinds.ts";
 import { map } from "./maps.ts";
 import { POLICY_TYPES, policyDefaultsWithSource } from "./policies.ts";
 import { durationOrNever, quantity } from "./quantities.ts";
-import { type NameAtPath, name, names } from "./reference.ts";
-import { replication } from "./replication.ts";
+import { type NameAtPath, nameAtPathListType, nameAtPathType } from "./reference.ts";
+import { dataReplicationType } from "./replication.ts";
 import { durationDistribution } from "./time.ts";
 import {
   count,
@@ -29,14 +33,14 @@ import {
   optional,
   type SchemaType,
   type Settings,
+  type SettingValues,
   setting,
   text,
   type ValueOf,
-  type Values,
   value,
 } from "./type.ts";
 
-const witness = either(count(0, 100), name, (written) => typeof written === "number");
+const witness = either(count(0, 100), nameAtPathType, (written) => typeof written === "number");
 
 const storeSettings = {
   copies: optional(count(1, 100), "number of data replicas (replication factor)"),
@@ -60,7 +64,7 @@ const storeSettings = {
 };
 
 const preferred = optional(
-  name,
+  nameAtPathType,
   "site that continues when the sites are cut off from each other; by default the first",
 );
 
@@ -75,10 +79,10 @@ const votingSettings = {
 const monitorSettings = {
   minSize: optional(count(1, 100), "number of copies that must be reachable for I/O to continue (min_size)"),
   monitors: optional(
-    either(count(1, 15), names, (written) => typeof written === "number"),
+    either(count(1, 15), nameAtPathListType, (written) => typeof written === "number"),
     "hosts or domains of the monitors, or their number; by default, they always have a majority",
   ),
-  witness: optional(name, "domain or host of the tiebreaker monitor, which turns on stretch mode"),
+  witness: optional(nameAtPathType, "domain or host of the tiebreaker monitor, which turns on stretch mode"),
   preferred,
 };
 
@@ -91,7 +95,7 @@ const adaptiveSettings = {
 
 const laggingSettings = {
   replication: optional(
-    replication,
+    dataReplicationType,
     "how far the replicas on other hosts are behind; by default `synchronous`",
   ),
 };
@@ -110,9 +114,9 @@ function settingsOfStore({ witnesses, hasMonitors, stretch, mayLag }: PlatformDa
 const MIRRORED = "mirrored";
 
 const mirroredArrays = map({
-  arrays: setting(names, "the two arrays", sourced("array", "the domains of the kind array")),
+  arrays: setting(nameAtPathListType, "the two arrays", sourced("array", "the domains of the kind array")),
   witness: optional(
-    name,
+    nameAtPathType,
     "domain or host of the witness (mediator), or `none`; without one, the preferred side decides",
   ),
   preferred,
@@ -137,10 +141,10 @@ const mirroredArrays = map({
   },
 });
 
-export type MirrorSpec = ValueOf<typeof mirroredArrays>;
+export type MirroredArraysSpec = ValueOf<typeof mirroredArrays>;
 
 /** The settings of a replicated datastore that decide which of its voters must be reachable. */
-export interface VotingSpec {
+export interface DatastoreVotingSpec {
   /** The host or domain of the witness, if the scenario names one. */
   readonly witness?: NameAtPath;
   readonly preferred?: NameAtPath;
@@ -163,18 +167,18 @@ export interface StorageSpec {
   /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
   readonly store?: EnginePolicies["store"] & {
     readonly apart: string;
-    readonly voting: VotingSpec;
-    readonly replication?: Replication;
+    readonly voting: DatastoreVotingSpec;
+    readonly replication?: DataReplicationMode;
     readonly hasExplicitCopies: boolean;
     readonly policies: DefaultTree;
   };
   /** The settings of a mirrored pair of arrays; absent for other storage. */
-  readonly mirror?: MirrorSpec;
+  readonly mirror?: MirroredArraysSpec;
 }
 
-type StoreValues = Values<typeof storeSettings> &
-  Partial<Values<typeof votingSettings & typeof adaptiveSettings & typeof laggingSettings>> &
-  Partial<Values<Pick<typeof monitorSettings, "minSize" | "monitors">>>;
+type StoreValues = SettingValues<typeof storeSettings> &
+  Partial<SettingValues<typeof votingSettings & typeof adaptiveSettings & typeof laggingSettings>> &
+  Partial<SettingValues<Pick<typeof monitorSettings, "minSize" | "monitors">>>;
 
 const PLACES = ["shared", "local", "empty"];
 
@@ -187,7 +191,7 @@ const REPLICATED: PlatformDatastore = {
   does: "each volume is replicated on several hosts",
   copies: assumed(2, "tolerates the loss of one replica"),
   witnesses: (copies) => (copies === 2 ? 1 : 0),
-  need: (copies, witnesses) => majority(copies + witnesses),
+  need: (copies, witnesses) => majoritySize(copies + witnesses),
   mayLag: true,
   store: {
     maintenance: assumed("while-available", "a host enters maintenance only if all volumes stay available"),
@@ -216,7 +220,9 @@ export function storageTypeFor(
       const common = { path: node.path, isName: typeof node.written === "string" };
       if (typeof written === "string" && !known.includes(written))
         return { name: value("", {}, String).read(node), ...common };
-      const arrays = isMap(written) ? Object.keys(written).filter((key) => kindOfName(key) === "array") : [];
+      const arrays = isMap(written)
+        ? Object.keys(written).filter((key) => domainKindImpliedBy(key) === "array")
+        : [];
       if (arrays.length > 0)
         throw new InvalidValueError(
           `arrays are domains: add \`domains: {${arrays.map((array) => `${array}: {}`).join(", ")}}\`, and use only the name here: ${arrays[0]}`,
@@ -257,7 +263,7 @@ function withoutNone<Keys extends { readonly witness?: number | NameAtPath }>(ke
 }
 
 /** Returns the voting settings of the datastore at `node`, and reports any that conflict with each other. */
-function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValues): VotingSpec {
+function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValues): DatastoreVotingSpec {
   const { preferred, monitors, adaptiveQuorum, apart, minSize } = values;
   const witness = typeof values.witness === "object" ? values.witness : undefined;
   const isStretched = witness !== undefined && apart !== "host";
@@ -293,12 +299,12 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
 
 function ownerRules(
   node: ConfigNode,
-  rules?: StretchRules,
-): Pick<VotingSpec, "ownerAfter" | "ownerHasMajority"> {
+  rules?: StretchedDatastoreVotingRules,
+): Pick<DatastoreVotingSpec, "ownerAfter" | "ownerHasMajority"> {
   if (rules === undefined) return { ownerAfter: fixed(Number.POSITIVE_INFINITY), ownerHasMajority: false };
   const policies = node.withValue(undefined).at("policies");
   const ownerAfter = policies
-    .at("votesMoveAfter", OWNER_AFTER_DESCRIPTION, rules.ownerAfter)
+    .at("votesMoveAfter", STRETCH_OWNER_DELAY_DESCRIPTION, rules.ownerAfter)
     .read(durationDistribution);
   return { ownerAfter, ownerHasMajority: rules.ownerHasMajority };
 }

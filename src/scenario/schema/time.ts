@@ -17,16 +17,16 @@ import {
   weibull,
   weibullWithMean,
 } from "../../kernel/distributions.ts";
-import { unitPattern } from "../../text/units.ts";
+import { numberWithUnitPattern } from "../../text/units.ts";
 import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError, parsesWithoutError } from "./config-node.ts";
 import { exactKeyCountSchema } from "./maps.ts";
 import {
   areMixtureWeights,
-  parseInterval,
+  jsonSchemaAllowingUncertain,
+  parseMeanIntervalOrRate,
   parseMixtureWeights,
   parseQuantity,
-  schemaOrUncertain,
 } from "./quantities.ts";
 import { formatValueForDisplay, type JsonSchema, type SchemaType, value } from "./type.ts";
 
@@ -69,11 +69,14 @@ export const durationDistribution: SchemaType<Distribution> = value(
 );
 
 /**
- * The schema type of a time to failure. It accepts the same values as `durationDistribution`, but its error for a
- * number without a unit does not suggest seconds.
+ * The schema type of a time to failure. It accepts the same values as `durationDistribution`, but its error
+ * for a number without a unit does not suggest seconds.
  */
-export const lifetime: SchemaType<Distribution> = value(WORDS, durationDistribution.schema, (written) =>
-  /^\d+([.:]\d+)?$/.test(String(written)) ? fixed(parseInterval(written)) : parseTime(written),
+export const lifetimeDistributionType: SchemaType<Distribution> = value(
+  WORDS,
+  durationDistribution.schema,
+  (written) =>
+    /^\d+([.:]\d+)?$/.test(String(written)) ? fixed(parseMeanIntervalOrRate(written)) : parseTime(written),
 );
 
 /** Parses a duration or distribution. Throws an InvalidValueError with a suggestion if it is invalid. */
@@ -189,25 +192,25 @@ function hazardOf(steps: unknown): Distribution {
     throw new InvalidValueError(
       'expected steps in order of age, the last without "until": {hazard: [{until: 90d, mtbf: 1y}, {mtbf: 10y}]}',
     );
-  const hazards = entries.map(({ mtbf }) => 1 / parseInterval(mtbf));
+  const hazards = entries.map(({ mtbf }) => 1 / parseMeanIntervalOrRate(mtbf));
   return piecewiseHazard(ends, hazards);
 }
 
-const DURATION = unitPattern("duration");
+const DURATION = numberWithUnitPattern("duration");
 const DURATION_BODY = DURATION.slice(1, -1);
 
 /** The JSON Schema of durations and distributions, which other schemas refer to as `#/$defs/time`. */
-export const TIME_SCHEMA: JsonSchema = {
+export const DURATION_JSON_SCHEMA: JsonSchema = {
   anyOf: [
     {
-      ...schemaOrUncertain("string"),
+      ...jsonSchemaAllowingUncertain("string"),
       pattern: `^(${DURATION_BODY}|(${DURATION_BODY}|[0-9.]+)?\\s*(\\.\\.|up to)\\s*${DURATION_BODY}|never)$`,
       examples: EXAMPLES,
     },
     exactKeyCountSchema(
       2,
       Object.fromEntries(
-        QUANTILES.map((key) => [key, { ...schemaOrUncertain("string"), pattern: DURATION }]),
+        QUANTILES.map((key) => [key, { ...jsonSchemaAllowingUncertain("string"), pattern: DURATION }]),
       ),
     ),
     exactKeyCountSchema(1, Object.fromEntries(Object.keys(FAMILIES).map((family) => [family, {}]))),

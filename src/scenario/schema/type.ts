@@ -7,11 +7,11 @@ import { parseDocument } from "yaml";
 import type { SourcedDefault } from "../../catalog/sourced-default.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
 import { isMap } from "../paths.ts";
-import { InvalidValueError, type Reader } from "./config-node.ts";
+import { type ConfigNodeReader, InvalidValueError } from "./config-node.ts";
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
-export interface SchemaType<T> extends Reader<T> {
+export interface SchemaType<T> extends ConfigNodeReader<T> {
   /** A description of the accepted values, such as "a duration: 30s, 15m, 4h". */
   readonly words: string;
   readonly schema: JsonSchema;
@@ -57,11 +57,11 @@ export interface Setting<T> {
 export type Settings = Readonly<Record<string, Setting<unknown>>>;
 
 /** The values that result from reading a map with the settings `S`. */
-export type Values<S extends Settings> = {
+export type SettingValues<S extends Settings> = {
   readonly [K in keyof S]: S[K] extends Setting<infer T> ? T : never;
 };
 
-export type ValueOf<T> = T extends Reader<infer V> ? V : never;
+export type ValueOf<T> = T extends ConfigNodeReader<infer V> ? V : never;
 
 /** Defines a scenario key that the user must set. */
 export function required<T>(type: SchemaType<T>, meaning: string): Setting<T> {

@@ -41,14 +41,14 @@ const WORDS = "a list of VMs, each a name or a map with a name, a folder and tag
  * The schema type of the `vms` key, which lists the real VMs of each instance group. They are not settings,
  * so `quorate explain` does not list them.
  */
-export const vmsByGroup: SchemaType<Readonly<Record<string, readonly ListedVm[]>>> = {
+export const vmsByGroupType: SchemaType<Readonly<Record<string, readonly ListedVm[]>>> = {
   words: `a map from each instance group to ${WORDS}`,
   schema: {
     type: "object",
     additionalProperties: { type: "array", items: { anyOf: [{ type: "string" }, { type: "object" }] } },
   },
   read: (node) => {
-    if (!isMap(node.value)) throw new InvalidValueError(`expected ${vmsByGroup.words}`);
+    if (!isMap(node.value)) throw new InvalidValueError(`expected ${vmsByGroupType.words}`);
     return mapValues(node.value, (written, group) => {
       const vms = [written].flat().map(parseListedVm);
       if (vms.includes(undefined)) node.report(`expected ${WORDS}`, [group, vms.indexOf(undefined)]);

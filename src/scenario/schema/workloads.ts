@@ -6,12 +6,12 @@ import { SOFTWARE_KINDS } from "../../catalog/stateful-software.ts";
 import { isMap } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { failureModesTypeFor } from "./failures.ts";
-import { type InstanceGroupSpec, PRIORITIES } from "./instances.ts";
+import { INSTANCE_PRIORITIES, type InstanceGroupSpec } from "./instances.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
-import { instancePlaces } from "./places.ts";
-import { podAmount } from "./pod-amounts.ts";
-import { durationOrNever, size } from "./quantities.ts";
-import { type NameAtPath, name, names } from "./reference.ts";
+import { instanceLocationsType } from "./places.ts";
+import { podCountOrPercentType } from "./pod-amounts.ts";
+import { byteSizeType, durationOrNever } from "./quantities.ts";
+import { type NameAtPath, nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { storageTypeFor } from "./storage.ts";
 import { durationDistribution } from "./time.ts";
 import {
@@ -31,8 +31,8 @@ import {
 
 const API = "Kubernetes API reference";
 /**
- * The difference in numeric pod priority between consecutive words of `PRIORITIES`, such as `medium` and
- * `high`.
+ * The difference in numeric pod priority between consecutive words of `INSTANCE_PRIORITIES`, such as `medium`
+ * and `high`.
  */
 const PRIORITY_STEP = 1000;
 
@@ -48,14 +48,15 @@ const cpuRequest: SchemaType<number> = {
   },
 };
 
-const priorityWord = word(...PRIORITIES);
+const priorityWord = word(...INSTANCE_PRIORITIES);
 
 const priority: SchemaType<number> = either(
   count(-2_147_483_648, 2_147_483_647),
   {
     ...priorityWord,
     read: (node) =>
-      PRIORITY_STEP * (PRIORITIES.indexOf("medium") - PRIORITIES.indexOf(priorityWord.read(node))),
+      PRIORITY_STEP *
+      (INSTANCE_PRIORITIES.indexOf("medium") - INSTANCE_PRIORITIES.indexOf(priorityWord.read(node))),
   },
   (written) => typeof written === "number",
 );
@@ -63,8 +64,8 @@ const priority: SchemaType<number> = either(
 const toleration = either(count(0, 2_147_483_647), durationOrNever, (written) => typeof written === "number");
 
 const RULE_KEYS = {
-  over: required(name, "topology key: `host`, `hypervisor`, a node label or a kind of domain"),
-  among: optional(names, "workloads or tags whose pods count; by default the workload itself"),
+  over: required(nameAtPathType, "topology key: `host`, `hypervisor`, a node label or a kind of domain"),
+  among: optional(nameAtPathListType, "workloads or tags whose pods count; by default the workload itself"),
   perRevision: optional(
     flag,
     "counts only pods of the same revision, as matchLabelKeys with pod-template-hash does",
@@ -80,7 +81,7 @@ export type PodRuleSpec = ValueOf<typeof ruleMap>;
 type AntiAffinitySpec = NameAtPath & Partial<PodRuleSpec>;
 
 const antiAffinity: SchemaType<AntiAffinitySpec> = either(
-  name,
+  nameAtPathType,
   {
     ...ruleMap,
     read: (node): AntiAffinitySpec => {
@@ -92,8 +93,8 @@ const antiAffinity: SchemaType<AntiAffinitySpec> = either(
 );
 
 const startNeed = either(
-  name,
-  map({ newPods: required(names, "services or domains that only a pod's first start needs") }),
+  nameAtPathType,
+  map({ newPods: required(nameAtPathListType, "services or domains that only a pod's first start needs") }),
   (written) => !isMap(written),
 );
 
@@ -115,13 +116,16 @@ const spreadMap = map({
     sourced("Ignore", API),
   ),
   tainted: optional(
-    names,
+    nameAtPathListType,
     "nodes that `in` omits only because of a taint, and that therefore count as domains",
   ),
 });
 
 const spread = either(
-  { ...name, read: (node): ValueOf<typeof spreadMap> => ({ ...DEFAULT_SPREAD, over: name.read(node) }) },
+  {
+    ...nameAtPathType,
+    read: (node): ValueOf<typeof spreadMap> => ({ ...DEFAULT_SPREAD, over: nameAtPathType.read(node) }),
+  },
   spreadMap,
   (written) => !isMap(written),
 );
@@ -136,9 +140,9 @@ const DEFAULT_SPREAD = {
 } as const;
 
 const budgetMap = map({
-  minAvailable: optional(podAmount, "ready pods that an eviction must leave"),
-  maxUnavailable: optional(podAmount, "replicas that may be unavailable after an eviction"),
-  among: optional(names, "workloads or tags that share the budget with this workload"),
+  minAvailable: optional(podCountOrPercentType, "ready pods that an eviction must leave"),
+  maxUnavailable: optional(podCountOrPercentType, "replicas that may be unavailable after an eviction"),
+  among: optional(nameAtPathListType, "workloads or tags that share the budget with this workload"),
   unhealthyPodEvictionPolicy: setting(
     word("IfHealthyBudget", "AlwaysAllow"),
     "when an unready pod may be evicted",
@@ -165,13 +169,13 @@ const settingsOn = ({ storage }: Platform) =>
     ),
     count: setting(count(), "number of replicas, named web-1, web-2, ...", sourced(1, API)),
     cpu: setting(cpuRequest, "CPU request per pod"),
-    memory: setting(size, "memory request per pod"),
+    memory: setting(byteSizeType, "memory request per pod"),
     resources: optional(
       mapOfNamedEntries(number(0, 1e18), "resources"),
       "counted resources that each pod requests: `resources: {gpu: 1}`",
     ),
     in: optional(
-      instancePlaces,
+      instanceLocationsType,
       "node affinity: the permitted nodes or domains; with counts, the initial placement: `in: {node-01: 2}`",
     ),
     apart: optional(
@@ -190,7 +194,7 @@ const settingsOn = ({ storage }: Platform) =>
       "services, domains or DaemonSets that pods need to start, but not to keep running",
     ),
     needs: optional(
-      names,
+      nameAtPathListType,
       "DaemonSets whose pod on the same node a pod needs in order to serve: `needs: node-local-dns`",
     ),
     per: optional(text, "creates `count` replicas for each service of this name"),
@@ -227,7 +231,7 @@ const settingsOn = ({ storage }: Platform) =>
       storageTypeFor(storage),
       "gives each replica a volume; overrides the cluster's `storage`",
     ),
-    disk: setting(size, "volume size", assumed("10GB", "a small persistent volume")),
+    disk: setting(byteSizeType, "volume size", assumed("10GB", "a small persistent volume")),
     accessMode: setting(
       word("ReadWriteOnce", "ReadWriteMany"),
       "`ReadWriteOnce` volumes must be detached from one node before another can attach them",
@@ -247,9 +251,12 @@ const settingsOn = ({ storage }: Platform) =>
       word("RollingUpdate", "Recreate"),
       "update strategy of a Deployment; by default `RollingUpdate`",
     ),
-    maxSurge: optional(podAmount, "extra pods in a Deployment's rolling update; by default 25%, rounded up"),
+    maxSurge: optional(
+      podCountOrPercentType,
+      "extra pods in a Deployment's rolling update; by default 25%, rounded up",
+    ),
     maxUnavailable: optional(
-      podAmount,
+      podCountOrPercentType,
       "unavailable replicas in a Deployment's rolling update; by default 25%, rounded down",
     ),
     runs: optional(
@@ -266,7 +273,7 @@ const settingsOn = ({ storage }: Platform) =>
 export type WorkloadSpec = ValueOf<ReturnType<typeof settingsOn>>;
 
 /** An instance group of any cluster. In a Kubernetes cluster, it also holds the keys of its workload. */
-export type GroupSpec = InstanceGroupSpec & { readonly workload?: WorkloadSpec };
+export type AnyInstanceGroupSpec = InstanceGroupSpec & { readonly workload?: WorkloadSpec };
 
 /** Reports the keys that do not apply to the kind or strategy of a workload. */
 function checkKeys(node: ConfigNode, spec: WorkloadSpec): void {
@@ -293,7 +300,7 @@ function checkKeys(node: ConfigNode, spec: WorkloadSpec): void {
  * Returns the schema type of a Kubernetes workload. A workload is parsed into an instance group in which the
  * VM-only settings have no effect.
  */
-export function workloadType(platform: Platform): SchemaType<GroupSpec> {
+export function workloadType(platform: Platform): SchemaType<AnyInstanceGroupSpec> {
   const settings = settingsOn(platform);
   return {
     ...settings,

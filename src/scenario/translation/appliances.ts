@@ -3,13 +3,13 @@
  */
 
 import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
-import { pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { parseUnit } from "../../text/units.ts";
-import { MODEL_LIMITS } from "../compile/limits.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
+import { MODEL_SIZE_LIMITS } from "../compile/limits.ts";
 import { asMap, isMap, type RawMap, valueAt } from "../paths.ts";
 import { type ListedVm, parseListedVm } from "../schema/vms.ts";
-import { choiceName, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
+import { choiceName, expandCountShorthandEntries, type TranslationDraft } from "./draft.ts";
 
 /**
  * Removes the VMware appliances from each vSphere cluster in `moved`, the list of clusters that change
@@ -23,14 +23,14 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
       .flatMap((vm) => parseListedVm(vm) ?? []),
   );
   const left: string[] = [];
-  const nested = expandedEntriesIn(draft.scenario, "clusters").flatMap(([, cluster]) =>
-    expandedEntriesIn(cluster, "hosts").flatMap(([, { instances }]) => instances),
+  const nested = expandCountShorthandEntries(draft.scenario, "clusters").flatMap(([, cluster]) =>
+    expandCountShorthandEntries(cluster, "hosts").flatMap(([, { instances }]) => instances),
   );
   for (const [name, cluster] of moved.filter(([, { platform }]) => choiceName(platform) === "vsphere")) {
     // Record the built-in vCenter as removed too. It is not written in the scenario, but a script can name
     // it.
     for (const builtIn of ["vcenter", "vcenter-1"]) draft.rename(name, builtIn, null);
-    for (const [key, group] of expandedEntriesIn(cluster, "instances")) {
+    for (const [key, group] of expandCountShorthandEntries(cluster, "instances")) {
       const listKey = Object.hasOwn(listed, key) ? key : `${name}/${key}`;
       const vms = [listed[listKey] ?? []].flat().flatMap((vm) => parseListedVm(vm) ?? []);
       const isWhole = key === "vcenter" || (vms.length === 0 && isAppliance({ name: key }));
@@ -41,7 +41,7 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
         continue;
       }
       let kept = 0;
-      for (let i = 0; i < Math.min(Number(group.count ?? 1), MODEL_LIMITS.instances); i++) {
+      for (let i = 0; i < Math.min(Number(group.count ?? 1), MODEL_SIZE_LIMITS.instances); i++) {
         const isLeft = isWhole || (i < vms.length && isAppliance(vms[i]));
         draft.rename(name, `${key}-${i + 1}`, isLeft ? null : `${key}-${++kept}`);
         if (isLeft) left.push(vms[i]?.name ?? `${key}-${i + 1}`);
@@ -54,7 +54,8 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
       draft.rename(name, key, null);
       delete asMap(cluster.instances)[key];
       delete listed[listKey];
-      if (expandedEntriesIn(cluster, "instances").length > 0 || draft.clusters.length === 1) continue;
+      if (expandCountShorthandEntries(cluster, "instances").length > 0 || draft.clusters.length === 1)
+        continue;
       if (
         ["stopped", "templates", "placeholders"].some((kind) => {
           const total = valueAt(draft.scenario, ["exported", name, kind]);
@@ -72,7 +73,7 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
   if (left.length > 0)
     draft.note(
       "dropped",
-      `The design leaves ${pluralize(left.length, "VMware appliance")} behind: ${nameList(left, 30)}.`,
+      `The design leaves ${formatCountWithNoun(left.length, "VMware appliance")} behind: ${formatAbridgedNameList(left, 30)}.`,
     );
 }
 
@@ -82,7 +83,7 @@ export function removeVmwareAppliances(draft: TranslationDraft, moved: readonly 
  */
 function resizeWithout(group: RawMap, appliances: readonly ListedVm[], kept: number): void {
   const amountOf = (written: unknown): number => {
-    const size = parseUnit(String(written), "size");
+    const size = parseNumberWithUnit(String(written), "size");
     return typeof written === "number" ? written : "value" in size ? size.value : Number.NaN;
   };
   for (const key of ["cpu", "memory", "disk"] as const) {

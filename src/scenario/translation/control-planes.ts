@@ -5,8 +5,8 @@ import { CONTROLLER_HOSTS } from "../../catalog/production.ts";
 import { CONTROLLER_GROUP_NAME } from "../compile/controllers.ts";
 import { listedHostNames } from "../load/resized-hosts.ts";
 import { asMap, isMap, mapValues, type RawMap } from "../paths.ts";
-import { kindOfName } from "../schema/kinds.ts";
-import { choiceName, choiceSettings, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
+import { domainKindImpliedBy } from "../schema/kinds.ts";
+import { choiceName, choiceSettings, expandCountShorthandEntries, type TranslationDraft } from "./draft.ts";
 
 const PLANE = "management-plane";
 
@@ -19,7 +19,7 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
   const { controllers, isShared, quorum } = target.management ?? {};
   if (moved.length === 0) return;
   const services = asMap(scenario.services);
-  for (const [name, service] of expandedEntriesIn(scenario, "services")) {
+  for (const [name, service] of expandCountShorthandEntries(scenario, "services")) {
     if (name === PLANE)
       services[name] = Object.fromEntries(
         Object.entries(service).filter(([key]) => ["objective", "downtime"].includes(key)),
@@ -30,7 +30,7 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
     }
   }
   // Also remove old controllers that the scenario describes as a cluster of their own.
-  for (const [name, { platform, instances }] of expandedEntriesIn(scenario, "clusters")) {
+  for (const [name, { platform, instances }] of expandCountShorthandEntries(scenario, "clusters")) {
     if (platform !== "plain" || instances !== undefined || !CONTROLLER_GROUP_NAME.test(name)) continue;
     delete asMap(scenario.clusters)[name];
     draft.renamed.set(name, null);
@@ -41,7 +41,7 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
   for (const [name, cluster] of moved) {
     const hosts = asMap(cluster.hosts);
     const source = MACHINE_PLATFORMS.find((platform) => platform.name === choiceName(cluster.platform));
-    const groups = expandedEntriesIn(cluster, "hosts");
+    const groups = expandCountShorthandEntries(cluster, "hosts");
     const old = groups.filter(
       ([key]) => source?.management?.controllers === "apart" && CONTROLLER_GROUP_NAME.test(key),
     );
@@ -67,7 +67,7 @@ export function replaceControlPlanes(draft: TranslationDraft, moved: readonly [s
     } else {
       hosts.controllers = {
         ...CONTROLLER_HOSTS,
-        ...locationLike(expandedEntriesIn(cluster, "hosts"), scenario, witness),
+        ...locationLike(expandCountShorthandEntries(cluster, "hosts"), scenario, witness),
       };
     }
   }
@@ -92,8 +92,8 @@ function witnessSiteOf({ storage }: RawMap, { domains }: RawMap): string | undef
  * separate control planes, so that one can survive the loss of another.
  */
 function hasSeveralSites(scenario: RawMap): boolean {
-  const sites = expandedEntriesIn(scenario, "domains").filter(([name, { kind = kindOfName(name) }]) =>
-    ["site", "zone", "room"].includes(String(kind)),
+  const sites = expandCountShorthandEntries(scenario, "domains").filter(
+    ([name, { kind = domainKindImpliedBy(name) }]) => ["site", "zone", "room"].includes(String(kind)),
   );
   return (
     sites.length > 1 ||

@@ -34,9 +34,9 @@ export class TranslationDraft {
 
   /** The clusters that run VMs on physical hosts. */
   get clusters(): [name: string, cluster: RawMap][] {
-    return expandedEntriesIn(this.scenario, "clusters").filter(([, cluster]) => {
+    return expandCountShorthandEntries(this.scenario, "clusters").filter(([, cluster]) => {
       const platform = choiceName(cluster.platform);
-      const isPhysical = expandedEntriesIn(cluster, "hosts").every(
+      const isPhysical = expandCountShorthandEntries(cluster, "hosts").every(
         ([, group]) => group.instances === undefined,
       );
       return (
@@ -63,7 +63,7 @@ export class TranslationDraft {
  * Returns the named entries of `owner[key]` that are maps. It first expands each bare count in place, so that
  * `esx: 4` becomes `esx: {count: 4}`.
  */
-export function expandedEntriesIn(owner: RawMap, key: string): [string, RawMap][] {
+export function expandCountShorthandEntries(owner: RawMap, key: string): [string, RawMap][] {
   const entries = asMap(owner[key]);
   for (const [name, count] of Object.entries(entries))
     if (typeof count === "number") entries[name] = { count };

@@ -1,9 +1,9 @@
 /** Reserves the CPU and memory that the target platform and its datastore use on each host. */
 
 import { platformOverhead } from "../../catalog/production.ts";
-import { parseUnit } from "../../text/units.ts";
+import { parseNumberWithUnit } from "../../text/units.ts";
 import { asMap, valueAt } from "../paths.ts";
-import { choiceName, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
+import { choiceName, expandCountShorthandEntries, type TranslationDraft } from "./draft.ts";
 
 const GIB = 2 ** 30;
 
@@ -11,22 +11,22 @@ const GIB = 2 ** 30;
  * Sets `reserved` on the hosts of each cluster that uses the target platform, keeping any amount that the
  * scenario already sets. `compact` names the clusters whose dedicated controller hosts the variant removed.
  */
-export function reserveOverheads(draft: TranslationDraft, compact: readonly string[]): void {
+export function reservePlatformOverheads(draft: TranslationDraft, compact: readonly string[]): void {
   const { target, setup } = draft;
   for (const [name, cluster] of draft.clusters.filter(
     ([, { platform }]) => choiceName(platform) === target.name,
   )) {
-    const instances = expandedEntriesIn(cluster, "instances").map(([, group]) => group);
+    const instances = expandCountShorthandEntries(cluster, "instances").map(([, group]) => group);
     const usual = cluster.storage ?? valueAt(target.cluster, ["storage", "value"]);
     const datastores = [usual, ...instances.map(({ storage }) => storage)]
       .map(choiceName)
       .map((each) => (each === "replicated" ? Object.keys(setup.datastores)[0] : each));
     let mostCores = 0;
-    for (const [key, group] of expandedEntriesIn(cluster, "hosts")) {
+    for (const [key, group] of expandCountShorthandEntries(cluster, "hosts")) {
       const [cpu, size] = ["cpu", "memory"].map(
         (kind) => group[kind] ?? valueAt(target.hosts, [kind, "value"]),
       );
-      const memory = parseUnit(String(size), "size");
+      const memory = parseNumberWithUnit(String(size), "size");
       // Skip a host group with an invalid size, which schema validation reports later.
       if (key === "controllers" || typeof cpu !== "number" || "problem" in memory) continue;
       const used = platformOverhead(setup, datastores, { cpu, memory: memory.value }, compact.includes(name));
@@ -42,14 +42,14 @@ export function reserveOverheads(draft: TranslationDraft, compact: readonly stri
         `On a host with ${cpu} cores and ${size}, the platform uses ${reserved.cpu} ${reserved.cpu === 1 ? "core" : "cores"} and ${reserved.memory}.`,
       );
     }
-    for (const [key, group] of expandedEntriesIn(cluster, "instances").filter(
+    for (const [key, group] of expandCountShorthandEntries(cluster, "instances").filter(
       ([, { cpu }]) => mostCores > 0 && Number(cpu) > mostCores,
     )) {
       // A real VM can use every hardware thread, but a simulated VM cannot have more vCPUs than its host has
       // unreserved cores. Shrink a VM to fit if it has at most twice that many vCPUs.
       if (Number(group.cpu) > 2 * mostCores) continue;
-      const nodes = expandedEntriesIn(draft.scenario, "clusters")
-        .flatMap(([, other]) => expandedEntriesIn(other, "hosts"))
+      const nodes = expandCountShorthandEntries(draft.scenario, "clusters")
+        .flatMap(([, other]) => expandCountShorthandEntries(other, "hosts"))
         .flatMap(([, node]) =>
           Number(node.cpu) > mostCores && JSON.stringify(node.instances)?.includes(key) ? [node] : [],
         );

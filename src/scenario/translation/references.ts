@@ -4,11 +4,11 @@
  */
 import { asMap, isMap, type RawMap } from "../paths.ts";
 import { parseListedVm, vmSelector } from "../schema/vms.ts";
-import { expandedEntriesIn, type TranslationDraft } from "./draft.ts";
+import { expandCountShorthandEntries, type TranslationDraft } from "./draft.ts";
 
 const MEMBER_KEYS = ["needs", "primary", "standbys"];
 
-export function updateReferences(draft: TranslationDraft): void {
+export function updateReferencesAfterTranslation(draft: TranslationDraft): void {
   const { scenario, renamed, leftVms } = draft;
   const services = asMap(scenario.services);
   const vms = Object.values(asMap(scenario.vms))
@@ -23,7 +23,7 @@ export function updateReferences(draft: TranslationDraft): void {
   // the next pass removes the references to them.
   for (let rename = renameVm; ; ) {
     const gone: string[] = [];
-    for (const [name, service] of expandedEntriesIn(scenario, "services")) {
+    for (const [name, service] of expandCountShorthandEntries(scenario, "services")) {
       const hadMembers = [...MEMBER_KEYS, "quorum"].some((key) => key in service);
       update(service, MEMBER_KEYS, rename);
       update(asMap(service.failover), ["needs"], rename);
@@ -35,7 +35,7 @@ export function updateReferences(draft: TranslationDraft): void {
       gone.push(name);
       draft.note("dropped", `The service ${name} needs only what is left behind.`);
     }
-    for (const [name, change] of expandedEntriesIn(scenario, "changes"))
+    for (const [name, change] of expandCountShorthandEntries(scenario, "changes"))
       if (update(change, ["to"], rename)) delete asMap(scenario.changes)[name];
     if (Array.isArray(scenario.script))
       scenario.script = scenario.script.filter((line) => !update(asMap(line), ["fail", "maintain"], rename));

@@ -4,7 +4,7 @@ import { ALL_PLATFORMS, MACHINE_PLATFORMS } from "../../catalog/platforms/index.
 import type { Platform } from "../../catalog/platforms/platform.ts";
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { asMap, isMap, type RawMap, valueAt } from "../paths.ts";
-import { choiceName, choiceSettings, expandedEntriesIn, type TranslationDraft } from "./draft.ts";
+import { choiceName, choiceSettings, expandCountShorthandEntries, type TranslationDraft } from "./draft.ts";
 
 const DISTRIBUTED = ["vsan", "ceph", "longhorn", "aos"];
 
@@ -20,7 +20,7 @@ const LOST = {
   cost: "The costs of the old clusters are",
 };
 
-export function translateSettings(draft: TranslationDraft, cluster: RawMap): void {
+export function translateClusterSettings(draft: TranslationDraft, cluster: RawMap): void {
   const { target, setup } = draft;
   const source = MACHINE_PLATFORMS.find(({ name }) => name === choiceName(cluster.platform));
   const options = choiceSettings(cluster.platform);
@@ -56,7 +56,7 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
     cluster.storage ?? valueAt(source?.cluster, ["storage", "value"]) ?? "shared",
   );
   cluster.eviction = "migrate";
-  const threads = expandedEntriesIn(cluster, "hosts").flatMap(([key, group]) =>
+  const threads = expandCountShorthandEntries(cluster, "hosts").flatMap(([key, group]) =>
     key === "controllers" ? [] : Number(group.threadsPerCore ?? 1) || 1,
   );
   cluster.overcommit = {
@@ -73,8 +73,9 @@ export function translateSettings(draft: TranslationDraft, cluster: RawMap): voi
     if (cluster[key] !== undefined) draft.note("dropped", `${subject} dropped.`);
     delete cluster[key];
   }
-  for (const [, group] of expandedEntriesIn(cluster, "hosts")) delete group.reserved;
-  for (const [, group] of expandedEntriesIn(cluster, "instances")) translateGroup(draft, group, source);
+  for (const [, group] of expandCountShorthandEntries(cluster, "hosts")) delete group.reserved;
+  for (const [, group] of expandCountShorthandEntries(cluster, "instances"))
+    translateGroup(draft, group, source);
 }
 
 function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platform): void {
@@ -126,7 +127,7 @@ function storageFor(draft: TranslationDraft, written: unknown): unknown {
   const [own] = Object.keys(setup.datastores);
   const isRaised = Number(copies) > Number(target.storage[own].copies.value);
   const usual = { [own]: { ...(apart !== undefined && { apart }), ...(isRaised && { copies }) } };
-  const storage = (witness !== "none" && stretchedStorageOn(target.name, written)) || usual;
+  const storage = (witness !== "none" && translateStretchedStorage(target.name, written)) || usual;
   draft.note(
     "translated",
     `The datastore ${old} becomes ${choiceName(storage)}, on the same hosts as the VMs.`,
@@ -139,7 +140,7 @@ function storageFor(draft: TranslationDraft, written: unknown): unknown {
  * witness. Returns undefined if `written` is not stretched storage. A platform without stretched storage gets
  * generic replication.
  */
-export function stretchedStorageOn(platform: string, written: unknown): RawMap | undefined {
+export function translateStretchedStorage(platform: string, written: unknown): RawMap | undefined {
   const [settings] = isMap(written) ? Object.values(written) : [];
   if (!isMap(settings) || typeof settings.witness !== "string") return undefined;
   const { apart = "host", witness, preferred } = settings;

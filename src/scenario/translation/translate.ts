@@ -3,15 +3,15 @@
 import { MACHINE_PLATFORMS } from "../../catalog/platforms/index.ts";
 import { PRODUCTION_SETUPS } from "../../catalog/production.ts";
 import { spellingSuggestionText } from "../../text/nearest.ts";
-import { type ScenarioSource, scenarioError } from "../load/problems.ts";
-import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../paths.ts";
+import { errorFromDiagnostics, type ScenarioSource } from "../load/problems.ts";
+import { formatKeyPath, isMap, type KeyPath, type RawMap, valueAt } from "../paths.ts";
 import { describeValue } from "../schema/type.ts";
 import { removeVmwareAppliances } from "./appliances.ts";
 import { replaceControlPlanes } from "./control-planes.ts";
 import { choiceName, TranslationDraft, type TranslationNote } from "./draft.ts";
-import { reserveOverheads } from "./overheads.ts";
-import { updateReferences } from "./references.ts";
-import { translateSettings } from "./settings.ts";
+import { reservePlatformOverheads } from "./overheads.ts";
+import { updateReferencesAfterTranslation } from "./references.ts";
+import { translateClusterSettings } from "./settings.ts";
 
 export const TRANSLATE_KEY = "translate";
 
@@ -24,14 +24,15 @@ export interface TranslatedScenario {
  * Translates `base` to the platform that the `translate` key of `changes` names, if it has that key, and then
  * applies the other changes. Throws a ScenarioError if the translation is impossible.
  */
-export function applyWithTranslation(
+export function translateAndApplyChanges(
   source: ScenarioSource,
   base: RawMap,
   { [TRANSLATE_KEY]: name, ...changes }: Readonly<RawMap>,
   apply: (written: RawMap, changes: RawMap) => RawMap,
 ): TranslatedScenario {
   if (name === undefined || name === null) return { written: apply(base, changes) };
-  const refusal = (message: string): Error => scenarioError(source, [{ path: [TRANSLATE_KEY], message }]);
+  const refusal = (message: string): Error =>
+    errorFromDiagnostics(source, [{ path: [TRANSLATE_KEY], message }]);
   const target = MACHINE_PLATFORMS.find(
     (platform) => platform.name === name && Object.hasOwn(PRODUCTION_SETUPS, name),
   );
@@ -45,8 +46,8 @@ export function applyWithTranslation(
     draft.clusters.filter(([, { platform }]) => choiceName(platform) !== target.name);
   removeVmwareAppliances(draft, moved());
   replaceControlPlanes(draft, moved());
-  for (const [, cluster] of moved()) translateSettings(draft, cluster);
-  updateReferences(draft);
+  for (const [, cluster] of moved()) translateClusterSettings(draft, cluster);
+  updateReferencesAfterTranslation(draft);
   const withControllers = (): string[] =>
     draft.clusters.flatMap(([each, { hosts }]) => (isMap(valueAt(hosts, ["controllers"])) ? each : []));
   const dedicated = withControllers();
@@ -54,7 +55,7 @@ export function applyWithTranslation(
   const compact = dedicated.filter((each) => !withControllers().includes(each));
   if (compact.length < dedicated.length)
     draft.note("assumed", "The control plane has dedicated hosts, which hold no VMs or data.");
-  reserveOverheads(draft, compact);
+  reservePlatformOverheads(draft, compact);
   return { written: draft.scenario, notes: draft.notes };
 }
 
@@ -64,9 +65,9 @@ export function applyWithTranslation(
  */
 export function translationHint(base: RawMap, changes: Readonly<RawMap>, path: KeyPath): string | undefined {
   const key = [...path.slice(0, 2), "platform"];
-  const platform = choiceName(changes[pathText(key)]);
+  const platform = choiceName(changes[formatKeyPath(key)]);
   const isMoved = Object.hasOwn(PRODUCTION_SETUPS, platform) && choiceName(valueAt(base, key)) !== platform;
-  const isInherited = !Object.hasOwn(changes, pathText(path));
+  const isInherited = !Object.hasOwn(changes, formatKeyPath(path));
   return isMoved && isInherited && /^(recovery|rebalancing|storage|instances)$/.test(String(path.at(-1)))
     ? `To convert every setting, replace the change of platform with "${TRANSLATE_KEY}: ${platform}"`
     : undefined;

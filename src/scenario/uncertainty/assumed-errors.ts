@@ -5,9 +5,9 @@
 
 import { SITE_WIDE_ERROR_FACTORS } from "../../catalog/plausible-ranges.ts";
 import { StateArrays } from "../../kernel/arrays.ts";
-import { Streams } from "../../kernel/streams.ts";
+import { RandomStreams } from "../../kernel/streams.ts";
 import {
-  type ErrorSampler,
+  type AssumptionErrorSampler,
   STRATA_PER_ASSUMPTION,
   stratifiedSample,
 } from "../../statistics/uncertainty/plausible-range.ts";
@@ -20,7 +20,7 @@ const samplesByAssumption = new Map<string, Float64Array>();
  * Samples the factors by which an assumed value may be wrong. The samples depend on the assumption's index
  * and range, but not on the run's seed.
  */
-export const sampleAssumptionErrors: ErrorSampler = ({ assumption, errorFactor, isRate }) => {
+export const sampleAssumptionErrors: AssumptionErrorSampler = ({ assumption, errorFactor, isRate }) => {
   const range = `${isRate} ${errorFactor}`;
   return cached(samplesByAssumption, `${assumption} ${range}`, () => {
     const strata = cached(strataByRange, range, () => {
@@ -29,7 +29,7 @@ export const sampleAssumptionErrors: ErrorSampler = ({ assumption, errorFactor, 
         at((stratum + 0.5) / STRATA_PER_ASSUMPTION),
       );
     });
-    const streams = new Streams(new StateArrays(), [`assumption|${assumption}`]);
+    const streams = new RandomStreams(new StateArrays(), [`assumption|${assumption}`]);
     streams.reseed("", 0);
     return stratifiedSample(strata, () => streams.uniform(0));
   });
@@ -40,7 +40,7 @@ export const sampleAssumptionErrors: ErrorSampler = ({ assumption, errorFactor, 
  * the whole site. All rates and probabilities share one site factor, and all durations share another. A
  * calibrated value gets no site factor.
  */
-export const sampleErrorsWithSiteFactor: ErrorSampler = (value) => {
+export const sampleErrorsWithSiteFactor: AssumptionErrorSampler = (value) => {
   if (value.isCalibrated) return sampleAssumptionErrors(value);
   const isFrequency = value.isRate || value.chance !== undefined;
   const [assumption, errorFactor] = isFrequency

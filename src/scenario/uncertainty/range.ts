@@ -6,13 +6,13 @@
 
 import { chiSquareQuantile, normalQuantile } from "../../statistics/distributions.ts";
 import { exp, expm1, log, log1p } from "../../statistics/numerics/elementary.ts";
-import { type Dimension, parseUnit } from "../../text/units.ts";
+import { type Dimension, parseNumberWithUnit } from "../../text/units.ts";
 import type { KeyPath } from "../paths.ts";
 import { InvalidValueError } from "../schema/config-node.ts";
 
 /** The probability that an uncertain parameter lies within its stated range. */
-export const RANGE_PROBABILITY = 0.9;
-const TAIL = (1 - RANGE_PROBABILITY) / 2;
+export const UNCERTAIN_RANGE_COVERAGE = 0.9;
+const TAIL = (1 - UNCERTAIN_RANGE_COVERAGE) / 2;
 
 /** The distribution of an uncertain parameter. */
 export interface UncertainRange {
@@ -29,7 +29,7 @@ export interface UncertainRange {
  * The maximum ratio between the bounds of a range. With a wider range, a single parameter sample would
  * dominate the results.
  */
-export const RANGE_RATIO_MAX = 1000;
+export const UNCERTAIN_RANGE_RATIO_MAX = 1000;
 
 const DIMENSIONS: readonly Dimension[] = ["duration", "percentage", "eventRate", "bandwidth", "timePerSize"];
 const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
@@ -39,7 +39,7 @@ const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
  * determines which distribution is fitted to the range. Throws an InvalidValueError with a suggestion if the
  * range is invalid.
  */
-export function parseRange(written: unknown, path: KeyPath): UncertainRange {
+export function parseUncertainRange(written: unknown, path: KeyPath): UncertainRange {
   const [, from, number, rest] = RANGE.exec(String(written)) ?? [];
   if (from === undefined)
     throw new InvalidValueError(
@@ -48,9 +48,9 @@ export function parseRange(written: unknown, path: KeyPath): UncertainRange {
   const { least, most, unit, dimension } = endsOf(from, number, rest, path);
   if (!(least < most))
     throw new InvalidValueError(`${from} is not less than ${number}${rest}; put the lower bound first`);
-  if (most > RANGE_RATIO_MAX * least)
+  if (most > UNCERTAIN_RANGE_RATIO_MAX * least)
     throw new InvalidValueError(
-      `the bounds can differ by a factor of at most ${RANGE_RATIO_MAX}; narrow the range, for example to ${digits(most / RANGE_RATIO_MAX)}${unit}..${digits(most)}${unit}`,
+      `the bounds can differ by a factor of at most ${UNCERTAIN_RANGE_RATIO_MAX}; narrow the range, for example to ${digits(most / UNCERTAIN_RANGE_RATIO_MAX)}${unit}..${digits(most)}${unit}`,
     );
   if (dimension === "percentage" && most >= 100)
     throw new InvalidValueError(
@@ -73,13 +73,15 @@ function endsOf(from: string, number: string, rest: string, path: KeyPath) {
   const isPlain = rest === "" && ["fit", "shape"].includes(String(path.at(-1)));
   if (isPlain || /^\s*x\b/.test(rest))
     return { least: Number(from.replace(/\s*x$/, "")), most: Number(number), unit: rest };
-  const dimension = DIMENSIONS.find((candidate) => "value" in parseUnit(`${number}${rest}`, candidate));
+  const dimension = DIMENSIONS.find(
+    (candidate) => "value" in parseNumberWithUnit(`${number}${rest}`, candidate),
+  );
   if (dimension === undefined)
     throw new InvalidValueError(
       "an uncertain parameter must be a rate, duration or probability with a unit; vary counts, sizes and prices with quorate sweep",
     );
   const inSI = (text: string) => {
-    const parsed = parseUnit(text, dimension);
+    const parsed = parseNumberWithUnit(text, dimension);
     if ("problem" in parsed) throw new InvalidValueError(parsed.problem);
     return parsed.value;
   };

@@ -5,11 +5,11 @@
  */
 
 import { locateDiagnostic, type ScenarioSource } from "../load/problems.ts";
-import { isMap, type KeyPath, pathText, type RawMap } from "../paths.ts";
+import { formatKeyPath, isMap, type KeyPath, type RawMap } from "../paths.ts";
 import { type Diagnostic, InvalidValueError } from "../schema/config-node.ts";
-import { parseRange, type UncertainRange } from "./range.ts";
+import { parseUncertainRange, type UncertainRange } from "./range.ts";
 
-export interface WrittenRange extends UncertainRange {
+export interface UncertainRangeAtPath extends UncertainRange {
   readonly path: KeyPath;
   readonly text: string;
   /** The name of the uncertain parameter. Ranges with the same name are sampled at the same quantile. */
@@ -32,8 +32,12 @@ const BY_NAME = ["failures", "domains", "hosts", "instances", "people", "service
  * at the quantile that `levelOf` returns. Returns the new scenario, the parameters found, and any problems
  * with them.
  */
-export function substituteRanges(written: RawMap, source: ScenarioSource, levelOf: QuantileChooser) {
-  const ranges: WrittenRange[] = [];
+export function substituteUncertainParameters(
+  written: RawMap,
+  source: ScenarioSource,
+  levelOf: QuantileChooser,
+) {
+  const ranges: UncertainRangeAtPath[] = [];
   const diagnostics: Diagnostic[] = [];
   const inputs = new Map<string, string>();
   const numberFor = (text: unknown, path: KeyPath, name: KeyPath, place: KeyPath) => {
@@ -46,9 +50,9 @@ export function substituteRanges(written: RawMap, source: ScenarioSource, levelO
       // single parameter.
       const { file, line, column } = locateDiagnostic(source, { path: place, message: "" });
       const spot = `${file}:${line}:${column} ${text}`;
-      const input = inputs.get(spot) ?? pathText(name);
+      const input = inputs.get(spot) ?? formatKeyPath(name);
       inputs.set(spot, input);
-      const range = { ...parseRange(text, path), path, text: String(text), input };
+      const range = { ...parseUncertainRange(text, path), path, text: String(text), input };
       ranges.push(range);
       return valueAtQuantile(range, levelOf(input));
     } catch (error) {

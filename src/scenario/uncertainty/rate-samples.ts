@@ -4,12 +4,12 @@
  */
 import { type Distribution, EXPONENTIAL, scaledDistribution } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
-import { quantileLevelsOf, type WrittenScenario } from "../../model/uncertainty/uncertain-parameters.ts";
+import { quantileLevelsOf, type ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import { log1p } from "../../statistics/numerics/elementary.ts";
-import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { parameterSampleIndexOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { compileAtChosenValues } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
-import type { WrittenRange } from "./ranges.ts";
+import type { UncertainRangeAtPath } from "./ranges.ts";
 
 /**
  * How a mean lifetime depends on the uncertain parameter `input`. `at` returns the factor by which the mean
@@ -26,7 +26,7 @@ interface LifetimeLaw {
  */
 const ROUNDING = 1e-4;
 
-const known = new WeakMap<WrittenScenario, (LifetimeLaw | undefined)[] | undefined>();
+const known = new WeakMap<ReloadableScenario, (LifetimeLaw | undefined)[] | undefined>();
 
 /**
  * Returns the lifetime distribution of each failure process in the parameter sample that `replication` uses.
@@ -45,7 +45,7 @@ export function sampledLifetimes(
   const factors = new Map(
     [...new Set(laws)].map((law) => [
       law,
-      law?.at(quantileLevelsOf(seed, law.input)[parameterSampleOf(replication)]) ?? 1,
+      law?.at(quantileLevelsOf(seed, law.input)[parameterSampleIndexOf(replication)]) ?? 1,
     ]),
   );
   return processes.map(({ lifetime }, i) =>
@@ -58,7 +58,7 @@ export function sampledLifetimes(
  * each parameter at a different quantile, and compares that model with one compiled at the medians. Returns
  * undefined if anything but the lifetimes differs, or if a match is ambiguous.
  */
-function lawsOf(written: WrittenScenario): (LifetimeLaw | undefined)[] | undefined {
+function lawsOf(written: ReloadableScenario): (LifetimeLaw | undefined)[] | undefined {
   const resolved = readScenario(written);
   const candidates = resolved.ranges.flatMap((range) => lawOf(range) ?? []);
   if (candidates.length < resolved.ranges.length) return undefined;
@@ -83,7 +83,7 @@ function lawsOf(written: WrittenScenario): (LifetimeLaw | undefined)[] | undefin
   return laws;
 }
 
-function lawOf({ input, path, unit, at }: WrittenRange): LifetimeLaw | undefined {
+function lawOf({ input, path, unit, at }: UncertainRangeAtPath): LifetimeLaw | undefined {
   const key = path.at(-1);
   const law = (meanOf: (value: number) => number): LifetimeLaw => ({
     input,

@@ -1,7 +1,7 @@
 /** Compiles the model for one sample of a scenario's uncertain parameters. */
 import type { Model } from "../../model/model.ts";
 import { quantileLevelsOf } from "../../model/uncertainty/uncertain-parameters.ts";
-import { parameterSampleOf } from "../../statistics/uncertainty/parameter-samples.ts";
+import { parameterSampleIndexOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { compileAtChosenValues } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
 import { sampledLifetimes } from "./rate-samples.ts";
@@ -19,7 +19,7 @@ export function sampledModel(model: Model, seed: string, replication: number): M
       unknowns: undefined,
       processes: model.processes.map((process, i) => ({ ...process, lifetime: lifetimes[i] })),
     };
-  const levelOf = (input: string) => quantileLevelsOf(seed, input)[parameterSampleOf(replication)];
+  const levelOf = (input: string) => quantileLevelsOf(seed, input)[parameterSampleIndexOf(replication)];
   const sample = compileAtChosenValues(readScenario(model.unknowns.written, { levelOf }));
   return model.isMetricsOnly ? { ...sample, isMetricsOnly: true } : sample;
 }

@@ -1,8 +1,8 @@
 /**
  * The Anderson-Darling and Kolmogorov-Smirnov goodness-of-fit statistics, extended to right-censored data.
  */
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
-import { type Lifetimes, lifetimeCount } from "./lifetimes.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
+import { type LifetimeSample, lifetimeCount } from "./lifetimes.ts";
 
 /** Measures of the distance between the observed and the fitted survival curve. */
 export interface FitDiscrepancy {
@@ -31,10 +31,10 @@ const EDGE = 1e-15;
  * M. A. Stephens (Biometrika 63 (1976) 291-298). With censoring at many times, dividing by F (1 - F) / n
  * instead of V would let the last few failures dominate.
  */
-export function discrepancy(
-  data: Lifetimes,
+export function measureFitDiscrepancy(
+  data: LifetimeSample,
   family: DistributionFamily,
-  point: ParameterPoint,
+  point: LogScaleParameters,
 ): FitDiscrepancy {
   const { ended, censored } = data;
   const fittedEnded = family.logSurvival(data.logEnded, point);

@@ -1,8 +1,8 @@
 /** Estimates and samples the censoring distribution by the reverse Kaplan-Meier method, for the bootstrap. */
-import type { Lifetimes } from "./lifetimes.ts";
+import type { LifetimeSample } from "./lifetimes.ts";
 
 /** The estimated distribution of the time at which observation of a lifetime stops. */
-export interface CensoringTimes {
+export interface CensoringDistribution {
   /** The distinct times at which an observation was censored, in ascending order. */
   readonly times: Float64Array;
   /**
@@ -16,7 +16,7 @@ export interface CensoringTimes {
  * Estimates the distribution of censoring times. If a failure and a censoring have the same time, the failure
  * counts as the earlier event.
  */
-export function censoringTimes({ ended, censored }: Lifetimes): CensoringTimes {
+export function estimateCensoringDistribution({ ended, censored }: LifetimeSample): CensoringDistribution {
   const times: number[] = [];
   const later: number[] = [];
   let share = 1;
@@ -39,7 +39,11 @@ export function censoringTimes({ ended, censored }: Lifetimes): CensoringTimes {
  * Draws a censoring time of at least `after`, using the random number `uniform` in (0, 1). Returns Infinity
  * if the lifetime is never censored, which is possible if the longest observation was a failure.
  */
-export function drawCensoring({ times, later }: CensoringTimes, after: number, uniform: number): number {
+export function drawCensoringTime(
+  { times, later }: CensoringDistribution,
+  after: number,
+  uniform: number,
+): number {
   const first = prefixLength(times, (time) => time < after);
   const level = uniform * (first === 0 ? 1 : later[first - 1]);
   const drawn = prefixLength(later, (share) => share >= level);

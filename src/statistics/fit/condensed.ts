@@ -2,8 +2,8 @@
  * Condenses a large sample by two-point Gaussian quadrature, so that the cost of evaluating its likelihood
  * does not depend on its size.
  */
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
-import type { Lifetimes } from "./lifetimes.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
+import type { LifetimeSample } from "./lifetimes.ts";
 
 /**
  * Quadrature nodes: logarithms of times, each with a weight. A weight is the number of observations that the
@@ -15,8 +15,8 @@ interface Nodes {
 }
 
 /**
- * The number of bins per `DistributionFamily.logTimeScale`. The relative error of a bin's terms in the log-likelihood is
- * about (1 / BINS_PER_SCALE)^4 / 4320 = 6e-8, and most of it cancels in a likelihood ratio.
+ * The number of bins per `DistributionFamily.logTimeScale`. The relative error of a bin's terms in the
+ * log-likelihood is about (1 / BINS_PER_SCALE)^4 / 4320 = 6e-8, and most of it cancels in a likelihood ratio.
  */
 const BINS_PER_SCALE = 8;
 
@@ -27,11 +27,11 @@ const BINS_PER_SCALE = 8;
 const FEW_FAILURES = 20;
 
 /** Returns a fast approximation of the log-likelihood of `data` that holds near `estimate`. */
-export function condensedLikelihood(
+export function approximateLogLikelihood(
   family: DistributionFamily,
-  data: Lifetimes,
-  estimate: ParameterPoint,
-): (at: ParameterPoint) => number {
+  data: LifetimeSample,
+  estimate: LogScaleParameters,
+): (at: LogScaleParameters) => number {
   const width =
     (family.logTimeScale(estimate) / BINS_PER_SCALE) * Math.min(1, data.ended.length / FEW_FAILURES);
   const ended = condense(data.logEnded, width);

@@ -1,5 +1,5 @@
 import type { DistributionFamily } from "./family.ts";
-import { totalTime } from "./lifetimes.ts";
+import { totalObservedLifetime } from "./lifetimes.ts";
 
 /**
  * The exponential distribution, P(T > t) = exp(-t / mean). The maximum likelihood estimate of the mean is the
@@ -9,7 +9,7 @@ export const exponential: DistributionFamily = {
   name: "exponential",
   parameters: 1,
   logDensity: (logTimes, { location }) => logTimes.map((time) => -location - Math.exp(time - location)),
-  maximize: (data) => ({ spread: 0, location: Math.log(totalTime(data) / data.ended.length) }),
+  maximize: (data) => ({ spread: 0, location: Math.log(totalObservedLifetime(data) / data.ended.length) }),
   logSurvival: (logTimes, { location }) => logTimes.map((time) => -Math.exp(time - location)),
   logTimeScale: () => 1,
   logMean: ({ location }) => location,

@@ -4,13 +4,17 @@
  */
 import { checkConfidence, type Interval } from "../interval.ts";
 import { sum } from "../sum.ts";
-import { condensedLikelihood } from "./condensed.ts";
+import { approximateLogLikelihood } from "./condensed.ts";
 import { exponential } from "./exponential.ts";
-import type { DistributionFamily, FamilyName, ParameterPoint } from "./family.ts";
+import type { DistributionFamily, DistributionFamilyName, LogScaleParameters } from "./family.ts";
 import { gamma } from "./gamma.ts";
-import { type Lifetimes, longestLifetime } from "./lifetimes.ts";
+import { type LifetimeSample, longestLifetime } from "./lifetimes.ts";
 import { lognormal } from "./lognormal.ts";
-import { type ConfidenceLimits, likelihoodLimits, profileLimits } from "./profile.ts";
+import {
+  type LogScaleConfidenceLimits,
+  likelihoodRatioConfidenceLimits,
+  profileConfidenceLimits,
+} from "./profile.ts";
 import { weibull } from "./weibull.ts";
 
 export const DISTRIBUTION_FAMILIES: readonly DistributionFamily[] = [exponential, weibull, lognormal, gamma];
@@ -19,9 +23,9 @@ export const DISTRIBUTION_FAMILIES: readonly DistributionFamily[] = [exponential
  * One distribution family fitted to a sample of lifetimes, with confidence intervals for its parameters and
  * its mean.
  */
-export interface Fit {
+export interface DistributionFit {
   readonly family: DistributionFamily;
-  readonly point: ParameterPoint;
+  readonly point: LogScaleParameters;
   /** The shape parameter, or sigma for a lognormal distribution. It is undefined for the exponential. */
   readonly spread: Interval | undefined;
   /**
@@ -47,9 +51,9 @@ export interface Fit {
 
 export interface RankedFits {
   /** The successful fits, in ascending order of AIC. */
-  readonly fits: readonly Fit[];
+  readonly fits: readonly DistributionFit[];
   /** The distribution families that have no maximum likelihood estimate for the data. */
-  readonly failed: readonly FamilyName[];
+  readonly failed: readonly DistributionFamilyName[];
 }
 
 const METHOD = "profile likelihood";
@@ -61,14 +65,14 @@ const EQUAL = 1e-6;
  * Fits every distribution family that has an estimate for `data`. There are no fits if all lifetimes are
  * censored.
  */
-export function fitFamilies(data: Lifetimes, confidence: number): RankedFits {
+export function fitFamilies(data: LifetimeSample, confidence: number): RankedFits {
   checkConfidence(confidence);
   const unweighted = DISTRIBUTION_FAMILIES.flatMap((family) => fitFamily(family, data, confidence) ?? []);
   const least = Math.min(...unweighted.map(({ aic }) => aic));
   const likelihood = ({ aic }: { aic: number }) => Math.exp((least - aic) / 2);
   const total = unweighted.reduce((sum, fit) => sum + likelihood(fit), 0);
   const fits = unweighted
-    .map((fit): Fit => ({ ...fit, weight: likelihood(fit) / total }))
+    .map((fit): DistributionFit => ({ ...fit, weight: likelihood(fit) / total }))
     .sort((a, b) => a.aic - b.aic);
   const failed = DISTRIBUTION_FAMILIES.filter((family) => !fits.some((fit) => fit.family === family));
   return { fits, failed: failed.map(({ name }) => name) };
@@ -79,17 +83,17 @@ export function fitFamilies(data: Lifetimes, confidence: number): RankedFits {
  * lifetimes are equal and no censored one is longer, because narrowing the distribution then raises the
  * likelihood without limit.
  */
-export function hasBoundedLikelihood(data: Lifetimes): boolean {
+export function hasBoundedLikelihood(data: LifetimeSample): boolean {
   const { ended } = data;
   return ended.length > 0 && ended[0] < longestLifetime(data) * (1 - EQUAL);
 }
 
 /** Returns the maximum likelihood estimate of the family's parameters, or undefined if `data` has none. */
-export function maximumLikelihood(
+export function maximumLikelihoodEstimate(
   family: DistributionFamily,
-  data: Lifetimes,
-  start?: ParameterPoint,
-): ParameterPoint | undefined {
+  data: LifetimeSample,
+  start?: LogScaleParameters,
+): LogScaleParameters | undefined {
   if (data.ended.length === 0 || (family.parameters === 2 && !hasBoundedLikelihood(data))) return undefined;
   return family.maximize(data, start);
 }
@@ -100,10 +104,10 @@ export function maximumLikelihood(
  */
 export function fitFamily(
   family: DistributionFamily,
-  data: Lifetimes,
+  data: LifetimeSample,
   confidence: number,
-): Omit<Fit, "weight"> | undefined {
-  const point = maximumLikelihood(family, data);
+): Omit<DistributionFit, "weight"> | undefined {
+  const point = maximumLikelihoodEstimate(family, data);
   if (point === undefined) return undefined;
   const logLikelihood =
     sum(family.logDensity(data.logEnded, point)) + sum(family.logSurvival(data.logCensored, point));
@@ -125,29 +129,38 @@ export function fitFamily(
  * Recomputes the confidence interval of a fit's mean at the given `confidence` level. `data` must be the
  * sample that was fitted.
  */
-export function fittedMeanInterval({ family, point }: Fit, data: Lifetimes, confidence: number): Interval {
+export function fittedMeanInterval(
+  { family, point }: DistributionFit,
+  data: LifetimeSample,
+  confidence: number,
+): Interval {
   return intervalsAround(family, data, point, confidence).mean();
 }
 
 /** Returns functions that compute the interval of each parameter, given the maximum likelihood `point`. */
 function intervalsAround(
   family: DistributionFamily,
-  data: Lifetimes,
-  point: ParameterPoint,
+  data: LifetimeSample,
+  point: LogScaleParameters,
   confidence: number,
 ): Record<"spread" | "location" | "mean", () => Interval> {
   const { spread, location } = point;
-  const likelihoodAt = condensedLikelihood(family, data, point);
+  const likelihoodAt = approximateLogLikelihood(family, data, point);
   const step = 1 / Math.sqrt(data.ended.length);
   const interval = (
     value: number,
     other: number,
-    at: (value: number, other: number) => ParameterPoint,
+    at: (value: number, other: number) => LogScaleParameters,
   ): Interval => {
-    const limits: ConfidenceLimits =
+    const limits: LogScaleConfidenceLimits =
       family.parameters === 1
-        ? likelihoodLimits((coordinate) => likelihoodAt(at(coordinate, other)), value, step, confidence)
-        : profileLimits(
+        ? likelihoodRatioConfidenceLimits(
+            (coordinate) => likelihoodAt(at(coordinate, other)),
+            value,
+            step,
+            confidence,
+          )
+        : profileConfidenceLimits(
             (coordinate, rest) => likelihoodAt(at(coordinate, rest)),
             { value, other, logLikelihood: likelihoodAt(point) },
             step,

@@ -2,8 +2,8 @@
 import { logUpperGamma } from "../numerics/incomplete-gamma.ts";
 import { digamma, logGamma, trigamma } from "../numerics/special-functions.ts";
 import { sum } from "../sum.ts";
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
-import { type Lifetimes, lifetimeCount, totalTime } from "./lifetimes.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
+import { type LifetimeSample, lifetimeCount, totalObservedLifetime } from "./lifetimes.ts";
 import { type Derivatives, maximizeNewton } from "./newton.ts";
 
 /** Newton's method stops when its next step would improve the log-likelihood by less than this. */
@@ -59,9 +59,9 @@ export const gamma: DistributionFamily = {
  * Returns the starting point for Newton's method. Without censoring, it is the approximation of T. Minka,
  * "Estimating a Gamma distribution" (2002), accurate to 1.5 %. With censoring, it is the exponential fit.
  */
-function firstGuess(data: Lifetimes): ParameterPoint {
+function firstGuess(data: LifetimeSample): LogScaleParameters {
   const { ended, logEnded, censored } = data;
-  const logMean = Math.log(totalTime(data) / ended.length);
+  const logMean = Math.log(totalObservedLifetime(data) / ended.length);
   if (censored.length > 0) return { spread: 0, location: logMean };
   const gap = logMean - sum(logEnded) / lifetimeCount(data);
   const shape = (3 - gap + Math.sqrt((gap - 3) * (gap - 3) + 24 * gap)) / (12 * gap);
@@ -74,7 +74,7 @@ function firstGuess(data: Lifetimes): ParameterPoint {
  * -Infinity if the shape is outside the supported range.
  */
 function derivatives(
-  { ended, logCensored }: Lifetimes,
+  { ended, logCensored }: LifetimeSample,
   sums: { readonly times: number; readonly logs: number },
   logShape: number,
   logMean: number,

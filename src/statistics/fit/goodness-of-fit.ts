@@ -1,10 +1,10 @@
 /** The Anderson-Darling goodness-of-fit test, with p-values from a parametric bootstrap. */
-import { discrepancy, type FitDiscrepancy } from "./anderson-darling.ts";
-import { type CensoringTimes, censoringTimes, drawCensoring } from "./censoring.ts";
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
-import { maximumLikelihood } from "./fit.ts";
+import { type FitDiscrepancy, measureFitDiscrepancy } from "./anderson-darling.ts";
+import { type CensoringDistribution, drawCensoringTime, estimateCensoringDistribution } from "./censoring.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
+import { maximumLikelihoodEstimate } from "./fit.ts";
 import { GroupedBootstrap } from "./grouped-bootstrap.ts";
-import { type Lifetimes, lifetimeCount, lifetimes } from "./lifetimes.ts";
+import { createLifetimeSample, type LifetimeSample, lifetimeCount } from "./lifetimes.ts";
 
 /** The source of random numbers for one bootstrap sample. */
 export interface BootstrapDraws {
@@ -38,13 +38,13 @@ const UNGROUPED_MAX = 200;
  * Samples without an estimate (no failure, or all failures at one time) are skipped.
  */
 export function goodnessOfFit(
-  data: Lifetimes,
+  data: LifetimeSample,
   family: DistributionFamily,
-  point: ParameterPoint,
+  point: LogScaleParameters,
   simulations: number,
   drawsOf: (simulation: number) => BootstrapDraws,
 ): GoodnessOfFit {
-  const observed = discrepancy(data, family, point);
+  const observed = measureFitDiscrepancy(data, family, point);
   const bootstrap = lifetimeCount(data) > UNGROUPED_MAX ? groupedBootstrap : ungroupedBootstrap;
   const statisticOf = bootstrap(data, family, point, drawsOf);
   let done = 0;
@@ -70,9 +70,9 @@ type BootstrapStatistic = (simulation: number) => number | undefined;
  * per time interval (a life table). All samples share one random stream, because reseeding is slow.
  */
 function groupedBootstrap(
-  data: Lifetimes,
+  data: LifetimeSample,
   family: DistributionFamily,
-  point: ParameterPoint,
+  point: LogScaleParameters,
   drawsOf: (simulation: number) => BootstrapDraws,
 ): BootstrapStatistic {
   const bootstrap = new GroupedBootstrap(data, family, point);
@@ -89,16 +89,16 @@ function groupedBootstrap(
  * algorithm 3.1.
  */
 export function ungroupedBootstrap(
-  data: Lifetimes,
+  data: LifetimeSample,
   family: DistributionFamily,
-  point: ParameterPoint,
+  point: LogScaleParameters,
   drawsOf: (simulation: number) => BootstrapDraws,
 ): BootstrapStatistic {
-  const censoring = censoringTimes(data);
+  const censoring = estimateCensoringDistribution(data);
   return (simulation) => {
     const sample = simulate(data, censoring, drawsOf(simulation));
-    const fitted = maximumLikelihood(family, sample, point);
-    return fitted && discrepancy(sample, family, fitted).statistic;
+    const fitted = maximumLikelihoodEstimate(family, sample, point);
+    return fitted && measureFitDiscrepancy(sample, family, fitted).statistic;
   };
 }
 
@@ -109,7 +109,11 @@ export function ungroupedBootstrap(
 const LIFETIME_MIN = 1e-300;
 const LIFETIME_MAX = 1e300;
 
-function simulate(data: Lifetimes, censoring: CensoringTimes, draws: BootstrapDraws): Lifetimes {
+function simulate(
+  data: LifetimeSample,
+  censoring: CensoringDistribution,
+  draws: BootstrapDraws,
+): LifetimeSample {
   const n = lifetimeCount(data);
   const ended = new Float64Array(n);
   const censored = new Float64Array(n);
@@ -121,10 +125,10 @@ function simulate(data: Lifetimes, censoring: CensoringTimes, draws: BootstrapDr
     let censoringTime = Infinity;
     if (isCensored) censoringTime = data.censored[i];
     else if (censoring.times.length > 0)
-      censoringTime = drawCensoring(censoring, data.ended[i - data.censored.length], draws.uniform());
+      censoringTime = drawCensoringTime(censoring, data.ended[i - data.censored.length], draws.uniform());
     if (lifetime <= censoringTime)
       ended[endedCount++] = Math.min(Math.max(lifetime, LIFETIME_MIN), LIFETIME_MAX);
     else censored[censoredCount++] = censoringTime;
   }
-  return lifetimes(ended.slice(0, endedCount), censored.slice(0, censoredCount));
+  return createLifetimeSample(ended.slice(0, endedCount), censored.slice(0, censoredCount));
 }

@@ -6,9 +6,9 @@
 import { exp } from "../numerics/elementary.ts";
 import { andersonDarlingTail } from "./anderson-darling.ts";
 import { drawBinomial } from "./binomial.ts";
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
-import { type Lifetimes, lifetimeCount } from "./lifetimes.ts";
-import { type TimeGrid, timeGrid } from "./time-grid.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
+import { type LifetimeSample, lifetimeCount } from "./lifetimes.ts";
+import { type FittedDistributionGrid, fittedDistributionGrid } from "./time-grid.ts";
 
 /**
  * The refit stops when the squared length of its next step, measured in standard errors, is below this value.
@@ -22,7 +22,7 @@ const HALVINGS_MAX = 20;
 const HAZARD_MAX = 200;
 
 export class GroupedBootstrap {
-  private readonly grid: TimeGrid;
+  private readonly grid: FittedDistributionGrid;
   private readonly count: number;
   private readonly hasSpread: boolean;
   /** The fitted probability of surviving each interval, given survival to its start. */
@@ -40,8 +40,8 @@ export class GroupedBootstrap {
    * Prepares to draw samples from the fitted distribution with the parameters `point`. Each sample has the
    * same size and censoring distribution as `data`.
    */
-  constructor(data: Lifetimes, family: DistributionFamily, point: ParameterPoint) {
-    this.grid = timeGrid(data, family, point);
+  constructor(data: LifetimeSample, family: DistributionFamily, point: LogScaleParameters) {
+    this.grid = fittedDistributionGrid(data, family, point);
     this.count = lifetimeCount(data);
     this.hasSpread = family.parameters === 2;
     const { hazard } = this.grid;

@@ -1,6 +1,6 @@
 /** A sample of observed lifetimes or repair times, some of which may be right-censored. */
 import { sum } from "../sum.ts";
-export interface Lifetimes {
+export interface LifetimeSample {
   /** The uncensored durations, positive and in ascending order. Any consistent unit may be used. */
   readonly ended: Float64Array;
   /**
@@ -19,7 +19,7 @@ export interface Lifetimes {
  * RangeError unless every value is finite and positive. A fitted density at 0 is 0 or infinite, so the caller
  * must decide what a recorded 0 means.
  */
-export function lifetimes(ended: Float64Array, censored: Float64Array): Lifetimes {
+export function createLifetimeSample(ended: Float64Array, censored: Float64Array): LifetimeSample {
   for (const times of [ended, censored]) {
     times.sort();
     const first = times[0];
@@ -32,16 +32,16 @@ export function lifetimes(ended: Float64Array, censored: Float64Array): Lifetime
 }
 
 /** Returns the number of lifetimes, including censored ones. */
-export function lifetimeCount({ ended, censored }: Lifetimes): number {
+export function lifetimeCount({ ended, censored }: LifetimeSample): number {
   return ended.length + censored.length;
 }
 
 /** Returns the longest observed time, whether censored or not. */
-export function longestLifetime({ ended, censored }: Lifetimes): number {
+export function longestLifetime({ ended, censored }: LifetimeSample): number {
   return Math.max(ended.at(-1) ?? 0, censored.at(-1) ?? 0);
 }
 
 /** Returns the total time under observation, including censored lifetimes. */
-export function totalTime({ ended, censored }: Lifetimes): number {
+export function totalObservedLifetime({ ended, censored }: LifetimeSample): number {
   return sum(ended) + sum(censored);
 }

@@ -10,7 +10,7 @@
  */
 
 import { sum } from "../sum.ts";
-import type { Lifetimes } from "./lifetimes.ts";
+import type { LifetimeSample } from "./lifetimes.ts";
 import { type Derivatives, maximizeNewton } from "./newton.ts";
 
 /** The value of a log density or log survival function, with its first and second derivatives. */
@@ -39,7 +39,7 @@ const PRECISION = 1e-14;
  */
 export function maximizeLocationScale(
   standard: StandardDistribution,
-  { logEnded, logCensored }: Lifetimes,
+  { logEnded, logCensored }: LifetimeSample,
   start?: LocationScale,
 ): LocationScale | undefined {
   const center = sum(logEnded) / logEnded.length;

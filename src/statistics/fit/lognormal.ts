@@ -1,5 +1,5 @@
 import { normalCdf } from "../distributions.ts";
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
 import { type LocationScale, maximizeLocationScale, type StandardDistribution } from "./location-scale.ts";
 
 const HALF_LOG_TWO_PI = 0.9189385332046727;
@@ -44,7 +44,7 @@ export const lognormal: DistributionFamily = {
   logMean: ({ spread, location }) => location + Math.exp(2 * spread) / 2,
 };
 
-function ofPoint({ spread, location }: ParameterPoint): LocationScale {
+function ofPoint({ spread, location }: LogScaleParameters): LocationScale {
   return { location, logScale: spread };
 }
 

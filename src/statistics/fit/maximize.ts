@@ -13,7 +13,7 @@ const NEAR = 1;
 /** The relative rounding error assumed for a function value that is a sum of many terms. */
 const ROUNDING = 1e-14;
 
-export interface EvaluatedPoint {
+export interface ArgumentAndValue {
   readonly at: number;
   readonly value: number;
 }
@@ -25,13 +25,13 @@ export interface EvaluatedPoint {
  * fails. It stops when the parabola predicts a gain below `precision`. `f` may return -Infinity or NaN away
  * from `start`.
  */
-export function maximize(
+export function maximizeBrent(
   f: (x: number) => number,
   start: number,
   step: number,
   precision: number,
-): EvaluatedPoint {
-  const evaluate = (at: number): EvaluatedPoint => {
+): ArgumentAndValue {
+  const evaluate = (at: number): ArgumentAndValue => {
     const value = f(at);
     return { at, value: Number.isNaN(value) ? -Infinity : value };
   };
@@ -72,9 +72,9 @@ export function maximize(
  * if the vertex is not well inside the bracket.
  */
 function parabola(
-  low: EvaluatedPoint,
-  middle: EvaluatedPoint,
-  high: EvaluatedPoint,
+  low: ArgumentAndValue,
+  middle: ArgumentAndValue,
+  high: ArgumentAndValue,
 ): { at: number; gain: number } | undefined {
   const left = middle.at - low.at;
   const right = high.at - middle.at;
@@ -87,7 +87,7 @@ function parabola(
   return { at: middle.at + shift, gain: (shift * shift * fall) / (left * right * (left + right)) };
 }
 
-function goldenSection(low: EvaluatedPoint, middle: EvaluatedPoint, high: EvaluatedPoint): number {
+function goldenSection(low: ArgumentAndValue, middle: ArgumentAndValue, high: ArgumentAndValue): number {
   const left = middle.at - low.at;
   const right = high.at - middle.at;
   return left > right ? middle.at - GOLDEN * left : middle.at + GOLDEN * right;

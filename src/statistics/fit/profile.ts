@@ -1,12 +1,12 @@
 /** Profile likelihood confidence intervals for one parameter of a distribution. */
 import { normalQuantile } from "../distributions.ts";
-import { maximize } from "./maximize.ts";
+import { maximizeBrent } from "./maximize.ts";
 
 /**
  * The confidence limits of one fitted parameter, on the log scale. A limit is infinite if the data do not
  * determine it.
  */
-export interface ConfidenceLimits {
+export interface LogScaleConfidenceLimits {
   readonly lower: number;
   readonly upper: number;
 }
@@ -37,12 +37,12 @@ const STEPS_MAX = 60;
  * `logLikelihood` takes the parameter of interest first. `step` sets the initial search step for both
  * parameters. It only needs to be of the same order as their standard errors.
  */
-export function profileLimits(
+export function profileConfidenceLimits(
   logLikelihood: (value: number, other: number) => number,
   estimate: { readonly value: number; readonly other: number; readonly logLikelihood: number },
   step: number,
   confidence: number,
-): ConfidenceLimits {
+): LogScaleConfidenceLimits {
   const criticalValue = normalQuantile((1 + confidence) / 2);
   const limit = (direction: number) => {
     // The best value of the nuisance parameter changes almost linearly with the profiled parameter. `drift`
@@ -54,7 +54,7 @@ export function profileLimits(
     const rootAt = (distance: number) => {
       const value = estimate.value + direction * distance;
       const start = estimate.other + drift * distance;
-      const best = maximize((x) => logLikelihood(value, x), start, step / (isFirst ? 2 : 10), PRECISION);
+      const best = maximizeBrent((x) => logLikelihood(value, x), start, step / (isFirst ? 2 : 10), PRECISION);
       if (Number.isFinite(best.value)) {
         drift = (best.at - estimate.other) / distance;
         isFirst = false;
@@ -67,12 +67,12 @@ export function profileLimits(
 }
 
 /** Returns the likelihood ratio confidence limits for a model that has only one parameter. */
-export function likelihoodLimits(
+export function likelihoodRatioConfidenceLimits(
   logLikelihood: (value: number) => number,
   estimate: number,
   step: number,
   confidence: number,
-): ConfidenceLimits {
+): LogScaleConfidenceLimits {
   const criticalValue = normalQuantile((1 + confidence) / 2);
   const highest = logLikelihood(estimate);
   const limit = (direction: number) => {

@@ -1,19 +1,19 @@
 /** Divides the time axis into the intervals on which the grouped bootstrap counts failures. */
 import { cosineOfTurns, exp, expm1, log, log1p } from "../numerics/elementary.ts";
-import { censoringTimes } from "./censoring.ts";
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
-import { type Lifetimes, longestLifetime } from "./lifetimes.ts";
+import { estimateCensoringDistribution } from "./censoring.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
+import { type LifetimeSample, longestLifetime } from "./lifetimes.ts";
 
 /**
  * A fitted distribution and the censoring of its data, evaluated on a grid of time intervals. Each array has
  * one entry for the end of each interval.
  */
-export interface TimeGrid {
+export interface FittedDistributionGrid {
   /** The fitted cumulative hazard, -log P(T > t), which is positive and increasing. */
   readonly hazard: Float64Array;
-  /** The derivative of the log cumulative hazard with respect to `ParameterPoint.location`. */
+  /** The derivative of the log cumulative hazard with respect to `LogScaleParameters.location`. */
   readonly byLocation: Float64Array;
-  /** The derivative of the log cumulative hazard with respect to `ParameterPoint.spread`. */
+  /** The derivative of the log cumulative hazard with respect to `LogScaleParameters.spread`. */
   readonly bySpread: Float64Array;
   /** The share of the survivors that is censored at the end of the interval. */
   readonly censoring: Float64Array;
@@ -48,11 +48,15 @@ const LOG_TIME_MAX = 700;
 const BISECTIONS = 47;
 
 /** Returns a grid of about 40 to 80 intervals for the distribution at `point`, which was fitted to `data`. */
-export function timeGrid(data: Lifetimes, family: DistributionFamily, point: ParameterPoint): TimeGrid {
+export function fittedDistributionGrid(
+  data: LifetimeSample,
+  family: DistributionFamily,
+  point: LogScaleParameters,
+): FittedDistributionGrid {
   const hazardAt = (logTimes: Float64Array, at = point) => family.logSurvival(logTimes, at).map((x) => -x);
   const logTimes = logTimesAt(boundaries(data, hazardAt), hazardAt);
   const hazard = hazardAt(logTimes);
-  const derivative = (step: number, moved: (by: number) => ParameterPoint) => {
+  const derivative = (step: number, moved: (by: number) => LogScaleParameters) => {
     const below = hazardAt(logTimes, moved(-step));
     return hazardAt(logTimes, moved(step)).map((above, i) => log(above / below[i]) / (2 * step) || 0);
   };
@@ -73,7 +77,7 @@ type CumulativeHazard = (logTimes: Float64Array) => Float64Array;
  * Returns the cumulative hazard at the ends of the intervals, in ascending order. The intervals are narrower
  * in both tails, which carry much of the information about the shape.
  */
-function boundaries(data: Lifetimes, hazardAt: CumulativeHazard): Float64Array {
+function boundaries(data: LifetimeSample, hazardAt: CumulativeHazard): Float64Array {
   const { censored, logCensored } = data;
   const longest = longestLifetime(data);
   const hazardMax = -log(SURVIVAL_MIN);
@@ -124,8 +128,8 @@ function logTimesAt(levels: Float64Array, hazardAt: CumulativeHazard): Float64Ar
  * Returns the share of the survivors that is censored at the end of each interval. Each censoring time is
  * assigned to the nearest interval end.
  */
-function censoringShares(data: Lifetimes, logTimes: Float64Array): Float64Array {
-  const { times, later } = censoringTimes(data);
+function censoringShares(data: LifetimeSample, logTimes: Float64Array): Float64Array {
+  const { times, later } = estimateCensoringDistribution(data);
   let passed = 0;
   let before = 1;
   return logTimes.map((logTime, i) => {

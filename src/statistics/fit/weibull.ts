@@ -1,5 +1,5 @@
 import { logGamma } from "../numerics/special-functions.ts";
-import type { DistributionFamily, ParameterPoint } from "./family.ts";
+import type { DistributionFamily, LogScaleParameters } from "./family.ts";
 import { type LocationScale, maximizeLocationScale, type StandardDistribution } from "./location-scale.ts";
 
 /**
@@ -43,6 +43,6 @@ export const weibull: DistributionFamily = {
   logMean: ({ spread, location }) => location + logGamma(1 + Math.exp(-spread)),
 };
 
-function ofPoint({ spread, location }: ParameterPoint): LocationScale {
+function ofPoint({ spread, location }: LogScaleParameters): LocationScale {
   return { location, logScale: -spread };
 }

@@ -9,14 +9,17 @@ import { logBeta } from "./special-functions.ts";
  * A function that returns the logarithms of a distribution's cumulative probability and of its density at
  * `u`.
  */
-export type LogTailFunction = (u: number) => { readonly logShare: number; readonly logDensity: number };
+export type LogCdfAndDensityFunction = (u: number) => {
+  readonly logShare: number;
+  readonly logDensity: number;
+};
 
 /**
  * Returns a function that computes log P(X <= x), where X has a beta distribution with positive `a` and `b`.
  * That function takes the log-odds u = log(x / (1 - x)), which keeps full precision for x near 0 or 1. It
  * also returns the log density of u.
  */
-export function betaLogCdf(a: number, b: number): LogTailFunction {
+export function betaLogCdf(a: number, b: number): LogCdfAndDensityFunction {
   const whole = logBeta(a, b);
   return (u) => {
     const logLarger = -log1p(exp(-Math.abs(u)));

@@ -4,7 +4,11 @@
  * remainder is due to interactions.
  */
 import type { Interval } from "../interval.ts";
-import { bootstrapIntervals, type GroupMeans, unbiasedDifferenceProduct } from "./noisy-output.ts";
+import {
+  bootstrapSensitivityIntervals,
+  type ReplicationGroupMeans,
+  unbiasedDifferenceProduct,
+} from "./noisy-output.ts";
 
 /**
  * Returns each sweep parameter's share of the variance between grid points, or NaN if all points have the
@@ -12,9 +16,9 @@ import { bootstrapIntervals, type GroupMeans, unbiasedDifferenceProduct } from "
  * combination must occur once. The intervals cover only simulation noise, because the grid points are fixed
  * rather than random.
  */
-export function mainEffects(
+export function mainEffectVarianceShares(
   levels: readonly (readonly number[])[],
-  outputs: readonly GroupMeans[],
+  outputs: readonly ReplicationGroupMeans[],
   counts: Float64Array,
   confidence: number,
   uniform: () => number,
@@ -22,7 +26,7 @@ export function mainEffects(
   const center = meanOf(outputs);
   const parameters = levels[0].map((_, parameter) => meansByLevel(levels, outputs, parameter));
   const shares = (_: Float64Array, groups: Float64Array) => {
-    const spread = (means: readonly GroupMeans[]) =>
+    const spread = (means: readonly ReplicationGroupMeans[]) =>
       means.reduce(
         (sum, output) => sum + unbiasedDifferenceProduct(output, center, output, center, groups),
         0,
@@ -30,27 +34,32 @@ export function mainEffects(
     const totalVariance = spread(outputs);
     return parameters.map((means) => [totalVariance > 0 ? spread(means) / totalVariance : Number.NaN]);
   };
-  return bootstrapIntervals(1, counts, shares, [Number.NEGATIVE_INFINITY], confidence, uniform).map(
-    ([interval]) => ({
-      ...interval,
-      observations: outputs.length,
-      method: "bootstrap of replications with Student t",
-    }),
-  );
+  return bootstrapSensitivityIntervals(
+    1,
+    counts,
+    shares,
+    [Number.NEGATIVE_INFINITY],
+    confidence,
+    uniform,
+  ).map(([interval]) => ({
+    ...interval,
+    observations: outputs.length,
+    method: "bootstrap of replications with Student t",
+  }));
 }
 
 function meansByLevel(
   levels: readonly (readonly number[])[],
-  outputs: readonly GroupMeans[],
+  outputs: readonly ReplicationGroupMeans[],
   parameter: number,
-): GroupMeans[] {
+): ReplicationGroupMeans[] {
   const count = Math.max(...levels.map((point) => point[parameter])) + 1;
   return Array.from({ length: count }, (_, level) =>
     meanOf(outputs.filter((_, point) => levels[point][parameter] === level)),
   );
 }
 
-function meanOf(outputs: readonly GroupMeans[]): GroupMeans {
+function meanOf(outputs: readonly ReplicationGroupMeans[]): ReplicationGroupMeans {
   return outputs[0].map(
     (_, group) => outputs.reduce((sum, output) => sum + output[group], 0) / outputs.length,
   );

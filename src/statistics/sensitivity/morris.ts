@@ -8,9 +8,9 @@
 import type { Interval } from "../interval.ts";
 import { shuffledIndexes } from "./latin-hypercube.ts";
 import {
-  bootstrapIntervals,
-  type GroupMeans,
+  bootstrapSensitivityIntervals,
   overallMean,
+  type ReplicationGroupMeans,
   unbiasedDifferenceProduct,
 } from "./noisy-output.ts";
 
@@ -72,7 +72,7 @@ export interface MorrisMeasures {
  */
 export function morrisMeasures(
   design: readonly Float64Array[],
-  outputs: readonly GroupMeans[],
+  outputs: readonly ReplicationGroupMeans[],
   counts: Float64Array,
   confidence: number,
   uniform: () => number,
@@ -80,7 +80,7 @@ export function morrisMeasures(
   const effects = elementaryEffects(design, outputs);
   const trajectories = effects[0].length;
   if (trajectories < 2) throw new RangeError("Morris screening needs two trajectories at least");
-  return bootstrapIntervals(
+  return bootstrapSensitivityIntervals(
     trajectories,
     counts,
     (samples, groups) =>
@@ -96,9 +96,12 @@ export function morrisMeasures(
 }
 
 /** Returns the elementary effects, indexed by parameter and then trajectory. */
-function elementaryEffects(design: readonly Float64Array[], outputs: readonly GroupMeans[]): GroupMeans[][] {
+function elementaryEffects(
+  design: readonly Float64Array[],
+  outputs: readonly ReplicationGroupMeans[],
+): ReplicationGroupMeans[][] {
   const parameters = design[0].length;
-  const effects: GroupMeans[][] = Array.from({ length: parameters }, () => []);
+  const effects: ReplicationGroupMeans[][] = Array.from({ length: parameters }, () => []);
   for (let row = 1; row < design.length; row++) {
     if (row % morrisPointsPerTrajectory(parameters) === 0) continue;
     const before = design[row - 1];
@@ -109,11 +112,15 @@ function elementaryEffects(design: readonly Float64Array[], outputs: readonly Gr
   return effects;
 }
 
-function mu(effects: readonly GroupMeans[], samples: Float64Array, groups: Float64Array): number {
+function mu(effects: readonly ReplicationGroupMeans[], samples: Float64Array, groups: Float64Array): number {
   return weightedMean(effects, samples, (effect) => overallMean(effect, groups));
 }
 
-function muStar(effects: readonly GroupMeans[], samples: Float64Array, groups: Float64Array): number {
+function muStar(
+  effects: readonly ReplicationGroupMeans[],
+  samples: Float64Array,
+  groups: Float64Array,
+): number {
   return Math.max(
     0,
     weightedMean(effects, samples, (effect) => absoluteValue(effect, groups)),
@@ -126,7 +133,7 @@ function muStar(effects: readonly GroupMeans[], samples: Float64Array, groups: F
  * multiplied by the sign of the other groups' sum, and the products are averaged. That sign is independent of
  * the group's own noise, so pure noise averages to 0.
  */
-function absoluteValue(effect: GroupMeans, groups: Float64Array): number {
+function absoluteValue(effect: ReplicationGroupMeans, groups: Float64Array): number {
   let total = 0;
   let sum = 0;
   for (let group = 0; group < groups.length; group++) {
@@ -141,7 +148,11 @@ function absoluteValue(effect: GroupMeans, groups: Float64Array): number {
   return absolute / total;
 }
 
-function sigma(effects: readonly GroupMeans[], samples: Float64Array, groups: Float64Array): number {
+function sigma(
+  effects: readonly ReplicationGroupMeans[],
+  samples: Float64Array,
+  groups: Float64Array,
+): number {
   const count = effects.length;
   const center = groups.map((_, group) => weightedMean(effects, samples, (effect) => effect[group]));
   const spread = weightedMean(effects, samples, (effect) =>
@@ -151,9 +162,9 @@ function sigma(effects: readonly GroupMeans[], samples: Float64Array, groups: Fl
 }
 
 function weightedMean(
-  effects: readonly GroupMeans[],
+  effects: readonly ReplicationGroupMeans[],
   samples: Float64Array,
-  value: (effect: GroupMeans) => number,
+  value: (effect: ReplicationGroupMeans) => number,
 ): number {
   let sum = 0;
   let total = 0;

@@ -11,7 +11,7 @@ import { checkConfidence, type Interval } from "../interval.ts";
  * The means of one simulation output, such as downtime. The replications are divided into independent groups,
  * and each group has one entry.
  */
-export type GroupMeans = Float64Array;
+export type ReplicationGroupMeans = Float64Array;
 
 /** The number of bootstrap resamples. With this many, a standard error is accurate to about 3 %. */
 const RESAMPLINGS = 500;
@@ -26,10 +26,10 @@ const RESAMPLINGS = 500;
  * weights[g] * weights[h]. Returns NaN unless at least two groups have a positive weight.
  */
 export function unbiasedDifferenceProduct(
-  a: GroupMeans,
-  a0: GroupMeans,
-  b: GroupMeans,
-  b0: GroupMeans,
+  a: ReplicationGroupMeans,
+  a0: ReplicationGroupMeans,
+  b: ReplicationGroupMeans,
+  b0: ReplicationGroupMeans,
   weights: Float64Array,
 ): number {
   let sumA = 0;
@@ -53,7 +53,7 @@ export function unbiasedDifferenceProduct(
 /**
  * Returns the mean over all replications, as the weighted average of the `means` of groups of replications.
  */
-export function overallMean(means: GroupMeans, weights: Float64Array): number {
+export function overallMean(means: ReplicationGroupMeans, weights: Float64Array): number {
   let sum = 0;
   let total = 0;
   for (let group = 0; group < weights.length; group++) {
@@ -83,7 +83,7 @@ export type SensitivityEstimator = (samples: Float64Array, groups: Float64Array)
  * possible value of each measure. An interval is unbounded if its measure is undefined in any resample, as a
  * share of variance can be when the total variance is only noise.
  */
-export function bootstrapIntervals(
+export function bootstrapSensitivityIntervals(
   samples: number,
   counts: Float64Array,
   measures: SensitivityEstimator,

@@ -1,15 +1,15 @@
 import { studentQuantile } from "../distributions.ts";
 import { checkConfidence, type Interval } from "../interval.ts";
-import { type GroupMeans, overallMean } from "./noisy-output.ts";
+import { overallMean, type ReplicationGroupMeans } from "./noisy-output.ts";
 
 /**
  * Returns the change in an output between two design points, with a paired t interval over the means of
  * groups of replications (common random numbers). Each group is weighted by its number of replications in
  * `counts`, and there must be at least two groups.
  */
-export function pairedChange(
-  from: GroupMeans,
-  to: GroupMeans,
+export function pairedOutputChangeInterval(
+  from: ReplicationGroupMeans,
+  to: ReplicationGroupMeans,
   counts: Float64Array,
   confidence: number,
 ): Interval {

@@ -6,7 +6,11 @@
  */
 import type { Interval } from "../interval.ts";
 import { latinHypercube } from "./latin-hypercube.ts";
-import { bootstrapIntervals, type GroupMeans, unbiasedDifferenceProduct } from "./noisy-output.ts";
+import {
+  bootstrapSensitivityIntervals,
+  type ReplicationGroupMeans,
+  unbiasedDifferenceProduct,
+} from "./noisy-output.ts";
 
 /**
  * Returns the number of design points per base sample of a Saltelli design: one from each of the two sample
@@ -51,7 +55,7 @@ export interface SobolIndices {
  */
 export function sobolIndices(
   parameters: number,
-  outputs: readonly GroupMeans[],
+  outputs: readonly ReplicationGroupMeans[],
   counts: Float64Array,
   confidence: number,
   uniform: () => number,
@@ -60,7 +64,7 @@ export function sobolIndices(
   const samples = outputs.length / rows;
   if (!(Number.isInteger(samples) && samples >= 2))
     throw new RangeError("Sobol indices need two base samples at least");
-  return bootstrapIntervals(
+  return bootstrapSensitivityIntervals(
     samples,
     counts,
     (drawn, groups) => indices(parameters, outputs, drawn, groups),
@@ -72,7 +76,7 @@ export function sobolIndices(
 
 function indices(
   parameters: number,
-  outputs: readonly GroupMeans[],
+  outputs: readonly ReplicationGroupMeans[],
   samples: Float64Array,
   groups: Float64Array,
 ): number[][] {
@@ -101,12 +105,12 @@ function indices(
 
 /**
  * Averages the outputs over all points of the Saltelli sample matrices A and B. Every point's replications
- * are divided into the same independent groups to estimate simulation noise (see `GroupMeans`). The result
- * has one average per group.
+ * are divided into the same independent groups to estimate simulation noise (see `ReplicationGroupMeans`).
+ * The result has one average per group.
  */
 function meanOfBoth(
   rows: number,
-  outputs: readonly GroupMeans[],
+  outputs: readonly ReplicationGroupMeans[],
   samples: Float64Array,
   groups: Float64Array,
 ): Float64Array {

@@ -4,19 +4,20 @@
  * halves. Variance between those halves is sampling error (aleatory), and any further variance between
  * samples is parameter uncertainty (epistemic).
  */
-export const PARAMETER_SAMPLES = 100;
+export const PARAMETER_SAMPLE_COUNT = 100;
 
 /**
  * The number of subsets into which a run's replications are divided: two ("halves") for each draw of the
- * uncertain parameters. Any `SAMPLE_HALF_COUNT` consecutive replications include exactly one from each subset.
+ * uncertain parameters. Any `PARAMETER_SAMPLE_HALF_COUNT` consecutive replications include exactly one from
+ * each subset.
  */
-export const SAMPLE_HALF_COUNT = 2 * PARAMETER_SAMPLES;
+export const PARAMETER_SAMPLE_HALF_COUNT = 2 * PARAMETER_SAMPLE_COUNT;
 
 /**
  * Returns the index of the parameter sample (the draw of all uncertain parameters) that `replication` uses.
  */
-export function parameterSampleOf(replication: number): number {
-  return Math.floor(replication / 2) % PARAMETER_SAMPLES;
+export function parameterSampleIndexOf(replication: number): number {
+  return Math.floor(replication / 2) % PARAMETER_SAMPLE_COUNT;
 }
 
 /**
@@ -25,27 +26,30 @@ export function parameterSampleOf(replication: number): number {
  * are omitted.
  */
 export function meansByParameterSampleHalf(values: Float64Array): Float64Array {
-  const sums = new Float64Array(SAMPLE_HALF_COUNT);
-  for (let i = 0; i < values.length; i++) sums[i % SAMPLE_HALF_COUNT] += values[i];
-  return meansOfHalves(sums, values.length);
+  const sums = new Float64Array(PARAMETER_SAMPLE_HALF_COUNT);
+  for (let i = 0; i < values.length; i++) sums[i % PARAMETER_SAMPLE_HALF_COUNT] += values[i];
+  return sampleHalfMeansFromSums(sums, values.length);
 }
 
 /**
  * Converts `sums`, one per subset of replications, to means. Each draw of the uncertain parameters has two
  * subsets ("halves"): its even and its odd replications. `replications` is the run's total count.
  */
-export function meansOfHalves(sums: Float64Array, replications: number): Float64Array {
+export function sampleHalfMeansFromSums(sums: Float64Array, replications: number): Float64Array {
   return sums
     .subarray(0, replications)
-    .map((sum, half) => sum / Math.ceil((replications - half) / SAMPLE_HALF_COUNT));
+    .map((sum, half) => sum / Math.ceil((replications - half) / PARAMETER_SAMPLE_HALF_COUNT));
 }
 
 /**
  * Groups table rows by half of a parameter sample, and returns the row indexes of each half. A sample's
  * halves are its even and its odd replications. `from` holds each row's replication number.
  */
-export function rowsByHalf(from: Float64Array, replications: number): number[][] {
-  const rows = Array.from({ length: Math.min(SAMPLE_HALF_COUNT, replications) }, (): number[] => []);
-  for (let row = 0; row < from.length; row++) rows[from[row] % SAMPLE_HALF_COUNT].push(row);
+export function rowsByParameterSampleHalf(from: Float64Array, replications: number): number[][] {
+  const rows = Array.from(
+    { length: Math.min(PARAMETER_SAMPLE_HALF_COUNT, replications) },
+    (): number[] => [],
+  );
+  for (let row = 0; row < from.length; row++) rows[from[row] % PARAMETER_SAMPLE_HALF_COUNT].push(row);
   return rows;
 }

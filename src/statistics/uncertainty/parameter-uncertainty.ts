@@ -11,9 +11,9 @@
 import { normalCdf, normalQuantile } from "../distributions.ts";
 import { clampInterval, type Interval } from "../interval.ts";
 import { momentsOf, variance } from "../moments.ts";
-import { withMethod } from "../qualifiers.ts";
+import { withIntervalMethod } from "../qualifiers.ts";
 import { meansByParameterSampleHalf } from "./parameter-samples.ts";
-import { meansAndNoiseBySample, ShrunkenMeans } from "./shrunken-means.ts";
+import { MeanShrinkageEstimator, meansAndNoiseBySample } from "./shrunken-means.ts";
 
 /**
  * The minimum total number of halves needed to estimate the variation between parameter samples. Each
@@ -45,7 +45,7 @@ export interface ParameterContribution {
  * Widens confidence intervals to include parameter uncertainty, and attributes that uncertainty to individual
  * parameters. Without uncertain parameters, it leaves intervals unchanged.
  */
-export class ParameterUncertainty {
+export class ParameterUncertaintyEstimator {
   readonly inputs: readonly string[];
   readonly #scores: readonly Float64Array[];
 
@@ -96,10 +96,13 @@ export class ParameterUncertainty {
   fromHalves(pooled: Interval, halfValues: Float64Array): Interval {
     if (this.isNone || !Number.isFinite(pooled.estimate)) return pooled;
     if (halfValues.length < HALVES_MIN)
-      return withMethod({ ...pooled, lower: -Infinity, upper: Infinity }, "too few worlds: no interval");
+      return withIntervalMethod(
+        { ...pooled, lower: -Infinity, upper: Infinity },
+        "too few worlds: no interval",
+      );
     const halves = halfValues.map((value) => (Number.isFinite(value) ? value : pooled.estimate));
     if (halves.every((value) => value === halves[0])) return pooled;
-    const bounds = new ShrunkenMeans(this.#scores, halves).bounds(pooled.confidence);
+    const bounds = new MeanShrinkageEstimator(this.#scores, halves).bounds(pooled.confidence);
     return this.#withSamplingError(pooled.estimate, bounds, samplingErrorOf(pooled, halves));
   }
 
@@ -120,7 +123,7 @@ export class ParameterUncertainty {
   contributions(pooled: Interval, values: Float64Array): ParameterContribution[] {
     if (this.isNone || values.length < HALVES_MIN || pooled.estimate === 0) return [];
     const halves = halvesOf(pooled, values);
-    const means = new ShrunkenMeans(this.#scores, halves);
+    const means = new MeanShrinkageEstimator(this.#scores, halves);
     return this.inputs
       .flatMap((input, i) => {
         const rest = means.given(i, pooled.confidence);
@@ -145,7 +148,7 @@ export class ParameterUncertainty {
     const { noises } = meansAndNoiseBySample(halves);
     const error = Math.sqrt(momentsOf(noises).mean / noises.length);
     const chanceOf = (mean: number) => (error > 0 ? normalCdf((level - mean) / error) : Number(mean < level));
-    return momentsOf(new ShrunkenMeans(this.#scores, halves).values.map(chanceOf)).mean;
+    return momentsOf(new MeanShrinkageEstimator(this.#scores, halves).values.map(chanceOf)).mean;
   }
 
   /**
@@ -169,7 +172,7 @@ export class ParameterUncertainty {
   }
 }
 
-export const NO_UNCERTAINTY = new ParameterUncertainty();
+export const NO_UNCERTAINTY = new ParameterUncertaintyEstimator();
 
 /**
  * Returns two values of a statistic for each draw of the uncertain parameters: one from the draw's even

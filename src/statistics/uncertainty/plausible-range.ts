@@ -4,7 +4,7 @@
  * simulating again.
  */
 import { shuffledIndexes } from "../sensitivity/latin-hypercube.ts";
-import { type CompetingDurations, meanOfShorter } from "./race.ts";
+import { type CompetingDurations, meanOfShorterDuration } from "./race.ts";
 
 /** A scenario setting whose value is an assumption, together with its plausible range. */
 export interface AssumedSetting {
@@ -43,7 +43,7 @@ export type SettingDependence = Proportions | CompetingDurations;
  */
 function scaleOf(dependence: SettingDependence, multiplierOf: (setting: number) => number): number {
   if ("rivals" in dependence)
-    return meanOfShorter(dependence, multiplierOf) / meanOfShorter(dependence, () => 1);
+    return meanOfShorterDuration(dependence, multiplierOf) / meanOfShorterDuration(dependence, () => 1);
   let scale = 1;
   for (const { setting, share } of dependence) scale += share * (multiplierOf(setting) - 1);
   return scale;
@@ -53,7 +53,7 @@ function scaleOf(dependence: SettingDependence, multiplierOf: (setting: number) 
  * Returns the share of a frequency or duration that is due to each setting. A setting's share is the fraction
  * that would vanish if the setting were zero.
  */
-export function proportionsOf(dependence: SettingDependence): Proportions {
+export function sharesDueToSettings(dependence: SettingDependence): Proportions {
   if (!("rivals" in dependence)) return dependence;
   return dependence.rivals
     .flat()
@@ -104,7 +104,7 @@ export interface AssumptionEffect {
  * Returns the sampled errors of an assumed `value` as multipliers, one for each joint sample (one draw of all
  * assumptions). For a probability, the multiplier applies to its odds.
  */
-export type ErrorSampler = (value: AssumedSetting) => Float64Array;
+export type AssumptionErrorSampler = (value: AssumedSetting) => Float64Array;
 
 /**
  * The number of values sampled for each assumption. The assumption's distribution is divided into this many
@@ -141,7 +141,7 @@ export function assumptionEffects(response: DowntimeFormula): AssumptionEffect[]
   const { settings, dependences, terms } = response;
   const governed = new Map<number, number>();
   for (const { downtime, factors } of terms)
-    for (const { setting, share } of factors.flatMap((factor) => proportionsOf(dependences[factor])))
+    for (const { setting, share } of factors.flatMap((factor) => sharesDueToSettings(dependences[factor])))
       governed.set(setting, (governed.get(setting) ?? 0) + share * downtime);
   const leading = new Map<number, AssumedSetting>();
   for (const [setting] of [...governed].sort(([a, first], [b, second]) => second - first || a - b))
@@ -160,12 +160,12 @@ export function assumptionEffects(response: DowntimeFormula): AssumptionEffect[]
  * Returns the range in which the downtime lies with probability `confidence`. The bounds are multiples of the
  * downtime at the assumed values, and the range always includes 1.
  */
-export function downtimeRange(
+export function plausibleDowntimeRange(
   response: DowntimeFormula,
-  errorsOf: ErrorSampler,
+  errorsOf: AssumptionErrorSampler,
   confidence: number,
 ): { readonly low: number; readonly high: number } {
-  const ratios = downtimeRatios(response, errorsOf);
+  const ratios = sampledToAssumedDowntimeRatios(response, errorsOf);
   // Take each bound as the mean of the two sorted samples on either side of its quantile. With a single
   // assumption, this approximation is exact to second order.
   const tail = Math.max(1, Math.round(((1 - confidence) / 2) * SAMPLES));
@@ -177,20 +177,23 @@ export function downtimeRange(
  * Returns the downtime in each joint sample, divided by the downtime at the assumed values. The ratios are
  * sorted in ascending order.
  */
-export function downtimeRatios(response: DowntimeFormula, errorsOf: ErrorSampler): Float64Array {
+export function sampledToAssumedDowntimeRatios(
+  response: DowntimeFormula,
+  errorsOf: AssumptionErrorSampler,
+): Float64Array {
   const total = totalTermDowntime(response.terms);
   const shares = response.terms.map((term) => ({ ...term, downtime: term.downtime / total }));
-  return termSampler(response, errorsOf)(shares).sort();
+  return downtimeTermSampler(response, errorsOf)(shares).sort();
 }
 
-/** `rateFactorFor` searches for a factor between 1 / `RATE_FACTOR_MAX` and `RATE_FACTOR_MAX`. */
+/** `rateFactorForDowntimeRatio` searches for a factor between 1 / `RATE_FACTOR_MAX` and `RATE_FACTOR_MAX`. */
 const RATE_FACTOR_MAX = 1e6;
 
 /**
  * Returns the common multiplier for all assumed rates and all odds of assumed probabilities that would
  * multiply the downtime by `ratio`. Returns undefined if that multiplier is outside the search range.
  */
-export function rateFactorFor(response: DowntimeFormula, ratio: number): number | undefined {
+export function rateFactorForDowntimeRatio(response: DowntimeFormula, ratio: number): number | undefined {
   const exceeds = (factor: number): boolean =>
     ratioAt(response, (value) =>
       value.isRate || value.chance !== undefined ? multiplier(value, factor) : 1,
@@ -205,16 +208,16 @@ export function rateFactorFor(response: DowntimeFormula, ratio: number): number 
 }
 
 /** Evaluates a sum of terms for each joint sample of the assumptions. */
-export type TermSampler = (terms: readonly DowntimeTerm[]) => Float64Array;
+export type DowntimeTermSampler = (terms: readonly DowntimeTerm[]) => Float64Array;
 
 /**
  * Returns a function that evaluates a sum of downtime terms in every joint sample of the assumptions. The
  * samples of each dependence are computed once and cached.
  */
-export function termSampler(
+export function downtimeTermSampler(
   { settings, dependences }: Omit<DowntimeFormula, "terms">,
-  errorsOf: ErrorSampler,
-): TermSampler {
+  errorsOf: AssumptionErrorSampler,
+): DowntimeTermSampler {
   const sampled = new Map<number, Float64Array>();
   const samplesOf = (factor: number): Float64Array => {
     let samples = sampled.get(factor);
@@ -223,7 +226,7 @@ export function termSampler(
     samples = new Float64Array(SAMPLES).fill(1);
     if ("rivals" in dependence) {
       const errors = new Map(
-        proportionsOf(dependence).map(({ setting }) => [setting, errorsOf(settings[setting])]),
+        sharesDueToSettings(dependence).map(({ setting }) => [setting, errorsOf(settings[setting])]),
       );
       for (let i = 0; i < SAMPLES; i++)
         samples[i] = scaleOf(dependence, (setting) => errors.get(setting)![i]);

@@ -7,7 +7,7 @@
  * A random duration that is proportional to the assumed setting with the index `setting`. If `setting` is -1,
  * the duration depends on no assumed setting.
  */
-export interface ScaledTime {
+export interface SettingScaledDuration {
   readonly setting: number;
   readonly mean: number;
   /** The distribution of the duration, as equally likely values in ascending order. */
@@ -20,18 +20,18 @@ export interface ScaledTime {
  * as random; the others contribute their means.
  */
 export interface CompetingDurations {
-  readonly rivals: readonly [readonly ScaledTime[], readonly ScaledTime[]];
+  readonly rivals: readonly [readonly SettingScaledDuration[], readonly SettingScaledDuration[]];
 }
 
 /**
  * Returns the mean of the shorter of the two competing durations, after multiplying each setting by
  * `multiplierOf(setting)`.
  */
-export function meanOfShorter(
+export function meanOfShorterDuration(
   { rivals }: CompetingDurations,
   multiplierOf: (setting: number) => number,
 ): number {
-  const scaleOf = ({ setting }: ScaledTime): number => (setting < 0 ? 1 : multiplierOf(setting));
+  const scaleOf = ({ setting }: SettingScaledDuration): number => (setting < 0 ? 1 : multiplierOf(setting));
   const [a, b] = rivals.map(([longest, ...others]) => ({
     values: longest.quantiles,
     scale: scaleOf(longest),

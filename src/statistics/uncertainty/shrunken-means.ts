@@ -30,7 +30,7 @@ const SIGNIFICANCE_MARGIN = 1.5;
  */
 const NORMAL_QUARTILE = 0.6745;
 
-export class ShrunkenMeans {
+export class MeanShrinkageEstimator {
   readonly #scores: readonly Float64Array[];
   /**
    * The common sign (1 or -1) of the means if they are stored as logarithms, or 0 if they are stored

@@ -4,14 +4,14 @@
  * is therefore computed separately for each parameter sample, and the results are averaged. Each sample's
  * replications are split into two halves to correct bias by Quenouille's jackknife.
  */
-import { availabilityInterval } from "../availability.ts";
+import { unavailabilityInterval } from "../availability.ts";
 import { countsAtMostByGroup } from "../clustered.ts";
 import type { Interval } from "../interval.ts";
 import { momentsOf } from "../moments.ts";
 import { complementInterval } from "../nines.ts";
 import { type PeriodDowntimeData, PeriodDowntimeEstimator } from "../periods.ts";
-import { meansByParameterSampleHalf, rowsByHalf } from "./parameter-samples.ts";
-import type { ParameterUncertainty } from "./parameter-uncertainty.ts";
+import { meansByParameterSampleHalf, rowsByParameterSampleHalf } from "./parameter-samples.ts";
+import type { ParameterUncertaintyEstimator } from "./parameter-uncertainty.ts";
 
 /**
  * The lower end of the search for a downtime quantile, as a fraction of the largest possible downtime in a
@@ -26,10 +26,10 @@ const SEARCH_RATIO = 1.001;
  * parameters. It estimates the distribution for each sampled set of parameter values, and averages the
  * results.
  */
-export class UncertainPeriodEstimator {
+export class UncertainPeriodDowntimeEstimator {
   readonly #data: PeriodDowntimeData;
   readonly #highest: number;
-  readonly #uncertainty: ParameterUncertainty;
+  readonly #uncertainty: ParameterUncertaintyEstimator;
   /**
    * Estimators of the distribution of downtime per period, such as a year. Each draw of the uncertain
    * parameters has two, one for each half of its replications. `#jackknifed` needs the halves to correct
@@ -47,7 +47,7 @@ export class UncertainPeriodEstimator {
    */
   readonly #means = new Map<number, number>();
 
-  constructor(data: PeriodDowntimeData, highest: number, uncertainty: ParameterUncertainty) {
+  constructor(data: PeriodDowntimeData, highest: number, uncertainty: ParameterUncertaintyEstimator) {
     this.#data = data;
     this.#highest = highest;
     this.#uncertainty = uncertainty;
@@ -85,8 +85,8 @@ export class UncertainPeriodEstimator {
   /**
    * Returns estimates of the share of periods (such as years) with more than `level` seconds of downtime. The
    * array has two entries per draw of the uncertain parameters, one for each half of the draw's replications.
-   * `method` names the `PeriodDowntimeEstimator` method to use: `shareAt` is more accurate, and `shareNear` is faster for
-   * many levels.
+   * `method` names the `PeriodDowntimeEstimator` method to use: `shareAt` is more accurate, and `shareNear`
+   * is faster for many levels.
    */
   #above(level: number, method: "shareAt" | "shareNear" = "shareNear"): Float64Array {
     const { seen, replications } = this.#data;
@@ -115,7 +115,7 @@ export class UncertainPeriodEstimator {
   }
 
   #interval(shares: Float64Array, confidence: number): Interval {
-    const interval = this.#uncertainty.mean(availabilityInterval(shares, confidence), shares, 1);
+    const interval = this.#uncertainty.mean(unavailabilityInterval(shares, confidence), shares, 1);
     return { ...interval, observations: this.#data.replications };
   }
 
@@ -144,11 +144,11 @@ function splitByHalves(
   halves: number,
 ): PeriodDowntimeData[] {
   const size = seen.length / replications;
-  const periods = rowsByHalf(
+  const periods = rowsByParameterSampleHalf(
     seen.map((_, period) => Math.floor(period / size)),
     replications,
   );
-  const episodeRows = rowsByHalf(episodes.replicationOf, replications);
+  const episodeRows = rowsByParameterSampleHalf(episodes.replicationOf, replications);
   return Array.from({ length: Math.ceil(periods.length / halves) }, (_, subset) => {
     const picked = (values: Float64Array, rows = episodeRows) =>
       Float64Array.from(rows.slice(subset * halves, (subset + 1) * halves).flat(), (row) => values[row]);

@@ -12,7 +12,7 @@ export interface DowntimeSpan {
 }
 
 /** The length, kind and error budget of an SLO's windows. All times are in seconds. */
-export interface WindowRule {
+export interface SloWindowDefinition {
   readonly length: number;
   /**
    * True for a rolling window, which can end at any moment, and false for consecutive calendar windows that
@@ -24,14 +24,14 @@ export interface WindowRule {
 }
 
 /** The windows and years of one history that exceed the error budget. */
-export interface Breaches {
+export interface ErrorBudgetBreaches {
   /** The share of the windows that exceed the budget. */
   readonly windows: number;
   /** The indexes of the years in which some window exceeds the budget, in ascending order. */
   readonly years: readonly number[];
 }
 
-const NO_BREACHES: Breaches = { windows: 0, years: [] };
+const NO_BREACHES: ErrorBudgetBreaches = { windows: 0, years: [] };
 
 /**
  * The rounding tolerance for counting windows and years. A window or year that is incomplete by less than
@@ -50,7 +50,7 @@ const TOLERANCE = 1e-4;
  * windows, a year consists of as many whole windows as fit into it, such as 12 windows of 30 days. A rolling
  * window counts toward a year only if it begins and ends in that year.
  */
-export class SloWindows {
+export class SloBreachFinder {
   readonly length: number;
   readonly budget: number;
   /** The number of calendar windows that fit into the observation. */
@@ -65,7 +65,7 @@ export class SloWindows {
   /**
    * `observed` is the length of the observed time, and `year` is the length of a year. Both are in seconds.
    */
-  constructor({ length, isRolling, budget }: WindowRule, observed: number, year: number) {
+  constructor({ length, isRolling, budget }: SloWindowDefinition, observed: number, year: number) {
     this.length = length;
     this.budget = budget + TOLERANCE;
     this.count = Math.floor(observed / length + ROUNDING);
@@ -78,8 +78,8 @@ export class SloWindows {
   }
 
   /** Returns the breaches that `spans` cause. The spans must be sorted and disjoint. */
-  breaches(spans: readonly DowntimeSpan[]): Breaches {
-    if (downtimeOf(spans) <= this.budget) return NO_BREACHES;
+  breaches(spans: readonly DowntimeSpan[]): ErrorBudgetBreaches {
+    if (totalDowntimeOfSpans(spans) <= this.budget) return NO_BREACHES;
     return this.#isRolling ? this.#rollingBreaches(spans) : this.#calendarBreaches(spans);
   }
 
@@ -97,7 +97,7 @@ export class SloWindows {
     return most;
   }
 
-  #calendarBreaches(spans: readonly DowntimeSpan[]): Breaches {
+  #calendarBreaches(spans: readonly DowntimeSpan[]): ErrorBudgetBreaches {
     const perYear = Math.round(this.yearLength / this.length);
     const years: number[] = [];
     let breached = 0;
@@ -131,7 +131,7 @@ export class SloWindows {
     if (downtime > 0) visit(current, downtime);
   }
 
-  #rollingBreaches(spans: readonly DowntimeSpan[]): Breaches {
+  #rollingBreaches(spans: readonly DowntimeSpan[]): ErrorBudgetBreaches {
     const { length, budget, yearLength } = this;
     const years: number[] = [];
     let seconds = 0;
@@ -180,7 +180,7 @@ export class SloWindows {
 }
 
 /** Returns the total length of `spans`, or Infinity if one of them is fatal. */
-export function downtimeOf(spans: readonly DowntimeSpan[]): number {
+export function totalDowntimeOfSpans(spans: readonly DowntimeSpan[]): number {
   let sum = 0;
   for (const { start, end, isFatal } of spans) sum += isFatal ? Infinity : end - start;
   return sum;

@@ -12,7 +12,13 @@
  * the breaches that it adds to a synthesized history.
  */
 import { exp, expm1, log1p } from "../numerics/elementary.ts";
-import { type Breaches, type DowntimeSpan, downtimeOf, type SloWindows, unionOfSpans } from "./breaches.ts";
+import {
+  type DowntimeSpan,
+  type ErrorBudgetBreaches,
+  type SloBreachFinder,
+  totalDowntimeOfSpans,
+  unionOfSpans,
+} from "./breaches.ts";
 
 /**
  * The downtime that followed one forced failure. `weight` is the expected number of such episodes per
@@ -27,7 +33,7 @@ export interface WeightedEpisode {
  * The downtime of one replication: the spans on its nominal path, and the episodes that its branches found.
  * All spans are sorted by start.
  */
-export interface SampledHistory {
+export interface ReplicationDowntime {
   readonly nominal: readonly DowntimeSpan[];
   readonly episodes: readonly WeightedEpisode[];
 }
@@ -37,7 +43,7 @@ export interface SampledHistory {
  * array is the estimate, and its values can be treated as independent observations. With importance-sampled
  * episodes, individual values can lie outside [0, 1].
  */
-export interface BreachShares {
+export interface BreachSharesByReplication {
   readonly windows: Float64Array;
   readonly years: Float64Array;
 }
@@ -76,13 +82,13 @@ const MANY = 30;
  * group. `uniform` returns random numbers in (0, 1). `effort` scales the limits on computation: less effort
  * adds variance but no bias.
  */
-export function breachShares(
-  histories: readonly SampledHistory[],
+export function estimateBreachShares(
+  histories: readonly ReplicationDowntime[],
   groups: readonly (readonly number[])[],
-  windows: SloWindows,
+  windows: SloBreachFinder,
   uniform: () => number,
   effort = 1,
-): BreachShares {
+): BreachSharesByReplication {
   const shares = { windows: new Float64Array(histories.length), years: new Float64Array(histories.length) };
   for (const group of groups) {
     const members = group.map((replication) => histories[replication]);
@@ -100,11 +106,11 @@ export function breachShares(
  * fraction of `SPANS_MAX` and `INFLUENCE_TESTS_MAX` that this group may use.
  */
 function groupShares(
-  histories: readonly SampledHistory[],
-  windows: SloWindows,
+  histories: readonly ReplicationDowntime[],
+  windows: SloBreachFinder,
   effort: number,
   uniform: () => number,
-): BreachShares {
+): BreachSharesByReplication {
   const { length } = histories;
   const episodes = histories.flatMap((history) => history.episodes);
   const synthesizer = new Synthesizer(episodes, length, windows.budget, uniform);
@@ -150,17 +156,18 @@ function groupShares(
  * alone.
  */
 function addedBreaches(
-  windows: SloWindows,
+  windows: SloBreachFinder,
   history: readonly DowntimeSpan[],
-  before: Breaches,
+  before: ErrorBudgetBreaches,
   spans: readonly DowntimeSpan[],
-): Breaches {
+): ErrorBudgetBreaches {
   const [from, to] = [spans[0].start - windows.length, spans[spans.length - 1].end + windows.length];
   const near = history.slice(
     firstIndex(history.length, (i) => history[i].end > from),
     firstIndex(history.length, (i) => history[i].start >= to),
   );
-  if (downtimeOf(near) + downtimeOf(spans) <= windows.budget) return { windows: 0, years: [] };
+  if (totalDowntimeOfSpans(near) + totalDowntimeOfSpans(spans) <= windows.budget)
+    return { windows: 0, years: [] };
   const after = windows.breaches(unionOfSpans(near, spans));
   return {
     windows: after.windows - windows.breaches(near).windows,
@@ -183,7 +190,9 @@ class Synthesizer {
   ) {
     const poolOf = (above: number, upTo: number): EpisodePool =>
       new EpisodePool(
-        episodes.filter(({ spans }) => downtimeOf(spans) > above && downtimeOf(spans) <= upTo),
+        episodes.filter(
+          ({ spans }) => totalDowntimeOfSpans(spans) > above && totalDowntimeOfSpans(spans) <= upTo,
+        ),
         replications,
         uniform,
       );

@@ -1,6 +1,6 @@
 import type { Data, RecordBatch, Vector } from "apache-arrow";
 import { ResultsError } from "../results-error.ts";
-import type { FileColumn, TableSource } from "../table-source.ts";
+import type { OpenTableReader, StoredColumnDescription } from "../table-source.ts";
 
 /**
  * Encodes single values for an export format. A method throws a RangeError if the format cannot represent a
@@ -16,11 +16,11 @@ export interface ValueEncoder<T> {
 }
 
 /** Converts the record batches of a table into columns of values that are encoded for an export format. */
-export class BatchDecoder<T> {
+export class ExportBatchConverter<T> {
   readonly #path: string;
   readonly #columns: readonly ColumnDecoder<T>[];
 
-  constructor({ path, columns }: Pick<TableSource, "path" | "columns">, encoder: ValueEncoder<T>) {
+  constructor({ path, columns }: Pick<OpenTableReader, "path" | "columns">, encoder: ValueEncoder<T>) {
     this.#path = path;
     this.#columns = columns.map((column) => new ColumnDecoder(column, encoder));
   }
@@ -42,12 +42,12 @@ export class BatchDecoder<T> {
 
 class ColumnDecoder<T> {
   readonly name: string;
-  readonly #type: FileColumn["type"];
+  readonly #type: StoredColumnDescription["type"];
   readonly #encoder: ValueEncoder<T>;
   #dictionary: Vector | undefined;
   #names: readonly T[] = [];
 
-  constructor({ name, type }: FileColumn, encoder: ValueEncoder<T>) {
+  constructor({ name, type }: StoredColumnDescription, encoder: ValueEncoder<T>) {
     this.name = name;
     this.#type = type;
     this.#encoder = encoder;

@@ -1,17 +1,17 @@
 /** Reads the same table of several runs as one table, with one file open at a time. */
 import { makeData, RecordBatch, Schema, Struct } from "apache-arrow";
 import { openTable } from "../table-migrations.ts";
-import { fieldOf } from "../table-schema.ts";
-import type { FileColumn, TableSource } from "../table-source.ts";
-import type { RunTable } from "./tables-of-run.ts";
+import { arrowFieldOfColumn } from "../table-schema.ts";
+import type { OpenTableReader, StoredColumnDescription } from "../table-source.ts";
+import type { ResultTableFile } from "./tables-of-run.ts";
 
 /**
  * Concatenates the tables in `parts` into one table, which has only the columns and metadata that all parts
  * share. Their columns and metadata differ only if some runs used a scenario in the 0.1.0 format. Rejects
  * with a ResultsError if a part is damaged.
  */
-export async function openCombinedTable(parts: readonly RunTable[]): Promise<TableSource> {
-  let columns: readonly FileColumn[] | undefined;
+export async function openCombinedTable(parts: readonly ResultTableFile[]): Promise<OpenTableReader> {
+  let columns: readonly StoredColumnDescription[] | undefined;
   let metadata: [string, string][] | undefined;
   for (const { path, run } of parts) {
     const source = await openTable(path, run);
@@ -21,7 +21,9 @@ export async function openCombinedTable(parts: readonly RunTable[]): Promise<Tab
     metadata = (metadata ?? [...own]).filter(([key, value]) => own.get(key) === value);
   }
   const shared = columns ?? [];
-  const fields = shared.map((column, i) => fieldOf({ ...column, description: column.description ?? "" }, i));
+  const fields = shared.map((column, i) =>
+    arrowFieldOfColumn({ ...column, description: column.description ?? "" }, i),
+  );
   const schema = new Schema(fields, new Map(metadata));
   return {
     path: parts[0].path,
@@ -38,8 +40,11 @@ export async function openCombinedTable(parts: readonly RunTable[]): Promise<Tab
  * Returns the columns that occur in both lists with compatible types. A numeric column whose type differs
  * between the lists becomes `float64`.
  */
-function sharedColumns(columns: readonly FileColumn[], others: readonly FileColumn[]): FileColumn[] {
-  const isNumber = ({ type }: FileColumn): boolean => type !== "name" && type !== "bool";
+function sharedColumns(
+  columns: readonly StoredColumnDescription[],
+  others: readonly StoredColumnDescription[],
+): StoredColumnDescription[] {
+  const isNumber = ({ type }: StoredColumnDescription): boolean => type !== "name" && type !== "bool";
   return columns.flatMap((column) => {
     const other = others.find(({ name }) => name === column.name);
     if (other === undefined) return [];
@@ -49,7 +54,7 @@ function sharedColumns(columns: readonly FileColumn[], others: readonly FileColu
   });
 }
 
-async function* batchesOf({ path, run }: RunTable, schema: Schema): AsyncGenerator<RecordBatch> {
+async function* batchesOf({ path, run }: ResultTableFile, schema: Schema): AsyncGenerator<RecordBatch> {
   const source = await openTable(path, run);
   try {
     const positions = schema.fields.map((field) =>

@@ -1,8 +1,8 @@
 import type { RecordBatch } from "apache-arrow";
-import type { AtomicFile } from "../atomic-file.ts";
-import type { TableSource } from "../table-source.ts";
-import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
-import { floatText } from "./float-text.ts";
+import type { AtomicFileWriter } from "../atomic-file.ts";
+import type { OpenTableReader } from "../table-source.ts";
+import { ExportBatchConverter, type ValueEncoder } from "./batch-decoder.ts";
+import { formatRoundTripFloat } from "./float-text.ts";
 import type { TableExportWriter } from "./table-export.ts";
 
 /** RFC 4180 ends lines with CRLF. The last line is terminated too. */
@@ -13,13 +13,13 @@ const LINE_END = "\r\n";
  * and an empty string is a quoted empty field. Numbers round-trip exactly. Text that a spreadsheet could
  * evaluate as a formula, in a cell or in the header, gets a leading apostrophe.
  */
-export class CsvExport implements TableExportWriter {
-  readonly #file: AtomicFile;
-  readonly #decoder: BatchDecoder<string>;
+export class CsvExportWriter implements TableExportWriter {
+  readonly #file: AtomicFileWriter;
+  readonly #decoder: ExportBatchConverter<string>;
 
-  constructor(table: TableSource, file: AtomicFile) {
+  constructor(table: OpenTableReader, file: AtomicFileWriter) {
     this.#file = file;
-    this.#decoder = new BatchDecoder(table, ENCODER);
+    this.#decoder = new ExportBatchConverter(table, ENCODER);
     this.#writeLine(table.columns.map(({ name }) => csvText(name)));
   }
 
@@ -39,7 +39,7 @@ export class CsvExport implements TableExportWriter {
 
 const ENCODER: ValueEncoder<string> = {
   missing: "",
-  float: floatText,
+  float: formatRoundTripFloat,
   integer: String,
   boolean: String,
   name: csvText,

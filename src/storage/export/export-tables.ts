@@ -1,25 +1,25 @@
 import { rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { AtomicFile } from "../atomic-file.ts";
-import { watchForReplacement } from "../folder/checksums.ts";
-import { entryExists, isFolder, makeFolders, removeIfEmpty } from "../folder/entries.ts";
+import { AtomicFileWriter } from "../atomic-file.ts";
+import { resultReplacementGuard } from "../folder/checksums.ts";
+import { entryExists, isFolder, makeFolders, removeEmptyFolders } from "../folder/entries.ts";
 import { damagedFileError, ResultsError, withFileErrorContext } from "../results-error.ts";
 import { openTable } from "../table-migrations.ts";
-import type { TableSource } from "../table-source.ts";
+import type { OpenTableReader } from "../table-source.ts";
 import { openCombinedTable } from "./combined-table.ts";
-import { CsvExport } from "./csv.ts";
+import { CsvExportWriter } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
-import { JsonExport } from "./json.ts";
-import { ParquetExport } from "./parquet.ts";
+import { JsonExportWriter } from "./json.ts";
+import { ParquetExportWriter } from "./parquet.ts";
 import type { TableExportWriter } from "./table-export.ts";
-import type { RunTable } from "./tables-of-run.ts";
+import type { ResultTableFile } from "./tables-of-run.ts";
 
 const EXPORTS: Readonly<
-  Record<ExportFormat, new (table: TableSource, file: AtomicFile) => TableExportWriter>
+  Record<ExportFormat, new (table: OpenTableReader, file: AtomicFileWriter) => TableExportWriter>
 > = {
-  csv: CsvExport,
-  parquet: ParquetExport,
-  json: JsonExport,
+  csv: CsvExportWriter,
+  parquet: ParquetExportWriter,
+  json: JsonExportWriter,
 };
 
 export interface ExportedTable {
@@ -35,7 +35,7 @@ export interface ExportOptions {
   /** Aborts the export, which then rejects with the signal's reason and leaves no files behind. */
   readonly signal?: AbortSignal;
   /** Called after each record batch with the current table and the number of its rows written so far. */
-  readonly onProgress?: (table: RunTable, rows: number) => void;
+  readonly onProgress?: (table: ResultTableFile, rows: number) => void;
 }
 
 /**
@@ -44,21 +44,21 @@ export interface ExportOptions {
  * behind. Rejects with a ResultsError if a table is damaged or a file cannot be written.
  */
 export async function exportTables(
-  tables: readonly RunTable[],
+  tables: readonly ResultTableFile[],
   { format, folder, signal, onProgress }: ExportOptions,
 ): Promise<ExportedTable[]> {
   const checks = tables
     .flatMap((table) => table.parts ?? table)
-    .map(({ path }) => watchForReplacement(dirname(path)));
+    .map(({ path }) => resultReplacementGuard(dirname(path)));
   const createdFolders: string[] = [];
-  const files: AtomicFile[] = [];
+  const files: AtomicFileWriter[] = [];
   const exported: ExportedTable[] = [];
   try {
     for (const table of tables) {
       const target = join(folder, table.variant);
       if (table.variant !== "") checkFolderIsNotLink(target);
       createdFolders.push(...makeFolders(target));
-      const file = new AtomicFile(join(target, `${table.name}.${format}`));
+      const file = new AtomicFileWriter(join(target, `${table.name}.${format}`));
       files.push(file);
       const rows = await exportTable(table, file, { format, folder, signal, onProgress });
       exported.push({ path: file.path, rows, bytes: file.bytes });
@@ -70,7 +70,7 @@ export async function exportTables(
     return exported;
   } catch (error) {
     for (const file of files) file.abort();
-    removeIfEmpty(...createdFolders.toReversed());
+    removeEmptyFolders(...createdFolders.toReversed());
     throw error;
   }
 }
@@ -87,8 +87,8 @@ export function checkFolderIsNotLink(folder: string): void {
 }
 
 async function exportTable(
-  table: RunTable,
-  file: AtomicFile,
+  table: ResultTableFile,
+  file: AtomicFileWriter,
   { format, signal, onProgress }: ExportOptions,
 ): Promise<number> {
   const source = await (table.parts ? openCombinedTable(table.parts) : openTable(table.path, table.run));

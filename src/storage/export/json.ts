@@ -1,8 +1,8 @@
 import type { RecordBatch } from "apache-arrow";
-import type { AtomicFile } from "../atomic-file.ts";
-import type { TableSource } from "../table-source.ts";
-import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
-import { floatText } from "./float-text.ts";
+import type { AtomicFileWriter } from "../atomic-file.ts";
+import type { OpenTableReader } from "../table-source.ts";
+import { ExportBatchConverter, type ValueEncoder } from "./batch-decoder.ts";
+import { formatRoundTripFloat } from "./float-text.ts";
 import type { TableExportWriter } from "./table-export.ts";
 
 /**
@@ -10,16 +10,16 @@ import type { TableExportWriter } from "./table-export.ts";
  * tools such as `JSON.parse`, `pandas.read_json` and `jq '.[]'` read a .json file as a single value. Tables
  * too large to read as one value should be exported as Parquet.
  */
-export class JsonExport implements TableExportWriter {
-  readonly #file: AtomicFile;
-  readonly #decoder: BatchDecoder<string>;
+export class JsonExportWriter implements TableExportWriter {
+  readonly #file: AtomicFileWriter;
+  readonly #decoder: ExportBatchConverter<string>;
   /** The quoted key and colon that precede the value of each column. */
   readonly #keys: readonly string[];
   #isFirst = true;
 
-  constructor(table: TableSource, file: AtomicFile) {
+  constructor(table: OpenTableReader, file: AtomicFileWriter) {
     this.#file = file;
-    this.#decoder = new BatchDecoder(table, ENCODER);
+    this.#decoder = new ExportBatchConverter(table, ENCODER);
     this.#keys = table.columns.map(({ name }) => `${JSON.stringify(name)}:`);
     file.write("[");
   }
@@ -48,6 +48,6 @@ const ENCODER: ValueEncoder<string> = {
 };
 
 function jsonFloat(value: number): string {
-  if (Number.isFinite(value)) return floatText(value);
+  if (Number.isFinite(value)) return formatRoundTripFloat(value);
   throw new RangeError(`JSON cannot represent ${value}; export the table as csv or parquet`);
 }

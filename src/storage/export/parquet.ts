@@ -1,9 +1,9 @@
 import { Message, type RecordBatch, type Schema } from "apache-arrow";
 import { ByteWriter, ParquetWriter, type SchemaElement } from "hyparquet-writer";
 import type { ColumnType } from "../../tables/table.ts";
-import type { AtomicFile } from "../atomic-file.ts";
-import type { FileColumn, TableSource } from "../table-source.ts";
-import { BatchDecoder, type ValueEncoder } from "./batch-decoder.ts";
+import type { AtomicFileWriter } from "../atomic-file.ts";
+import type { OpenTableReader, StoredColumnDescription } from "../table-source.ts";
+import { ExportBatchConverter, type ValueEncoder } from "./batch-decoder.ts";
 import type { TableExportWriter } from "./table-export.ts";
 
 type ParquetValue = number | boolean | string | null;
@@ -13,15 +13,15 @@ type ParquetValue = number | boolean | string | null;
  * repeated numbers are dictionary-encoded where that saves space. The Arrow file's metadata is copied as
  * key-value pairs.
  */
-export class ParquetExport implements TableExportWriter {
-  readonly #columns: readonly FileColumn[];
-  readonly #decoder: BatchDecoder<ParquetValue>;
+export class ParquetExportWriter implements TableExportWriter {
+  readonly #columns: readonly StoredColumnDescription[];
+  readonly #decoder: ExportBatchConverter<ParquetValue>;
   readonly #writer: ParquetWriter;
 
-  constructor(table: TableSource, file: AtomicFile) {
+  constructor(table: OpenTableReader, file: AtomicFileWriter) {
     const { columns, schema } = table;
     this.#columns = columns;
-    this.#decoder = new BatchDecoder(table, ENCODER);
+    this.#decoder = new ExportBatchConverter(table, ENCODER);
     this.#writer = new ParquetWriter({
       writer: new FileByteWriter(file),
       schema: [{ name: "schema", num_children: columns.length }, ...columns.map(schemaElement)],
@@ -52,9 +52,9 @@ const ENCODER: ValueEncoder<ParquetValue> = {
 
 /** A Parquet byte writer that passes its buffer to the output file at the end of each row group. */
 class FileByteWriter extends ByteWriter {
-  readonly #file: AtomicFile;
+  readonly #file: AtomicFileWriter;
 
-  constructor(file: AtomicFile) {
+  constructor(file: AtomicFileWriter) {
     super();
     this.#file = file;
   }
@@ -83,7 +83,7 @@ const PARQUET_TYPES: Readonly<Record<ColumnType, Omit<SchemaElement, "name">>> =
   name: { type: "BYTE_ARRAY", converted_type: "UTF8", logical_type: { type: "STRING" } },
 };
 
-function schemaElement({ name, type, nullable }: FileColumn): SchemaElement {
+function schemaElement({ name, type, nullable }: StoredColumnDescription): SchemaElement {
   return { name, repetition_type: nullable ? "OPTIONAL" : "REQUIRED", ...PARQUET_TYPES[type] };
 }
 
@@ -92,7 +92,10 @@ function schemaElement({ name, type, nullable }: FileColumn): SchemaElement {
  * columns as JSON objects, and `ARROW:schema`, from which pyarrow and R restore field metadata
  * (https://arrow.apache.org/docs/cpp/parquet.html).
  */
-function keyValueMetadata(columns: readonly FileColumn[], schema: Schema): { key: string; value: string }[] {
+function keyValueMetadata(
+  columns: readonly StoredColumnDescription[],
+  schema: Schema,
+): { key: string; value: string }[] {
   const ofColumns = (property: "unit" | "description") =>
     JSON.stringify(Object.fromEntries(columns.flatMap((column) => entry(column.name, column[property]))));
   const pairs = new Map([

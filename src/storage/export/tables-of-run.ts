@@ -1,25 +1,25 @@
 import { join } from "node:path";
 import { z } from "zod";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { singleRunSubfolders } from "../folder/batch-files.ts";
 import {
-  checksumsIn,
+  readResultChecksums,
   variantFoldersAmong,
-  verifiedPath,
+  verifiedResultFilePath,
   verifiedVariantFolder,
 } from "../folder/checksums.ts";
 import { entryExists } from "../folder/entries.ts";
 import { runSubfolders } from "../folder/runs.ts";
-import { storedCommand } from "../folder/stored-command.ts";
+import { commandOfStoredResult } from "../folder/stored-command.ts";
 import { BATCH_MEMBER_FOLDER_PATTERN } from "../folder/variant-folder.ts";
-import { PROVENANCE_SCHEMA, readableProvenance } from "../provenance.ts";
+import { PROVENANCE_SCHEMA, requireSupportedProvenance } from "../provenance.ts";
 import { readJson } from "../read-json.ts";
 import { ResultsError } from "../results-error.ts";
-import { RUN_FILE } from "../run-folder.ts";
+import { RUN_MANIFEST_FILE } from "../run-folder.ts";
 import type { RunObservedTime } from "../table-migrations.ts";
 
 /** A table file in a results folder. */
-export interface RunTable {
+export interface ResultTableFile {
   /** The name of the table as in `--tables`, without the file extension. */
   readonly name: string;
   /** The subfolder of the variant that the table belongs to, or an empty string at the top level. */
@@ -36,7 +36,7 @@ export interface RunTable {
    * For a combined table, the tables that it concatenates, one from each nested run of a comparison or batch.
    * `path` is then the path of the first part.
    */
-  readonly parts?: readonly RunTable[];
+  readonly parts?: readonly ResultTableFile[];
 }
 
 const COUNTS = z.looseObject({
@@ -66,7 +66,10 @@ const MEMBERS = z.object({
 });
 
 /** A table whose checksum has not been verified yet. */
-type ListedTable = Omit<RunTable, "path" | "parts"> & { readonly runFolder: string; readonly file: string };
+type ListedTable = Omit<ResultTableFile, "path" | "parts"> & {
+  readonly runFolder: string;
+  readonly file: string;
+};
 
 /**
  * Lists the tables in a results folder and in its nested runs (variants of a comparison, or scenarios of a
@@ -74,7 +77,7 @@ type ListedTable = Omit<RunTable, "path" | "parts"> & { readonly runFolder: stri
  * entry that concatenates their copies. Throws a ResultsError if the folder has no complete result, a
  * selected table was modified, or a name matches no table.
  */
-export function tablesInResultsFolder(folder: string, names?: readonly string[]): RunTable[] {
+export function tablesInResultsFolder(folder: string, names?: readonly string[]): ResultTableFile[] {
   const available = runsIn(folder).flatMap(([variant, runFolder]) => tablesIn(runFolder, variant));
   const own = new Set(available.filter(({ variant }) => variant === "").map(({ name }) => name));
   const nested = designsIn(folder)
@@ -85,15 +88,15 @@ export function tablesInResultsFolder(folder: string, names?: readonly string[])
   if (unknown !== undefined)
     throw new ResultsError(`unknown table ${JSON.stringify(unknown)}; available tables: ${known.join(", ")}`);
   const paths = new Map<string, string>();
-  const selected = (tables: readonly ListedTable[]): RunTable[] =>
+  const selected = (tables: readonly ListedTable[]): ResultTableFile[] =>
     tables
       .filter(({ name }) => names?.includes(name) ?? true)
       .map(({ runFolder, file, ...table }) => {
         const key = join(runFolder, file);
-        if (!paths.has(key)) paths.set(key, verifiedPath(runFolder, file));
+        if (!paths.has(key)) paths.set(key, verifiedResultFilePath(runFolder, file));
         return { ...table, path: paths.get(key)! };
       });
-  const combined = grouped(selected(nested), ({ name }) => name).map(([name, parts]) => ({
+  const combined = groupByKey(selected(nested), ({ name }) => name).map(([name, parts]) => ({
     name,
     variant: "",
     path: parts[0].path,
@@ -103,11 +106,11 @@ export function tablesInResultsFolder(folder: string, names?: readonly string[])
 }
 
 function tablesIn(runFolder: string, variant: string): ListedTable[] {
-  const path = verifiedPath(runFolder, RUN_FILE);
+  const path = verifiedResultFilePath(runFolder, RUN_MANIFEST_FILE);
   const { tables, quorate = "", format, ...manifest } = readJson(path, COUNTS);
-  readableProvenance({ quorate, format }, path);
+  requireSupportedProvenance({ quorate, format }, path);
   const run = RUN_SIZE.safeParse(manifest).data;
-  return [...checksumsIn(runFolder).keys()]
+  return [...readResultChecksums(runFolder).keys()]
     .filter((file) => file.endsWith(EXTENSION) && !file.includes("/"))
     .map((file) => ({
       name: file.slice(0, -EXTENSION.length),
@@ -124,22 +127,24 @@ function tablesIn(runFolder: string, variant: string): ListedTable[] {
  * same folder are excluded.
  */
 function designsIn(folder: string): string[] {
-  const command = storedCommand(folder);
+  const command = commandOfStoredResult(folder);
   if (command === "compare") return runsIn(folder).flatMap(([variant, path]) => (variant === "" ? [] : path));
   if (command !== "batch") return [];
-  return readJson(verifiedPath(folder, RUN_FILE), MEMBERS)
+  return readJson(verifiedResultFilePath(folder, RUN_MANIFEST_FILE), MEMBERS)
     .scenarios.map((scenario) => join(folder, scenario.folder))
-    .filter((path) => entryExists(join(path, RUN_FILE)));
+    .filter((path) => entryExists(join(path, RUN_MANIFEST_FILE)));
 }
 
 function runsIn(folder: string): [variant: string, folder: string][] {
   const siblings = runSubfolders(folder);
   if (siblings !== undefined) return siblings.map((name) => [name, join(folder, name)]);
-  if (storedCommand(folder) === "batch") {
-    const finished = singleRunSubfolders(folder).filter((name) => entryExists(join(folder, name, RUN_FILE)));
+  if (commandOfStoredResult(folder) === "batch") {
+    const finished = singleRunSubfolders(folder).filter((name) =>
+      entryExists(join(folder, name, RUN_MANIFEST_FILE)),
+    );
     return ["", ...finished].map((name) => [name, join(folder, name)]);
   }
-  const variants = variantFoldersAmong(checksumsIn(folder).keys());
+  const variants = variantFoldersAmong(readResultChecksums(folder).keys());
   return [
     ["", folder],
     ...variants.map((name): [string, string] => [name, verifiedVariantFolder(folder, name)]),

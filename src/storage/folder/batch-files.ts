@@ -8,9 +8,9 @@ import { BATCH_METRICS, CAUSES, DESIGNS, VERDICTS } from "../../tables/tables.ts
 import { syncFolder } from "../atomic-file.ts";
 import { EXPORT_FORMATS } from "../export/formats.ts";
 import { withFileErrorContext } from "../results-error.ts";
-import { CHECKSUMS_FILE, REPORT_FILE, REQUEST_FILE, RUN_FILE, TABLE_FILES } from "../run-folder.ts";
-import { entryExists, isFolder, removeIfEmpty, textOfFile } from "./entries.ts";
-import { folderOccupiedMessage, storedCommand } from "./stored-command.ts";
+import { CHECKSUMS_FILE, REPORT_FILE, REQUEST_FILE, RUN_MANIFEST_FILE, TABLE_FILES } from "../run-folder.ts";
+import { entryExists, isFolder, removeEmptyFolders, textOfFile } from "./entries.ts";
+import { commandOfStoredResult, folderOccupiedMessage } from "./stored-command.ts";
 
 const COMBINED_TABLES = [BATCH_METRICS.file, VERDICTS.file, DESIGNS.file, CAUSES.file];
 
@@ -18,11 +18,11 @@ const COMBINED_TABLES = [BATCH_METRICS.file, VERDICTS.file, DESIGNS.file, CAUSES
  * The files of a batch, in the order in which they are moved into place. run.json comes last, because its
  * presence marks the batch as complete.
  */
-const BATCH_FILES = [CHECKSUMS_FILE, REQUEST_FILE, ...COMBINED_TABLES, RUN_FILE];
+const BATCH_FILES = [CHECKSUMS_FILE, REQUEST_FILE, ...COMBINED_TABLES, RUN_MANIFEST_FILE];
 
 /** Returns the reason why a batch must not be written to `folder`, or undefined if it may be. */
-export function whyNoBatchIn(folder: string): string | undefined {
-  const command = storedCommand(folder);
+export function whyFolderCannotHoldBatch(folder: string): string | undefined {
+  const command = commandOfStoredResult(folder);
   if (command !== undefined && command !== "batch") return folderOccupiedMessage(folder, command);
   const foreign = (command === "batch" ? unlistedTables(folder) : [...BATCH_FILES, REPORT_FILE])
     .map((name) => join(folder, name))
@@ -38,7 +38,7 @@ export function whyNoBatchIn(folder: string): string | undefined {
  * batch and must not be overwritten.
  */
 function unlistedTables(folder: string): string[] {
-  if (![RUN_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];
+  if (![RUN_MANIFEST_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];
   const listed = textOfFile(join(folder, CHECKSUMS_FILE));
   if (!listed.includes(VERDICTS.file)) return [];
   return [DESIGNS.file, CAUSES.file].filter((file) => !listed.includes(file));
@@ -59,11 +59,11 @@ function isGeneratedReport(path: string): boolean {
  * exported tables.
  */
 export function replaceBatchFiles(staged: string, folder: string): void {
-  if (entryExists(join(folder, RUN_FILE))) removeExports(folder);
+  if (entryExists(join(folder, RUN_MANIFEST_FILE))) removeExports(folder);
   for (const name of [REPORT_FILE, ...BATCH_FILES].toReversed()) rmSync(join(folder, name), { force: true });
   syncFolder(folder);
   for (const name of BATCH_FILES) {
-    if (name === RUN_FILE) syncFolder(folder);
+    if (name === RUN_MANIFEST_FILE) syncFolder(folder);
     renameSync(join(staged, name), join(folder, name));
   }
   syncFolder(folder);
@@ -73,16 +73,16 @@ export function replaceBatchFiles(staged: string, folder: string): void {
 function removeExports(folder: string): void {
   for (const format of EXPORT_FORMATS) {
     const exported = join(folder, format);
-    if (!isFolder(exported) || storedCommand(exported) !== undefined) continue;
+    if (!isFolder(exported) || commandOfStoredResult(exported) !== undefined) continue;
     const remove = (from: string, tables: readonly string[]): void => {
       for (const table of tables) rmSync(join(from, table.replace(/arrow$/, format)), { force: true });
     };
     remove(exported, TABLE_FILES);
     for (const name of readdirSync(exported)) {
       const path = join(exported, name);
-      if (!isFolder(path) || storedCommand(join(folder, name)) !== "run") continue;
+      if (!isFolder(path) || commandOfStoredResult(join(folder, name)) !== "run") continue;
       remove(path, TABLE_FILES);
-      removeIfEmpty(path);
+      removeEmptyFolders(path);
     }
   }
 }
@@ -90,6 +90,6 @@ function removeExports(folder: string): void {
 /** Returns the sorted names of the subfolders of `folder` that hold a finished or unfinished single run. */
 export function singleRunSubfolders(folder: string): string[] {
   return withFileErrorContext(folder, "read", () => readdirSync(folder))
-    .filter((name) => isFolder(join(folder, name)) && storedCommand(join(folder, name)) === "run")
+    .filter((name) => isFolder(join(folder, name)) && commandOfStoredResult(join(folder, name)) === "run")
     .sort();
 }

@@ -6,8 +6,13 @@
 import { closeSync, openSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { z } from "zod";
-import { type ColumnArray, type ColumnBatch, createColumnArray, type Table } from "../../tables/table.ts";
-import { TABLES } from "../../tables/tables.ts";
+import {
+  type ColumnArray,
+  type ColumnBatch,
+  createColumnArray,
+  type TableDefinition,
+} from "../../tables/table.ts";
+import { RESULT_TABLES } from "../../tables/tables.ts";
 import { writeAtomically } from "../atomic-file.ts";
 import { crc32 } from "../crc32.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
@@ -29,7 +34,7 @@ const HEADER = z.array(
     from: z.int().nonnegative(),
     to: z.int().positive(),
     events: z.number().nonnegative(),
-    tables: z.array(z.tuple([z.enum(TABLES.map(({ name }) => name)), z.int().nonnegative()])),
+    tables: z.array(z.tuple([z.enum(RESULT_TABLES.map(({ name }) => name)), z.int().nonnegative()])),
     crc32: z.int().nonnegative(),
   }),
 );
@@ -47,7 +52,7 @@ export interface CheckpointBlock {
 }
 
 /** A block of replications whose rows are in a checkpoint file. */
-export interface StoredBlock extends Omit<CheckpointBlock, "batches"> {
+export interface StoredCheckpointBlock extends Omit<CheckpointBlock, "batches"> {
   readonly path: string;
   /** Reads the block's rows. Throws a ResultsError if their checksum does not match. */
   readonly read: () => ColumnBatch[];
@@ -97,7 +102,7 @@ export function encodeCheckpoint(blocks: readonly CheckpointBlock[]): Uint8Array
  * Reads the header of a checkpoint file and returns its blocks, whose rows are read on demand. Throws a
  * ResultsError if the file is damaged.
  */
-export function readCheckpointBlocks(path: string): StoredBlock[] {
+export function readCheckpointBlocks(path: string): StoredCheckpointBlock[] {
   const size = sizeOfFile(path);
   const { blocks, end } = checkpointAt(path, 0, CHECKPOINT_NAME_PATTERN.exec(basename(path))?.[2]);
   if (end !== size) throw damagedCheckpointError(path);
@@ -108,8 +113,8 @@ export function readCheckpointBlocks(path: string): StoredBlock[] {
  * Returns the blocks in a file that holds several checkpoints, one after another. The caller must have
  * verified the file's checksum.
  */
-export function readConcatenatedBlocks(path: string): StoredBlock[] {
-  const all: StoredBlock[] = [];
+export function readConcatenatedBlocks(path: string): StoredCheckpointBlock[] {
+  const all: StoredCheckpointBlock[] = [];
   for (let offset = 0, size = sizeOfFile(path); offset < size; ) {
     const { blocks, end } = checkpointAt(path, offset);
     all.push(...blocks);
@@ -126,7 +131,7 @@ function checkpointAt(
   path: string,
   offset: number,
   expected?: string,
-): { blocks: StoredBlock[]; end: number } {
+): { blocks: StoredCheckpointBlock[]; end: number } {
   const [digits] = readAt(path, offset, [Buffer.alloc(LENGTH_DIGITS)]);
   const length = Number(digits.toString());
   if (!(Number.isInteger(length) && length > 0 && length <= HEADER_BYTES_MAX))
@@ -175,8 +180,8 @@ function parseHeader(line: Buffer, path: string): z.infer<typeof HEADER> {
   }
 }
 
-export function tableNamed(name: string): Table {
-  return TABLES.find((table) => table.name === name) as Table;
+export function tableNamed(name: string): TableDefinition {
+  return RESULT_TABLES.find((table) => table.name === name) as TableDefinition;
 }
 
 /** Fills `arrays` in order with the bytes of a file from offset `start`, stopping at the end of the file. */

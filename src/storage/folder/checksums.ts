@@ -5,10 +5,10 @@
 
 import { closeSync, openSync, readdirSync, readSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { filesOfFormat1 } from "../../compat/storage/format-1-folder.ts";
+import { format1FileNames } from "../../compat/storage/format-1-folder.ts";
 import { writeAtomically } from "../atomic-file.ts";
 import { damagedFileError, ResultsError, withFileErrorContext } from "../results-error.ts";
-import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES, writeJson } from "../run-folder.ts";
+import { CHECKSUMS_FILE, RESULT_FILE_NAMES, RUN_MANIFEST_FILE, writeJson } from "../run-folder.ts";
 import { sha256 } from "../sha256.ts";
 import { entryExists, isFolder, sizeOfFile, textOfFile } from "./entries.ts";
 
@@ -29,12 +29,12 @@ const REMEMBERED_BYTES_MIN = 1 << 20;
  * Writes `manifest` as run.json, and then the checksums of all result files in the newly written `folder`.
  */
 export function writeManifestAndChecksums(folder: string, manifest: unknown): void {
-  writeJson(folder, RUN_FILE, manifest);
+  writeJson(folder, RUN_MANIFEST_FILE, manifest);
   const names = readdirSync(folder)
     .sort()
     .flatMap((entry) => {
       if (isFolder(join(folder, entry))) return `${entry}/${CHECKSUMS_FILE}`;
-      return RUN_FILES.includes(entry) && entry !== CHECKSUMS_FILE ? entry : [];
+      return RESULT_FILE_NAMES.includes(entry) && entry !== CHECKSUMS_FILE ? entry : [];
     });
   const lines = names.map((name) => `${newChecksumOf(join(folder, name))}  ${name}\n`);
   writeAtomically(join(folder, CHECKSUMS_FILE), lines);
@@ -44,10 +44,10 @@ export function writeManifestAndChecksums(folder: string, manifest: unknown): vo
  * Returns the checksums of a result's files by file name. The values are null for a result from quorate 0.1.0
  * (stored format 1), which has no checksums. Throws a ResultsError if the checksums cannot be read.
  */
-export function checksumsIn(folder: string): Map<string, string | null> {
+export function readResultChecksums(folder: string): Map<string, string | null> {
   const path = join(folder, CHECKSUMS_FILE);
   if (!entryExists(path)) {
-    const names = filesOfFormat1(folder);
+    const names = format1FileNames(folder);
     if (names === undefined)
       throw new ResultsError(
         `${path} is missing, so the results are incomplete; restore it, or repeat the run`,
@@ -73,9 +73,9 @@ export function variantFoldersAmong(names: Iterable<string>): string[] {
  * Verifies the checksum of the result file `name` and returns its path. Throws a ResultsError if the file is
  * missing, unlisted or modified.
  */
-export function verifiedPath(folder: string, name: string): string {
+export function verifiedResultFilePath(folder: string, name: string): string {
   const path = join(folder, name);
-  const checksum = checksumsIn(folder).get(name);
+  const checksum = readResultChecksums(folder).get(name);
   if (checksum === undefined)
     throw damagedFileError(join(folder, CHECKSUMS_FILE), `it does not list ${name}`);
   if (name.includes("/") && !isFolder(dirname(path)))
@@ -95,14 +95,14 @@ export function verifiedPath(folder: string, name: string): string {
  * the checksum of the subfolder's SHA256SUMS, to make sure that the compared run has not been replaced.
  */
 export function verifiedVariantFolder(folder: string, variant: string): string {
-  return dirname(verifiedPath(folder, `${variant}/${CHECKSUMS_FILE}`));
+  return dirname(verifiedResultFilePath(folder, `${variant}/${CHECKSUMS_FILE}`));
 }
 
 /**
  * Returns a check that throws a ResultsError if the result in `folder` has been replaced since this call. Use
  * it before writing derived files, such as a report, next to the result.
  */
-export function watchForReplacement(folder: string): () => void {
+export function resultReplacementGuard(folder: string): () => void {
   const path = join(folder, CHECKSUMS_FILE);
   const now = () => entryExists(path) && textOfFile(path);
   const before = now();

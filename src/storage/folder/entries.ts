@@ -77,13 +77,13 @@ export function makeFolders(folder: string): string[] {
     make(resolve(folder));
     return created;
   } catch (error) {
-    removeIfEmpty(...created.toReversed());
+    removeEmptyFolders(...created.toReversed());
     const message = `${folder} cannot be used as the output folder: ${creationFailureReason(folder, error)}`;
     throw new ResultsError(message, { cause: error });
   }
 }
 
-export function removeIfEmpty(...folders: readonly string[]): void {
+export function removeEmptyFolders(...folders: readonly string[]): void {
   for (const folder of folders) {
     try {
       rmdirSync(folder);

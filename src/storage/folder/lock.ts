@@ -40,7 +40,7 @@ export interface LockPurpose {
 }
 
 /** A lock on a results folder, kept alive by a heartbeat until `release` is called. */
-export class Lock {
+export class ResultsFolderLock {
   readonly #path: string;
   readonly #heartbeatTimer: NodeJS.Timeout;
 
@@ -53,13 +53,13 @@ export class Lock {
    * Acquires a lock on a results folder by creating a lock file in its work-in-progress subfolder
    * `unfinished`, which is created if necessary. Rejects with a ResultsError if the results folder is in use.
    */
-  static async take(unfinished: string, purpose: LockPurpose): Promise<Lock> {
+  static async take(unfinished: string, purpose: LockPurpose): Promise<ResultsFolderLock> {
     const name = [purpose.makes, purpose.key, process.pid, HOST, randomBytes(4).toString("hex"), "lock"];
     const path = join(unfinished, name.join("."));
     for (let tries = 1; ; tries++) {
       makeFolders(unfinished);
       const other = withFileErrorContext(dirname(unfinished), "written", () => tryLock(path, purpose));
-      if (other === undefined) return new Lock(path);
+      if (other === undefined) return new ResultsFolderLock(path);
       if (tries === TRIES) {
         const wait = other.host === HOST ? "" : " (if it was killed, its lock expires after one minute)";
         throw new ResultsError(

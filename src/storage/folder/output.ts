@@ -8,17 +8,17 @@ import { finalNameOfTemporary } from "../atomic-file.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
 import {
   REQUEST_FILE,
-  RUN_FILE,
+  RUN_MANIFEST_FILE,
   SCENARIO_PATHS_FILE,
   TABLE_FILES,
   UNFINISHED_FOLDER,
 } from "../run-folder.ts";
-import { replaceBatchFiles, whyNoBatchIn } from "./batch-files.ts";
+import { replaceBatchFiles, whyFolderCannotHoldBatch } from "./batch-files.ts";
 import { CHECKPOINT_NAME_PATTERN } from "./checkpoint-file.ts";
-import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
-import { LOCK_FILE_PATTERN, Lock, type LockPurpose } from "./lock.ts";
+import { entryExists, isFolder, makeFolders, removeEmptyFolders } from "./entries.ts";
+import { LOCK_FILE_PATTERN, type LockPurpose, ResultsFolderLock } from "./lock.ts";
 import { checksummedFiles, replaceResult } from "./replace.ts";
-import { folderOccupiedMessage, storedCommand } from "./stored-command.ts";
+import { commandOfStoredResult, folderOccupiedMessage } from "./stored-command.ts";
 
 const STAGED = /^next-\w{6}$/;
 /**
@@ -36,15 +36,15 @@ export class LockedResultsFolder {
   readonly unfinished: string;
   /** True if the folder already contains a result. */
   readonly replaces: boolean;
-  readonly #lock: Lock;
+  readonly #lock: ResultsFolderLock;
   readonly #replace: typeof replaceResult;
   #staged: string | undefined;
 
-  private constructor(folder: string, lock: Lock, replace: typeof replaceResult) {
+  private constructor(folder: string, lock: ResultsFolderLock, replace: typeof replaceResult) {
     this.#replace = replace;
     this.folder = folder;
     this.unfinished = join(folder, UNFINISHED_FOLDER);
-    this.replaces = entryExists(join(folder, RUN_FILE));
+    this.replaces = entryExists(join(folder, RUN_MANIFEST_FILE));
     this.#lock = lock;
   }
 
@@ -60,7 +60,7 @@ export class LockedResultsFolder {
     prepareRunFolder(folder, variants);
     return new LockedResultsFolder(
       folder,
-      await Lock.take(join(folder, UNFINISHED_FOLDER), purpose),
+      await ResultsFolderLock.take(join(folder, UNFINISHED_FOLDER), purpose),
       replaceResult,
     );
   }
@@ -68,14 +68,18 @@ export class LockedResultsFolder {
   /** Like `open`, but for a batch, which replaces only its own files and leaves all subfolders alone. */
   static async openBatch(folder: string, purpose: LockPurpose): Promise<LockedResultsFolder> {
     makeFolders(folder);
-    const reason = whyNoBatchIn(folder);
+    const reason = whyFolderCannotHoldBatch(folder);
     if (reason !== undefined) throw new ResultsError(reason);
     const unfinished = join(folder, UNFINISHED_FOLDER);
     withFileErrorContext(folder, "written", () => {
       accessSync(folder, constants.W_OK);
       if (entryExists(unfinished)) checkSubfolder(folder, UNFINISHED_FOLDER);
     });
-    return new LockedResultsFolder(folder, await Lock.take(unfinished, purpose), replaceBatchFiles);
+    return new LockedResultsFolder(
+      folder,
+      await ResultsFolderLock.take(unfinished, purpose),
+      replaceBatchFiles,
+    );
   }
 
   /**
@@ -118,7 +122,7 @@ export class LockedResultsFolder {
         this.#lock.release();
       }
     });
-    removeIfEmpty(this.unfinished);
+    removeEmptyFolders(this.unfinished);
   }
 }
 
@@ -148,7 +152,8 @@ function checkSubfolder(folder: string, name: string): void {
 }
 
 function checkReplaceable(folder: string, variants: readonly string[]): void {
-  if (storedCommand(folder) === "batch") throw new ResultsError(folderOccupiedMessage(folder, "batch"));
+  if (commandOfStoredResult(folder) === "batch")
+    throw new ResultsError(folderOccupiedMessage(folder, "batch"));
   const entries = readdirSync(folder);
   const subfolders = [UNFINISHED_FOLDER, ...variants].filter((name) => entries.includes(name));
   for (const name of subfolders) checkSubfolder(folder, name);
@@ -157,11 +162,11 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
   const isLeftover = (entry: string) =>
     [...TABLE_FILES, SCENARIO_PATHS_FILE, ...subfolders].includes(finalNameOfTemporary(entry));
   if (
-    !entries.includes(RUN_FILE) &&
+    !entries.includes(RUN_MANIFEST_FILE) &&
     !entries.every(isLeftover) &&
-    !checksummedFiles(folder).includes(RUN_FILE)
+    !checksummedFiles(folder).includes(RUN_MANIFEST_FILE)
   )
-    throw refusal(`${folder} is not empty and contains no earlier run (${RUN_FILE} is missing)`);
+    throw refusal(`${folder} is not empty and contains no earlier run (${RUN_MANIFEST_FILE} is missing)`);
 }
 
 /**

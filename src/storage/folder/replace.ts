@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { finalNameOfTemporary, syncFolder } from "../atomic-file.ts";
 import { EXPORT_FORMATS } from "../export/formats.ts";
 import { ResultsError } from "../results-error.ts";
-import { CHECKSUMS_FILE, RUN_FILE, RUN_FILES } from "../run-folder.ts";
-import { checksumsIn, variantFoldersAmong } from "./checksums.ts";
-import { entryExists, isFolder, makeFolders, removeIfEmpty } from "./entries.ts";
+import { CHECKSUMS_FILE, RESULT_FILE_NAMES, RUN_MANIFEST_FILE } from "../run-folder.ts";
+import { readResultChecksums, variantFoldersAmong } from "./checksums.ts";
+import { entryExists, isFolder, makeFolders, removeEmptyFolders } from "./entries.ts";
 
 /** Moves the result in `staged` into `folder`. Files that quorate never writes are left alone. */
 export function replaceResult(staged: string, folder: string): void {
@@ -23,7 +23,7 @@ export function replaceResult(staged: string, folder: string): void {
  */
 export function checksummedFiles(folder: string): string[] {
   try {
-    return [...checksumsIn(folder).keys()];
+    return [...readResultChecksums(folder).keys()];
   } catch (error) {
     if (error instanceof ResultsError) return [];
     throw error;
@@ -35,21 +35,22 @@ export function checksummedFiles(folder: string): string[] {
  * That file identifies the folder as written by quorate until the new result is in place.
  */
 function remove(folder: string, variants: readonly string[]): void {
-  rmSync(join(folder, RUN_FILE), { force: true });
+  rmSync(join(folder, RUN_MANIFEST_FILE), { force: true });
   syncFolder(folder);
   for (const path of variants.map((variant) => join(folder, variant)).filter(isFolder)) {
     remove(path, []);
     rmSync(join(path, CHECKSUMS_FILE), { force: true });
-    removeIfEmpty(path);
+    removeEmptyFolders(path);
   }
   for (const format of EXPORT_FORMATS) {
     const exported = join(folder, format);
     // A subfolder named after an export format, such as `csv`, is kept if it contains run.json, because it
     // then holds a run and not exported tables.
-    if (isFolder(exported) && !entryExists(join(exported, RUN_FILE))) removeExports(exported, format);
+    if (isFolder(exported) && !entryExists(join(exported, RUN_MANIFEST_FILE)))
+      removeExports(exported, format);
   }
   for (const entry of readdirSync(folder))
-    if (RUN_FILES.includes(finalNameOfTemporary(entry)) && entry !== CHECKSUMS_FILE)
+    if (RESULT_FILE_NAMES.includes(finalNameOfTemporary(entry)) && entry !== CHECKSUMS_FILE)
       rmSync(join(folder, entry));
   syncFolder(folder);
 }
@@ -71,8 +72,8 @@ function moveIn(staged: string, folder: string): void {
     makeFolders(join(folder, variant));
     moveIn(join(staged, variant), join(folder, variant));
   }
-  for (const name of names) if (!name.includes("/") && name !== RUN_FILE) move(name);
+  for (const name of names) if (!name.includes("/") && name !== RUN_MANIFEST_FILE) move(name);
   syncFolder(folder);
-  move(RUN_FILE);
+  move(RUN_MANIFEST_FILE);
   syncFolder(folder);
 }

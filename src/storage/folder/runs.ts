@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
-import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
+import { REQUEST_FILE, RUN_MANIFEST_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 import { entryExists, isFolder } from "./entries.ts";
 import { checksummedFiles } from "./replace.ts";
 
@@ -11,7 +11,7 @@ import { checksummedFiles } from "./replace.ts";
  * result. Throws a ResultsError if it contains no run or an unfinished one.
  */
 export function runSubfolders(folder: string): string[] | undefined {
-  const holdsRun = (name: string) => entryExists(join(folder, name, RUN_FILE));
+  const holdsRun = (name: string) => entryExists(join(folder, name, RUN_MANIFEST_FILE));
   if (holdsRun("")) return undefined;
   if (entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
     throw new ResultsError(`${folder} contains an unfinished run; complete it with quorate resume`);
@@ -23,6 +23,6 @@ export function runSubfolders(folder: string): string[] | undefined {
   // run.json is an incomplete comparison, so throw instead of returning its variants as separate runs.
   if (runs.length > 0 && checksummedFiles(folder).length === 0) return runs.sort();
   throw new ResultsError(
-    `${folder} contains no run (${RUN_FILE} is missing); specify a folder written by quorate run`,
+    `${folder} contains no run (${RUN_MANIFEST_FILE} is missing); specify a folder written by quorate run`,
   );
 }

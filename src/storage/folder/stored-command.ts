@@ -1,6 +1,6 @@
 /** Identifies the command that wrote a results folder, without verifying the results. */
 import { join } from "node:path";
-import { REQUEST_FILE, RUN_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
+import { REQUEST_FILE, RUN_MANIFEST_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 import { textOfFile } from "./entries.ts";
 
 const CONTENTS: Readonly<Record<string, string>> = {
@@ -17,8 +17,8 @@ const CONTENTS: Readonly<Record<string, string>> = {
  * Returns the `command` of the finished or unfinished result in `folder`, such as "run" or "batch". Returns
  * undefined if the folder has no readable result.
  */
-export function storedCommand(folder: string): string | undefined {
-  for (const file of [RUN_FILE, REQUEST_FILE, join(UNFINISHED_FOLDER, REQUEST_FILE)]) {
+export function commandOfStoredResult(folder: string): string | undefined {
+  for (const file of [RUN_MANIFEST_FILE, REQUEST_FILE, join(UNFINISHED_FOLDER, REQUEST_FILE)]) {
     try {
       const stored = JSON.parse(textOfFile(join(folder, file)));
       const { command } = stored.request ?? stored;

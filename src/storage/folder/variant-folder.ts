@@ -1,7 +1,7 @@
 import { safeFileName } from "../file-name.ts";
-import { RUN_FILES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
+import { RESULT_FILE_NAMES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER } from "../run-folder.ts";
 
-const RESERVED_NAMES = [...RUN_FILES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER].map((name) =>
+const RESERVED_NAMES = [...RESULT_FILE_NAMES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER].map((name) =>
   name.toLowerCase(),
 );
 
@@ -9,7 +9,7 @@ const RESERVED_NAMES = [...RUN_FILES, SCENARIO_PATHS_FILE, UNFINISHED_FOLDER].ma
  * Returns the name of a variant's subfolder in a comparison, avoiding the names that quorate uses for other
  * entries.
  */
-export function variantFolder(name: string): string {
+export function variantFolderName(name: string): string {
   const safeName = safeFileName(name);
   return RESERVED_NAMES.includes(safeName.toLowerCase()) ? `${safeName}_` : safeName;
 }

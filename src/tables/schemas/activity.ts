@@ -1,9 +1,9 @@
 /** Defines activity.arrow, which has one row per replication. */
-import { type Column, defineTable } from "../table.ts";
-import { REPLICATION, VARIANT } from "./columns.ts";
+import { type ColumnDefinition, defineTable } from "../table.ts";
+import { REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 /** The columns about delayed maintenance, which are null in runs stored before format 4. */
-export const MAINTENANCE_DELAYS = [
+export const MAINTENANCE_DELAY_COLUMNS = [
   {
     name: "drains_blocked",
     type: "float64",
@@ -32,28 +32,28 @@ export const MAINTENANCE_DELAYS = [
   },
 ] as const;
 
-export const STUN_TIME = {
+export const STUN_TIME_COLUMN = {
   name: "stun_s",
   type: "float64",
   unit: "s",
   nullable: true,
   description: "Instance-seconds for which live migrations paused their guests; null in formats before 5.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
-export const REBALANCING_EVICTIONS = {
+export const REBALANCING_EVICTIONS_COLUMN = {
   name: "rebalancing_evictions",
   type: "float64",
   nullable: true,
   description: "Instances that a rebalancer evicted and restarted instead of migrating them live.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
 export const ACTIVITY = defineTable({
   name: "activity",
   file: "activity.arrow",
   description: "Event counts of one replication, including its warm-up.",
   columns: [
-    VARIANT,
-    REPLICATION,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
     { name: "events", type: "float64", description: "Simulation events processed." },
     {
       name: "simulated_s",
@@ -116,8 +116,8 @@ export const ACTIVITY = defineTable({
       unit: "core.s",
       description: "CPU demand of all instances.",
     },
-    ...MAINTENANCE_DELAYS,
-    STUN_TIME,
-    REBALANCING_EVICTIONS,
+    ...MAINTENANCE_DELAY_COLUMNS,
+    STUN_TIME_COLUMN,
+    REBALANCING_EVICTIONS_COLUMN,
   ],
 });

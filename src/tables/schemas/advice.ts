@@ -1,13 +1,13 @@
 /** Defines advice.arrow, the table of `quorate advise`. */
 import { defineTable } from "../table.ts";
-import { boundColumns, nullableFloatColumn, textColumn, VARIANT } from "./columns.ts";
+import { intervalBoundColumns, nullableFloatColumn, textColumn, VARIANT_COLUMN } from "./columns.ts";
 
 /**
  * The kinds of design change that `quorate advise` can recommend, from the cheapest to the most expensive.
  */
-export const CHANGE_KINDS = ["setting", "project", "staff", "purchase"] as const;
+export const DESIGN_CHANGE_KINDS = ["setting", "project", "staff", "purchase"] as const;
 
-export const CHANGE_STATUSES = [
+export const DESIGN_CHANGE_STATUSES = [
   "planned",
   "overlapping",
   "protects-data",
@@ -25,20 +25,20 @@ export const ADVICE = defineTable({
   file: "advice.arrow",
   description: "One change that `quorate advise` tried. Never add the savings of rows up.",
   columns: [
-    VARIANT,
+    VARIANT_COLUMN,
     textColumn("change", "Identifier of the change: its catalog entry, option and subject."),
     textColumn("entry", "Catalog entry."),
     textColumn("title", "The change in words."),
     {
       ...textColumn("kind", "Kind of change: `setting`, `project`, `staff` or `purchase`."),
-      values: CHANGE_KINDS,
+      values: DESIGN_CHANGE_KINDS,
     },
     {
       ...textColumn(
         "status",
         "Outcome, such as `planned`, `overlapping` or `no-gain`; see the advice reference.",
       ),
-      values: CHANGE_STATUSES,
+      values: DESIGN_CHANGE_STATUSES,
     },
     {
       name: "step",
@@ -58,7 +58,7 @@ export const ADVICE = defineTable({
       unit: "s/year",
       description: "Downtime saved per year, summed over the advised services.",
     },
-    ...boundColumns("saving_", "the saving"),
+    ...intervalBoundColumns("saving_", "the saving"),
     {
       name: "confirmed",
       type: "bool",
@@ -69,7 +69,7 @@ export const ADVICE = defineTable({
       "value_per_year",
       "Cost of downtime saved per year, which is the break-even price; null if downtime has no price.",
     ),
-    ...boundColumns("value_", "the value"),
+    ...intervalBoundColumns("value_", "the value"),
     nullableFloatColumn("cost_per_year", "Added cost per year; null if it is not known."),
     {
       ...nullableFloatColumn(

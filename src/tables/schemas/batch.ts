@@ -1,6 +1,6 @@
 /** Defines the tables of a batch, which combine the results of its scenarios. */
 import { defineTable } from "../table.ts";
-import { boundColumns, METHOD, SERVICE, VARIANT } from "./columns.ts";
+import { intervalBoundColumns, METHOD_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 import { METRICS } from "./metrics.ts";
 
 const SCENARIO = {
@@ -20,7 +20,7 @@ export const VERDICTS = defineTable({
   description: "The verdict on one SLO of one service in one scenario of a batch.",
   columns: [
     SCENARIO,
-    SERVICE,
+    SERVICE_COLUMN,
     { name: "objective", type: "name", dictionary: "objectives", description: "The SLO in words." },
     {
       name: "measure",
@@ -32,7 +32,7 @@ export const VERDICTS = defineTable({
     },
     { name: "target", type: "float64", description: "Lowest value that meets the SLO, from 0 to 1." },
     { ...OPTIONAL_NUMBER, name: "estimate", description: "Point estimate; null without observations." },
-    ...boundColumns("", "the confidence interval"),
+    ...intervalBoundColumns("", "the confidence interval"),
     {
       name: "verdict",
       type: "name",
@@ -43,7 +43,7 @@ export const VERDICTS = defineTable({
     { name: "reason", type: "name", dictionary: "reasons", description: "Reason for the verdict." },
     { name: "confidence", type: "float64", description: "Confidence level, from 0 to 1." },
     { name: "replications", type: "uint32", description: "Number of replications." },
-    { ...METHOD, nullable: true, description: "Statistical method; null without an estimate." },
-    VARIANT,
+    { ...METHOD_COLUMN, nullable: true, description: "Statistical method; null without an estimate." },
+    VARIANT_COLUMN,
   ],
 });

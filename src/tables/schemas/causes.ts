@@ -1,6 +1,6 @@
 /** Defines causes.arrow, which has one row per service and root cause of its outages. */
 import { defineTable } from "../table.ts";
-import { boundColumns, SERVICE, VARIANT } from "./columns.ts";
+import { intervalBoundColumns, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const CAUSES = defineTable({
   name: "causes",
@@ -8,8 +8,8 @@ export const CAUSES = defineTable({
   description:
     "The outages of one service from one root cause. A service's rows add up to its downtime, and are sorted by it, highest first.",
   columns: [
-    VARIANT,
-    SERVICE,
+    VARIANT_COLUMN,
+    SERVICE_COLUMN,
     { name: "cause", type: "name", dictionary: "causes", description: "Root cause." },
     {
       name: "downtime_s_per_year",
@@ -17,9 +17,9 @@ export const CAUSES = defineTable({
       unit: "s/year",
       description: "Expected downtime, which is `per_year` times `duration_s`.",
     },
-    ...boundColumns("downtime_", "the confidence interval of downtime_s_per_year"),
+    ...intervalBoundColumns("downtime_", "the confidence interval of downtime_s_per_year"),
     { name: "per_year", type: "float64", description: "Outages per year, of any length." },
-    ...boundColumns("per_year_", "the confidence interval of per_year"),
+    ...intervalBoundColumns("per_year_", "the confidence interval of per_year"),
     { name: "duration_s", type: "float64", unit: "s", description: "Mean duration of these outages." },
     {
       name: "long_per_year",

@@ -3,7 +3,7 @@
  * contingency` writes it.
  */
 import { defineTable } from "../table.ts";
-import { SERVICE, VARIANT } from "./columns.ts";
+import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const CONTINGENCIES = defineTable({
   name: "contingencies",
@@ -11,7 +11,7 @@ export const CONTINGENCIES = defineTable({
   description:
     "The effect on one service of a set of components that fail in an otherwise healthy system, in the worst placement tested. Sets without an effect have no row.",
   columns: [
-    VARIANT,
+    VARIANT_COLUMN,
     { name: "size", type: "uint32", description: "Number of failed components." },
     {
       name: "parts",
@@ -19,7 +19,7 @@ export const CONTINGENCIES = defineTable({
       dictionary: "sets",
       description: "Failed hosts, domains and instances, in order if they fail sequentially.",
     },
-    SERVICE,
+    SERVICE_COLUMN,
     {
       name: "effect",
       type: "name",

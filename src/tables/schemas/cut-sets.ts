@@ -1,6 +1,6 @@
 /** Defines cut_sets.arrow, which has one row per service and observed minimal cut set. */
 import { defineTable } from "../table.ts";
-import { SERVICE, VARIANT } from "./columns.ts";
+import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const CUT_SETS = defineTable({
   name: "cut_sets",
@@ -8,8 +8,8 @@ export const CUT_SETS = defineTable({
   description:
     "One minimal cut set: failures that together caused an outage, while no subset was observed to cause one.",
   columns: [
-    VARIANT,
-    SERVICE,
+    VARIANT_COLUMN,
+    SERVICE_COLUMN,
     { name: "rank", type: "uint32", description: "Rank by downtime within the service, from 1." },
     { name: "size", type: "uint32", description: "Number of failures in the set." },
     {

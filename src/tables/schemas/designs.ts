@@ -1,10 +1,10 @@
 /** Defines the fixed part of designs.arrow. Each study adds a column for each input that it varies. */
 import { defineTable } from "../table.ts";
-import { VARIANT } from "./columns.ts";
+import { VARIANT_COLUMN } from "./columns.ts";
 
 export const DESIGNS = defineTable({
   name: "designs",
   file: "designs.arrow",
   description: "One design of a batch, comparison or sweep, with the inputs that differ between the designs.",
-  columns: [VARIANT],
+  columns: [VARIANT_COLUMN],
 });

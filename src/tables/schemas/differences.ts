@@ -1,8 +1,14 @@
 /** Defines differences.arrow, which has one row per service, metric and pair of variants. */
 import { defineTable } from "../table.ts";
-import { boundColumns, METHOD, SERVICE, UNIT, VARIANT } from "./columns.ts";
+import {
+  intervalBoundColumns,
+  METHOD_COLUMN,
+  SERVICE_COLUMN,
+  UNIT_COLUMN,
+  VARIANT_COLUMN,
+} from "./columns.ts";
 
-export const ORDER_CHANCE = {
+export const ORDER_CHANCE_COLUMN = {
   name: "order_chance",
   type: "float64",
   nullable: true,
@@ -16,7 +22,7 @@ export const DIFFERENCES = defineTable({
   description:
     "The paired difference in one metric of one service between two variants, simulated with common random numbers.",
   columns: [
-    SERVICE,
+    SERVICE_COLUMN,
     {
       name: "metric",
       type: "name",
@@ -37,8 +43,8 @@ export const DIFFERENCES = defineTable({
       description:
         'Compared metric. `cost_in_all` is the total cost over the period, including downtime; its service is "all services", as is that of the platform metrics. The last eight metrics appear only [where they apply](../guides/compare.md#files).',
     },
-    UNIT,
-    VARIANT,
+    UNIT_COLUMN,
+    VARIANT_COLUMN,
     {
       name: "than",
       type: "name",
@@ -50,7 +56,7 @@ export const DIFFERENCES = defineTable({
       type: "float64",
       description: "Value for `variant` minus value for `than`. Negative is better.",
     },
-    ...boundColumns("", "the confidence interval"),
+    ...intervalBoundColumns("", "the confidence interval"),
     {
       name: "confidence",
       type: "float64",
@@ -96,7 +102,7 @@ export const DIFFERENCES = defineTable({
       nullable: true,
       description: "Approximate replications needed for a verdict; null if decided or not estimable.",
     },
-    METHOD,
-    ORDER_CHANCE,
+    METHOD_COLUMN,
+    ORDER_CHANCE_COLUMN,
   ],
 });

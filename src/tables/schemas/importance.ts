@@ -1,12 +1,12 @@
 /** Defines importance.arrow, which has one row per service and component that contributed to its outages. */
 import { defineTable } from "../table.ts";
-import { boundColumns, PART, SERVICE, VARIANT } from "./columns.ts";
+import { COMPONENT_COLUMN, intervalBoundColumns, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 /** Returns the three columns for an estimate and the bounds of its confidence interval. */
 function estimateColumns<const Name extends string>(name: Name, description: string) {
   return [
     { name, type: "float64", nullable: true, description },
-    ...boundColumns(`${name}_`, `the confidence interval of ${name}`),
+    ...intervalBoundColumns(`${name}_`, `the confidence interval of ${name}`),
   ] as const;
 }
 
@@ -15,9 +15,9 @@ export const IMPORTANCE = defineTable({
   file: "importance.arrow",
   description: "The importance of one component for the availability of one service.",
   columns: [
-    VARIANT,
-    SERVICE,
-    { ...PART, description: "Component name." },
+    VARIANT_COLUMN,
+    SERVICE_COLUMN,
+    { ...COMPONENT_COLUMN, description: "Component name." },
     {
       name: "failed_share",
       type: "float64",

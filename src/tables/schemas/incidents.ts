@@ -1,6 +1,14 @@
 /** Defines incidents.arrow, which has one row per incident. */
 import { defineTable } from "../table.ts";
-import { BRANCH, CAUSE, INCIDENT, PART, REPLICATION, VARIANT, WEIGHT } from "./columns.ts";
+import {
+  BRANCH_COLUMN,
+  CAUSE_COLUMN,
+  COMPONENT_COLUMN,
+  INCIDENT_COLUMN,
+  REPLICATION_COLUMN,
+  VARIANT_COLUMN,
+  WEIGHT_COLUMN,
+} from "./columns.ts";
 
 export const INCIDENTS = defineTable({
   name: "incidents",
@@ -8,13 +16,13 @@ export const INCIDENTS = defineTable({
   description:
     "One initiating event with its blast radius and recovery. Rebalancing, maintenance and rollouts that took nothing down are included only with `--tables migrations`.",
   columns: [
-    VARIANT,
-    REPLICATION,
-    BRANCH,
-    WEIGHT,
-    INCIDENT,
-    CAUSE,
-    PART,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
+    BRANCH_COLUMN,
+    WEIGHT_COLUMN,
+    INCIDENT_COLUMN,
+    CAUSE_COLUMN,
+    COMPONENT_COLUMN,
     {
       name: "start_s",
       type: "float64",

@@ -1,6 +1,6 @@
 /** Defines inputs.arrow, which has one row for each sampled value of each uncertain parameter. */
 import { defineTable } from "../table.ts";
-import { VARIANT } from "./columns.ts";
+import { VARIANT_COLUMN } from "./columns.ts";
 
 export const INPUTS = defineTable({
   name: "inputs",
@@ -8,7 +8,7 @@ export const INPUTS = defineTable({
   description:
     "The value of one uncertain parameter in one parameter sample. Written only if the scenario has uncertain parameters.",
   columns: [
-    VARIANT,
+    VARIANT_COLUMN,
     {
       name: "world",
       type: "uint32",

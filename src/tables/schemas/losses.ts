@@ -1,6 +1,14 @@
 /** Defines losses.arrow, which has one row per loss of data. */
 import { defineTable } from "../table.ts";
-import { BRANCH, CAUSE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
+import {
+  BRANCH_COLUMN,
+  CAUSE_COLUMN,
+  COMPONENT_COLUMN,
+  REPLICATION_COLUMN,
+  SERVICE_COLUMN,
+  VARIANT_COLUMN,
+  WEIGHT_COLUMN,
+} from "./columns.ts";
 
 export const LOSSES = defineTable({
   name: "losses",
@@ -8,11 +16,11 @@ export const LOSSES = defineTable({
   description:
     "One recovery that discarded writes of a service. The file exists only if the scenario simulates data loss.",
   columns: [
-    VARIANT,
-    REPLICATION,
-    BRANCH,
-    WEIGHT,
-    SERVICE,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
+    BRANCH_COLUMN,
+    WEIGHT_COLUMN,
+    SERVICE_COLUMN,
     {
       name: "time_s",
       type: "float64",
@@ -37,7 +45,7 @@ export const LOSSES = defineTable({
       nullable: true,
       description: "Incident that caused the loss; null if none did.",
     },
-    CAUSE,
-    PART,
+    CAUSE_COLUMN,
+    COMPONENT_COLUMN,
   ],
 });

@@ -1,8 +1,8 @@
 /** Defines materials.arrow, the bill of materials of `quorate size`. */
-import { type Column, defineTable } from "../table.ts";
+import { type ColumnDefinition, defineTable } from "../table.ts";
 import { nullableFloatColumn, textColumn } from "./columns.ts";
 
-function useColumns(name: string, description: string): Column[] {
+function useColumns(name: string, description: string): ColumnDefinition[] {
   return [
     nullableFloatColumn(`${name}_before`, `${description}, in normal operation.`),
     nullableFloatColumn(`${name}_after`, "The same after the worst failure."),

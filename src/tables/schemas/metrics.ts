@@ -3,14 +3,14 @@
  * replication.
  */
 import { defineTable } from "../table.ts";
-import { boundColumns, METHOD, UNIT, VARIANT } from "./columns.ts";
+import { intervalBoundColumns, METHOD_COLUMN, UNIT_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const METRICS = defineTable({
   name: "metrics",
   file: "metrics.arrow",
   description: "One estimate with its confidence interval.",
   columns: [
-    VARIANT,
+    VARIANT_COLUMN,
     {
       name: "subject",
       type: "name",
@@ -18,14 +18,14 @@ export const METRICS = defineTable({
       description: "Name of the service, service set or scenario that the estimate describes.",
     },
     { name: "metric", type: "name", dictionary: "metrics", description: "Metric name." },
-    UNIT,
+    UNIT_COLUMN,
     {
       name: "estimate",
       type: "float64",
       nullable: true,
       description: "Point estimate; null without observations.",
     },
-    ...boundColumns("", "the confidence interval"),
+    ...intervalBoundColumns("", "the confidence interval"),
     {
       name: "confidence",
       type: "float64",
@@ -33,6 +33,6 @@ export const METRICS = defineTable({
       description: "Confidence level, from 0 to 1; null without an interval.",
     },
     { name: "replications", type: "uint32", description: "Number of replications." },
-    METHOD,
+    METHOD_COLUMN,
   ],
 });

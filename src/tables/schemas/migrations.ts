@@ -1,14 +1,14 @@
 /** Defines migrations.arrow, which has one row per live migration and is written only on request. */
 import { defineTable } from "../table.ts";
-import { REPLICATION, VARIANT } from "./columns.ts";
+import { REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const MIGRATIONS = defineTable({
   name: "migrations",
   file: "migrations.arrow",
   description: "One live migration. Written only with `--tables migrations`.",
   columns: [
-    VARIANT,
-    REPLICATION,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
     {
       name: "incident",
       type: "int32",

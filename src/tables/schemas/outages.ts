@@ -1,6 +1,15 @@
 /** Defines outages.arrow, which has one row per outage. */
-import { type Column, defineTable } from "../table.ts";
-import { BRANCH, CAUSE, OUTAGE, PART, REPLICATION, SERVICE, VARIANT, WEIGHT } from "./columns.ts";
+import { type ColumnDefinition, defineTable } from "../table.ts";
+import {
+  BRANCH_COLUMN,
+  CAUSE_COLUMN,
+  COMPONENT_COLUMN,
+  OUTAGE_COLUMN,
+  REPLICATION_COLUMN,
+  SERVICE_COLUMN,
+  VARIANT_COLUMN,
+  WEIGHT_COLUMN,
+} from "./columns.ts";
 
 /**
  * An outage's duration is divided into phases. This table describes what the service is waiting for in each
@@ -27,23 +36,23 @@ function phaseColumn<const Phase extends keyof typeof PHASE_MEANINGS>(phase: Pha
     type: "float64",
     unit: "s",
     description: `Time spent waiting for ${PHASE_MEANINGS[phase]}.`,
-  } as const satisfies Column;
+  } as const satisfies ColumnDefinition;
 }
 
 /**
  * The column that is appended to outages.arrow when the run is complete, because it depends on the number of
  * replications.
  */
-export const DOWNTIME_PER_YEAR = {
+export const DOWNTIME_PER_YEAR_COLUMN = {
   name: "downtime_per_year_s",
   type: "float64",
   unit: "s/year",
   description:
     "Contribution to the expected downtime per year: `weight` × `duration_s` / observed years of the run. Its sum per service is the metric `downtime_per_year`.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
 /** The columns for the planned part of an outage, which were added in format 5. */
-export const PLANNED_TIMES = [
+export const PLANNED_TIME_COLUMNS = [
   {
     name: "planned_s",
     type: "float64",
@@ -59,43 +68,43 @@ export const PLANNED_TIMES = [
     nullable: true,
     description: "Portion of `planned_s` that passed before a failure contributed to the outage.",
   },
-] as const satisfies readonly Column[];
+] as const satisfies readonly ColumnDefinition[];
 
 /**
  * The column that identifies the earlier incident after which the lost instances were placed in violation of
  * a placement rule. That incident is not part of the outage's cut set. The column was added in format 5.
  */
-export const DISPLACED_BY = {
+export const DISPLACED_BY_COLUMN = {
   name: "displaced_by",
   type: "int32",
   nullable: true,
   description:
     "Earlier incident after which instances were placed against a rule, if the outage began with their loss; otherwise null.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
 /**
  * The column that links each outage to the same service's previous outage, in the same importance-sampling
  * branch or in an ancestor branch. It was added in format 14.
  */
-export const PREVIOUS_OUTAGE = {
+export const PREVIOUS_OUTAGE_COLUMN = {
   name: "previous_outage",
   type: "int32",
   nullable: true,
   description:
     "The service's previous `outage` in this branch or in the branches from which it descends; null if there is none.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
 export const OUTAGES = defineTable({
   name: "outages",
   file: "outages.arrow",
   description: "One outage of a service, with the incident that caused it.",
   columns: [
-    VARIANT,
-    REPLICATION,
-    BRANCH,
-    WEIGHT,
-    OUTAGE,
-    SERVICE,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
+    BRANCH_COLUMN,
+    WEIGHT_COLUMN,
+    OUTAGE_COLUMN,
+    SERVICE_COLUMN,
     {
       name: "start_s",
       type: "float64",
@@ -114,8 +123,8 @@ export const OUTAGES = defineTable({
       nullable: true,
       description: "Incident that caused the outage; null if none did.",
     },
-    CAUSE,
-    PART,
+    CAUSE_COLUMN,
+    COMPONENT_COLUMN,
     {
       name: "censored",
       type: "bool",
@@ -138,8 +147,8 @@ export const OUTAGES = defineTable({
     phaseColumn("maintenance"),
     phaseColumn("restore"),
     phaseColumn("repair"),
-    ...PLANNED_TIMES,
-    DISPLACED_BY,
-    PREVIOUS_OUTAGE,
+    ...PLANNED_TIME_COLUMNS,
+    DISPLACED_BY_COLUMN,
+    PREVIOUS_OUTAGE_COLUMN,
   ],
 });

@@ -3,16 +3,16 @@
  * plus one row per pair of a component and a service that it affected.
  */
 import { defineTable } from "../table.ts";
-import { PART, REPLICATION, VARIANT } from "./columns.ts";
+import { COMPONENT_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const PARTS = defineTable({
   name: "parts",
   file: "parts.arrow",
   description: "One component that failed in a replication, and the downtime attributed to it.",
   columns: [
-    VARIANT,
-    REPLICATION,
-    { ...PART, description: "Component name." },
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
+    { ...COMPONENT_COLUMN, description: "Component name." },
     {
       name: "service",
       type: "name",

@@ -1,14 +1,20 @@
 /** Defines recoveries.arrow, the disaster-recovery table of `quorate contingency`. */
 import { DISASTER_CASES, DISASTER_KINDS } from "../../model/injection/disaster-cases.ts";
-import { type Column, defineTable } from "../table.ts";
-import { SERVICE, VARIANT } from "./columns.ts";
+import { type ColumnDefinition, defineTable } from "../table.ts";
+import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 function share<const Name extends string>(name: Name, description: string) {
-  return { name, type: "float64", nullable: true, description } as const satisfies Column;
+  return { name, type: "float64", nullable: true, description } as const satisfies ColumnDefinition;
 }
 
 function seconds<const Name extends string>(name: Name, description: string) {
-  return { name, type: "float64", unit: "s", nullable: true, description } as const satisfies Column;
+  return {
+    name,
+    type: "float64",
+    unit: "s",
+    nullable: true,
+    description,
+  } as const satisfies ColumnDefinition;
 }
 
 export const RECOVERIES = defineTable({
@@ -17,7 +23,7 @@ export const RECOVERIES = defineTable({
   description:
     "The recovery of one service from the loss or return of a site, link, witness or array, over several replications.",
   columns: [
-    VARIANT,
+    VARIANT_COLUMN,
     { name: "loss", type: "name", dictionary: "losses", description: "What is lost." },
     {
       name: "kind",
@@ -34,7 +40,7 @@ export const RECOVERIES = defineTable({
       description:
         "Case: `down`, `failed-failover` or `destroyed` for the loss; `returned` or `rebuilt` for the time after its repair.",
     },
-    SERVICE,
+    SERVICE_COLUMN,
     {
       name: "replications",
       type: "uint32",

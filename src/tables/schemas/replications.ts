@@ -1,13 +1,13 @@
 /** Defines replications.arrow, which has one row per replication and service. */
-import { type Column, defineTable } from "../table.ts";
-import { REPLICATION, SERVICE, VARIANT } from "./columns.ts";
+import { type ColumnDefinition, defineTable } from "../table.ts";
+import { REPLICATION_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const DEGRADED_TIME = {
+export const DEGRADED_TIME_COLUMN = {
   name: "degraded_s",
   type: "float64",
   unit: "s",
   description: "Weighted time in which the service is up but short of CPU or memory.",
-} as const satisfies Column;
+} as const satisfies ColumnDefinition;
 
 export const REPLICATIONS = defineTable({
   name: "replications",
@@ -15,9 +15,9 @@ export const REPLICATIONS = defineTable({
   description:
     "The estimate of one service's downtime from one replication. With importance sampling, a row is a weighted mean and not a simulated year.",
   columns: [
-    VARIANT,
-    REPLICATION,
-    SERVICE,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
+    SERVICE_COLUMN,
     {
       name: "observed_s",
       type: "float64",
@@ -42,6 +42,6 @@ export const REPLICATIONS = defineTable({
       unit: "s",
       description: "Longest outage, including those in branches; 0 if there was none.",
     },
-    DEGRADED_TIME,
+    DEGRADED_TIME_COLUMN,
   ],
 });

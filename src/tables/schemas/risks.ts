@@ -1,16 +1,16 @@
 /** Defines risks.arrow, which has one row per root cause of outages. */
 import { defineTable } from "../table.ts";
-import { boundColumns, SERVICE, VARIANT } from "./columns.ts";
+import { intervalBoundColumns, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const RISKS = defineTable({
   name: "risks",
   file: "risks.arrow",
   description: "The impact of one root cause. Rows are sorted by cost, then by downtime, highest first.",
   columns: [
-    VARIANT,
+    VARIANT_COLUMN,
     { name: "cause", type: "name", dictionary: "causes", description: "Root cause." },
     {
-      ...SERVICE,
+      ...SERVICE_COLUMN,
       description:
         "Most affected service, by cost and then by downtime. Frequency, duration and downtime refer to it.",
     },
@@ -27,7 +27,7 @@ export const RISKS = defineTable({
       description:
         "Outages per year. Outages under a minute are excluded unless they cause most of the downtime.",
     },
-    ...boundColumns("per_year_", "the confidence interval of per_year"),
+    ...intervalBoundColumns("per_year_", "the confidence interval of per_year"),
     { name: "duration_s", type: "float64", unit: "s", description: "Mean duration of these outages." },
     {
       name: "downtime_s_per_year",
@@ -35,13 +35,13 @@ export const RISKS = defineTable({
       unit: "s/year",
       description: "Expected downtime from this cause.",
     },
-    ...boundColumns("downtime_", "the confidence interval of downtime_s_per_year"),
+    ...intervalBoundColumns("downtime_", "the confidence interval of downtime_s_per_year"),
     {
       name: "cost_per_year",
       type: "float64",
       nullable: true,
       description: "Expected downtime cost of all services from this cause; null if downtime has no price.",
     },
-    ...boundColumns("cost_", "the confidence interval of cost_per_year"),
+    ...intervalBoundColumns("cost_", "the confidence interval of cost_per_year"),
   ],
 });

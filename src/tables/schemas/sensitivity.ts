@@ -1,13 +1,13 @@
 /** Defines sensitivity.arrow, which has one row per service, swept parameter and sensitivity measure. */
 import { defineTable } from "../table.ts";
-import { boundColumns, METHOD, SERVICE, UNIT } from "./columns.ts";
+import { intervalBoundColumns, METHOD_COLUMN, SERVICE_COLUMN, UNIT_COLUMN } from "./columns.ts";
 
 export const SENSITIVITY = defineTable({
   name: "sensitivity",
   file: "sensitivity.arrow",
   description: "One measure of how sensitive the downtime of a service is to a sweep parameter.",
   columns: [
-    SERVICE,
+    SERVICE_COLUMN,
     {
       name: "parameter",
       type: "name",
@@ -29,19 +29,19 @@ export const SENSITIVITY = defineTable({
       nullable: true,
       description: "Parameter value for the measure `change`; otherwise null.",
     },
-    UNIT,
+    UNIT_COLUMN,
     {
       name: "estimate",
       type: "float64",
       nullable: true,
       description: "Point estimate; null if the downtime does not vary.",
     },
-    ...boundColumns("", "the confidence interval"),
+    ...intervalBoundColumns("", "the confidence interval"),
     {
       name: "confidence",
       type: "float64",
       description: "Confidence level of the intervals, from 0 to 1.",
     },
-    METHOD,
+    METHOD_COLUMN,
   ],
 });

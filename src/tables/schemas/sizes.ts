@@ -4,7 +4,7 @@
  */
 
 import { defineTable } from "../table.ts";
-import { boundColumns, nullableFloatColumn, textColumn } from "./columns.ts";
+import { intervalBoundColumns, nullableFloatColumn, textColumn } from "./columns.ts";
 
 export const SIZES = defineTable({
   name: "sizes",
@@ -32,12 +32,12 @@ export const SIZES = defineTable({
       unit: "s/year",
       description: "Downtime per year, summed over the compared services.",
     },
-    ...boundColumns("downtime_", "the downtime"),
+    ...intervalBoundColumns("downtime_", "the downtime"),
     {
       ...nullableFloatColumn("change_s_per_year", "Downtime minus today's; null for `today`."),
       unit: "s/year",
     },
-    ...boundColumns("change_", "the change"),
+    ...intervalBoundColumns("change_", "the change"),
     { ...textColumn("verdict", "The worst verdict on any SLO; null without SLOs."), nullable: true },
     nullableFloatColumn("cost_per_year", "Cost of hosts and licenses per year; null without a price sheet."),
     { name: "replications", type: "uint32", description: "Number of replications." },

@@ -2,15 +2,15 @@
  * Defines timeline.arrow, which has one row per event of a single replication. `quorate replay` writes it.
  */
 import { defineTable } from "../table.ts";
-import { CAUSE, REPLICATION, VARIANT } from "./columns.ts";
+import { CAUSE_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const TIMELINE = defineTable({
   name: "timeline",
   file: "timeline.arrow",
   description: "One event of a replication. Written by `quorate replay --arrow`.",
   columns: [
-    VARIANT,
-    REPLICATION,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
     { name: "time_s", type: "float64", unit: "s", description: "Time of the event." },
     {
       name: "incident",
@@ -18,7 +18,7 @@ export const TIMELINE = defineTable({
       nullable: true,
       description: "Incident of the event, or of the state that the event ends; null if there is none.",
     },
-    CAUSE,
+    CAUSE_COLUMN,
     { name: "event", type: "name", dictionary: "events", description: "Event type." },
     {
       name: "part",

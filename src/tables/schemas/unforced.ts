@@ -3,7 +3,7 @@
  * form a plain Monte Carlo sample within a run that uses importance sampling.
  */
 import { defineTable } from "../table.ts";
-import { REPLICATION, SERVICE, VARIANT } from "./columns.ts";
+import { REPLICATION_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const UNFORCED = defineTable({
   name: "unforced",
@@ -11,9 +11,9 @@ export const UNFORCED = defineTable({
   description:
     "One outage or loss of data that occurred without a forced failure. These rows are a plain Monte Carlo sample, and must not be added to those of other tables. The table is empty without importance sampling.",
   columns: [
-    VARIANT,
-    REPLICATION,
-    SERVICE,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
+    SERVICE_COLUMN,
     { name: "start_s", type: "float64", unit: "s", description: "Start of the outage, or time of the loss." },
     { name: "duration_s", type: "float64", unit: "s", description: "Length of the outage; 0 for a loss." },
     { name: "planned_s", type: "float64", unit: "s", description: "As in outages.arrow, with 0 for null." },

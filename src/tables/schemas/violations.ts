@@ -1,14 +1,14 @@
 /** Defines violations.arrow, which has one row per period in which a placement rule was violated. */
 import { defineTable } from "../table.ts";
-import { CAUSE, PART, REPLICATION, VARIANT } from "./columns.ts";
+import { CAUSE_COLUMN, COMPONENT_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const VIOLATIONS = defineTable({
   name: "violations",
   file: "violations.arrow",
   description: "One violation of a placement rule, with the incident that caused it.",
   columns: [
-    VARIANT,
-    REPLICATION,
+    VARIANT_COLUMN,
+    REPLICATION_COLUMN,
     { name: "rule", type: "name", dictionary: "rules", description: "Violated rule." },
     {
       name: "start_s",
@@ -28,8 +28,8 @@ export const VIOLATIONS = defineTable({
       nullable: true,
       description: "Incident that caused the violation; null if the initial placement did.",
     },
-    CAUSE,
-    PART,
+    CAUSE_COLUMN,
+    COMPONENT_COLUMN,
     {
       name: "censored",
       type: "bool",

@@ -1,6 +1,6 @@
 /** Defines years.arrow, which holds the distribution of each service's downtime in a single year. */
 import { defineTable } from "../table.ts";
-import { SERVICE, VARIANT } from "./columns.ts";
+import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
 export const YEARS = defineTable({
   name: "years",
@@ -8,8 +8,8 @@ export const YEARS = defineTable({
   description:
     "One point of the distribution of a service's downtime in a single year. Rows are sorted by `quantile`, and are denser in the tail.",
   columns: [
-    VARIANT,
-    SERVICE,
+    VARIANT_COLUMN,
+    SERVICE_COLUMN,
     {
       name: "quantile",
       type: "float64",

@@ -3,7 +3,7 @@
 const MINUTES_PER_DAY = 1440;
 
 /** Formats `seconds` since the start of a replication to the minute: `day 34 07:12`. */
-export function formatDayMinute(seconds: number): string {
+export function formatSimTimeToMinute(seconds: number): string {
   const minutes = Math.floor(seconds / 60);
   const day = Math.floor(minutes / MINUTES_PER_DAY);
   const two = (value: number) => String(Math.floor(value)).padStart(2, "0");
@@ -14,7 +14,7 @@ export function formatDayMinute(seconds: number): string {
 const TENTHS_PER_DAY = 864_000;
 
 /** Formats `seconds` since the start of a replication to a tenth of a second: `day 34 07:12:05.3`. */
-export function formatDayTime(seconds: number): string {
+export function formatSimTimeToTenthSecond(seconds: number): string {
   const tenths = Math.round(seconds * 10);
   const day = Math.floor(tenths / TENTHS_PER_DAY);
   const ofDay = tenths - day * TENTHS_PER_DAY;

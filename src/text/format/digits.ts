@@ -6,7 +6,7 @@
 const FORMATS = new Map<string, Intl.NumberFormat>();
 
 /** Formats `value` with thousands separators, and with the digits that `options` ask for. */
-export function withSeparators(value: number, options?: Intl.NumberFormatOptions): string {
+export function formatWithThousandsSeparators(value: number, options?: Intl.NumberFormatOptions): string {
   if (options === undefined && Number.isSafeInteger(value) && !Object.is(value, -0))
     return String(value).replace(/\B(?=(\d{3})+$)/g, ",");
   const key = JSON.stringify(options ?? {});

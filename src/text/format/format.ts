@@ -1,7 +1,7 @@
 /** Formats numbers for display, with a unit and as many digits as their confidence interval supports. */
-import { withSeparators } from "./digits.ts";
+import { formatWithThousandsSeparators } from "./digits.ts";
 import type { Estimate, FormattedEstimate } from "./estimate.ts";
-import { formatRoughInterval, formatRoughValue, TIME_SCALE } from "./rough.ts";
+import { DURATION_UNIT_SCALE, formatRoughInterval, formatRoughValue } from "./rough.ts";
 
 export type { Estimate, FormattedEstimate };
 
@@ -14,12 +14,12 @@ const DECIMALS_MAX = 12;
 
 /** Formats a value as a whole number with thousands separators. */
 export function formatCount(value: number): string {
-  return withSeparators(Math.round(value));
+  return formatWithThousandsSeparators(Math.round(value));
 }
 
 /** Formats a count with its noun, such as "1 host" or "1,200 hosts". */
-export function pluralize(count: number, singular: string, plural = `${singular}s`): string {
-  return `${withSeparators(count)} ${count === 1 ? singular : plural}`;
+export function formatCountWithNoun(count: number, singular: string, plural = `${singular}s`): string {
+  return `${formatWithThousandsSeparators(count)} ${count === 1 ? singular : plural}`;
 }
 
 /**
@@ -29,7 +29,7 @@ export function pluralize(count: number, singular: string, plural = `${singular}
 export function formatExpectedCount(value: number): string {
   return Number.isInteger(value) || value >= 100
     ? formatCount(value)
-    : withSeparators(value, { maximumSignificantDigits: 2 });
+    : formatWithThousandsSeparators(value, { maximumSignificantDigits: 2 });
 }
 
 /** Formats a duration in up to two units: `3 h 12 min`, `12 min`, `−4.2 s`. */
@@ -102,7 +102,7 @@ export function formatWholePercent(share: number): string {
  * estimate of 0 gives `none seen` and an interval such as `below 3 %`. An estimate of 1 gives `all seen` and
  * an interval such as `above 97 %`. A fraction below 1 never rounds to 100 %.
  */
-export function formatShare({ estimate, lower, upper }: Estimate): FormattedEstimate {
+export function formatPercentInterval({ estimate, lower, upper }: Estimate): FormattedEstimate {
   const decimals = decimalsFor(((upper - lower) / 2) * 100);
   if (estimate >= 1)
     return { estimate: "all seen", interval: `above ${percentBelow(lower, decimals, "nearest")} %` };
@@ -138,7 +138,7 @@ export function formatShareOfTotal(share: Estimate): FormattedEstimate {
     const least = Math.min(lower, 0.999);
     return { estimate: "100 %", interval: `at least ${percentBelow(least, decimals, "nearest")} %` };
   }
-  if (!(estimate > 0.99)) return formatShare(share);
+  if (!(estimate > 0.99)) return formatPercentInterval(share);
   const percent = (value: number): string => (value >= 0.9995 ? "100" : (100 * value).toFixed(1));
   return { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${percent(upper)} %` };
 }
@@ -164,16 +164,17 @@ export function formatNines({ estimate, lower, upper }: Estimate): FormattedEsti
 /** Formats a duration in seconds and its interval in one unit, with the digits that the interval supports. */
 export function formatDurationInterval(duration: Estimate): FormattedEstimate {
   const { estimate, lower, upper } = duration;
-  const time = (seconds: number): string => formatRoughValue(seconds, TIME_SCALE);
+  const time = (seconds: number): string => formatRoughValue(seconds, DURATION_UNIT_SCALE);
   if (estimate === 0 && lower === 0) return noneSeen(upper, time);
-  if ([estimate, lower, upper].every(Number.isFinite)) return formatRoughInterval(duration, TIME_SCALE);
+  if ([estimate, lower, upper].every(Number.isFinite))
+    return formatRoughInterval(duration, DURATION_UNIT_SCALE);
   const text = Number.isFinite(estimate) ? time(estimate) : "beyond the horizon";
   return { estimate: text, interval: range(lower, upper, time) };
 }
 
 /** Formats a difference of durations in seconds, with signs: `−41 min` and `−70 … +12`. */
 export function formatDurationChange(change: Estimate): FormattedEstimate {
-  return formatRoughInterval(change, TIME_SCALE, "+");
+  return formatRoughInterval(change, DURATION_UNIT_SCALE, "+");
 }
 
 /** Formats a difference between two numbers, with signs on the estimate and on the bounds of its interval. */
@@ -207,7 +208,7 @@ export function formatMoney(amount: number, currency: string): string {
   const { unit, factor } = moneyUnit(amount, currency);
   const value = amount / factor;
   const maximumFractionDigits = value < 100 ? 2 : value < 1000 ? 1 : 0;
-  return `${withSeparators(value, { maximumFractionDigits })} ${unit}`;
+  return `${formatWithThousandsSeparators(value, { maximumFractionDigits })} ${unit}`;
 }
 
 /** Formats an amount of money and its interval in the same unit. */
@@ -269,7 +270,7 @@ function stepFor(halfWidth: number, value: number): number {
 function rounded(value: number, step: number): string {
   const decimals = Math.max(0, Math.round(-Math.log10(step)));
   const multiple = Math.round(value / step) * step;
-  return withSeparators(multiple, {
+  return formatWithThousandsSeparators(multiple, {
     minimumFractionDigits: decimals,
     maximumFractionDigits: decimals,
   });

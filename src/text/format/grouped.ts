@@ -1,5 +1,5 @@
 /** Groups `items` by `keyOf`, and returns the groups in the order in which their keys first occur. */
-export function grouped<T, K>(items: readonly T[], keyOf: (item: T) => K): [K, T[]][] {
+export function groupByKey<T, K>(items: readonly T[], keyOf: (item: T) => K): [K, T[]][] {
   const groups = new Map<K, T[]>();
   for (const item of items) {
     const group = groups.get(keyOf(item));

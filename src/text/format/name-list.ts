@@ -11,7 +11,11 @@ interface Numbered {
  * ranges and counts the rest, unless only one more would remain. `lastSeparator` precedes the last item if
  * none is left out.
  */
-export function nameList(names: readonly string[], maxItems: number, lastSeparator = ", "): string {
+export function formatAbridgedNameList(
+  names: readonly string[],
+  maxItems: number,
+  lastSeparator = ", ",
+): string {
   const stems = new Map<string, string[]>();
   for (const { stem, digits } of [...new Set(names)].map(split)) {
     if (stems.get(stem)?.push(digits) === undefined) stems.set(stem, [digits]);

@@ -1,6 +1,6 @@
 /** Formats the statistics that compare a service with its SLO. */
 
-import type { BudgetObjective, RecoveryObjective, YearObjective } from "../../model/services.ts";
+import type { ErrorBudgetSlo, RecoveryObjective, YearlySlo } from "../../model/services.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { DAY, HOUR, YEAR } from "../units.ts";
 import {
@@ -42,7 +42,7 @@ export function formatReplicationsToDecide({ estimate, observations }: Interval)
  * Formats the limits of an annual SLO: `99.9 % and no outage over 1 h`. The text is stored in the names of
  * the `years_keeping/` metrics, so it must not change.
  */
-export function formatAnnualSlo({ availability, longest }: Omit<YearObjective, "years">): string {
+export function formatAnnualSlo({ availability, longest }: Omit<YearlySlo, "years">): string {
   return [
     ...(availability === undefined ? [] : [formatExactPercent(availability)]),
     ...(longest === undefined ? [] : [`no outage over ${formatDuration(longest)}`]),
@@ -56,7 +56,7 @@ const NAMED_WINDOWS = new Map([
 ]);
 
 /** Names the window of an SLO: `calendar 30-day window`, `rolling quarter`, or `year` if it has none. */
-export function formatWindow({ window, isRolling }: BudgetObjective): string {
+export function formatSloWindow({ window, isRolling }: ErrorBudgetSlo): string {
   if (window === undefined) return "year";
   const [size, unit] = window < DAY ? [window / HOUR, "hour"] : [window / DAY, "day"];
   const noun = NAMED_WINDOWS.get(window) ?? `${Number(size.toPrecision(8))}-${unit} window`;
@@ -67,7 +67,7 @@ export function formatWindow({ window, isRolling }: BudgetObjective): string {
  * Formats the clause that limits which downtime counts against an SLO, with a leading space: ` excluding
  * maintenance`. Returns an empty string if all downtime counts.
  */
-function formatSloScope({ hoursText, excludesMaintenance }: BudgetObjective): string {
+function formatSloScope({ hoursText, excludesMaintenance }: ErrorBudgetSlo): string {
   const during = hoursText === undefined ? "" : ` during ${hoursText}`;
   return `${during}${excludesMaintenance ? " excluding maintenance" : ""}`;
 }
@@ -77,26 +77,26 @@ function formatSloScope({ hoursText, excludesMaintenance }: BudgetObjective): st
  * per rolling 28-day window excluding maintenance`. The text is stored in the names of the `slo_` metrics, so
  * it must not change.
  */
-export function formatBudgetSlo(slo: BudgetObjective): string {
+export function formatSloWithOwnBudget(slo: ErrorBudgetSlo): string {
   const { window, windows, years } = slo;
   const ofYears = years === undefined ? "" : ` in ${formatExactPercent(years)} of years`;
   const period =
     windows !== undefined
-      ? ` in ${formatExactPercent(windows)} of ${formatWindow(slo)}s`
+      ? ` in ${formatExactPercent(windows)} of ${formatSloWindow(slo)}s`
       : window === undefined
         ? ofYears
-        : ` ${years === undefined ? "per" : "in every"} ${formatWindow(slo)}${ofYears}`;
+        : ` ${years === undefined ? "per" : "in every"} ${formatSloWindow(slo)}${ofYears}`;
   return `${formatAnnualSlo(slo)}${period}${formatSloScope(slo)}`;
 }
 
 /** Formats an error budget, given in seconds, in minutes as SLO calculators do: `43.2 min`, `526 min`. */
-export function formatBudget(seconds: number): string {
+export function formatErrorBudget(seconds: number): string {
   const minutes = seconds / 60;
   return `${minutes < 1000 ? Number(minutes.toPrecision(3)) : formatCount(minutes)} min`;
 }
 
 /** Formats the length of a window for a table cell: `30d`, `12h`, `quarter`. */
-export function formatShortWindow(window: number): string {
+export function formatSloWindowCompact(window: number): string {
   const [size, unit] = window < DAY ? [window / HOUR, "h"] : [window / DAY, "d"];
   return NAMED_WINDOWS.get(window) ?? `${Number(size.toPrecision(4))}${unit}`;
 }
@@ -108,7 +108,7 @@ const LIMIT_UNITS = [
 ] as const;
 
 /** Formats the limit of an RTO or RPO without rounding: `4 h`, `90 min`, `0 s`. */
-export function formatRecoveryLimit(seconds: number): string {
+export function formatRtoOrRpoDuration(seconds: number): string {
   const [size, unit] = LIMIT_UNITS.find(([size]) => seconds > 0 && seconds % size === 0) ?? [1, "s"];
   return `${Number((seconds / size).toPrecision(12))} ${unit}`;
 }
@@ -119,5 +119,5 @@ export function formatRecoveryLimit(seconds: number): string {
  */
 export function formatRecoverySlo({ kind, limit, years, isScripted }: RecoveryObjective): string {
   const periods = isScripted ? "replications" : "years";
-  return `${kind.toUpperCase()} ${formatRecoveryLimit(limit)} in ${formatExactPercent(years)} of ${periods}`;
+  return `${kind.toUpperCase()} ${formatRtoOrRpoDuration(limit)} in ${formatExactPercent(years)} of ${periods}`;
 }

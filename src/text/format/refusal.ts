@@ -40,7 +40,7 @@ const SUFFIXES: Readonly<Record<AnyRefusal, readonly [singular: string, plural: 
  * Returns the reason for a refusal as a verb phrase, such as "lacks memory", or "lack memory" if `isPlural`
  * is set. If given, `resource` names the resource that is lacking.
  */
-export function refusalText(refusal: AnyRefusal, isPlural: boolean, resource?: string): string {
+export function placementRefusalPhrase(refusal: AnyRefusal, isPlural: boolean, resource?: string): string {
   const [singular, plural, rest] = SUFFIXES[refusal];
   return `${isPlural ? plural : singular} ${resource ?? rest}`;
 }

@@ -5,11 +5,11 @@
 
 import { YEAR } from "../units.ts";
 import { formatCount, formatDuration } from "./format.ts";
-import { formatSpan } from "./span.ts";
+import { formatPeriodLength } from "./span.ts";
 
 /** Describes how often an outage of at least `duration` seconds occurs: once every `period` seconds. */
 export function returnPeriodText(service: string, duration: number, period: number): string {
   const years = Number((period / YEAR).toPrecision(2));
-  const span = years < 10 ? formatSpan(period) : `${formatCount(years)} years`;
+  const span = years < 10 ? formatPeriodLength(period) : `${formatCount(years)} years`;
   return `An outage of ${service} at least this long (${formatDuration(duration)}) is expected once in ${span}.`;
 }

@@ -1,7 +1,7 @@
 /** Formats quantities in a single unit, with no more digits than their interval supports. */
 
 import { DAY, HOUR } from "../units.ts";
-import { withSeparators } from "./digits.ts";
+import { formatWithThousandsSeparators } from "./digits.ts";
 import type { Estimate, FormattedEstimate } from "./estimate.ts";
 
 /**
@@ -11,7 +11,7 @@ import type { Estimate, FormattedEstimate } from "./estimate.ts";
 export type UnitScale = (value: number) => readonly [number: number, unit: string];
 
 /** The scale that expresses a duration in seconds, minutes, hours or days, depending on its size. */
-export const TIME_SCALE: UnitScale = (seconds) => {
+export const DURATION_UNIT_SCALE: UnitScale = (seconds) => {
   if (seconds < 99.5) return [seconds, " s"];
   if (seconds < 99.5 * 60) return [seconds / 60, " min"];
   return seconds < 3 * DAY ? [seconds / HOUR, " h"] : [seconds / DAY, " d"];
@@ -40,7 +40,7 @@ export function moneyScale(currency: string): UnitScale {
 export function formatRoughValue(value: number, scale: UnitScale, digits = 2): string {
   const [number, unit] = scale(Math.abs(value));
   const whole = String(Math.round(number)).length;
-  const text = withSeparators(number, {
+  const text = formatWithThousandsSeparators(number, {
     maximumSignificantDigits: Math.min(4, Math.max(digits, whole)),
   });
   return `${value < 0 ? "−" : ""}${text}${unit}`;
@@ -112,7 +112,7 @@ function commonScale({ estimate, lower, upper }: Estimate, scale: UnitScale): Un
  * Formats an estimate without printing its interval. The estimate normally has two significant digits, or
  * only one if the interval is wide. For example, 4.73 ± 0.2 gives "4.7", and 4.73 ± 4 gives "5".
  */
-export function roughEstimate(value: Estimate, scale: UnitScale): string {
+export function formatRoughEstimate(value: Estimate, scale: UnitScale): string {
   const margin = marginOf(value);
   return margin > 0
     ? formatSupportedDigits(value.estimate, margin, scale, 2)
@@ -141,7 +141,7 @@ function formatSupportedDigits(
     Math.max(maxDigits, first + 1),
     Math.max(least, first - Math.floor(Math.log10(error)) + 1),
   );
-  const text = withSeparators(number, {
+  const text = formatWithThousandsSeparators(number, {
     minimumSignificantDigits: digits,
     maximumSignificantDigits: digits,
   });
@@ -165,7 +165,7 @@ export const DECIMAL_CHANCE_MIN = 0.0001;
  * Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. If `width`, the width of its confidence
  * interval, is large, only one digit is shown.
  */
-export function roughChance(chance: number, width = 0): string {
+export function formatRoughChance(chance: number, width = 0): string {
   if (chance < DECIMAL_CHANCE_MIN) return "< 0.01 %";
   if (chance > 0.99) return "> 99 %";
   const isVague = chance < 0.01 || width / 2 >= 3 * 10 ** Math.floor(Math.log10(chance));
@@ -178,8 +178,8 @@ export function roughChance(chance: number, width = 0): string {
  */
 export function formatChanceOrBound({ estimate, lower, upper }: Estimate): string {
   if (estimate > 0.99) return lower < 0.5 ? "all seen" : `> ${Math.min(99, Math.floor(100 * lower))} %`;
-  if (estimate >= DECIMAL_CHANCE_MIN) return roughChance(estimate, upper - lower);
-  return upper > 0.99 ? "none seen" : `< ${roughChance(Math.max(upper, DECIMAL_CHANCE_MIN))}`;
+  if (estimate >= DECIMAL_CHANCE_MIN) return formatRoughChance(estimate, upper - lower);
+  return upper > 0.99 ? "none seen" : `< ${formatRoughChance(Math.max(upper, DECIMAL_CHANCE_MIN))}`;
 }
 
 /** Joins an estimate and its interval into one string: `4.1 h (3.9 … 4.2)`. */

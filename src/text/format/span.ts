@@ -7,7 +7,7 @@ import { DAY, YEAR } from "../units.ts";
 const YEARS_FROM = YEAR / 12;
 
 /** Formats the length of an observation or planning period: "1 year", "0.5 years", "90 days", "0.5 h". */
-export function formatSpan(seconds: number): string {
+export function formatPeriodLength(seconds: number): string {
   if (seconds < DAY) return `${Number((seconds / 3600).toPrecision(3))} h`;
   if (seconds < YEARS_FROM || (seconds < YEAR && seconds % DAY === 0)) return inUnit(seconds / DAY, "day");
   return inUnit(seconds / YEAR, "year");

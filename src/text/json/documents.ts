@@ -18,7 +18,11 @@ type JsonErrorAt = (offset: number, fault: "invalid" | "truncated" | "too many")
  * `errorAt` creates. A list of more than `objectsMax` objects is rejected before parsing allocates memory for
  * them.
  */
-export function jsonDocuments(text: string, errorAt: JsonErrorAt, objectsMax = Infinity): InputDocument[] {
+export function jsonDocumentsFromText(
+  text: string,
+  errorAt: JsonErrorAt,
+  objectsMax = Infinity,
+): InputDocument[] {
   const starts = documentStarts(text, errorAt, objectsMax);
   const first = text.search(/\S/);
   if (first >= 0 && first !== starts[0]) throw errorAt(first, "invalid");

@@ -1,5 +1,5 @@
 /** Reads the paging fields of API responses, and detects that pages of a list are missing. */
-import { fieldsOf, type JsonFields, textOf } from "./values.ts";
+import { type JsonFields, objectOrEmpty, trimmedTextOrEmpty } from "./values.ts";
 
 // The following patterns match keys that have been converted to lowercase and stripped of everything but
 // letters. `HOLDERS` matches the keys of objects that contain paging fields.
@@ -76,7 +76,10 @@ export function pagingOf(envelope: JsonFields, count: number): Paging {
  * they do, and otherwise an object. Its `total` is set if a page reports that the list has more than `count`
  * items.
  */
-export function missingPages(pages: readonly Paging[], count: number): { total?: number } | undefined {
+export function detectIncompletePaging(
+  pages: readonly Paging[],
+  count: number,
+): { total?: number } | undefined {
   const total = pages.reduce((most, page) => Math.max(most, page.total, page.fromHere), 0);
   if (total > count) return { total };
   const isPartial =
@@ -95,10 +98,17 @@ function pagingFields(envelope: JsonFields, depth: number): [string, string][] {
   return Object.entries(envelope).flatMap(([key, value]): [string, string][] => {
     const name = normalized(key);
     if (name.endsWith("links") && Array.isArray(value))
-      return value.map(fieldsOf).map(({ rel, href }) => [normalized(textOf(rel)), textOf(href)]);
+      return value
+        .map(objectOrEmpty)
+        .map(({ rel, href }) => [normalized(trimmedTextOrEmpty(rel)), trimmedTextOrEmpty(href)]);
     if (depth > 0 && (HOLDERS.test(name) || WRAPPERS.test(name)))
-      return pagingFields(fieldsOf(value), depth - 1);
-    return [[name, typeof value === "boolean" ? String(value) : textOf(fieldsOf(value).href ?? value)]];
+      return pagingFields(objectOrEmpty(value), depth - 1);
+    return [
+      [
+        name,
+        typeof value === "boolean" ? String(value) : trimmedTextOrEmpty(objectOrEmpty(value).href ?? value),
+      ],
+    ];
   });
 }
 

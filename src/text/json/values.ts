@@ -6,16 +6,16 @@
 export type JsonFields = Readonly<Record<string, unknown>>;
 
 /** Returns `value` if it is a JSON object, and otherwise an empty object. */
-export function fieldsOf(value: unknown): JsonFields {
+export function objectOrEmpty(value: unknown): JsonFields {
   return typeof value === "object" && value !== null && !Array.isArray(value) ? (value as JsonFields) : {};
 }
 
 /** Returns `value` if it is an array, and otherwise an empty array. */
-export function itemsOf(value: unknown): readonly unknown[] {
+export function arrayOrEmpty(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
 /** Returns a string or number as trimmed text, and an empty string for any other value. */
-export function textOf(value: unknown): string {
+export function trimmedTextOrEmpty(value: unknown): string {
   return typeof value === "string" || typeof value === "number" ? String(value).trim() : "";
 }

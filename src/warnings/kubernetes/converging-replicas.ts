@@ -6,18 +6,18 @@
 
 import { type SampledPlacement, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
 import {
-  fatalLossesIn,
+  findSinglePoints,
   minMembersLostToFail,
   type RedundantGroup,
   redundantGroupsIn,
 } from "../single-points/fatal-losses.ts";
 import { SinglePointFinder } from "../single-points/single-points.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import { type PodCluster, type PodGroup, workloadKeysOf } from "./pod-clusters.ts";
-import { VmMoves } from "./vm-moves.ts";
+import { type ClusterWithWorkloads, type PodGroup, workloadKeysOf } from "./pod-clusters.ts";
+import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
 
 /**
  * The maximum number of a workload's nodes that are assumed to end up on one hypervisor, because more rarely
@@ -27,15 +27,15 @@ import { VmMoves } from "./vm-moves.ts";
 const NODES_THAT_MEET = 2;
 const PLACEMENTS = 4;
 
-export function convergingReplicaWarnings(
+export function replicaColocationRiskWarnings(
   model: Model,
-  { cluster, topologies, workloads }: PodCluster,
+  { cluster, topologies, workloads }: ClusterWithWorkloads,
 ): ScenarioFinding[] {
-  const moves = new VmMoves(model);
+  const moves = new NodeVmMoveAnalyzer(model);
   const vmGroups = [...new Set(cluster.hosts.flatMap((node) => moves.groupOf(node) ?? []))];
   const movers = new Map(vmGroups.map((group) => [group, moves.moversOf(group)]));
   if (vmGroups.every((group) => movers.get(group) === undefined)) return [];
-  const { certain, possible } = fatalLossesIn(model, new SinglePointFinder(model));
+  const { certain, possible } = findSinglePoints(model, new SinglePointFinder(model));
   const reported = new Set(
     [
       ...certain.map(({ of, point }) => ({ of, point })),
@@ -82,7 +82,7 @@ export function convergingReplicaWarnings(
  * group `of`. The moves must obey the hard placement rules, and at most `limit` nodes may end up together.
  */
 function canConverge(
-  moves: VmMoves,
+  moves: NodeVmMoveAnalyzer,
   of: RedundantGroup,
   placement: SampledPlacement,
   limit: number,
@@ -90,9 +90,9 @@ function canConverge(
   const nodes = of.parts.flatMap(({ kind, index }) =>
     kind === "instance" && placement[index] >= 0 ? placement[index] : [],
   );
-  const fullestFirst = grouped(nodes, (node) => node).sort(([, a], [, b]) => b.length - a.length);
+  const fullestFirst = groupByKey(nodes, (node) => node).sort(([, a], [, b]) => b.length - a.length);
   const podsOnHost = new Map<number, number[]>();
-  for (const [group, same] of grouped(fullestFirst, ([node]) => moves.groupOf(node))) {
+  for (const [group, same] of groupByKey(fullestFirst, ([node]) => moves.groupOf(node))) {
     if (group === undefined) continue;
     const counts = same.slice(0, Math.min(limit, moves.mostPerHost(group))).map(([, pods]) => pods.length);
     for (const host of moves.hostsOf(group))

@@ -3,12 +3,12 @@
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Cluster } from "../../model/clusters.ts";
-import type { Topology, Workload } from "../../model/kubernetes.ts";
+import type { TopologyLabel, Workload } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import type { Scenario } from "../../scenario/index.ts";
 import type { KeyPath } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { pathsOfGroups } from "../placement.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { instanceGroupPaths } from "../placement.ts";
 
 /** A Deployment or StatefulSet. */
 export interface PodGroup {
@@ -22,19 +22,19 @@ export interface PodGroup {
   readonly nodes: readonly number[];
 }
 
-export interface PodCluster {
+export interface ClusterWithWorkloads {
   readonly cluster: Cluster;
-  readonly topologies: readonly Topology[];
+  readonly topologies: readonly TopologyLabel[];
   readonly workloads: readonly PodGroup[];
 }
 
-export function podClustersOf(scenario: Scenario, model: Model): PodCluster[] {
+export function clustersWithWorkloads(scenario: Scenario, model: Model): ClusterWithWorkloads[] {
   const clusters = model.clusters.filter(({ kubernetes }) => kubernetes !== undefined);
-  const paths = clusters.length === 0 ? [] : pathsOfGroups(scenario, model);
+  const paths = clusters.length === 0 ? [] : instanceGroupPaths(scenario, model);
   return clusters.map((cluster) => ({
     cluster,
     topologies: cluster.nodes?.topologies ?? [],
-    workloads: grouped(cluster.instances, (replica) => model.instances[replica].group).map(
+    workloads: groupByKey(cluster.instances, (replica) => model.instances[replica].group).map(
       ([group, replicas]) => {
         const workload = model.groups[group].workload as Workload;
         const path = paths[group];
@@ -64,7 +64,7 @@ export function workloadKeysOf(workloads: readonly PodGroup[]): string[] {
 /** Returns the topology domain with which `node` is labeled in `placement`, or -1 if it has none. */
 export function topologyDomainOfNode(
   model: Model,
-  { placeOfHost }: Topology,
+  { placeOfHost }: TopologyLabel,
   node: number,
   placement: SampledPlacement,
 ): number {

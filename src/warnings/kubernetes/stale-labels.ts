@@ -6,22 +6,31 @@ import {
   sampledPlacements,
 } from "../../engine/failure-tests/sampled-placements.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Topology } from "../../model/kubernetes.ts";
+import type { TopologyLabel } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import type { Scenario } from "../../scenario/index.ts";
 import type { KeyPath } from "../../scenario/paths.ts";
-import type { GroupSpec } from "../../scenario/schema/workloads.ts";
-import { type FailurePoint, SinglePointFinder } from "../single-points/single-points.ts";
+import type { AnyInstanceGroupSpec } from "../../scenario/schema/workloads.ts";
+import { type HostOrDomainId, SinglePointFinder } from "../single-points/single-points.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import { type PodCluster, type PodGroup, topologyDomainOfNode, workloadKeysOf } from "./pod-clusters.ts";
-import { VmMoves } from "./vm-moves.ts";
+import {
+  type ClusterWithWorkloads,
+  type PodGroup,
+  topologyDomainOfNode,
+  workloadKeysOf,
+} from "./pod-clusters.ts";
+import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
 
 const NO_PLACEMENT: SampledPlacement = new Int32Array(0);
 
-export function staleLabelWarnings(scenario: Scenario, model: Model, pods: PodCluster): ScenarioFinding[] {
+export function staleLabelWarnings(
+  scenario: Scenario,
+  model: Model,
+  pods: ClusterWithWorkloads,
+): ScenarioFinding[] {
   const { cluster, topologies, workloads } = pods;
   if (cluster.hosts.every((node) => model.hosts[node].nestedIn === undefined)) return [];
-  const moves = new VmMoves(model);
+  const moves = new NodeVmMoveAnalyzer(model);
   const points = new SinglePointFinder(model);
   const spec = scenario.clusters[cluster.name];
   return topologies.flatMap((topology, index): ScenarioFinding[] => {
@@ -32,7 +41,7 @@ export function staleLabelWarnings(scenario: Scenario, model: Model, pods: PodCl
     const nodes = isZone ? cluster.hosts : [...new Set(users.flatMap((each) => each.nodes))];
     const family = familyBehind(model, points, topology, nodes);
     if (family === undefined) return [];
-    const placeOf = (host: number): FailurePoint => pointOf(points, family, host, NO_PLACEMENT);
+    const placeOf = (host: number): HostOrDomainId => pointOf(points, family, host, NO_PLACEMENT);
     const movable = [...new Set(nodes.flatMap((node) => moves.groupOf(node) ?? []))].flatMap((group) => {
       const movers = moves.moversOf(group, placeOf);
       return movers === undefined ? [] : [{ group, movers }];
@@ -66,7 +75,7 @@ export function staleLabelWarnings(scenario: Scenario, model: Model, pods: PodCl
  * topology `label`, or undefined if none does.
  */
 function keyThatUses({ clusters }: Scenario, { path, key }: PodGroup, label: string, isZone: boolean) {
-  const { workload: spec } = (clusters[path[1]].instances?.[key] ?? {}) as GroupSpec;
+  const { workload: spec } = (clusters[path[1]].instances?.[key] ?? {}) as AnyInstanceGroupSpec;
   if (spec?.apart?.some(({ name }) => name === label)) return "apart";
   if (spec?.spread?.some(({ over }) => over.name === label)) return "spread";
   if (spec?.preferApart?.some(({ name }) => name === label)) return "preferApart";
@@ -95,7 +104,7 @@ function pointOf(
 function familyBehind(
   model: Model,
   points: SinglePointFinder,
-  topology: Topology,
+  topology: TopologyLabel,
   nodes: readonly number[],
 ): string | number | undefined {
   const placements = sampledPlacements(model, SMALL_PLACEMENT_SAMPLE_SIZE);

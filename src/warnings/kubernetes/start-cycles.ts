@@ -3,12 +3,12 @@
  * cycles.
  */
 import type { Model } from "../../model/model.ts";
-import { circularStartNeeds } from "../../model/structure/start-cycles.ts";
+import { circularStartDependencies } from "../../model/structure/start-cycles.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import type { PodCluster } from "./pod-clusters.ts";
+import type { ClusterWithWorkloads } from "./pod-clusters.ts";
 
-export function startCycleWarnings(model: Model, { workloads }: PodCluster): ScenarioFinding[] {
-  const circular = circularStartNeeds(model);
+export function startCycleWarnings(model: Model, { workloads }: ClusterWithWorkloads): ScenarioFinding[] {
+  const circular = circularStartDependencies(model);
   return workloads
     .filter(({ workload }) => workload.startNeeds?.some((need) => circular.has(need)))
     .map(({ path }) => ({
@@ -24,7 +24,7 @@ export function startCycleWarnings(model: Model, { workloads }: PodCluster): Sce
  */
 export function daemonSetViaServiceWarnings(
   { groups, services, instances }: Model,
-  { workloads }: PodCluster,
+  { workloads }: ClusterWithWorkloads,
 ): ScenarioFinding[] {
   return workloads.flatMap(({ workload, path }): ScenarioFinding[] => {
     const agent = (workload.startNeeds ?? [])

@@ -8,19 +8,27 @@ import {
   sampledPlacements,
 } from "../../engine/failure-tests/sampled-placements.ts";
 import { NONE } from "../../kernel/none.ts";
-import type { Topology } from "../../model/kubernetes.ts";
+import type { TopologyLabel } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
-import { pathText } from "../../scenario/paths.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { formatKeyPath } from "../../scenario/paths.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { restartsOnAnotherHost } from "../failover.ts";
-import { pathsOfGroups } from "../placement.ts";
+import { instanceGroupPaths } from "../placement.ts";
 import type { ScenarioFinding } from "../warning.ts";
-import { type PodCluster, type PodGroup, topologyDomainOfNode, workloadKeysOf } from "./pod-clusters.ts";
-import { VmMoves } from "./vm-moves.ts";
+import {
+  type ClusterWithWorkloads,
+  type PodGroup,
+  topologyDomainOfNode,
+  workloadKeysOf,
+} from "./pod-clusters.ts";
+import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
 
 /** Finds the disruption budgets that allow no eviction from nodes that the scenario drains. */
-export function blockingBudgetWarnings(model: Model, { workloads }: PodCluster): ScenarioFinding[] {
+export function blockingDisruptionBudgetWarnings(
+  model: Model,
+  { workloads }: ClusterWithWorkloads,
+): ScenarioFinding[] {
   const sizes = new Map(workloads.map(({ group, replicas }) => [group, replicas.length]));
   const strict = workloads.filter(({ group, workload: { budget, isDaemon } }) => {
     const total = (budget?.among ?? [group]).reduce((sum, each) => sum + (sizes.get(each) ?? 0), 0);
@@ -30,7 +38,7 @@ export function blockingBudgetWarnings(model: Model, { workloads }: PodCluster):
   const drains = drainsIn(model);
   const firstDrainOf = ({ nodes }: PodGroup): string | undefined =>
     drains.find(([, drained]) => nodes.some((node) => drained.has(node)))?.[0];
-  return grouped(strict, firstDrainOf).flatMap(([drained_by, blocking]): ScenarioFinding[] => {
+  return groupByKey(strict, firstDrainOf).flatMap(([drained_by, blocking]): ScenarioFinding[] => {
     if (drained_by === undefined) return [];
     const path = [...blocking[0].path, "disruptionBudget"];
     return [{ code: "budget-blocks-drains", parts: workloadKeysOf(blocking), figures: { drained_by }, path }];
@@ -43,7 +51,7 @@ export function blockingBudgetWarnings(model: Model, { workloads }: PodCluster):
  */
 function drainsIn(model: Model): [string, Set<number>][] {
   const { changes, script, hosts, groups, clusters } = model;
-  const moves = new VmMoves(model);
+  const moves = new NodeVmMoveAnalyzer(model);
   const nodesOf = (isStopped: (vm: number, group: number) => boolean): number[] =>
     hosts.flatMap(({ nestedIn }, node) =>
       nestedIn !== undefined && isStopped(nestedIn, model.instances[nestedIn].group) ? node : [],
@@ -75,9 +83,9 @@ function drainsIn(model: Model): [string, Set<number>][] {
  * Finds the workloads whose required anti-affinity occupies every topology domain. Such a workload has no
  * node for a surge pod during an update, or for a replacement pod while a domain is down.
  */
-export function fullTopologyWarnings(
+export function noFreeTopologyDomainWarnings(
   model: Model,
-  { cluster, topologies, workloads }: PodCluster,
+  { cluster, topologies, workloads }: ClusterWithWorkloads,
 ): ScenarioFinding[] {
   const known = new Map<readonly number[], number[]>();
   const domainsFor = ({ group, nodes, workload }: PodGroup): number => {
@@ -131,8 +139,8 @@ export function fullTopologyWarnings(
  * Returns the largest number of topology domains that `nodes` can cover. It is Infinity if a node has no
  * label, because anti-affinity does not limit the pods on such a node.
  */
-function mostDomains(model: Model, topology: Topology, nodes: readonly number[]): number {
-  const moves = new VmMoves(model);
+function mostDomains(model: Model, topology: TopologyLabel, nodes: readonly number[]): number {
+  const moves = new NodeVmMoveAnalyzer(model);
   if (topology.followsVm) {
     const below = nodes.flatMap((node) => {
       const group = moves.groupOf(node);
@@ -151,7 +159,10 @@ function mostDomains(model: Model, topology: Topology, nodes: readonly number[])
  * Finds the stateful workloads that a service or quorum needs, and whose pods would stay bound to a failed
  * node because nothing releases them for rescheduling.
  */
-export function unreleasedPodWarnings(model: Model, { cluster, workloads }: PodCluster): ScenarioFinding[] {
+export function podStuckOnFailedNodeWarnings(
+  model: Model,
+  { cluster, workloads }: ClusterWithWorkloads,
+): ScenarioFinding[] {
   const { hosts, instances, groups, clusters, services, quorums, script } = model;
   const isScripted = script.some(
     ({ action }) =>
@@ -194,7 +205,7 @@ export function unreleasedPodWarnings(model: Model, { cluster, workloads }: PodC
  * Finds the instance groups that have a volume although their cluster uses `recovery: reschedule`, which
  * ignores volumes.
  */
-export function rescheduledVolumeWarnings(
+export function volumeIgnoredByRecoveryWarnings(
   { scenario, values }: ResolvedScenario,
   model: Model,
 ): ScenarioFinding[] {
@@ -203,11 +214,11 @@ export function rescheduledVolumeWarnings(
     const written = values.filter(({ origin }) => origin === "set by you").map(({ path }) => path);
     const isWritten = (key: string): boolean =>
       written.some((path) => path === key || path.startsWith(`${key}.`));
-    const paths = pathsOfGroups(scenario, model).filter((path, group) => {
+    const paths = instanceGroupPaths(scenario, model).filter((path, group) => {
       const { storage, recovery, cluster: owner } = model.groups[group];
       const hasVolume =
         owner === cluster && recovery === undefined && (storage === "shared" || storage === "store");
-      return hasVolume && [path, path.slice(0, 2)].some((at) => isWritten(pathText([...at, "storage"])));
+      return hasVolume && [path, path.slice(0, 2)].some((at) => isWritten(formatKeyPath([...at, "storage"])));
     });
     if (paths.length === 0) return [];
     const parts = [...new Set(paths.map((path) => String(path.at(-1))))];

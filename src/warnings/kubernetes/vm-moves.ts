@@ -1,14 +1,14 @@
 /** Determines where the VM of a Kubernetes node can go after the initial placement, and what moves it. */
 import { isRebalanced } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
-import type { Rule } from "../../model/rules.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import type { PlacementRule } from "../../model/rules.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { restartsOnAnotherHost } from "../failover.ts";
 
-export class VmMoves {
+export class NodeVmMoveAnalyzer {
   readonly #model: Model;
   /** The hard placement rules of each instance group. */
-  readonly #rules: Rule[][];
+  readonly #rules: PlacementRule[][];
   readonly #hosts = new Map<number, readonly number[]>();
 
   constructor(model: Model) {
@@ -80,6 +80,6 @@ export class VmMoves {
       ...(migratable && !isFull && maintained.some((host) => hosts.includes(host)) ? ["maintenance"] : []),
       ...(restarts ? [isVsphere && cluster.recovery.by === "automatic" ? "HA" : "failover"] : []),
     ];
-    return movers.length === 0 ? undefined : nameList(movers, movers.length, " or ");
+    return movers.length === 0 ? undefined : formatAbridgedNameList(movers, movers.length, " or ");
   }
 }

@@ -11,13 +11,13 @@ import type { SampledPlacement } from "../../engine/failure-tests/sampled-placem
 import { mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import type { ScriptedEvent } from "../../model/script.ts";
-import { hostsForInstances } from "../../model/structure/host-roles.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { confinedInstanceCounts } from "../capacity.ts";
 import { SinglePointFinder } from "../single-points/single-points.ts";
 import type { ReasonToSurvive } from "../wording/overload-catalog.ts";
-import type { NeededParts } from "./needed-parts.ts";
+import type { NeededInstancesAndClusters } from "./needed-parts.ts";
 
 export interface FailureToSurvive extends TestedFailure {
   readonly basis: ReasonToSurvive;
@@ -41,7 +41,7 @@ const NAMES_MAX = 3;
  */
 export function listFailuresToSurvive(
   model: Model,
-  needed: NeededParts,
+  needed: NeededInstancesAndClusters,
   placement: SampledPlacement,
   spare = 0,
 ): FailureToSurvive[] {
@@ -50,7 +50,7 @@ export function listFailuresToSurvive(
     const sizes = new Map(failures.map((failure) => [failure, site.lostShare(failure, needed)]));
     return failures.toSorted((a, b) => Number(sizes.get(b)) - Number(sizes.get(a)));
   };
-  const domains = grouped(spreadDomains(model, needed, site), (domain) => model.domains[domain].level);
+  const domains = groupByKey(spreadDomains(model, needed, site), (domain) => model.domains[domain].level);
   const families = [
     ...domains.map(([, level]) => level.map((index) => site.failure("domain", [{ kind: "domain", index }]))),
     scriptedFailures(model, site),
@@ -65,7 +65,7 @@ export function listFailuresToSurvive(
 /** Relates the hosts of a model to their domains and their load under one placement. */
 class Site {
   readonly #model: Model;
-  /** The hosts that go down with each domain or host, keyed by `FailurePoint`. */
+  /** The hosts that go down with each domain or host, keyed by `HostOrDomainId`. */
   readonly #dependents = new Map<number, number[]>();
   /** For each host, the domains that it cannot run without. */
   readonly domainsOf: readonly (readonly number[])[];
@@ -94,14 +94,20 @@ class Site {
     const { hosts, domains } = this.#model;
     const names = points.map(({ kind, index }) => (kind === "host" ? hosts : domains)[index].name);
     const lost = new Set(points.flatMap((point) => this.hostsOf(point)));
-    return { basis, name: nameList(names, NAMES_MAX, " and "), points, events: [], hosts: lost };
+    return {
+      basis,
+      name: formatAbridgedNameList(names, NAMES_MAX, " and "),
+      points,
+      events: [],
+      hosts: lost,
+    };
   }
 
   /**
    * Returns the size of `failure`, for ranking: the share of each needed cluster's cores that it takes out of
    * service, summed over those clusters.
    */
-  lostShare(failure: FailureToSurvive, { clusters }: NeededParts): number {
+  lostShare(failure: FailureToSurvive, { clusters }: NeededInstancesAndClusters): number {
     const { hosts } = this.#model;
     const coresOf = (members: readonly number[]) => members.reduce((sum, host) => sum + hosts[host].cores, 0);
     // A host that is a VM counts only if the failure names it directly. If it goes down with an underlying
@@ -127,13 +133,13 @@ class Site {
  */
 function hostFailures(model: Model, cluster: number, site: Site, spare: number): FailureToSurvive[] {
   const { hosts } = model;
-  const members = hostsForInstances(model, model.clusters[cluster]);
+  const members = hostsAllowedByAffinity(model, model.clusters[cluster]);
   const confined = confinedInstanceCounts(model, members);
   const largest = members.toSorted(
     (a, b) =>
       hosts[b].memory - hosts[a].memory || hosts[b].cores - hosts[a].cores || site.load[b] - site.load[a],
   );
-  const kinds = grouped(
+  const kinds = groupByKey(
     largest,
     (host) => `${confined[host]} ${hosts[host].memory} ${hosts[host].cores} ${hosts[host].cpuClass}`,
   );
@@ -149,7 +155,7 @@ function hostFailures(model: Model, cluster: number, site: Site, spare: number):
   if (reserve < 2) return singles;
   const mostCores = largest.toSorted((a, b) => hosts[b].cores - hosts[a].cores);
   const sets = [largest, mostCores].map((order) => order.slice(0, reserve).sort((a, b) => a - b));
-  const reserves = grouped(sets, String).map(([, [set]]) =>
+  const reserves = groupByKey(sets, String).map(([, [set]]) =>
     site.failure(
       "reserve",
       set.map((index) => ({ kind: "host", index })),
@@ -162,7 +168,7 @@ function hostFailures(model: Model, cluster: number, site: Site, spare: number):
  * Returns the failure domains across which placement rules or topology constraints distribute the needed
  * instances.
  */
-function spreadDomains(model: Model, needed: NeededParts, site: Site): number[] {
+function spreadDomains(model: Model, needed: NeededInstancesAndClusters, site: Site): number[] {
   const size = (index: number) => site.hostsOf({ kind: "domain", index }).length;
   const isPlace = (domain: number) => Number(model.domains[domain].isPlace ?? false);
   const found = new Set<number>();
@@ -170,7 +176,7 @@ function spreadDomains(model: Model, needed: NeededParts, site: Site): number[] 
     // Skip a partition with fewer than two places, or with only one host in each place. The single-host
     // failures already cover the loss of such a host.
     if (places.length < 2 || places.every(({ length }) => length === 1)) continue;
-    const covered = grouped(
+    const covered = groupByKey(
       [...new Set(places.flat())].flatMap((host) => site.domainsOf[host]),
       (domain) => domain,
     );
@@ -192,7 +198,7 @@ function spreadDomains(model: Model, needed: NeededParts, site: Site): number[] 
  * Returns each partition of the hosts that a placement rule or topology constraint defines for the needed
  * instances. A partition is a list of places, such as racks, and each place is a list of hosts.
  */
-function partitions(model: Model, { instances }: NeededParts): number[][][] {
+function partitions(model: Model, { instances }: NeededInstancesAndClusters): number[][][] {
   const rules = model.rules.filter((rule) => rule.instances.some((instance) => instances.has(instance)));
   const groups = [
     ...new Set([...instances].map((instance) => model.groups[model.instances[instance].group])),
@@ -213,12 +219,12 @@ function partitions(model: Model, { instances }: NeededParts): number[][][] {
   const pinned = [...pins].map((allowed) => hosts.filter((host) => allowed[host] === 1));
   return [
     ...[...spreads].map((placeOf) =>
-      grouped(
+      groupByKey(
         hosts.filter((host) => placeOf[host] >= 0),
         (host) => placeOf[host],
       ).map(([, place]) => place),
     ),
-    grouped(pinned, String).flatMap(([, [place]]) => (place.length > 0 ? [place] : [])),
+    groupByKey(pinned, String).flatMap(([, [place]]) => (place.length > 0 ? [place] : [])),
   ];
 }
 
@@ -236,7 +242,7 @@ function scriptedFailures(model: Model, site: Site): FailureToSurvive[] {
     if (failures.has(key)) continue;
     failures.set(key, {
       basis: "script",
-      name: nameList(names, NAMES_MAX, " and "),
+      name: formatAbridgedNameList(names, NAMES_MAX, " and "),
       points: active.flatMap(({ event, points }) => (event === undefined ? points : [])),
       events: active.flatMap(({ event }) => event ?? []),
       hosts: new Set(active.flatMap(({ points }) => points.flatMap((point) => site.hostsOf(point)))),

@@ -1,16 +1,19 @@
 /** Finds the instances and clusters on which services run. */
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
-import { partsOfTerms } from "../../model/structure/terms.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { directlyNeededComponents } from "../../model/structure/terms.ts";
 
-export interface NeededParts {
+export interface NeededInstancesAndClusters {
   readonly instances: ReadonlySet<number>;
   /** The clusters of those instances. A nested cluster is listed after the cluster that it runs on. */
   readonly clusters: readonly number[];
 }
 
 /** Returns what `services` need, directly or through quorums, other services and nested hosts. */
-export function neededParts(model: Model, services: readonly number[]): NeededParts {
+export function neededInstancesAndClusters(
+  model: Model,
+  services: readonly number[],
+): NeededInstancesAndClusters {
   const instances = new Set<number>();
   const clusters = new Set<number>();
   const seen = new Set<string>();
@@ -19,10 +22,10 @@ export function neededParts(model: Model, services: readonly number[]): NeededPa
     for (const index of model.clusters[cluster].hosts) visit({ kind: "host", index });
     clusters.add(cluster);
   };
-  const visit = ({ kind, index }: Part): void => {
+  const visit = ({ kind, index }: ComponentRef): void => {
     if (seen.has(`${kind} ${index}`)) return;
     seen.add(`${kind} ${index}`);
-    partsOfTerms(model, { kind, index }).forEach(visit);
+    directlyNeededComponents(model, { kind, index }).forEach(visit);
     if (kind === "host") {
       const { nestedIn } = model.hosts[index];
       if (nestedIn !== undefined) visit({ kind: "instance", index: nestedIn });

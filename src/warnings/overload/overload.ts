@@ -13,12 +13,12 @@ import {
 import { sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { hasObjective, type Service } from "../../model/services.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { ScenarioFinding } from "../warning.ts";
 import type { OverloadFigures } from "../wording/overload-catalog.ts";
 import { listFailuresToSurvive } from "./design-failures.ts";
-import { type NeededParts, neededParts } from "./needed-parts.ts";
-import { demandAndCapacityOf, peakUtilizationOf, shortageOf } from "./shortage.ts";
+import { type NeededInstancesAndClusters, neededInstancesAndClusters } from "./needed-parts.ts";
+import { demandAndCapacityOf, explainCapacityShortage, peakUtilizationOf } from "./shortage.ts";
 
 /** A failure after which a design cannot carry its load. */
 export interface DesignOverload extends OverloadFigures {
@@ -39,12 +39,12 @@ const SMALL = { components: 500, placements: 3 };
  * smallest. The loss of `spare` hosts is tested even without admission control. The result depends only on
  * the model.
  */
-export function overloadOf(
+export function findFirstOverload(
   original: Model,
   services: readonly number[],
   spare = 0,
 ): DesignOverload | undefined {
-  const needed = neededParts(original, services);
+  const needed = neededInstancesAndClusters(original, services);
   if (needed.instances.size === 0) return undefined;
   const model = withPeakCpuDemand(original);
   const test = new PeakLoadTest(model);
@@ -62,7 +62,7 @@ function overloadIn(
   test: PeakLoadTest,
   replication: number,
   services: readonly number[],
-  needed: NeededParts,
+  needed: NeededInstancesAndClusters,
   spare: number,
 ): DesignOverload | undefined {
   const placement = test.begin(replication);
@@ -80,7 +80,12 @@ function overloadIn(
     if (hurt.length === 0) continue;
     const condition = hurt.some((i) => conditions[i] === "down") ? "down" : "degraded";
     const worst = hurt.filter((i) => conditions[i] === condition).map((i) => services[i]);
-    const shortage = shortageOf(model, neededParts(model, worst), test.state, ample.state);
+    const shortage = explainCapacityShortage(
+      model,
+      neededInstancesAndClusters(model, worst),
+      test.state,
+      ample.state,
+    );
     if (shortage === undefined) continue;
     const names = worst.map((service) => model.services[service].name);
     const lost_hosts = [...failure.hosts].filter((host) => model.hosts[host].nestedIn === undefined).length;
@@ -114,9 +119,9 @@ export function failoverOverloadWarnings(
 ): ScenarioFinding[] {
   const isAnySlo = model.services.some(hasObjective);
   const services = [...model.services.keys()].filter((i) => !isAnySlo || hasObjective(model.services[i]));
-  const overload = isComfortable(model, neededParts(model, services))
+  const overload = isComfortable(model, neededInstancesAndClusters(model, services))
     ? undefined
-    : overloadOf(model, services);
+    : findFirstOverload(model, services);
   if (overload === undefined) return [];
   const { cluster, services: parts, ...figures } = overload;
   const codes = others.filter(({ path }) => path[1] === cluster).map(({ code }) => code);
@@ -130,7 +135,7 @@ export function failoverOverloadWarnings(
  * Returns whether the surviving hosts stay within the `COMFORTABLE` utilization after every tested failure.
  * It compares total demand with total capacity, without simulating the failures.
  */
-function isComfortable(original: Model, needed: NeededParts): boolean {
+function isComfortable(original: Model, needed: NeededInstancesAndClusters): boolean {
   if (needed.instances.size === 0) return true;
   const model = withPeakCpuDemand(original);
   const failures = listFailuresToSurvive(model, needed, sampledPlacements(original, 1)[0]);
@@ -170,7 +175,7 @@ export function hostSetsWithConfinedInstances(
     pins.get(instance) ?? model.groups[model.instances[instance].group].workload?.allowed;
   return [
     { hosts, instances },
-    ...grouped(instances, allowedFor).flatMap(([allowed, pinned]) =>
+    ...groupByKey(instances, allowedFor).flatMap(([allowed, pinned]) =>
       allowed === undefined ? [] : { hosts: hosts.filter((host) => allowed[host] === 1), instances: pinned },
     ),
   ];

@@ -1,12 +1,12 @@
 /** Measures by how much a cluster or host falls short of the CPU and memory that its instances need. */
 
-import { RUNNING } from "../../engine/state/phases.ts";
+import { INSTANCE_RUNNING } from "../../engine/state/phases.ts";
 import type { ClusterState } from "../../engine/state/state.ts";
 import type { Model } from "../../model/model.ts";
-import { hostsForInstances } from "../../model/structure/host-roles.ts";
+import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import type { ShortageFigures } from "../wording/overload-catalog.ts";
-import type { NeededParts } from "./needed-parts.ts";
+import type { NeededInstancesAndClusters } from "./needed-parts.ts";
 
 export interface CapacityShortage extends ShortageFigures {
   readonly cluster: string;
@@ -48,16 +48,18 @@ export function demandAndCapacityOf(
  * instances fit on no host, or the host of a needed instance is overloaded (the worst one, if there are
  * several).
  */
-export function shortageOf(
+export function explainCapacityShortage(
   model: Model,
-  needed: NeededParts,
+  needed: NeededInstancesAndClusters,
   actual: ClusterState,
   ample: ClusterState,
 ): CapacityShortage | undefined {
   const running = (cluster: number) =>
-    model.clusters[cluster].instances.filter((instance) => ample.phase[instance] === RUNNING);
+    model.clusters[cluster].instances.filter((instance) => ample.phase[instance] === INSTANCE_RUNNING);
   const ofClusters = needed.clusters.flatMap((cluster) => {
-    const hosts = hostsForInstances(model, model.clusters[cluster]).filter((host) => actual.isServing(host));
+    const hosts = hostsAllowedByAffinity(model, model.clusters[cluster]).filter((host) =>
+      actual.isServing(host),
+    );
     return excessOf(
       model.clusters[cluster].name,
       demandAndCapacityOf(model, cluster, hosts, running(cluster)),
@@ -65,7 +67,7 @@ export function shortageOf(
   });
   const unplaced = needed.clusters.flatMap((cluster) => {
     const { length } = running(cluster).filter(
-      (instance) => needed.instances.has(instance) && actual.phase[instance] !== RUNNING,
+      (instance) => needed.instances.has(instance) && actual.phase[instance] !== INSTANCE_RUNNING,
     );
     return length === 0 ? [] : { cluster: model.clusters[cluster].name, unplaced: length };
   });

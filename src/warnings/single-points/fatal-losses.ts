@@ -4,22 +4,22 @@
  */
 
 import {
+  placementSampleSize,
   type SampledPlacement,
   sampledPlacements,
-  sampleSize,
 } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import { hasObjective, type Part, type Term } from "../../model/services.ts";
-import { majority } from "../../model/structure/terms.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import type { PlacementShare } from "../wording/placement-share.ts";
-import type { FailurePoint, SinglePointFinder } from "./single-points.ts";
+import { type ComponentRef, hasObjective, type ServiceRequirement } from "../../model/services.ts";
+import { majoritySize } from "../../model/structure/terms.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import type { AffectedPlacementShare } from "../wording/placement-share.ts";
+import type { HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
 /**
  * A set of components that keeps working when some of its members are lost: a quorum, or a k-of-n requirement
  * of a service.
  */
-export interface RedundantGroup extends Term {
+export interface RedundantGroup extends ServiceRequirement {
   readonly name: string;
   readonly isQuorum: boolean;
   /** Set if the members are the monitors of a datastore. */
@@ -30,8 +30,8 @@ export interface RedundantGroup extends Term {
  * A single point of failure in every placement: losing the host or domain `point` takes down `lost`
  * components of the redundant group `of`, more than that group tolerates.
  */
-export interface FatalLoss {
-  readonly point: FailurePoint;
+export interface CertainSinglePoint {
+  readonly point: HostOrDomainId;
   readonly of: RedundantGroup;
   readonly lost: number;
   /** Whether the number of lost components depends on the placement, so that `lost` is a lower bound. */
@@ -43,14 +43,14 @@ export interface FatalLoss {
  * `of` in only some placements. `probability` is the share of placements in which at least one of `points` is
  * a single point of failure.
  */
-export interface PossibleLoss extends PlacementShare {
-  readonly points: readonly FailurePoint[];
+export interface PossibleSinglePoints extends AffectedPlacementShare {
+  readonly points: readonly HostOrDomainId[];
   readonly of: RedundantGroup;
 }
 
 /** What the sampled placements show about the loss of one host or domain for one redundant group. */
 interface PointTally {
-  readonly point: FailurePoint;
+  readonly point: HostOrDomainId;
   /** The indexes of the placements in which losing `point` takes down the redundant group. */
   readonly fatalIn: number[];
   readonly lost: number;
@@ -62,43 +62,43 @@ interface PointTally {
   isDistinct: boolean;
 }
 
-export interface FatalLosses {
-  readonly certain: readonly FatalLoss[];
-  readonly possible: readonly PossibleLoss[];
+export interface SinglePointFindings {
+  readonly certain: readonly CertainSinglePoint[];
+  readonly possible: readonly PossibleSinglePoints[];
 }
 
-const LOSSES = new WeakMap<Model, FatalLosses>();
+const LOSSES = new WeakMap<Model, SinglePointFindings>();
 
 /** Returns the single points of failure of `model`. They are cached, because several checks use them. */
-export function fatalLossesIn(model: Model, points: SinglePointFinder): FatalLosses {
+export function findSinglePoints(model: Model, points: SinglePointFinder): SinglePointFindings {
   const losses = LOSSES.get(model) ?? findLosses(model, points);
   LOSSES.set(model, losses);
   return losses;
 }
 
 /**
- * Returns the number of placements that `fatalLossesIn` examines, or 0 if its result does not depend on the
- * placement.
+ * Returns the number of placements that `findSinglePoints` examines, or 0 if its result does not depend on
+ * the placement.
  */
-export function placementsExamined(model: Model): number {
+export function examinedPlacementCount(model: Model): number {
   const members = [...redundantGroupsIn(model), ...monitorsIn(model)].flatMap(({ parts }) => parts);
   const work = members.filter((part) => isMovable(model, part)).length;
-  return work === 0 ? 0 : sampleSize(model, undefined, work);
+  return work === 0 ? 0 : placementSampleSize(model, undefined, work);
 }
 
-function isMovable({ hosts }: Model, { kind, index }: Part): boolean {
+function isMovable({ hosts }: Model, { kind, index }: ComponentRef): boolean {
   return kind === "instance" || (kind === "host" && hosts[index].nestedIn !== undefined);
 }
 
-function findLosses(model: Model, points: SinglePointFinder): FatalLosses {
+function findLosses(model: Model, points: SinglePointFinder): SinglePointFindings {
   const redundant = [...redundantGroupsIn(model), ...monitorsIn(model)];
-  const sample = sampledPlacements(model, placementsExamined(model));
-  const certain: FatalLoss[] = [];
-  const possible: PossibleLoss[] = [];
+  const sample = sampledPlacements(model, examinedPlacementCount(model));
+  const certain: CertainSinglePoint[] = [];
+  const possible: PossibleSinglePoints[] = [];
   for (const of of redundant) {
     const placements = of.parts.some((part) => isMovable(model, part)) ? sample : [new Int32Array(0)];
     const tallies = talliesOf(of, points, placements).sort((a, b) => a.point - b.point);
-    for (const [, sameKind] of grouped(tallies, ({ point }) => points.familyOf(point))) {
+    for (const [, sameKind] of groupByKey(tallies, ({ point }) => points.familyOf(point))) {
       const isAlways = ({ fatalIn }: PointTally) => fatalIn.length === placements.length;
       const varies = sameKind.some((tally) => isAlways(tally) && tally.varies);
       // If the number of lost members varies and some points of this kind are fatal in only some placements,
@@ -132,7 +132,7 @@ export function redundantGroupsIn({ quorums, services }: Model): RedundantGroup[
   const quorumGroups = quorums.map(({ name, members: parts }) => ({
     name,
     parts,
-    need: majority(parts.length),
+    need: majoritySize(parts.length),
     isQuorum: true,
   }));
   const needed = services
@@ -148,7 +148,7 @@ export function redundantGroupsIn({ quorums, services }: Model): RedundantGroup[
 function monitorsIn({ stores }: Model): RedundantGroup[] {
   return stores.flatMap((store): RedundantGroup[] => {
     const parts = (store.kind === "replicated" && store.arbitration?.monitors) || [];
-    const need = majority(parts.length);
+    const need = majoritySize(parts.length);
     return parts.length === 0
       ? []
       : [{ name: store.name, parts, need, isQuorum: true, memberKind: "monitor" }];
@@ -160,14 +160,14 @@ function talliesOf(
   points: SinglePointFinder,
   placements: readonly SampledPlacement[],
 ): PointTally[] {
-  const tallies = new Map<FailurePoint, PointTally>();
+  const tallies = new Map<HostOrDomainId, PointTally>();
   for (const [number, placement] of placements.entries()) {
     const fatal = fatalPointsOf(of, points, placement);
     // Of several points that take down the same members, only the smallest is reported, and a location such
     // as a rack is preferred to a dependency such as a power feed. Each storage array is reported.
-    const keyOf = ([point, members]: [FailurePoint, number[]]) =>
+    const keyOf = ([point, members]: [HostOrDomainId, number[]]) =>
       points.isArray(point) ? point : `${members}`;
-    for (const [, same] of grouped(fatal, keyOf)) {
+    for (const [, same] of groupByKey(fatal, keyOf)) {
       const [smallest] = same.find(([point]) => points.isPlace(point)) ?? same[0];
       for (const [point, { length: lost }] of same) {
         const tally = tallies.get(point) ?? { point, fatalIn: [], lost, varies: false, isDistinct: false };
@@ -190,9 +190,9 @@ function fatalPointsOf(
   of: RedundantGroup,
   points: SinglePointFinder,
   placement: SampledPlacement,
-): [FailurePoint, number[]][] {
-  const taken = new Map<FailurePoint, number[]>();
-  const take = (point: FailurePoint, member: number) => {
+): [HostOrDomainId, number[]][] {
+  const taken = new Map<HostOrDomainId, number[]>();
+  const take = (point: HostOrDomainId, member: number) => {
     if (taken.get(point)?.push(member) === undefined) taken.set(point, [member]);
   };
   for (const [member, part] of of.parts.entries()) {

@@ -5,10 +5,10 @@
 
 import { type SampledPlacement, sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
-import { singlePointsOfTerms, termsOf } from "../../model/structure/terms.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { type FailurePoint, SinglePointFinder } from "./single-points.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { serviceOrQuorumRequirements, singlePointsOfFailureOf } from "../../model/structure/terms.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
 const PLACEMENTS = 32;
 
@@ -61,11 +61,11 @@ function pointsByService(model: Model): Map<string, ServicePoints> {
   const finders = sampledPlacements(model, PLACEMENTS).map((placement) =>
     fatalPoints(model, points, placement),
   );
-  const kindOf = (point: FailurePoint): string =>
+  const kindOf = (point: HostOrDomainId): string =>
     model.domains[point]?.level ??
     (model.hosts[point - model.domains.length].nestedIn === undefined ? "host" : "node");
   const sharesOf = <T>(lists: readonly (readonly T[])[]): [T, number][] =>
-    grouped(
+    groupByKey(
       lists.flatMap((list) => [...new Set(list)]),
       (item) => item,
     ).map(([item, { length }]) => [item, length / lists.length]);
@@ -90,13 +90,13 @@ function fatalPoints(
   model: Model,
   points: SinglePointFinder,
   placement: SampledPlacement,
-): (part: Part) => readonly FailurePoint[] {
-  const ofService: FailurePoint[][] = [];
-  const of = (part: Part): readonly FailurePoint[] => {
+): (part: ComponentRef) => readonly HostOrDomainId[] {
+  const ofService: HostOrDomainId[][] = [];
+  const of = (part: ComponentRef): readonly HostOrDomainId[] => {
     const { kind, index } = part;
-    if (kind === "quorum") return singlePointsOfTerms(termsOf(model, part), of);
+    if (kind === "quorum") return singlePointsOfFailureOf(serviceOrQuorumRequirements(model, part), of);
     if (kind !== "service") return [...(kind === "instance" ? [~index] : []), ...points.of(part, placement)];
-    ofService[index] ??= singlePointsOfTerms(termsOf(model, part), of);
+    ofService[index] ??= singlePointsOfFailureOf(serviceOrQuorumRequirements(model, part), of);
     return ofService[index];
   };
   return of;

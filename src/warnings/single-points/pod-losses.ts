@@ -3,10 +3,15 @@
  * with the same weakness, so the likeliest cases are described and the others are summarized.
  */
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { WarningFinding } from "../catalog.ts";
-import type { FatalLoss, FatalLosses, PossibleLoss, RedundantGroup } from "./fatal-losses.ts";
-import type { FailurePoint, SinglePointFinder } from "./single-points.ts";
+import type {
+  CertainSinglePoint,
+  PossibleSinglePoints,
+  RedundantGroup,
+  SinglePointFindings,
+} from "./fatal-losses.ts";
+import type { HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
 /**
  * The maximum number of workloads that get their own warnings for each kind of host or domain. The rest share
@@ -26,11 +31,11 @@ export function podGroupOf({ instances, groups }: Model, { parts }: RedundantGro
  * Returns the noun that a warning about the pods of `group` uses for `point`, such as "node", "hypervisor" or
  * "rack".
  */
-export function nounForPods(
+export function failurePointNounForPods(
   model: Model,
   points: SinglePointFinder,
   group: number,
-  point: FailurePoint,
+  point: HostOrDomainId,
 ): string {
   const family = points.familyOf(point);
   if (typeof family === "string") return family;
@@ -44,11 +49,11 @@ export function nounForPods(
  * Splits the losses into those that get their own warning (`described`), and summary warnings for the
  * remaining losses of pods (`summaries`).
  */
-export function summarizePodLosses(
+export function summarizePodSinglePoints(
   model: Model,
   points: SinglePointFinder,
-  { certain, possible }: FatalLosses,
-): { described: FatalLosses; summaries: WarningFinding[] } {
+  { certain, possible }: SinglePointFindings,
+): { described: SinglePointFindings; summaries: WarningFinding[] } {
   const ofPods = [
     ...certain.map((loss) => ({ loss, point: loss.point, probability: 1, placements: undefined })),
     ...possible.map((loss) => ({ ...loss, loss, point: loss.points[0] })),
@@ -56,23 +61,27 @@ export function summarizePodLosses(
     const group = points.isArray(each.point) ? undefined : podGroupOf(model, each.loss.of);
     return group === undefined ? [] : [{ ...each, group }];
   });
-  const omitted = new Set<FatalLoss | PossibleLoss>();
-  const summaries = grouped(ofPods, ({ point }) => points.familyOf(point)).flatMap(
+  const omitted = new Set<CertainSinglePoint | PossibleSinglePoints>();
+  const summaries = groupByKey(ofPods, ({ point }) => points.familyOf(point)).flatMap(
     ([, same]): WarningFinding[] => {
       const likeliestFirst = same.toSorted((a, b) => b.probability - a.probability);
-      const others = grouped(likeliestFirst, ({ loss }) => loss.of)
+      const others = groupByKey(likeliestFirst, ({ loss }) => loss.of)
         .slice(DESCRIBED_MAX)
         .flatMap(([, losses]) => losses);
       if (others.length === 0) return [];
       for (const { loss } of others) omitted.add(loss);
       const [{ group, point, probability, placements }] = others;
-      const figures = { domain_kind: nounForPods(model, points, group, point), probability, placements };
+      const figures = {
+        domain_kind: failurePointNounForPods(model, points, group, point),
+        probability,
+        placements,
+      };
       return [
         { code: "more-single-points", parts: [...new Set(others.map(({ loss }) => loss.of.name))], figures },
       ];
     },
   );
-  const isDescribed = (loss: FatalLoss | PossibleLoss): boolean => !omitted.has(loss);
+  const isDescribed = (loss: CertainSinglePoint | PossibleSinglePoints): boolean => !omitted.has(loss);
   return {
     described: { certain: certain.filter(isDescribed), possible: possible.filter(isDescribed) },
     summaries,

@@ -7,13 +7,16 @@
 import { sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Workload } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
-import { pluralize } from "../../text/format/format.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { allowedNodesFor } from "../kubernetes/pod-clusters.ts";
-import { VmMoves } from "../kubernetes/vm-moves.ts";
-import { adviceToSetRules, type RuleAdvice } from "./rule-advice.ts";
-import { type FailurePoint, SinglePointFinder } from "./single-points.ts";
+import { NodeVmMoveAnalyzer } from "../kubernetes/vm-moves.ts";
+import { adviceToSetRules, type PlacementRuleAdvice } from "./rule-advice.ts";
+import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
-/** The helper functions that `PodRuleAdvisor` borrows from `PlacementRuleAdvisor`, which gives the advice for VMs. */
+/**
+ * The helper functions that `PodRuleAdvisor` borrows from `PlacementRuleAdvisor`, which gives the advice for
+ * VMs.
+ */
 export interface RuleAdviceHelpers {
   /** Returns the key of an instance group in the scenario. */
   readonly keyOf: (group: number) => string;
@@ -40,13 +43,13 @@ const UNTIL_MOVED = "which holds only until a VM moves";
 export class PodRuleAdvisor {
   readonly #model: Model;
   readonly #words: RuleAdviceHelpers;
-  readonly #moves: VmMoves;
+  readonly #moves: NodeVmMoveAnalyzer;
   readonly #points: SinglePointFinder;
 
   constructor(model: Model, words: RuleAdviceHelpers) {
     this.#model = model;
     this.#words = words;
-    this.#moves = new VmMoves(model);
+    this.#moves = new NodeVmMoveAnalyzer(model);
     this.#points = new SinglePointFinder(model);
   }
 
@@ -55,7 +58,7 @@ export class PodRuleAdvisor {
    * or domain of the same kind as `point`. The advice may be that no rule can. Returns undefined if no advice
    * can be derived for this design.
    */
-  adviceFor(group: number, point: FailurePoint, tolerated: number): RuleAdvice | undefined {
+  adviceFor(group: number, point: HostOrDomainId, tolerated: number): PlacementRuleAdvice | undefined {
     const { domains, hosts, groups, clusters } = this.#model;
     const cluster = clusters[groups[group].cluster];
     const nodes = allowedNodesFor(cluster, groups[group].workload as Workload);
@@ -71,9 +74,11 @@ export class PodRuleAdvisor {
     const replicas = this.#words.sizeOf(group);
     const suffices = (places: number): boolean => Math.ceil(replicas / places) <= tolerated;
     if (!suffices(available))
-      return { advice: `No rule can prevent this with only ${pluralize(available, isNode ? "node" : key)}.` };
+      return {
+        advice: `No rule can prevent this with only ${formatCountWithNoun(available, isNode ? "node" : key)}.`,
+      };
     if (!suffices(nodes.length))
-      return { advice: `No rule can prevent this with only ${pluralize(nodes.length, "node")}.` };
+      return { advice: `No rule can prevent this with only ${formatCountWithNoun(nodes.length, "node")}.` };
     const vmGroups = [...new Set(nodes.map((node) => this.#moves.groupOf(node)))];
     const covered = isNode ? nodes.length : this.#fewestCovered(nodes, point);
     const forPods = suffices(covered) ? this.#podRule(group, key, covered) : undefined;
@@ -111,7 +116,11 @@ export class PodRuleAdvisor {
     return [...new Set([...nodes.filter((node) => this.#moves.groupOf(node) === undefined), ...below])];
   }
 
-  #countPlaces(all: readonly number[], eligible: readonly number[], point: FailurePoint): number | undefined {
+  #countPlaces(
+    all: readonly number[],
+    eligible: readonly number[],
+    point: HostOrDomainId,
+  ): number | undefined {
     const level = this.#model.domains[point]?.level;
     return level === undefined ? eligible.length : this.#words.countDomains(all, eligible, level);
   }
@@ -120,7 +129,7 @@ export class PodRuleAdvisor {
    * Returns how many hosts or domains of the same kind as `point` are occupied by `nodes`. The result is the
    * minimum over the sampled initial placements.
    */
-  #fewestCovered(nodes: readonly number[], point: FailurePoint): number {
+  #fewestCovered(nodes: readonly number[], point: HostOrDomainId): number {
     const points = this.#points;
     const family = points.familyOf(point);
     const counts = sampledPlacements(this.#model, PLACEMENTS).map((placement) => {
@@ -161,7 +170,7 @@ export class PodRuleAdvisor {
     group: number,
     vms: number,
     nodes: readonly number[],
-    point: FailurePoint,
+    point: HostOrDomainId,
     places: number,
     tolerated: number,
   ): string | undefined {
@@ -178,7 +187,7 @@ export class PodRuleAdvisor {
     return rules.filter((rule) => rule !== undefined).join(" and ") || undefined;
   }
 
-  #vmRule(vms: number, point: FailurePoint, places: number): string {
+  #vmRule(vms: number, point: HostOrDomainId, places: number): string {
     const domain = this.#model.domains[point];
     const level = domain?.level ?? "host";
     // A VM group can have only one `apart` rule. If it already has one, suggest `spread` instead. The

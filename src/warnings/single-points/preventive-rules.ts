@@ -1,12 +1,12 @@
 /** Finds the placement rules that keep a single host or domain from taking down a redundant group. */
 
 import type { Model } from "../../model/model.ts";
-import { hostsForInstances } from "../../model/structure/host-roles.ts";
+import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
 import { locationsOf, withAncestorDomains } from "../../scenario/compile/domains/domain-graph.ts";
 import { minMembersLostToFail, type RedundantGroup } from "./fatal-losses.ts";
 import { PodRuleAdvisor } from "./pod-rules.ts";
-import { adviceToSetRules, type RuleAdvice } from "./rule-advice.ts";
-import type { FailurePoint } from "./single-points.ts";
+import { adviceToSetRules, type PlacementRuleAdvice } from "./rule-advice.ts";
+import type { HostOrDomainId } from "./single-points.ts";
 
 export class PlacementRuleAdvisor {
   readonly #model: Model;
@@ -14,7 +14,7 @@ export class PlacementRuleAdvisor {
   /** The services that have their own copies of instance groups (scenario key `per`). */
   readonly #tenants: ReadonlySet<string>;
   readonly #pods: PodRuleAdvisor;
-  readonly #advice = new Map<string, RuleAdvice | undefined>();
+  readonly #advice = new Map<string, PlacementRuleAdvice | undefined>();
 
   constructor(model: Model) {
     this.#model = model;
@@ -41,7 +41,7 @@ export class PlacementRuleAdvisor {
    * redundant group `of`. The advice may be that no rule can. Returns undefined if no advice can be derived
    * for this design.
    */
-  adviceFor(of: RedundantGroup, point: FailurePoint): RuleAdvice | undefined {
+  adviceFor(of: RedundantGroup, point: HostOrDomainId): PlacementRuleAdvice | undefined {
     const carriers = this.#carriersOf(of);
     if (carriers.length < of.parts.length) return undefined;
     const { domains, hosts } = this.#model;
@@ -59,10 +59,10 @@ export class PlacementRuleAdvisor {
    */
   #advise(
     instances: readonly number[],
-    point: FailurePoint,
+    point: HostOrDomainId,
     tolerated: number,
     innerRules: readonly string[],
-  ): RuleAdvice | undefined {
+  ): PlacementRuleAdvice | undefined {
     const { domains, hosts, groups, clusters } = this.#model;
     const [group, ...others] = this.#groupsOf(instances);
     const level = domains[point]?.level ?? "host";
@@ -73,7 +73,7 @@ export class PlacementRuleAdvisor {
     if (others.length > 0) return { advice: `Use in to keep each instance group in its own ${level}s.` };
     const { cluster } = groups[group];
     const members = this.#instancesOf[group];
-    const eligible = hostsForInstances(this.#model, { ...clusters[cluster], instances: members });
+    const eligible = hostsAllowedByAffinity(this.#model, { ...clusters[cluster], instances: members });
     const backing = eligible.flatMap((host) => hosts[host].nestedIn ?? []);
     const isOwnHost = hosts[point - domains.length]?.cluster === cluster;
     if (backing.length > 0 && !isOwnHost) {

@@ -1,21 +1,21 @@
 /** Finds single points of failure: hosts and domains whose loss takes down a redundant quorum or service. */
 
 import type { Model } from "../../model/model.ts";
-import { grouped } from "../../text/format/grouped.ts";
-import { lossText, type RedundancyLoss, type WarningFinding } from "../catalog.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { type RedundancyLoss, redundancyLossText, type WarningFinding } from "../catalog.ts";
 import { toWarning, type Warning } from "../warning.ts";
 import {
-  type FatalLoss,
-  fatalLossesIn,
+  type CertainSinglePoint,
+  findSinglePoints,
   minMembersLostToFail,
-  type PossibleLoss,
+  type PossibleSinglePoints,
   type RedundantGroup,
 } from "./fatal-losses.ts";
-import { nounForPods, podGroupOf, summarizePodLosses } from "./pod-losses.ts";
+import { failurePointNounForPods, podGroupOf, summarizePodSinglePoints } from "./pod-losses.ts";
 import { PlacementRuleAdvisor } from "./preventive-rules.ts";
-import type { RuleAdvice } from "./rule-advice.ts";
-import { type FailurePoint, SinglePointFinder } from "./single-points.ts";
-import { storageSinglePoints } from "./storage-single-points.ts";
+import type { PlacementRuleAdvice } from "./rule-advice.ts";
+import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
+import { storageSinglePointWarnings } from "./storage-single-points.ts";
 
 /**
  * Returns warnings about the single points of failure at the start of a replication. Hosts and domains that
@@ -25,7 +25,7 @@ import { storageSinglePoints } from "./storage-single-points.ts";
 export function singlePointWarnings(model: Model): Warning[] {
   const points = new SinglePointFinder(model);
   const rules = new PlacementRuleAdvisor(model);
-  const { described, summaries } = summarizePodLosses(model, points, fatalLossesIn(model, points));
+  const { described, summaries } = summarizePodSinglePoints(model, points, findSinglePoints(model, points));
   const { certain, possible } = described;
   const losses = certain.filter(({ point }) => !points.isArray(point));
   const arrays = certain.filter(({ point }) => points.isArray(point));
@@ -34,7 +34,7 @@ export function singlePointWarnings(model: Model): Warning[] {
     ...possibleFindings(model, possible, points, rules),
     ...summaries,
     ...arrayFindings(arrays, losses, points),
-    ...storageSinglePoints(model, points),
+    ...storageSinglePointWarnings(model, points),
   ].map(toWarning);
 }
 
@@ -47,7 +47,7 @@ export function singlePointWarnings(model: Model): Warning[] {
  */
 function lossFindings(
   model: Model,
-  losses: readonly FatalLoss[],
+  losses: readonly CertainSinglePoint[],
   points: SinglePointFinder,
   rules: PlacementRuleAdvisor,
 ): WarningFinding[] {
@@ -66,20 +66,22 @@ function lossFindings(
   // If the scenario has only one site, its loss takes down every group completely, so one warning covers them
   // all.
   const sites = model.domains.filter(({ level }) => level === "site");
-  const isWhole = ({ point, of, lost }: FatalLoss): boolean =>
+  const isWhole = ({ point, of, lost }: CertainSinglePoint): boolean =>
     sites.length === 1 && points.nameOf(point) === sites[0].name && lost === of.parts.length;
-  const byPoint = grouped(effects, (loss) => JSON.stringify([loss.point, isWhole(loss) || loss.figures])).map(
+  const byPoint = groupByKey(effects, (loss) =>
+    JSON.stringify([loss.point, isWhole(loss) || loss.figures]),
+  ).map(([, same]) => ({
+    ...same[0],
+    figures: { ...same[0].figures, ...(isWhole(same[0]) && same.length > 1 && { extent: "all" as const }) },
+    affected: distinct(same.map(({ of }) => of.name)),
+  }));
+  return groupByKey(byPoint, ({ affected, figures }) => JSON.stringify([affected, figures])).map(
     ([, same]) => ({
-      ...same[0],
-      figures: { ...same[0].figures, ...(isWhole(same[0]) && same.length > 1 && { extent: "all" as const }) },
-      affected: distinct(same.map(({ of }) => of.name)),
+      code: "single-point-of-failure",
+      parts: [...same.map(({ point }) => points.nameOf(point)), ...same[0].affected],
+      figures: { points: same.length, ...same[0].figures, probability: 1 },
     }),
   );
-  return grouped(byPoint, ({ affected, figures }) => JSON.stringify([affected, figures])).map(([, same]) => ({
-    code: "single-point-of-failure",
-    parts: [...same.map(({ point }) => points.nameOf(point)), ...same[0].affected],
-    figures: { points: same.length, ...same[0].figures, probability: 1 },
-  }));
 }
 
 /**
@@ -89,11 +91,11 @@ function lossFindings(
  */
 function possibleFindings(
   model: Model,
-  losses: readonly PossibleLoss[],
+  losses: readonly PossibleSinglePoints[],
   points: SinglePointFinder,
   rules: PlacementRuleAdvisor,
 ): WarningFinding[] {
-  const keyOf = ({ of, points: [point] }: PossibleLoss) =>
+  const keyOf = ({ of, points: [point] }: PossibleSinglePoints) =>
     JSON.stringify([
       rules.groupKeysOf(of),
       points.familyOf(point),
@@ -101,7 +103,7 @@ function possibleFindings(
       of.need,
       of.parts.length,
     ]);
-  return grouped(losses, keyOf).map(([, same]) => {
+  return groupByKey(losses, keyOf).map(([, same]) => {
     const [{ of, placements, points: some }] = same;
     const [point] = some;
     const names = distinct(same.flatMap((loss) => loss.points).map((each) => points.nameOf(each))).sort();
@@ -117,7 +119,7 @@ function possibleFindings(
         ...lossOf({ of, lost: minMembersLostToFail(of) }),
         needed: of.need,
         bound: "lower" as const,
-        domain_kind: pods === undefined ? noun : nounForPods(model, points, pods, point),
+        domain_kind: pods === undefined ? noun : failurePointNounForPods(model, points, pods, point),
         probability: same.reduce((sum, loss) => sum + loss.probability, 0) / same.length,
         placements,
         ...rules.adviceFor(of, point),
@@ -131,15 +133,15 @@ function possibleFindings(
 function podFigures(
   model: Model,
   of: RedundantGroup,
-  point: FailurePoint,
+  point: HostOrDomainId,
   points: SinglePointFinder,
   rules: PlacementRuleAdvisor,
-): { member_kind?: string; workload?: string; nodes?: "different" } & Partial<RuleAdvice> {
+): { member_kind?: string; workload?: string; nodes?: "different" } & Partial<PlacementRuleAdvice> {
   const group = podGroupOf(model, of);
   if (group === undefined) return {};
   const { cluster } = model.groups[group];
-  const { certain, possible } = fatalLossesIn(model, points);
-  const isNode = (each: FailurePoint): boolean => points.familyOf(each) === cluster;
+  const { certain, possible } = findSinglePoints(model, points);
+  const isNode = (each: HostOrDomainId): boolean => points.familyOf(each) === cluster;
   const sharesNode =
     certain.some((loss) => loss.of === of && isNode(loss.point)) ||
     possible.some((loss) => loss.of === of && isNode(loss.points[0]));
@@ -162,17 +164,17 @@ function podFigures(
  * that `losses` already lists as a single point of failure, if any.
  */
 function arrayFindings(
-  uses: readonly FatalLoss[],
-  losses: readonly FatalLoss[],
+  uses: readonly CertainSinglePoint[],
+  losses: readonly CertainSinglePoint[],
   points: SinglePointFinder,
 ): WarningFinding[] {
   const reported = new Set(losses.map(({ point }) => point));
-  const placeOf = (array: FailurePoint): string | undefined => {
+  const placeOf = (array: HostOrDomainId): string | undefined => {
     const places = points.ofDomain(array).filter((point) => points.isPlace(point));
     const place = places.find((point) => reported.has(point)) ?? places[0];
     return place === undefined ? undefined : points.nameOf(place);
   };
-  return grouped(uses, ({ point }) => placeOf(point)).map(([place, same]) => {
+  return groupByKey(uses, ({ point }) => placeOf(point)).map(([place, same]) => {
     const arrays = distinct(same.map(({ point }) => points.nameOf(point)));
     return {
       code: "single-storage-array",
@@ -210,24 +212,24 @@ export interface SinglePointOfFailure {
  */
 export function singlePointsOfFailure(model: Model): SinglePointOfFailure[] {
   const points = new SinglePointFinder(model);
-  return fatalLossesIn(model, points)
+  return findSinglePoints(model, points)
     .certain.filter(({ point }) => !points.isArray(point))
     .map((loss) => ({
       point: points.nameOf(loss.point),
       isPlace: points.isPlace(loss.point),
       of: loss.of.name,
-      loss: lossText([loss.of.name], lossOf(loss)),
+      loss: redundancyLossText([loss.of.name], lossOf(loss)),
       isKnown: loss.of.parts.every(
         ({ kind, index }) => kind !== "instance" || model.instances[index].beginsOn !== undefined,
       ),
     }));
 }
 
-function relationOf(point: FailurePoint, points: SinglePointFinder): "holds" | "supports" {
+function relationOf(point: HostOrDomainId, points: SinglePointFinder): "holds" | "supports" {
   return points.isPlace(point) ? "holds" : "supports";
 }
 
-function lossOf({ of, lost }: Pick<FatalLoss, "of" | "lost">): RedundancyLoss {
+function lossOf({ of, lost }: Pick<CertainSinglePoint, "of" | "lost">): RedundancyLoss {
   const { parts, isQuorum, memberKind = isQuorum ? "quorum member" : parts[0].kind } = of;
   return { lost, members: parts.length, member_kind: memberKind };
 }

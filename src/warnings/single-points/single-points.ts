@@ -4,17 +4,17 @@
  */
 
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
-import type { Requirement } from "../../model/domains.ts";
+import type { DomainRequirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
-import { requirementsOfRunningInstances, singlePointsOfTerms } from "../../model/structure/terms.ts";
+import type { ComponentRef } from "../../model/services.ts";
+import { requirementsOfRunningInstances, singlePointsOfFailureOf } from "../../model/structure/terms.ts";
 import { DOMAIN_KINDS } from "../../scenario/schema/kinds.ts";
 
 /**
  * Identifies a host or domain by a single number. A domain is identified by its index, and a host by its
  * index plus the number of domains.
  */
-export type FailurePoint = number;
+export type HostOrDomainId = number;
 
 /**
  * Finds the hosts and domains whose loss alone takes down a given component, and names and classifies these
@@ -22,18 +22,18 @@ export type FailurePoint = number;
  */
 export class SinglePointFinder {
   readonly #model: Model;
-  readonly #ofDomains: FailurePoint[][] = [];
+  readonly #ofDomains: HostOrDomainId[][] = [];
   /**
    * Caches the single points of failure of each host, excluding those of its VM if it is nested. Element 0
    * ignores disk dependencies, and element 1 includes them.
    */
-  readonly #ofHosts: [FailurePoint[][], FailurePoint[][]] = [[], []];
+  readonly #ofHosts: [HostOrDomainId[][], HostOrDomainId[][]] = [[], []];
 
   constructor(model: Model) {
     this.#model = model;
   }
 
-  nameOf(point: FailurePoint): string {
+  nameOf(point: HostOrDomainId): string {
     const { domains, hosts } = this.#model;
     return (domains[point] ?? hosts[point - domains.length]).name;
   }
@@ -42,17 +42,17 @@ export class SinglePointFinder {
    * Returns true if other components can be located in `point`, which means that it is a host, or a location
    * such as a rack or room.
    */
-  isPlace(point: FailurePoint): boolean {
+  isPlace(point: HostOrDomainId): boolean {
     const domain = this.#model.domains[point];
     return domain === undefined || DOMAIN_KINDS[domain.level]?.isPlace === true;
   }
 
-  isArray(point: FailurePoint): boolean {
+  isArray(point: HostOrDomainId): boolean {
     return this.#model.domains[point]?.level === "array";
   }
 
   /** Returns the kind of a domain, such as "rack", or the index of a host's cluster. */
-  familyOf(point: FailurePoint): string | number {
+  familyOf(point: HostOrDomainId): string | number {
     const { domains, hosts } = this.#model;
     return domains[point]?.level ?? hosts[point - domains.length].cluster;
   }
@@ -72,7 +72,7 @@ export class SinglePointFinder {
    * services, and returns an empty list for them. If `disks` is true, the dependencies of an instance's disks
    * count too.
    */
-  of({ kind, index }: Part, placement: SampledPlacement, disks = true): readonly FailurePoint[] {
+  of({ kind, index }: ComponentRef, placement: SampledPlacement, disks = true): readonly HostOrDomainId[] {
     const { domains, hosts, instances, groups, stores } = this.#model;
     switch (kind) {
       case "domain":
@@ -111,15 +111,15 @@ export class SinglePointFinder {
   }
 
   /** Returns `domain` and the domains that it cannot run without. */
-  ofDomain(domain: number): readonly FailurePoint[] {
+  ofDomain(domain: number): readonly HostOrDomainId[] {
     this.#ofDomains[domain] ??= [domain, ...this.#unmetBy(this.#model.domains[domain].requirements, true)];
     return this.#ofDomains[domain];
   }
 
-  #unmetBy(requirements: readonly Requirement[], disks: boolean): FailurePoint[] {
+  #unmetBy(requirements: readonly DomainRequirement[], disks: boolean): HostOrDomainId[] {
     const terms = requirementsOfRunningInstances(
       requirements.filter(({ effect }) => disks || effect !== "stall"),
     );
-    return singlePointsOfTerms(terms, ({ index }) => this.ofDomain(index));
+    return singlePointsOfFailureOf(terms, ({ index }) => this.ofDomain(index));
   }
 }

@@ -5,15 +5,15 @@
 import { NONE } from "../../kernel/none.ts";
 import type { Datastore } from "../../model/datastores.ts";
 import type { Model } from "../../model/model.ts";
-import type { Part } from "../../model/services.ts";
+import type { ComponentRef } from "../../model/services.ts";
 import type { WarningFinding } from "../catalog.ts";
-import type { FailurePoint, SinglePointFinder } from "./single-points.ts";
+import type { HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
-export function storageSinglePoints(model: Model, points: SinglePointFinder): WarningFinding[] {
+export function storageSinglePointWarnings(model: Model, points: SinglePointFinder): WarningFinding[] {
   // Treat all instances as unplaced, so that a nested host has only the dependencies that apply wherever its
   // VM runs.
   const unplaced = new Int32Array(model.instances.length).fill(NONE);
-  const sharedBy = (parts: readonly Part[]): readonly FailurePoint[] =>
+  const sharedBy = (parts: readonly ComponentRef[]): readonly HostOrDomainId[] =>
     parts
       .map((part) => points.of(part, unplaced, false))
       .reduce((shared, own) => shared.filter((point) => own.includes(point)));
@@ -22,11 +22,11 @@ export function storageSinglePoints(model: Model, points: SinglePointFinder): Wa
     if (sides.length !== 2) return [];
     // Points that take down the whole cluster are ignored, because they are not a weakness of the storage.
     const ofCluster = sharedBy(asHosts(model.clusters[store.cluster].hosts));
-    const commonTo = (a: readonly Part[], b: readonly Part[]): FailurePoint | undefined => {
+    const commonTo = (a: readonly ComponentRef[], b: readonly ComponentRef[]): HostOrDomainId | undefined => {
       const shared = sharedBy([...a, ...b]).filter((point) => !ofCluster.includes(point));
       return shared.find((point) => points.isPlace(point)) ?? shared[0];
     };
-    const finding = (code: "copies-in-one-site" | "witness-in-data-site", point: FailurePoint) => {
+    const finding = (code: "copies-in-one-site" | "witness-in-data-site", point: HostOrDomainId) => {
       const relation = points.isPlace(point) ? ("holds" as const) : ("supports" as const);
       return { code, parts: [points.nameOf(point), store.name], figures: { ...CERTAIN, relation } };
     };
@@ -47,11 +47,11 @@ const CERTAIN = { points: 1, probability: 1 };
  * Returns the voters of `store`: its witness, and the components on each of its sides, with the preferred
  * side first.
  */
-function votersOf(store: Datastore): { sides: readonly (readonly Part[])[]; witness?: Part } {
+function votersOf(store: Datastore): { sides: readonly (readonly ComponentRef[])[]; witness?: ComponentRef } {
   if (store.kind === "external") return { sides: [] };
   const witness = store.arbitration?.witness;
   if (store.kind === "mirrored")
-    return { sides: store.arrays.map((index): Part[] => [{ kind: "domain", index }]), witness };
+    return { sides: store.arrays.map((index): ComponentRef[] => [{ kind: "domain", index }]), witness };
   if (store.arbitration !== undefined)
     return { sides: store.arbitration.sides.map(({ hosts }) => asHosts(hosts)), witness };
   // In a cluster of two hosts and a witness, each host is a side.
@@ -61,6 +61,6 @@ function votersOf(store: Datastore): { sides: readonly (readonly Part[])[]; witn
   return { sides: holders.map((host) => asHosts([host])), witness: witnessAt };
 }
 
-function asHosts(hosts: readonly number[]): Part[] {
+function asHosts(hosts: readonly number[]): ComponentRef[] {
   return hosts.map((index) => ({ kind: "host", index }));
 }

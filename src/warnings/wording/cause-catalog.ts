@@ -3,7 +3,7 @@
  * or a manual recovery that the simulation assumes.
  */
 import { formatDuration, formatWholePercent } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 
 const NAMES_MAX = 3;
 
@@ -17,11 +17,11 @@ export interface AssumedRecoveryFigures {
   readonly setting: string;
 }
 
-export const CAUSE_WARNINGS = {
+export const DOWNTIME_CAUSE_WARNINGS = {
   "rebalancer-downtime": {
     description: "A rebalancer causes most of a service's downtime.",
     message: (services: readonly string[], { share, cluster }: { share: number; cluster?: string }): string =>
-      `Rebalancing causes ${services.length > 1 ? "at least " : ""}${formatWholePercent(share)} of the downtime of ${nameList(services, NAMES_MAX, " and ")}. ` +
+      `Rebalancing causes ${services.length > 1 ? "at least " : ""}${formatWholePercent(share)} of the downtime of ${formatAbridgedNameList(services, NAMES_MAX, " and ")}. ` +
       (cluster === undefined
         ? "Compare a less aggressive setting, or `rebalancing: none`."
         : `In ${cluster}, it restarts the instances that it evicts; \`eviction: migrate\` migrates them live.`),
@@ -29,7 +29,7 @@ export const CAUSE_WARNINGS = {
   "assumed-recovery": {
     description: "A recovery by responders that the scenario does not ask for shortens a service's downtime.",
     message: (services: readonly string[], figures: AssumedRecoveryFigures): string =>
-      `The downtime of ${nameList(services, NAMES_MAX, " and ")} assumes that responders ${recoveryText(figures)}. ` +
+      `The downtime of ${formatAbridgedNameList(services, NAMES_MAX, " and ")} assumes that responders ${recoveryText(figures)}. ` +
       `\`${figures.setting}\` turns this off.`,
   },
 };

@@ -20,7 +20,7 @@ const REASONS = {
 /** The reason why an effect or a scripted action cannot affect its target. */
 export type NoEffectReason = keyof typeof REASONS;
 
-export const EFFECT_WARNINGS = {
+export const INEFFECTIVE_FAULT_WARNINGS = {
   "no-effect": {
     description: "An effect or a scripted action cannot affect its target.",
     message: ([target]: readonly string[], { reason }: { reason: NoEffectReason }) =>

@@ -2,10 +2,10 @@
  * Defines the wording of the warnings about information that an import could not read, or had to infer or
  * assume.
  */
-import { nameList } from "../../text/format/name-list.ts";
-import { formatRoughValue, TIME_SCALE } from "../../text/format/rough.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.ts";
 
-export interface GapFigures {
+export interface ImportGapFigures {
   readonly gap: string;
   readonly text: string;
   readonly remedy?: string;
@@ -15,8 +15,12 @@ export interface GapFigures {
 export const IMPORT_WARNINGS = {
   "import-gap": {
     description: "An import could not read something, or assumed it.",
-    message: (services: readonly string[], { gap, text, remedy }: GapFigures): string =>
-      [`${gap}: ${text}`, services.length > 0 && `This affects ${nameList(services, 3, " and ")}.`, remedy]
+    message: (services: readonly string[], { gap, text, remedy }: ImportGapFigures): string =>
+      [
+        `${gap}: ${text}`,
+        services.length > 0 && `This affects ${formatAbridgedNameList(services, 3, " and ")}.`,
+        remedy,
+      ]
         .filter(Boolean)
         .join(" "),
   },
@@ -37,7 +41,7 @@ export const IMPORT_WARNINGS = {
       [service, callee]: readonly string[],
       figures: { evidence: string; downtime_s_per_year: number; line: string; database?: string },
     ): string =>
-      `${figures.database ? `Apart from that to the database ${figures.database}, the` : "The"} costliest ${figures.evidence} call behind ${service} is to ${callee}, which is down ${formatRoughValue(figures.downtime_s_per_year, TIME_SCALE)} a year. ` +
+      `${figures.database ? `Apart from that to the database ${figures.database}, the` : "The"} costliest ${figures.evidence} call behind ${service} is to ${callee}, which is down ${formatRoughValue(figures.downtime_s_per_year, DURATION_UNIT_SCALE)} a year. ` +
       `If it is optional, write ${figures.line}.`,
   },
 };

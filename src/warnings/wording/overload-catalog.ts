@@ -1,8 +1,8 @@
 /**
  * Defines the wording of the warnings about a lack of capacity after a failure. They are part of the catalog.
  */
-import { formatCount, pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 
 type Names = readonly string[];
 
@@ -81,8 +81,8 @@ export function overloadText(cluster: string, services: Names, figures: Overload
   const shortage =
     unplaced === undefined
       ? `${host} ${amountsText(figures)}`
-      : `no host of ${cluster} has room for ${pluralize(unplaced, "instance")}`;
-  return `${when}, ${shortage}, so ${nameList(services, 3, " and ")} ${services.length === 1 ? "is" : "are"} ${condition}.`;
+      : `no host of ${cluster} has room for ${formatCountWithNoun(unplaced, "instance")}`;
+  return `${when}, ${shortage}, so ${formatAbridgedNameList(services, 3, " and ")} ${services.length === 1 ? "is" : "are"} ${condition}.`;
 }
 
 function amountsText({ needed_cores, cores = 0, needed_bytes, capacity_bytes = 0 }: ShortageFigures): string {

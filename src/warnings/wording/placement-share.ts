@@ -5,13 +5,13 @@
 import { formatWholePercent } from "../../text/format/format.ts";
 
 /** The share (`probability`) of a number of sampled `placements` in which a warning applies. */
-export interface PlacementShare {
+export interface AffectedPlacementShare {
   readonly probability: number;
   readonly placements: number;
 }
 
 /** Returns a phrase such as `55 % of placements`, or `3 of 8 sampled placements` for a small sample. */
-export function placementShareText({ probability, placements }: PlacementShare): string {
+export function placementShareText({ probability, placements }: AffectedPlacementShare): string {
   if (placements < 100) return `${Math.round(probability * placements)} of ${placements} sampled placements`;
   if (probability === 1) return "all placements";
   const step = placements < 400 ? 0.1 : 0.05;

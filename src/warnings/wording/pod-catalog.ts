@@ -1,14 +1,14 @@
 /** Defines the wording of the warnings about Kubernetes workloads. They are part of the catalog. */
-import { pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { type PlacementShare, placementShareText } from "./placement-share.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { type AffectedPlacementShare, placementShareText } from "./placement-share.ts";
 
 type Names = readonly string[];
 
 const NAMES_MAX = 3;
 
 function names(parts: Names): string {
-  return nameList(parts, NAMES_MAX, " and ");
+  return formatAbridgedNameList(parts, NAMES_MAX, " and ");
 }
 
 /**
@@ -88,7 +88,7 @@ export const POD_SINGLE_POINT_WARNINGS = {
     description: "More workloads have a single point of failure of the same kind.",
     message: (
       services: Names,
-      { domain_kind, probability, placements }: { domain_kind: string } & Partial<PlacementShare>,
+      { domain_kind, probability, placements }: { domain_kind: string } & Partial<AffectedPlacementShare>,
     ) =>
       `The loss of one ${domain_kind} can also take down ${names(services)}` +
       (placements === undefined || probability === undefined || probability === 1
@@ -104,7 +104,7 @@ export const POD_SINGLE_POINT_WARNINGS = {
  */
 export function pendingPodsText(workloads: Names, unplaced: string, pods: number, share: string): string {
   return (
-    `${unplaced} of ${pluralize(pods, "pod")} of ${names(workloads)} cannot be scheduled${share}, even ` +
+    `${unplaced} of ${formatCountWithNoun(pods, "pod")} of ${names(workloads)} cannot be scheduled${share}, even ` +
     "before any failure. No node has enough capacity and also meets their placement rules."
   );
 }

@@ -1,8 +1,8 @@
 /** Defines the wording of the warnings about services whose estimates did not reach the target precision. */
 
-import { formatCount, pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
-import { formatRoughValue, TIME_SCALE, UNITLESS_SCALE } from "../../text/format/rough.ts";
+import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue, UNITLESS_SCALE } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 
 /** The precision of some services, as relative half-widths of the confidence intervals of their downtime. */
@@ -35,7 +35,7 @@ export const PRECISION_WARNINGS = {
       { precision, reached, maximum }: ImprecisionFigures & { readonly maximum: number },
     ): string =>
       `${service}: The requested precision of ${formatPrecision(precision)} needs more than the maximum of ` +
-      `${pluralize(maximum, "replication")}.${reached === undefined ? "" : ` The run reached ${formatPrecision(reached)}.`}`,
+      `${formatCountWithNoun(maximum, "replication")}.${reached === undefined ? "" : ` The run reached ${formatPrecision(reached)}.`}`,
   },
   "default-limit-reached": {
     description: "A run of the default size reached its work limit before ±5 %.",
@@ -53,7 +53,7 @@ export const PRECISION_WARNINGS = {
       services: readonly string[],
       { measure, needed }: { readonly measure: "downtime" | "degraded"; readonly needed: number },
     ): string =>
-      `${nameList(services, NAMES_MAX, " and ")}: Rare failures have a lasting effect on ` +
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: Rare failures have a lasting effect on ` +
       `${measure === "downtime" ? "downtime" : "degraded time"} that this run may have missed, so the ` +
       `interval is widened. To sample it, use --replications ${BigInt(needed)} or more` +
       `${measure === "downtime" ? "" : ", with --method plain for speed"}.`,
@@ -61,7 +61,7 @@ export const PRECISION_WARNINGS = {
   "unforced-failure": {
     description: "The run is too short for a rare failure that importance sampling cannot force.",
     message: (services: readonly string[], { causes, needed }: UnforcedFailureFigures): string =>
-      `${nameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
       `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
   },
   "unseen-failure": {
@@ -73,7 +73,7 @@ export const PRECISION_WARNINGS = {
     description:
       "A failure that cannot be forced removes redundancy, and the run seldom sees a second one meanwhile.",
     message: (services: readonly string[], { causes, needed }: UnforcedFailureFigures): string =>
-      `${nameList(services, NAMES_MAX, " and ")}: Importance sampling cannot force ${causes}, so overlaps ` +
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: Importance sampling cannot force ${causes}, so overlaps ` +
       `with other failures are unsampled, and the downtime may be higher. Approximate the rate with mtbf, or ` +
       `use --method plain --replications ${BigInt(needed)}.`,
   },
@@ -126,11 +126,11 @@ function unseenFailureText(services: readonly string[], figures: UnseenFailureFi
   } = figures;
   const subject = designs === undefined ? "The run" : "At least one design";
   const outage = unseen === "long outages" ? "long outage" : "outage";
-  const culprit = others === 0 ? "It" : `With ${pluralize(others, "other cause")}, it`;
+  const culprit = others === 0 ? "It" : `With ${formatCountWithNoun(others, "other cause")}, it`;
   const replications = `--replications ${BigInt(needed)} or more${designs === "selected" ? " without --select" : ""}`;
   return (
-    `${nameList(services, NAMES_MAX, " and ")}: ${subject} saw no ${outage} from "${cause}", which is expected ` +
-    `about once in ${formatRoughValue(interval_s / YEAR, UNITLESS_SCALE)} y. ${culprit} could add up to ${formatRoughValue(downtime_per_year_s, TIME_SCALE)} a year, so the ` +
+    `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: ${subject} saw no ${outage} from "${cause}", which is expected ` +
+    `about once in ${formatRoughValue(interval_s / YEAR, UNITLESS_SCALE)} y. ${culprit} could add up to ${formatRoughValue(downtime_per_year_s, DURATION_UNIT_SCALE)} a year, so the ` +
     `interval is widened. ${method === "requested" ? "Omit --method plain, or use" : "Use"} ${replications}.`
   );
 }
@@ -145,7 +145,7 @@ export function imprecisionText(
   cause: "limit" | "no SLO",
 ): string {
   const isOne = services.length === 1;
-  const names = nameList(services, NAMES_MAX, " and ");
+  const names = formatAbridgedNameList(services, NAMES_MAX, " and ");
   const subject = cause === "limit" ? `The run stopped at its limit, so ${names}` : `${names} (no SLO)`;
   const details = [
     ...(reached === undefined

@@ -1,6 +1,6 @@
 /** Defines the wording of the warnings about a batch, a comparison or a sweep as a whole. See catalog.ts. */
-import { formatCount, formatWholePercent, pluralize } from "../../text/format/format.ts";
-import { nameList } from "../../text/format/name-list.ts";
+import { formatCount, formatCountWithNoun, formatWholePercent } from "../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 
 type Names = readonly string[];
 
@@ -77,10 +77,10 @@ export const SWEEP_WARNINGS = {
   "sweep-without-sensitivity": {
     description: "Too few replications for sensitivity analysis.",
     message: (_: Names, { minimum }: { replications: number; minimum: number }) =>
-      `Sensitivity analysis requires at least ${pluralize(minimum, "replication")} per design. Increase --replications.`,
+      `Sensitivity analysis requires at least ${formatCountWithNoun(minimum, "replication")} per design. Increase --replications.`,
   },
 };
 
 function names(services: Names): string {
-  return nameList(services, 3, " and ");
+  return formatAbridgedNameList(services, 3, " and ");
 }

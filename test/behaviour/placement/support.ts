@@ -1,7 +1,7 @@
 /** Builds small scripted scenarios for the tests of placement rules, and reads what users would see. */
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { linePerEvent } from "../../../src/report/narrative/event-text.ts";
-import { overviewOf } from "../../../src/runner/replay/replay.ts";
+import { simulateReplayOverview } from "../../../src/runner/replay/replay.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 import { runScripted } from "../platforms/scripted-run.ts";
@@ -55,7 +55,7 @@ export function replayOf(scenario) {
   const { events } = selectForReplay(
     model,
     path,
-    overviewOf(model, path),
+    simulateReplayOverview(model, path),
     { all: true },
     TEXT_INCIDENT_LIMITS,
   );

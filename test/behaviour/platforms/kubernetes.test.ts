@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { causeNames, partNames } from "../../../src/model/parts.ts";
+import { allComponentNames, causeNames } from "../../../src/model/parts.ts";
 import { ScenarioError } from "../../../src/scenario/index.ts";
 import { durations, modelFor, simulate, totals } from "../../support/simulate.ts";
 
@@ -147,7 +147,7 @@ describe("a MachineHealthCheck", () => {
     const text = nested(DATABASE, "{at: 1h, fail: tor-1, for: 4h}", { cluster: check() });
     const model = modelFor(text, {});
     const { chains, outages } = run(text, 1);
-    expect([...chains.part].map((part) => partNames(model)[part]).sort()).toEqual(
+    expect([...chains.part].map((part) => allComponentNames(model)[part]).sort()).toEqual(
       ["cloud/compute-01", "cloud/worker-1", "k8s/app-1", "k8s/node-01", "shop", "tor-1"].sort(),
     );
     expect(causeNames(model)[outages.cause[0]]).toBe("script tor-1");

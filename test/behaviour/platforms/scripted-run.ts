@@ -1,6 +1,6 @@
 /** Runs a scripted scenario exactly as a user would write it, and records what happens to its instances. */
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { RUNNING } from "../../../src/engine/state/phases.ts";
+import { INSTANCE_RUNNING } from "../../../src/engine/state/phases.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 /** An event, with the names of its instance and host. The instance is empty if a host goes down. */
@@ -56,7 +56,7 @@ export function runScripted(
   }
   simulation.run("scripted", replication);
   const running = model.instances.flatMap((instance, i) =>
-    state.phase[i] === RUNNING ? [[short(instance), short(model.hosts[state.hostOf[i]])]] : [],
+    state.phase[i] === INSTANCE_RUNNING ? [[short(instance), short(model.hosts[state.hostOf[i]])]] : [],
   );
   return {
     all: (kind) => happened.filter((event) => event.kind === kind),

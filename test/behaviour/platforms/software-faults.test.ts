@@ -3,7 +3,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { mean } from "../../../src/kernel/distributions.ts";
-import { softwareCauses } from "../../../src/model/causes/infrastructure.ts";
+import { nonInfrastructureCauses } from "../../../src/model/causes/infrastructure.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { YEAR } from "../../../src/text/units.ts";
 import { modelFor, simulate, totals } from "../../support/simulate.ts";
@@ -86,7 +86,7 @@ describe("in a scenario with software faults", () => {
 
   it("they do not count as infrastructure", () => {
     const model = modelFor(site("platform: harvester"), {});
-    expect(softwareCauses(model).map((cause) => model.causes[cause])).toEqual(
+    expect(nonInfrastructureCauses(model).map((cause) => model.causes[cause])).toEqual(
       expect.arrayContaining(["prod-datastore-software fault", "management-plane fault"]),
     );
     expect(storageFaults(`${site("platform: harvester")}only: infrastructure`)).toBe(0);

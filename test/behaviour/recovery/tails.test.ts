@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../src/scenario/index.ts";
-import { defaultRates } from "../../../src/scenario/load/default-rates.ts";
+import { defaultFailureRates } from "../../../src/scenario/load/default-rates.ts";
 import { ciTest } from "../../support/cases.ts";
 import { modelFor, simulate, totals } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
@@ -65,7 +65,7 @@ services: {pods: {needs: all of k8s/web}, api: {quorum: {etcd: node}, failures: 
   });
 
   test("is not reported as having software failure rates because it can fail to start", () => {
-    const rates = defaultRates(
+    const rates = defaultFailureRates(
       parseScenario("clusters: {c: {platform: vsphere, hosts: {h: 3}}}\nservices: {s: {needs: c}}", "a.yaml"),
     );
     expect(rates.map(({ cause }) => cause)).toEqual(["host crash", "host hardware"]);

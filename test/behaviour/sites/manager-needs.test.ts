@@ -1,6 +1,6 @@
 /** Checks what Patroni and CloudNativePG need to promote and to keep serving, against their manuals. */
 import { expect, test } from "vitest";
-import { unknownManagerNeedWarnings } from "../../../src/warnings/failover-managers.ts";
+import { unstatedFailoverNeedWarnings } from "../../../src/warnings/failover-managers.ts";
 import { Drill, fail, HOUR } from "../../support/drill.ts";
 
 const drill = (failover: string, script: string[], count = 2) =>
@@ -49,6 +49,6 @@ test.each([
   ["patroni", []],
 ])("%s gets a warning about %s", (failover, missing) => {
   expect(
-    unknownManagerNeedWarnings(drill(failover, [API_DOWN]).model).map(({ figures }) => figures?.missing),
+    unstatedFailoverNeedWarnings(drill(failover, [API_DOWN]).model).map(({ figures }) => figures?.missing),
   ).toEqual(missing);
 });

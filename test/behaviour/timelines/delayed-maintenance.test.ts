@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { mergedEventLines } from "../../../src/report/narrative/event-text.ts";
-import { overviewOf } from "../../../src/runner/replay/replay.ts";
+import { simulateReplayOverview } from "../../../src/runner/replay/replay.ts";
 import { type Fragment, modelOf } from "./scenario-builders.ts";
 import { TestTimeline } from "./test-timeline.ts";
 
@@ -15,7 +15,7 @@ function replayed(scenario: Fragment): string[] {
   const { events } = selectForReplay(
     model,
     path,
-    overviewOf(model, path),
+    simulateReplayOverview(model, path),
     { all: false },
     TEXT_INCIDENT_LIMITS,
   );
@@ -98,7 +98,7 @@ describe("a blocked drain", () => {
     const { events } = selectForReplay(
       model,
       path,
-      overviewOf(model, path),
+      simulateReplayOverview(model, path),
       { all: true },
       TEXT_INCIDENT_LIMITS,
     );

@@ -1,7 +1,7 @@
 /** Tests that a default replay says why a server waits for responders. */
 import { expect, test } from "vitest";
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
-import { overviewOf } from "../../../src/runner/replay/replay.ts";
+import { simulateReplayOverview } from "../../../src/runner/replay/replay.ts";
 import { modelOf } from "./scenario-builders.ts";
 
 test("a replay shows an evacuation that fails during another incident's outage", () => {
@@ -28,7 +28,7 @@ test("a replay shows an evacuation that fails during another incident's outage",
   const { events } = selectForReplay(
     model,
     path,
-    overviewOf(model, path),
+    simulateReplayOverview(model, path),
     { all: false },
     TEXT_INCIDENT_LIMITS,
   );

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { conditionOf } from "../../../src/model/moment.ts";
-import { partNames } from "../../../src/model/parts.ts";
+import { allComponentNames } from "../../../src/model/parts.ts";
 import { type Fragment, vms, vsphere } from "./scenario-builders.ts";
 import { DAY, TestTimeline } from "./test-timeline.ts";
 
@@ -34,7 +34,7 @@ function createTimeline(script: readonly Fragment[]): TestTimeline {
 function at({ simulation, model }: TestTimeline, time: number): string {
   simulation.advance(time);
   const moment = simulation.moment();
-  const names = partNames(model).map((name) => name.replace("prod/", ""));
+  const names = allComponentNames(model).map((name) => name.replace("prod/", ""));
   const conditions = Array.from(
     moment.conditions,
     (_, part) => `${names[part]} ${conditionOf(moment, part)}`,

@@ -1,5 +1,5 @@
 /** Summarizes an outage from the result tables: its causal chains and its recovery phases. */
-import { PHASES } from "../../../src/engine/attribution/phases.ts";
+import { RECOVERY_PHASES } from "../../../src/engine/attribution/phases.ts";
 import type { TestTimeline } from "./test-timeline.ts";
 
 export type Tables = ReturnType<TestTimeline["tables"]>;
@@ -21,7 +21,7 @@ export function chainsOf({ chains }: Tables, outage = 0): string[] {
  * omitted.
  */
 export function phasesOf({ outages }: Tables, outage = 0): Record<string, number> {
-  const seconds = PHASES.map(
+  const seconds = RECOVERY_PHASES.map(
     (phase) => [phase, Math.round(1000 * outages[outage][`${phase}_s`]) / 1000] as const,
   );
   return Object.fromEntries(seconds.filter(([, value]) => value > 0));

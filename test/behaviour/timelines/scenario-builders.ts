@@ -6,7 +6,7 @@
 import { fixed } from "../../../src/kernel/distributions.ts";
 import type { CommonCause } from "../../../src/model/common-causes.ts";
 import type { Model } from "../../../src/model/model.ts";
-import type { Rule } from "../../../src/model/rules.ts";
+import type { PlacementRule } from "../../../src/model/rules.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { type Policies, withPolicies } from "../../support/policies.ts";
 import { hostRule } from "../../unit/engine/mechanisms/tiny-model.ts";
@@ -107,7 +107,7 @@ function withoutDefaultFailures({ failures = {}, ...fragment }: Fragment): Fragm
   return { ...fragment, failures: { from: "none", ...(failures as Fragment) } };
 }
 
-function engineRule(model: Model, cluster: string, { pin, to, must = false }: EngineRule): Rule {
+function engineRule(model: Model, cluster: string, { pin, to, must = false }: EngineRule): PlacementRule {
   const named = (components: readonly { readonly name: string }[], names: string | readonly string[]) =>
     [names].flat().flatMap((wanted) => {
       const found = components.flatMap(({ name }, index) =>

@@ -6,8 +6,8 @@
 import type { EventName } from "../../../src/engine/mechanisms/events.ts";
 import { Simulation, type SimulationOptions } from "../../../src/engine/simulation.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { causeNames, partNames } from "../../../src/model/parts.ts";
-import type { Table } from "../../../src/tables/table.ts";
+import { allComponentNames, causeNames } from "../../../src/model/parts.ts";
+import type { TableDefinition } from "../../../src/tables/table.ts";
 import {
   ACTIVITY,
   CHAINS,
@@ -30,7 +30,7 @@ interface TimelineEvent {
 }
 
 /** One row of a result table, keyed by column name. */
-export type Row<T extends Table> = Record<T["columns"][number]["name"], number>;
+export type Row<T extends TableDefinition> = Record<T["columns"][number]["name"], number>;
 
 /** A simulation of one test scenario, together with a readable log of its events. */
 export class TestTimeline {
@@ -95,7 +95,7 @@ export class TestTimeline {
    */
   tables() {
     const batches = this.simulation.take();
-    const rows = <T extends Table>(table: T): Row<T>[] => {
+    const rows = <T extends TableDefinition>(table: T): Row<T>[] => {
       const batch = batches.find((candidate) => candidate.table === table.name);
       if (batch === undefined) throw new Error(`no rows of ${table.name}`);
       return Array.from({ length: batch.rows }, (_, row) =>
@@ -114,7 +114,7 @@ export class TestTimeline {
   }
 
   #named<R extends { cause: number; part: number }>(row: R) {
-    const names = partNames(this.model);
+    const names = allComponentNames(this.model);
     const causes = causeNames(this.model);
     return { ...row, cause: causes[row.cause] ?? "none", part: short(names[row.part] ?? "none") };
   }
@@ -129,7 +129,7 @@ export class TestTimeline {
   #listen(): void {
     const { model, simulation } = this;
     const { events, parts, state } = simulation.context;
-    const names = partNames(model).map(short);
+    const names = allComponentNames(model).map(short);
     const instance = (index: number) => short(model.instances[index].name);
     const host = (index: number) => short(model.hosts[index].name);
     const hostOf = (index: number) => host(state.hostOf[index]);

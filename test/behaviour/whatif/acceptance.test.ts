@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { list } from "../../../bench/inputs/site.ts";
 import { combinedOutcome } from "../../../src/analysis/whatif/combine.ts";
 import { whatif, whatifTable } from "../../../src/api/whatif.ts";
-import { suggestionView } from "../../../src/report/views/whatif-context.ts";
-import { failedStepsView } from "../../../src/report/views/whatif-roll.ts";
+import { whatifNextStepsView } from "../../../src/report/views/whatif-context.ts";
+import { stepsNotSafeView } from "../../../src/report/views/whatif-roll.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { budget, NODES, pod, service, withEnv } from "../../unit/import/manifests.ts";
 import { useExports } from "../../validation/kubernetes/exports.ts";
@@ -220,11 +220,11 @@ test.each([
 
 test("the line of a roll's step names lost data before an interruption", async () => {
   const { roll } = await ask(CACHE, { drain: undefined, roll: ["n1"] });
-  expect(JSON.stringify(failedStepsView(roll, false))).toContain("loses its data");
+  expect(JSON.stringify(stepsNotSafeView(roll, false))).toContain("loses its data");
 });
 
 test("suggested flags that exceed a line continue on the next", () => {
   const ignore = ["a", "b"].map((letter) => letter.repeat(40));
-  const [, { text }] = suggestionView({ safe_with: { ignore }, findings: [] });
+  const [, { text }] = whatifNextStepsView({ safe_with: { ignore }, findings: [] });
   expect(text).toBe(`--ignore ${ignore[0]} \\\n--ignore ${ignore[1]}`);
 });

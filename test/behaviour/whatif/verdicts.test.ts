@@ -1,7 +1,7 @@
 /** Tests each condition that decides a verdict, in a case where no other condition holds. */
 import { describe, expect, test } from "vitest";
 import { list } from "../../../bench/inputs/site.ts";
-import { combinedOutcome, verdictOf } from "../../../src/analysis/whatif/combine.ts";
+import { combinedOutcome, whatIfVerdictOf } from "../../../src/analysis/whatif/combine.ts";
 import { outageFindings } from "../../../src/analysis/whatif/harms.ts";
 import { whatif } from "../../../src/api/whatif.ts";
 import { useImport } from "../../unit/import/imported.ts";
@@ -65,7 +65,7 @@ test.each([
 describe("the outcomes of three seeds", () => {
   const combined = (outcomes) => {
     const outcome = combinedOutcome({ drains: [{ name: "n1" }], failures: [] }, outcomes);
-    return { ...outcome, verdict: verdictOf(outcome.findings, outcome.gaps) };
+    return { ...outcome, verdict: whatIfVerdictOf(outcome.findings, outcome.gaps) };
   };
   const outcome = (seconds, more = {}) => ({
     drains: [{ seconds }],

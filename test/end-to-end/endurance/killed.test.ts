@@ -6,7 +6,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "vitest";
-import { shellWord } from "../../../src/text/shell-word.ts";
+import { quoteForShell } from "../../../src/text/shell-word.ts";
 import { cases, ciTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { type ChildProcess, spawn, until } from "../../support/processes.ts";
@@ -130,7 +130,7 @@ ciTest.runIf(process.platform === "linux" && hasProgram("script"))(
       PROGRAM,
       ...runOf(8000, "out", "99.99%").filter((word) => word !== "-q"),
     ];
-    const line = `trap : HUP; ${words.map(shellWord).join(" ")}; echo $? > code.tmp; mv code.tmp code`;
+    const line = `trap : HUP; ${words.map(quoteForShell).join(" ")}; echo $? > code.tmp; mv code.tmp code`;
     const terminal = spawn("script", ["-qc", line, "/dev/null"], {
       cwd: inFolder(),
       env: { SHELL: "/bin/sh" },

@@ -1,7 +1,7 @@
 /** Tests that shards and resumed runs share one pilot run through the results folder. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect } from "vitest";
-import { withChecksum } from "../../../src/runner/checkpoints/request.ts";
+import { wrapRequestWithChecksum } from "../../../src/runner/checkpoints/request.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
 import { ciTest } from "../../support/cases.ts";
 import { until } from "../../support/processes.ts";
@@ -49,7 +49,7 @@ ciTest.each(Object.entries(COMMANDS))(
     const [path] = unfinished(".pilot");
     const { request: pilot } = JSON.parse(readFileSync(path, "utf8"));
     expect(pilot.choices[0].plan).toBeDefined();
-    writeFileSync(path, JSON.stringify(withChecksum(asPlain(pilot))));
+    writeFileSync(path, JSON.stringify(wrapRequestWithChecksum(asPlain(pilot))));
     await quorate(commandLine(words, "out", "--shard", "2/3"), inFolder());
     for (const more of [[], ["-n", "8"]]) {
       expect((await resume(...more)).code).toBe(0);

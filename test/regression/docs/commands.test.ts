@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { pathToFileURL } from "node:url";
 import { Command } from "commander";
 import { expect, test } from "vitest";
-import { addAllowFolder } from "../../../src/cli/options/scenario.ts";
+import { addAllowFolderOption } from "../../../src/cli/options/scenario.ts";
 import { withLegacyCommands } from "../../../src/compat/cli/index.ts";
 import { codeBlocksIn, codeSpansIn, filesIn, PAGES, UPGRADE_PAGES } from "./markdown.ts";
 
@@ -18,7 +18,7 @@ async function createProgram(): Promise<Command> {
     const { register } = await import(pathToFileURL(`dist/src/cli/${basename(path, ".ts")}.js`).href);
     register(program);
   }
-  addAllowFolder(program);
+  addAllowFolderOption(program);
   return program;
 }
 

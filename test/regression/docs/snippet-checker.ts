@@ -6,10 +6,10 @@ import { parse, YAMLError } from "yaml";
 import { MACHINE_PLATFORM_NAMES } from "../../../src/catalog/platforms/index.ts";
 import {
   compile,
-  jsonSchema,
   type Problem,
   parseScenario,
   ScenarioError,
+  scenarioJsonSchema,
 } from "../../../src/scenario/index.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
 
@@ -80,7 +80,7 @@ const PLACES: readonly Place[] = [
   ["services"],
 ];
 
-const SCHEMA: RawMap = jsonSchema();
+const SCHEMA: RawMap = scenarioJsonSchema();
 
 /** Every key and every enumerated value of the scenario language. */
 export const SCENARIO_WORDS: ReadonlySet<unknown> = new Set([...wordsOf(SCHEMA), "coldStart"]);

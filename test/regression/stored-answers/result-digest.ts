@@ -9,13 +9,13 @@ import { nameDictionariesOf } from "../../../src/metrics/accumulators/row-valida
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../src/metrics/estimates/metric-rows.ts";
-import { withInjectionPoints } from "../../../src/model/injection/injection-points.ts";
+import { withInjectableFailures } from "../../../src/model/injection/injection-points.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { sumBy } from "../../../src/statistics/sum.ts";
-import { rowsOf } from "../../../src/tables/batch-rows.ts";
+import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import { type ColumnBatch, joinedBatches } from "../../../src/tables/table.ts";
-import { OUTAGES, TABLES, TIMELINE } from "../../../src/tables/tables.ts";
-import { grouped } from "../../../src/text/format/grouped.ts";
+import { OUTAGES, RESULT_TABLES, TIMELINE } from "../../../src/tables/tables.ts";
+import { groupByKey } from "../../../src/text/format/grouped.ts";
 import { DAY } from "../../../src/text/units.ts";
 import { type Digest, hashOf } from "./answers.ts";
 
@@ -79,7 +79,7 @@ export function withFailures(model: Model, times: number): Model {
 
 /** Returns `model` with a further failure of each host, which strikes about once and lasts a day. */
 export function withFailingHosts(model: Model): Model {
-  const injected = withInjectionPoints(model);
+  const injected = withInjectableFailures(model);
   const processes = injected.processes.map((process, i) =>
     i >= model.processes.length && process.owner === "host"
       ? { ...process, lifetime: exponential(model.horizon), repair: fixed(DAY) }
@@ -111,9 +111,9 @@ export function metricDigest(rows: readonly Row[]): Digest {
  * its number of outages. Unlike a hash, these show what a change has done.
  */
 export function causeDigest(outages: readonly Row[]): Digest {
-  const services = grouped(outages, ({ service }) => String(service)).sort(([a], [b]) => (a < b ? -1 : 1));
+  const services = groupByKey(outages, ({ service }) => String(service)).sort(([a], [b]) => (a < b ? -1 : 1));
   const topCauses = (rows: readonly Row[]): string =>
-    grouped(rows, ({ cause }) => String(cause).replace(/[\s=]/g, "_"))
+    groupByKey(rows, ({ cause }) => String(cause).replace(/[\s=]/g, "_"))
       .map(([cause, own]) => ({
         text: `${cause}(${own.length})`,
         downtime: sumBy(own, ({ weight, duration_s }) => Number(weight) * Number(duration_s)),
@@ -130,7 +130,7 @@ export function causeDigest(outages: readonly Row[]): Digest {
 
 function outageRows(batches: readonly ColumnBatch[], model: Model): Row[] {
   const names = nameDictionariesOf(model);
-  const { rows, columns } = rowsOf(batches, OUTAGES);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
   const { service, cause, weight, duration_s } = columns;
   return Array.from({ length: rows }, (_, row) => ({
     service: model.services[service[row]].name,
@@ -146,7 +146,7 @@ export function rowHashes(rows: readonly Row[]): Record<string, string> {
 }
 
 function batchHashes(batch: ColumnBatch, names: Readonly<Record<string, readonly string[]>>) {
-  const { columns } = [...TABLES, TIMELINE].find(({ name }) => name === batch.table)!;
+  const { columns } = [...RESULT_TABLES, TIMELINE].find(({ name }) => name === batch.table)!;
   const hashes = columns.map(({ name, dictionary }, i) => {
     const values = Array.from(batch.columns[i]);
     return [

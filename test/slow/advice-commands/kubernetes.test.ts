@@ -1,9 +1,9 @@
 /** Runs the catalog's commands for built-in kinds on a real API server, and checks all that they change. */
 import { rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
-import { siteViewOf } from "../../../src/analysis/advise/catalog/site.ts";
-import { SiteDesign } from "../../../src/analysis/advise/design.ts";
+import { CHANGE_CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
+import { catalogViewOf } from "../../../src/analysis/advise/catalog/site.ts";
+import { PatchedDesign } from "../../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../../src/scenario/index.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { ControlPlane } from "../../recording/control-plane.ts";
@@ -41,7 +41,7 @@ function facts(listing: string): string[] {
 }
 
 /** Imports `listing`. Each workload needs three replicas and has releases, so that every entry applies. */
-async function imported(listing: string, keepsNames = true): Promise<SiteDesign> {
+async function imported(listing: string, keepsNames = true): Promise<PatchedDesign> {
   rmSync(inFolder("site"), { recursive: true, force: true });
   writeFileSync(inFolder("cluster.json"), listing);
   writeFileSync(inFolder("racks.csv"), RACKS);
@@ -51,7 +51,7 @@ async function imported(listing: string, keepsNames = true): Promise<SiteDesign>
   );
   expect(code, stderr).toBe(0);
   if (!keepsNames) rmSync(inFolder("site/estate-names.json"));
-  const design = SiteDesign.baseline(loadScenario(inFolder("site/s.yaml")));
+  const design = PatchedDesign.baseline(loadScenario(inFolder("site/s.yaml")));
   const names = design.model.groups.filter(({ workload }) => workload).map(({ name }) => name);
   return design.with({
     "services.everything": { needs: names.map((name) => `3 of ${name}`) },
@@ -67,11 +67,11 @@ async function reset(): Promise<string> {
   return exported();
 }
 
-const proposalsOf = (design: SiteDesign, id: string) =>
-  CATALOG.find((entry) => entry.id === id)!.propose(siteViewOf(design));
+const proposalsOf = (design: PatchedDesign, id: string) =>
+  CHANGE_CATALOG.find((entry) => entry.id === id)!.propose(catalogViewOf(design));
 
 /** The import calls a label `rack-label`, because `rack` denotes the failure domains. */
-const workloadsIn = ({ resolved: { written } }: SiteDesign) =>
+const workloadsIn = ({ resolved: { written } }: PatchedDesign) =>
   Object.entries(written.clusters.metal.instances).map(
     ([name, { spread = [], strategy = "RollingUpdate", ...others }]) => ({
       name,
@@ -111,7 +111,7 @@ describe.runIf(hasProgram("micromamba"))("on a real API server", () => {
 
   test("the cases cover every kubectl command of the catalog for this cluster", async () => {
     const design = await imported(await reset());
-    const printed = CATALOG.flatMap(({ id }) =>
+    const printed = CHANGE_CATALOG.flatMap(({ id }) =>
       proposalsOf(design, id).flatMap(({ setting, option }) =>
         setting.text.includes("kubectl") ? `${id} ${option}` : [],
       ),

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { loadScenario, run } from "../../../src/index.ts";
-import { IncidentNarrative } from "../../../src/report/narrative/incident-narrative.ts";
+import { IncidentNarrator } from "../../../src/report/narrative/incident-narrative.ts";
 import type { ReplayedEvent } from "../../../src/runner/replay/replay.ts";
 import { formatAvailability, formatDuration } from "../../../src/text/format/format.ts";
 import { joinEstimateAndInterval } from "../../../src/text/format/rough.ts";
@@ -85,7 +85,7 @@ describe.each(BROWSERS)("in %s", (name) => {
           JSON.parse(stdout).outages;
         const heard: ReplayedEvent[] = JSON.parse(await page.evaluate("JSON.stringify(heard)"));
         expect(
-          new IncidentNarrative(heard).outages
+          new IncidentNarrator(heard).outages
             .map(({ part, from, to }) => `${part} ${from} ${to - from}`)
             .sort(),
         ).toEqual(

@@ -12,7 +12,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readRows } from "../../../src/storage/read-rows.ts";
 import { type LoadedTable, readTable } from "../../../src/storage/read-table.ts";
 import { VERDICTS } from "../../../src/tables/schemas/batch.ts";
-import type { Table } from "../../../src/tables/table.ts";
+import type { TableDefinition } from "../../../src/tables/table.ts";
 import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
@@ -216,7 +216,7 @@ function expectRounded(seconds: number, exact: number): void {
 }
 
 /** Returns the index of the first row whose name columns have the `wanted` values, or -1 if there is none. */
-function rowWhere<T extends Table>(
+function rowWhere<T extends TableDefinition>(
   { rows, columns, names }: LoadedTable<T>,
   wanted: Record<string, string>,
 ): number {

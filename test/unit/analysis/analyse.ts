@@ -1,36 +1,39 @@
 /** Test helpers that run a contingency analysis in this process, without worker threads. */
 
-import { ContingencyRecord, type ServiceContingencies } from "../../../src/analysis/contingency/record.ts";
+import {
+  ContingencyAccumulator,
+  type ServiceContingencies,
+} from "../../../src/analysis/contingency/record.ts";
 import { failureCombinations } from "../../../src/analysis/contingency/sets.ts";
 import {
-  type Candidate,
-  type CandidateKind,
+  type ContingencyCandidate,
+  type ContingencyCandidateKind,
   type ContingencyTimes,
   contingencyModel,
 } from "../../../src/model/injection/contingency.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { type ContingencyBatch, ContingencySimulator } from "../../../workers/contingency-task.ts";
+import { ContingencySimulator, type ContingencyTaskResult } from "../../../workers/contingency-task.ts";
 
 const HOUR = 3600;
 
 export interface Analysis {
-  readonly candidates: readonly Candidate[];
-  readonly record: ContingencyRecord;
+  readonly candidates: readonly ContingencyCandidate[];
+  readonly record: ContingencyAccumulator;
   readonly services: readonly ServiceContingencies[];
-  readonly batches: readonly ContingencyBatch[];
+  readonly batches: readonly ContingencyTaskResult[];
 }
 
 /** Simulates the failure of every set of up to `size` components of `site`, placed in the listed order. */
 export function analyse(
   site: Model,
   size: number,
-  kinds: readonly CandidateKind[] = ["hosts", "domains"],
+  kinds: readonly ContingencyCandidateKind[] = ["hosts", "domains"],
   times: Partial<ContingencyTimes> = {},
 ): Analysis {
   const timing = { at: HOUR, apart: 0, duration: 24 * HOUR, ...times };
   const { model, candidates } = contingencyModel(site, kinds, timing, size);
   const simulator = new ContingencySimulator({ model, seed: "test", hostOrder: "listed", ...timing });
-  const record = new ContingencyRecord(
+  const record = new ContingencyAccumulator(
     candidates,
     model.services.map(({ name }) => name),
   );
@@ -58,7 +61,7 @@ export function setsIn(
     .sort();
 }
 
-export function namesOf(candidates: readonly Candidate[], parts: Iterable<number>): string {
+export function namesOf(candidates: readonly ContingencyCandidate[], parts: Iterable<number>): string {
   return [...parts]
     .map((part) => candidates[part].name)
     .sort()

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { BatchProgress, runInConcurrentSlots } from "../../../src/analysis/batch/overlap.ts";
+import { BatchProgressMerger, runInConcurrentSlots } from "../../../src/analysis/batch/overlap.ts";
 
 beforeEach(() => vi.useFakeTimers());
 afterEach(() => vi.useRealTimers());
@@ -41,7 +41,7 @@ test("starts nothing after an interruption", async () => {
 
 test("reports the first unfinished scenario, with the share of all work", () => {
   const reports: number[][] = [];
-  const progress = new BatchProgress(4, ({ overall }, index) => reports.push([index, overall!()]));
+  const progress = new BatchProgressMerger(4, ({ overall }, index) => reports.push([index, overall!()]));
   const half = { phase: "run", done: 1, of: 2, elapsed: 1, overall: () => 0.5 } as const;
   progress.of(1)!(half);
   progress.of(0)!(half);

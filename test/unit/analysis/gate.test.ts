@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { compareVariants } from "../../../src/analysis/compare/comparison.ts";
 import {
   describeDowntimeRegressions,
-  expectedChanges,
+  withSimultaneousIntervals,
 } from "../../../src/analysis/compare/expected-changes.ts";
 import { matchServices } from "../../../src/analysis/gate/matching.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
@@ -57,7 +57,9 @@ ciTest("renaming the cluster of thirty services fails for at most 5 % of seeds",
     });
     const differences = compareVariants(runs, 0.95);
     failed.separate += Math.sign(describeDowntimeRegressions(differences, 0).length);
-    failed.joint += Math.sign(describeDowntimeRegressions(expectedChanges(differences, models), 0).length);
+    failed.joint += Math.sign(
+      describeDowntimeRegressions(withSimultaneousIntervals(differences, models), 0).length,
+    );
   }
   reportMeasurement(`False alarms in 100 seeds: ${JSON.stringify(failed)}`);
   expect(failed.separate).toBeGreaterThan(5);

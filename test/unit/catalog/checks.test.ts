@@ -4,13 +4,13 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { CHECK_TABLES } from "../../../src/catalog/checks/index.ts";
+import { PLATFORM_CHECK_TABLES } from "../../../src/catalog/checks/index.ts";
 import { NOTE_CATALOG } from "../../../src/import/notes/catalog.ts";
 import { joined } from "../../../src/text/format/joined.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const PAGE = "docs/reference/checks.md";
-const TABLES = [...new Set(Object.values(CHECK_TABLES))];
+const TABLES = [...new Set(Object.values(PLATFORM_CHECK_TABLES))];
 /** The names of each platform's checks. Add new ones, and never change one. */
 const FROZEN = JSON.parse(readFileSync("test/unit/catalog/check-names.json", "utf8"));
 
@@ -20,7 +20,7 @@ test("every check has its frozen name", () => {
 
 test("every check of a hypervisor says what an import makes of it, and names a gap that exists", () => {
   const known = Object.entries(NOTE_CATALOG).map(([code, { gapName = code }]) => gapName);
-  for (const { checks } of TABLES.filter((table) => table !== CHECK_TABLES.kubernetes))
+  for (const { checks } of TABLES.filter((table) => table !== PLATFORM_CHECK_TABLES.kubernetes))
     for (const [name, { simulation }] of Object.entries(checks)) {
       expect(simulation, name).toBeDefined();
       if (simulation.gap !== undefined) expect(known).toContain(simulation.gap);
@@ -33,7 +33,7 @@ function simulationText(simulation) {
 }
 
 function sectionOf({ title, checks, unseen }) {
-  const isHypervisor = checks !== CHECK_TABLES.kubernetes.checks;
+  const isHypervisor = checks !== PLATFORM_CHECK_TABLES.kubernetes.checks;
   const line = (cells) => `| ${cells.join(" | ")} |`;
   const rows = Object.entries(checks).map(
     ([name, { topic, requires, input, source, simulation, isDrainOnly }]) =>

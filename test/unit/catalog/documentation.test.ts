@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { FIELD_DATA, type FieldData } from "../../../src/catalog/field-data/index.ts";
+import { type FailureDataSet, FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
 import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { formatValueForDisplay } from "../../../src/scenario/schema/type.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
@@ -22,7 +22,7 @@ function rateText(failure: DefaultTree): string {
   throw new Error(`no rate among ${Object.keys(failure).join(", ")}`);
 }
 
-function summary({ name, title, citation, leavesOut, kinds }: FieldData): string {
+function summary({ name, title, citation, leavesOut, kinds }: FailureDataSet): string {
   const rates = Object.entries(kinds).flatMap(([kind, failures]) =>
     Object.entries(failures).map(
       ([key, failure]) => `${kind} \`${key}\`, ${rateText(failure as DefaultTree)}`,

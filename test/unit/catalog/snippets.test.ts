@@ -7,7 +7,7 @@ import { FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
 import { MACHINE_PLATFORMS } from "../../../src/catalog/platforms/index.ts";
 import { register as registerFieldData } from "../../../src/cli/field-data.ts";
 import { register as registerPlatforms } from "../../../src/cli/platforms.ts";
-import { starterText } from "../../../src/cli/starters/starter.ts";
+import { starterScenarioYaml } from "../../../src/cli/starters/starter.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 /** Returns every string in a platform or a data set, except the values of sourced defaults. */
@@ -90,7 +90,7 @@ const SNIPPETS = {
   "field data": textsIn(FIELD_DATA)
     .flatMap(quotedIn)
     .filter((quoted) => quoted.includes(": ")),
-  starters: MACHINE_PLATFORMS.flatMap((platform) => quotedIn(starterText(platform, "site.yaml"))),
+  starters: MACHINE_PLATFORMS.flatMap((platform) => quotedIn(starterScenarioYaml(platform, "site.yaml"))),
   help: [registerPlatforms, registerFieldData].flatMap(helpSnippets),
   "platforms.md": quotedIn(PAGE).filter((quoted) => quoted.includes(": ")),
 };

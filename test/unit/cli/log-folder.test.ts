@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { parseLogFile } from "../../../src/cli/input/log.ts";
-import { readLog } from "../../../src/scenario/logs/read.ts";
+import { parseOutageLogFile } from "../../../src/cli/input/log.ts";
+import { parseOutageLog } from "../../../src/scenario/logs/read.ts";
 
 function readPages(...pages: string[]) {
   const folder = mkdtempSync(join(tmpdir(), "quorate-pages-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [i, page] of pages.entries()) writeFileSync(join(folder, `page-${i + 1}`), page);
-  return parseLogFile(folder, (text) => readLog(text, { namedBy: "command" }));
+  return parseOutageLogFile(folder, (text) => parseOutageLog(text, { namedBy: "command" }));
 }
 
 const HEADER = "host,start,end\n";

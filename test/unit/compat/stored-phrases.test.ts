@@ -1,22 +1,22 @@
 /** Tests the typed facts that are restored from stored text. The texts are those that 0.5.0 wrote. */
 import { expect, test } from "vitest";
 import {
-  fieldsInStoredMethod,
   kindOfStoredSlo,
-  partsOfStoredLoss,
+  parseStoredIntervalMethod,
+  splitStoredLostComponents,
 } from "../../../src/compat/storage/stored-phrases.ts";
-import { withUnseenBound } from "../../../src/metrics/definitions/service/exceedance-chance.ts";
+import { withZeroEventUpperBound } from "../../../src/metrics/definitions/service/exceedance-chance.ts";
 import {
   isWidenedForLastingEffects,
   widenedByMargins,
 } from "../../../src/metrics/definitions/service/lasting-margins.ts";
 import {
   isFromUnforcedYears,
-  markedAsUnforced,
-  widenedToCoverUnforced,
+  markedAsFromUnforcedYears,
+  widenedToCoverUnforcedYears,
 } from "../../../src/metrics/definitions/service/pooling.ts";
 import { markWidenedForUnseenFailures } from "../../../src/metrics/definitions/service/unseen-failures.ts";
-import { unvaryingInterval } from "../../../src/statistics/availability.ts";
+import { intervalForIdenticalValues } from "../../../src/statistics/availability.ts";
 
 const PLAIN = {
   estimate: 0.2,
@@ -42,30 +42,30 @@ test.each([
     { qualifiers: ["censored"], returnPeriod: Infinity },
   ],
 ])("the stored method %j gives %j", (method, fields) => {
-  expect(fieldsInStoredMethod(method)).toEqual(fields);
+  expect(parseStoredIntervalMethod(method)).toEqual(fields);
 });
 
 test.each([
-  ["approximate", widenedToCoverUnforced(PLAIN, PLAIN)],
+  ["approximate", widenedToCoverUnforcedYears(PLAIN, PLAIN)],
   ["lasting effect", widenedByMargins(PLAIN, { below: 0, above: 0.1 })],
-  ["rule of three", withUnseenBound(PLAIN, 0.5)],
-  ["unforced years", markedAsUnforced(PLAIN)],
+  ["rule of three", withZeroEventUpperBound(PLAIN, 0.5)],
+  ["unforced years", markedAsFromUnforcedYears(PLAIN)],
   ["unseen failures", markWidenedForUnseenFailures(PLAIN)],
-  ["unvarying", unvaryingInterval(0.5, 10, 0.95)],
+  ["unvarying", intervalForIdenticalValues(0.5, 10, 0.95)],
 ])("the qualifier %s survives being stored", (qualifier, { method, qualifiers }) => {
-  expect([qualifiers, fieldsInStoredMethod(method).qualifiers]).toEqual([[qualifier], [qualifier]]);
+  expect([qualifiers, parseStoredIntervalMethod(method).qualifiers]).toEqual([[qualifier], [qualifier]]);
 });
 
 test.each([
   [1, ["unvarying"]],
   [0, undefined],
 ])("a stored constant share of %d has the qualifiers %j", (estimate, qualifiers) => {
-  expect(fieldsInStoredMethod("all alike: bound for a share", estimate).qualifiers).toEqual(qualifiers);
+  expect(parseStoredIntervalMethod("all alike: bound for a share", estimate).qualifiers).toEqual(qualifiers);
 });
 
 test("decisions on a fresh estimate do not depend on the wording of its method", () => {
   const reworded = {
-    ...markedAsUnforced(widenedByMargins(PLAIN, { below: 0, above: 0.1 })),
+    ...markedAsFromUnforcedYears(widenedByMargins(PLAIN, { below: 0, above: 0.1 })),
     method: "Other words",
   };
   expect([isFromUnforcedYears(reworded), isWidenedForLastingEffects(reworded)]).toEqual([true, true]);
@@ -82,5 +82,5 @@ test.each([
 });
 
 test("a stored loss is split into its components", () => {
-  expect(partsOfStoredLoss("link-a + link-b")).toEqual(["link-a", "link-b"]);
+  expect(splitStoredLostComponents("link-a + link-b")).toEqual(["link-a", "link-b"]);
 });

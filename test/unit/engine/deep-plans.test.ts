@@ -1,13 +1,17 @@
 /** Tests how models with and without deep strata share their plans of importance sampling. */
 import { expect, test } from "vitest";
 import {
-  frequencyOf,
+  clampSharedPlanNearOwnRates,
+  forcedFailureRate,
   initialBranchPlan,
-  limitSharedPlanToOwn,
-  sharedPlan,
+  mergeBranchPlans,
 } from "../../../src/engine/rare-events/branch-plan.ts";
-import { sourceClasses } from "../../../src/engine/rare-events/source-classes.ts";
-import { strataOf, stratumForFailureCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
+import { forcibleFailureClasses } from "../../../src/engine/rare-events/source-classes.ts";
+import {
+  strataOf,
+  stratumForFailureCount,
+  UNDISTURBED_STRATUM,
+} from "../../../src/engine/rare-events/strata.ts";
 import { modelFor } from "../../support/simulate.ts";
 
 /** Returns a model with two classes of failure, and a function that makes plans of one frequency for it. */
@@ -16,7 +20,7 @@ function planned(objective: string) {
   const text = `clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: ${failures}}}}}
 services: {s: {needs: 1 of h, objective: ${objective}}}`;
   const model = modelFor(text, {});
-  const sources = sourceClasses(model);
+  const sources = forcibleFailureClasses(model);
   const initial = initialBranchPlan(sources, model);
   const planOf = (frequency: number) => ({
     ...initial,
@@ -27,17 +31,17 @@ services: {s: {needs: 1 of h, objective: ${objective}}}`;
 
 test("deep plans share the highest first frequency, and the geometric mean of later ones", () => {
   const { model, sources, planOf, strata } = planned("{rto: 1h}");
-  const shared = sharedPlan([planOf(1), planOf(100)], sources, model);
+  const shared = mergeBranchPlans([planOf(1), planOf(100)], sources, model);
   const second = stratumForFailureCount(2, 1, strata);
-  expect(frequencyOf(shared, UNDISTURBED, 0)).toBe(100);
-  expect(frequencyOf(shared, second, 0)).toBeCloseTo(10);
-  expect(frequencyOf(limitSharedPlanToOwn(shared, planOf(1)), second, 0)).toBe(1);
-  expect(frequencyOf(limitSharedPlanToOwn(shared, planOf(5)), second, 0)).toBeCloseTo(10);
+  expect(forcedFailureRate(shared, UNDISTURBED_STRATUM, 0)).toBe(100);
+  expect(forcedFailureRate(shared, second, 0)).toBeCloseTo(10);
+  expect(forcedFailureRate(clampSharedPlanNearOwnRates(shared, planOf(1)), second, 0)).toBe(1);
+  expect(forcedFailureRate(clampSharedPlanNearOwnRates(shared, planOf(5)), second, 0)).toBeCloseTo(10);
 });
 
 test("a model without an RTO takes only the strata of up to one failure from a deep plan", () => {
   const { model, sources, planOf, strata } = planned("99.9%");
-  const shared = sharedPlan([planOf(1), planned("{rto: 1h}").planOf(100)], sources, model);
-  expect(frequencyOf(shared, stratumForFailureCount(1, 1, strata), 0)).toBe(100);
-  expect(frequencyOf(shared, stratumForFailureCount(2, 1, strata), 0)).toBe(1);
+  const shared = mergeBranchPlans([planOf(1), planned("{rto: 1h}").planOf(100)], sources, model);
+  expect(forcedFailureRate(shared, stratumForFailureCount(1, 1, strata), 0)).toBe(100);
+  expect(forcedFailureRate(shared, stratumForFailureCount(2, 1, strata), 0)).toBe(1);
 });

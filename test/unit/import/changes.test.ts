@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import { siteNodes, sitePlaces, siteSheets, siteVms } from "../../../bench/inputs/site.ts";
 import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
-import { changesBetween, newSinglePointMessages } from "../../../src/import/changes.ts";
+import { changesBetweenImports, newSinglePointMessages } from "../../../src/import/changes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { useImport } from "./imported.ts";
@@ -81,7 +81,7 @@ nightlyTest.each<[string, Record<string, Rows>, string[], string[]]>([
   'the changes and new single points of failure are reported for the case "%s"',
   async (_, sheets, changes, fragile) => {
     const [before, now] = [await stateOf(SHEETS), await stateOf(sheets)];
-    expect(changesBetween(before, now).map(({ text }) => text)).toEqual(changes);
+    expect(changesBetweenImports(before, now).map(({ text }) => text)).toEqual(changes);
     expect(newSinglePointMessages(before.model, now.model)).toEqual(fragile);
   },
 );

@@ -7,8 +7,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createNote } from "../../../src/import/notes/add.ts";
 import { NOTE_CATALOG, NOTES_BY_SUBJECT } from "../../../src/import/notes/catalog.ts";
-import { noteSentencesOfKind, problemOf, remedyOf } from "../../../src/import/notes/wording.ts";
-import { gapLines } from "../../../src/import/write/gaps.ts";
+import { noteProblemSentence, noteSentencesOfKind, remedyOf } from "../../../src/import/notes/wording.ts";
+import { importGapYamlLines } from "../../../src/import/write/gaps.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const PAGE = "docs/reference/gaps.md";
@@ -29,7 +29,7 @@ function example(code) {
 }
 
 function namesOf(notes) {
-  return gapLines(notes, [], [], false).flatMap((line) => /^ {2}([\w-]+):/.exec(line)?.[1] ?? []);
+  return importGapYamlLines(notes, [], [], false).flatMap((line) => /^ {2}([\w-]+):/.exec(line)?.[1] ?? []);
 }
 
 test("every entry of the catalog has its frozen name", () => {
@@ -53,7 +53,7 @@ test("the estate stores a gap under its public name, whatever its wording", () =
 test("gaps that share a name keep their numbers when one is reworded", () => {
   const [first, second] = [example("proxmox-threads"), example("openstack-threads")];
   const reworded = { ...second, definition: { ...second.definition, text: () => "A thread is a core." } };
-  expect(gapLines([reworded, first], [], [], false).join("\n")).toMatch(
+  expect(importGapYamlLines([reworded, first], [], [], false).join("\n")).toMatch(
     /threads-as-cores-2:\s+text: "?A thread/,
   );
 });
@@ -89,7 +89,7 @@ function rowOf(code) {
   const { gapName = code, affects } = note.definition;
   const subject =
     note.noun === undefined ? "" : `*${note.noun.replace(/((?<![aeiou])y)?$/, (y) => (y ? "ies" : "s"))}*`;
-  const text = [problemOf(note, subject), remedyOf(note) ?? []].flat().join(" ");
+  const text = [noteProblemSentence(note, subject), remedyOf(note) ?? []].flat().join(" ");
   return `| \`${gapName}\` | ${affects.join(", ")} | ${text.replaceAll("|", "\\|")} |`;
 }
 

@@ -1,8 +1,8 @@
 /** Checks that the gaps of an import reach the services that they touch, and close when they should. */
 
 import { expect, test } from "vitest";
-import { scenarioFiles } from "../../../src/analysis/designs/scenario-files.ts";
-import { importedValues } from "../../../src/scenario/load/imported-values.ts";
+import { scenarioAndOutageLogTexts } from "../../../src/analysis/designs/scenario-files.ts";
+import { estateValueLookup } from "../../../src/scenario/load/imported-values.ts";
 import { importGapWarnings, unknownGapWarnings } from "../../../src/warnings/import-gaps.ts";
 import { uncertainCallWarnings } from "../../../src/warnings/uncertain-calls.ts";
 import { app, DB, front, SECRET, useApplications } from "./applications.ts";
@@ -93,7 +93,7 @@ test("accepting a gap that the estate lacks gets a warning", async () => {
 
 test("a scenario that is written as one file keeps only its open gaps", async () => {
   const { resolved } = (await estateOf(ITEMS)).overlaid("services: {web: {calls: {db: required}}}");
-  const text = scenarioFiles(resolved, {}, [], { scenario: "one", log: "" }).get("one");
+  const text = scenarioAndOutageLogTexts(resolved, {}, [], { scenario: "one", log: "" }).get("one");
   expect([text.includes("missing-dns:"), text.includes("settings-in-secrets:")]).toEqual([true, false]);
 });
 
@@ -134,7 +134,7 @@ test.each([
     model,
     downtimes,
     [names.indexOf("web-lb")],
-    importedValues(resolved),
+    estateValueLookup(resolved),
   );
   expect(warnings.map(({ figures }) => figures)).toMatchObject([
     { share_min: 0.25, share_max: 0.25 },

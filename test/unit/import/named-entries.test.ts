@@ -1,6 +1,6 @@
 /** Checks what an import assumes for named entry points, gateways, workers, quorums and managed workloads. */
 import { expect, test } from "vitest";
-import { workloadSetting } from "../../../src/analysis/advise/catalog/commands/kubectl.ts";
+import { workloadChangeInstructions } from "../../../src/analysis/advise/catalog/commands/kubectl.ts";
 import { managingToolOf } from "../../../src/import/formats/workloads/sources.ts";
 import { app, DB, front, SECRET, useApplications } from "./applications.ts";
 import { service, statefulSet } from "./manifests.ts";
@@ -115,7 +115,7 @@ test.each([
 
 test("the advice names what manages a workload before any command, in comments", () => {
   const group = { imported: { source: "Helm (release a\nrm -r b)" } };
-  const { summary, text } = workloadSetting(group, "kubectl scale", ["kubectl scale x"], "");
+  const { summary, text } = workloadChangeInstructions(group, "kubectl scale", ["kubectl scale x"], "");
   expect(summary).toMatch(/^change it where it is managed, such as in Helm/);
   expect(text.split("\n").map((line) => line[0])).toEqual(["#", "#", "k"]);
 });

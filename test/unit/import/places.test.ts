@@ -1,14 +1,14 @@
 /** Tests which locations, switches and feeds are read from location tables and from NetBox. */
 import { describe, expect, test } from "vitest";
-import { printedText } from "../../../src/import/notes/wording.ts";
-import { readFiles } from "../../../src/import/read-files.ts";
+import { noteProblemAndRemedy } from "../../../src/import/notes/wording.ts";
+import { readInventoryFiles } from "../../../src/import/read-files.ts";
 import { type Files, useImport } from "./imported.ts";
 
 const { write } = useImport();
 
 async function read(files: Files) {
-  const { inventory } = await readFiles(write(files));
-  const notes = inventory.notes.map((note) => printedText(note, note.names.join()));
+  const { inventory } = await readInventoryFiles(write(files));
+  const notes = inventory.notes.map((note) => noteProblemAndRemedy(note, note.names.join()));
   return { places: inventory.places.map(({ host, place }) => ({ host, ...place })), notes };
 }
 

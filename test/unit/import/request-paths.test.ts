@@ -4,10 +4,10 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { list } from "../../../bench/inputs/site.ts";
-import { targetsOf } from "../../../src/analysis/designs/targets.ts";
-import { EXPORT_COMMAND } from "../../../src/import/formats/workloads/export-command.ts";
+import { targetServicesOf } from "../../../src/analysis/designs/targets.ts";
+import { KUBECTL_EXPORT_COMMAND } from "../../../src/import/formats/workloads/export-command.ts";
 import { hostNamesIn, servicesNamedBy } from "../../../src/import/formats/workloads/paths/addresses.ts";
-import { coldStartMachines } from "../../../src/model/cold-starts.ts";
+import { machinesOffBeforeColdStart } from "../../../src/model/cold-starts.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { useImport } from "./imported.ts";
 import { deployment, labeled, NODES, object, requesting, selecting, service, withEnv } from "./manifests.ts";
@@ -228,8 +228,8 @@ test.each([
     "mine.yaml": `include: estate.yaml\n${overlay}`,
   });
   const model = compile(loadScenario(inFolder("mine.yaml")));
-  const [target, ...others] = targetsOf(model).services;
-  const groups = coldStartMachines(model, target).map(({ index }) =>
+  const [target, ...others] = targetServicesOf(model).services;
+  const groups = machinesOffBeforeColdStart(model, target).map(({ index }) =>
     model.groups[model.instances[index].group].name.slice(6),
   );
   expect([model.services[target].name, others, [...new Set(groups)].sort().join(" ")]).toEqual([
@@ -272,5 +272,7 @@ test.each<[object, string]>([
 });
 
 test.each(["import", "whatif"])("the guide of %s gives the export command", (guide) => {
-  expect(readFileSync(`docs/guides/${guide}.md`, "utf8").replaceAll("\\\n", "")).toContain(EXPORT_COMMAND);
+  expect(readFileSync(`docs/guides/${guide}.md`, "utf8").replaceAll("\\\n", "")).toContain(
+    KUBECTL_EXPORT_COMMAND,
+  );
 });

@@ -5,9 +5,9 @@ import { z } from "zod";
 import { workbook } from "../../../bench/inputs/workbook.ts";
 import { parseMatchingItems } from "../../../src/import/files/listing.ts";
 import { rowReadersOf } from "../../../src/import/files/table.ts";
-import type { Format } from "../../../src/import/formats/format.ts";
-import { printedText } from "../../../src/import/notes/wording.ts";
-import { readFiles } from "../../../src/import/read-files.ts";
+import type { ImportFormat } from "../../../src/import/formats/format.ts";
+import { noteProblemAndRemedy } from "../../../src/import/notes/wording.ts";
+import { readInventoryFiles } from "../../../src/import/read-files.ts";
 import { type Files, useImport } from "./imported.ts";
 
 const { write, imported } = useImport();
@@ -19,7 +19,7 @@ const BOX = z.object({
 });
 
 /** A format that reads what it needs and never reports anything. */
-const acme: Format = {
+const acme: ImportFormat = {
   title: "Acme",
   unusedNote: "not-used-netbox",
   knowsTable: ({ header }) => header.includes("Box") || header.includes("Fan"),
@@ -33,8 +33,8 @@ const acme: Format = {
 };
 
 async function notesOn(files: Files, format = acme, isAnonymous = false): Promise<string[]> {
-  const { inventory } = await readFiles(write(files), isAnonymous, [format]);
-  return inventory.notes.map((note) => printedText(note, ""));
+  const { inventory } = await readInventoryFiles(write(files), isAnonymous, [format]);
+  return inventory.notes.map((note) => noteProblemAndRemedy(note, ""));
 }
 
 const TABLES = {
@@ -81,7 +81,7 @@ describe("a format that reports nothing itself", () => {
   });
 
   test("has a column named with its file if another file's column of that name is read", async () => {
-    const format: Format = {
+    const format: ImportFormat = {
       ...acme,
       read: ({ tables }) => {
         for (const [i, table] of tables.entries()) table.rows()[0].cell(i);

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
-import { changesBetween } from "../../../src/import/changes.ts";
+import { changesBetweenImports } from "../../../src/import/changes.ts";
 import { importEstate } from "../../../src/import/import.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -193,7 +193,7 @@ test("a repeated import reports changed workloads and moved pods", async () => {
   };
   const before = await snapshot([deployment("web"), pod("web-a", "n1")]);
   const now = await snapshot([deployment("web", {}, { replicas: 3 }), pod("web-b", "n2"), deployment("api")]);
-  expect(changesBetween(before, now).map(({ text }) => text)).toEqual([
+  expect(changesBetweenImports(before, now).map(({ text }) => text)).toEqual([
     "1 workload added: metal/api.",
     "metal/web: count changed from 2 to 3.",
     "metal/web: 1 pod moved from n1 to n2.",

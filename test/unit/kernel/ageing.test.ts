@@ -4,31 +4,31 @@ import {
   cumulativeHazard,
   piecewiseHazard,
   sample,
-  sampleFromAge,
+  sampleRemainingLifetime,
 } from "../../../src/kernel/distributions.ts";
-import { Streams } from "../../../src/kernel/streams.ts";
+import { RandomStreams } from "../../../src/kernel/streams.ts";
 
 /** A bathtub curve with the hazard 2 until age 1, 0 until age 3, 0.5 until age 10, and 4 afterward. */
 const BATHTUB = piecewiseHazard([1, 3, 10], [2, 0, 0.5, 4]);
 
-function fresh(seed: string): Streams {
-  const streams = new Streams(new StateArrays(), ["draws"]);
+function fresh(seed: string): RandomStreams {
+  const streams = new RandomStreams(new StateArrays(), ["draws"]);
   streams.reseed(seed, 0);
   return streams;
 }
 
-describe("sampleFromAge", () => {
+describe("sampleRemainingLifetime", () => {
   test("at age 0 is the same as sample", () => {
     const [ages, lifetimes] = [fresh("x"), fresh("x")];
     for (let i = 0; i < 1000; i++) {
-      expect(sampleFromAge(BATHTUB, 0, ages, 0)).toBe(sample(BATHTUB, lifetimes, 0));
+      expect(sampleRemainingLifetime(BATHTUB, 0, ages, 0)).toBe(sample(BATHTUB, lifetimes, 0));
     }
   });
 
   test.each([0, 0.4, 1, 2.9, 3, 9.999, 10, 1e6])("inverts the cumulative hazard from age %d", (age) => {
     const [draws, uniforms] = [fresh("y"), fresh("y")];
     for (let i = 0; i < 200; i++) {
-      const remaining = sampleFromAge(BATHTUB, age, draws, 0);
+      const remaining = sampleRemainingLifetime(BATHTUB, age, draws, 0);
       const hazard = -Math.log(uniforms.uniform(0));
       expect(Math.abs(integral(age, age + remaining) - hazard)).toBeLessThan(1e-9 * (1 + age));
     }
@@ -38,7 +38,7 @@ describe("sampleFromAge", () => {
     const rising = piecewiseHazard([1, 2, 3], [0.1, 0.2, 0.4, 0.8]);
     const ages = [0, 0.5, 1, 1.7, 2.2, 3, 50];
     for (let i = 0; i < 200; i++) {
-      const left = ages.map((age) => sampleFromAge(rising, age, fresh(`draw ${i}`), 0));
+      const left = ages.map((age) => sampleRemainingLifetime(rising, age, fresh(`draw ${i}`), 0));
       expect(left).toEqual([...left].sort((a, b) => b - a));
     }
   });

@@ -18,12 +18,12 @@ import {
   weibull,
   weibullWithMean,
 } from "../../../src/kernel/distributions.ts";
-import { Streams } from "../../../src/kernel/streams.ts";
+import { RandomStreams } from "../../../src/kernel/streams.ts";
 
 const SAMPLES = 100_000;
 
 function samplesOf(d: Distribution, seed = "distributions"): Float64Array {
-  const streams = new Streams(new StateArrays(), ["draws"]);
+  const streams = new RandomStreams(new StateArrays(), ["draws"]);
   streams.reseed(seed, 0);
   return Float64Array.from({ length: SAMPLES }, () => sample(d, streams, 0));
 }

@@ -4,11 +4,11 @@ import {
   exponential,
   fixed,
   gamma,
+  inverseTransformValue,
   lognormal,
   mixture,
   piecewiseHazard,
   uniform,
-  valueAt,
   weibull,
 } from "../../../src/kernel/distributions.ts";
 import { hasForcibleHazard, hazard } from "../../../src/kernel/hazard.ts";
@@ -40,7 +40,7 @@ describe("hazard", () => {
     "of %s integrates to minus the logarithm of the survival probability",
     (_, d, expected) => {
       for (const u of [0.001, 0.2, 0.5, 0.8, 0.999])
-        expect(integratedHazard(d, valueAt(d, u))).toBeCloseTo(expected(u), 5);
+        expect(integratedHazard(d, inverseTransformValue(d, u))).toBeCloseTo(expected(u), 5);
     },
   );
 

@@ -1,15 +1,15 @@
 import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
-import { Streams, streamKey } from "../../../src/kernel/streams.ts";
+import { RandomStreams, randomStreamKey } from "../../../src/kernel/streams.ts";
 
-function streamsOf(names: readonly string[], seed = "seed", replication = 0): Streams {
-  const streams = new Streams(new StateArrays(), names);
+function streamsOf(names: readonly string[], seed = "seed", replication = 0): RandomStreams {
+  const streams = new RandomStreams(new StateArrays(), names);
   streams.reseed(seed, replication);
   return streams;
 }
 
-function draws(streams: Streams, stream: number, n: number): number[] {
+function draws(streams: RandomStreams, stream: number, n: number): number[] {
   return Array.from({ length: n }, () => streams.uniform(stream));
 }
 
@@ -64,7 +64,7 @@ describe("streams", () => {
   });
 
   test("produce the recorded golden values", () => {
-    expect([...streamKey("host-1|crash")]).toEqual(GOLDEN_KEY);
+    expect([...randomStreamKey("host-1|crash")]).toEqual(GOLDEN_KEY);
     const streams = streamsOf(["host-1|crash", "host-2|crash"], "2026", 3);
     expect(draws(streams, 0, 3)).toEqual(GOLDEN_FIRST);
     expect(draws(streams, 1, 3)).toEqual(GOLDEN_SECOND);
@@ -92,7 +92,7 @@ describe("streams", () => {
 
   test("continue identically from a snapshot", () => {
     const arrays = new StateArrays();
-    const streams = new Streams(arrays, ["a", "b"]);
+    const streams = new RandomStreams(arrays, ["a", "b"]);
     streams.reseed("s", 1);
     draws(streams, 0, 5);
     const snapshot = arrays.snapshot();
@@ -171,7 +171,7 @@ describe("streams", () => {
   test("do not collide in their first 64 bits over 1e6 pairs of name and replication", () => {
     const REPLICATIONS = 100;
     const usedNames = names.slice(0, 10_000);
-    const streams = new Streams(new StateArrays(), usedNames);
+    const streams = new RandomStreams(new StateArrays(), usedNames);
     const seen = new BigUint64Array(REPLICATIONS * usedNames.length);
     const words = new Uint32Array(seen.buffer);
     let at = 0;
@@ -201,7 +201,7 @@ describe("streams", () => {
     // Any 64 of the 128 key bits must be unique. These 64 are the ones that differ least after a seeding
     // round.
     distinct.forEach((name, i) => {
-      words.set(streamKey(name).subarray(2), 2 * i);
+      words.set(randomStreamKey(name).subarray(2), 2 * i);
     });
     expect(countRepeated(keys)).toBe(0);
   });

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { addWorkingTime, nextTimeWithinHours } from "../../../src/model/hours.ts";
 import { ConfigNode, ReadContext } from "../../../src/scenario/schema/config-node.ts";
-import { hours } from "../../../src/scenario/schema/hours.ts";
+import { weeklyHoursType } from "../../../src/scenario/schema/hours.ts";
 import { HOUR } from "../../../src/text/units.ts";
 
 const read = (written: unknown, reading = new ReadContext()) =>
-  new ConfigNode(reading, ["hours"], written).read(hours);
+  new ConfigNode(reading, ["hours"], written).read(weeklyHoursType);
 
 test.each([
   ["Mon..Tue 08:00..18:30", "8,18.5 32,42.5"],

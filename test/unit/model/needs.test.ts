@@ -1,7 +1,7 @@
 /** The k-of-n requirements that links, witnesses, mirrored arrays and the locks of failovers take part in. */
 import { expect, test } from "vitest";
-import { Parts, partNames } from "../../../src/model/parts.ts";
-import { needsByPart } from "../../../src/model/structure/needs.ts";
+import { allComponentNames, ComponentNumbering } from "../../../src/model/parts.ts";
+import { requirementsServedByComponent } from "../../../src/model/structure/needs.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 const model = compile(
@@ -18,8 +18,8 @@ services: {lock: {needs: h-01}, db: {primary: pg, failover: {needs: lock}}}`,
     "s.yaml",
   ),
 );
-const parts = new Parts(model);
-const names = partNames(model);
+const parts = new ComponentNumbering(model);
+const names = allComponentNames(model);
 
 test.each([
   ["array-1", "2 of array-1, array-2, witness-site"],
@@ -27,7 +27,7 @@ test.each([
   ["line-2", "1 of line-1, line-2"],
   ["lock", "1 of lock"],
 ])("%s helps to satisfy %s", (name, expected) => {
-  const needs = needsByPart(model, parts)[names.indexOf(name)];
+  const needs = requirementsServedByComponent(model, parts)[names.indexOf(name)];
   expect(
     needs.map(({ need, parts: all }) => `${need} of ${all.map((part) => names[part]).join(", ")}`),
   ).toEqual([expected]);

@@ -1,6 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { packLists } from "../../../src/model/lists.ts";
-import { builtInCauseIndex, causeNames, Parts, partNames } from "../../../src/model/parts.ts";
+import {
+  allComponentNames,
+  builtInCauseIndex,
+  ComponentNumbering,
+  causeNames,
+} from "../../../src/model/parts.ts";
 import { failure, modelOf, vms, vsphere } from "../../behaviour/timelines/scenario-builders.ts";
 import { DAY } from "../../behaviour/timelines/test-timeline.ts";
 
@@ -25,8 +30,8 @@ const model = modelOf({
 
 describe("components", () => {
   it("are numbered kind by kind, in the order of partNames", () => {
-    const parts = new Parts(model);
-    const names = partNames(model);
+    const parts = new ComponentNumbering(model);
+    const names = allComponentNames(model);
     const named = (kind: "host" | "instance" | "domain" | "quorum" | "service", index: number) =>
       names[parts.of({ kind, index })];
     expect([

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import type { Part, Term } from "../../../src/model/services.ts";
-import { implicationTestOf } from "../../../src/model/structure/service-implication.ts";
+import type { ComponentRef, ServiceRequirement } from "../../../src/model/services.ts";
+import { serviceUpImplicationTest } from "../../../src/model/structure/service-implication.ts";
 import { uniforms } from "../statistics/random.ts";
 
-const hosts = (...indices: number[]): Part[] => indices.map((index) => ({ kind: "host", index }));
+const hosts = (...indices: number[]): ComponentRef[] => indices.map((index) => ({ kind: "host", index }));
 
-const SERVICES: { terms: Term[] }[] = [
+const SERVICES: { terms: ServiceRequirement[] }[] = [
   { terms: [{ need: 3, parts: hosts(0, 1, 2, 3, 4) }] },
   { terms: [{ need: 2, parts: hosts(0, 1, 2, 3, 4) }] },
   { terms: [{ need: 2, parts: hosts(0, 1, 2, 3) }] },
@@ -20,7 +20,7 @@ const SERVICES: { terms: Term[] }[] = [
 ];
 
 test("a service needs less if it requires fewer of the same components, has fewer terms, or is required by the other", () => {
-  const needsLess = implicationTestOf(SERVICES);
+  const needsLess = serviceUpImplicationTest(SERVICES);
   const pairs = SERVICES.flatMap((_, less) =>
     SERVICES.flatMap((_, more) => (needsLess(less, more) ? [`${less}<${more}`] : [])),
   );
@@ -31,28 +31,28 @@ test("a service needs less if it requires fewer of the same components, has fewe
 test("a service with a primary can be down while its members are up, so only a service that needs it bounds it", () => {
   const role = { terms: [{ need: 1, parts: hosts(0, 1) }], hasData: true } as const;
   const client = { terms: [{ need: 1, parts: [{ kind: "service", index: 0 }] }] } as const;
-  const needsLess = implicationTestOf([role, { terms: [{ need: 2, parts: hosts(0, 1) }] }, client]);
+  const needsLess = serviceUpImplicationTest([role, { terms: [{ need: 2, parts: hosts(0, 1) }] }, client]);
   expect([needsLess(0, 1), needsLess(0, 2)]).toEqual([false, true]);
 });
 
 test("does not compare a service whose needs are unknown or that counts a component twice", () => {
-  expect(implicationTestOf([{}, {}])(0, 1)).toBe(false);
+  expect(serviceUpImplicationTest([{}, {}])(0, 1)).toBe(false);
   const twice = { terms: [{ need: 2, parts: hosts(0, 0, 1) }] };
-  expect(implicationTestOf([{ terms: [{ need: 2, parts: hosts(0, 1) }] }, twice])(0, 1)).toBe(false);
+  expect(serviceUpImplicationTest([{ terms: [{ need: 2, parts: hosts(0, 1) }] }, twice])(0, 1)).toBe(false);
 });
 
 test("a service that needs less is up whenever the other is, for 2,000 random pairs and all states of six hosts", () => {
   const uniform = uniforms("needs less");
-  const termOf = (): Term => {
+  const termOf = (): ServiceRequirement => {
     const parts = hosts(...[0, 1, 2, 3, 4, 5].filter(() => uniform() < 0.6));
     return { need: Math.ceil(uniform() * parts.length), parts };
   };
-  const isUp = (terms: readonly Term[], state: number) =>
+  const isUp = (terms: readonly ServiceRequirement[], state: number) =>
     terms.every(({ need, parts }) => parts.filter(({ index }) => (state >> index) & 1).length >= need);
   let found = 0;
   for (let pair = 0; pair < 2000; pair++) {
     const [less, more] = [0, 1].map(() => Array.from({ length: uniform() < 0.5 ? 1 : 2 }, termOf));
-    if (!implicationTestOf([{ terms: less }, { terms: more }])(0, 1)) continue;
+    if (!serviceUpImplicationTest([{ terms: less }, { terms: more }])(0, 1)) continue;
     found++;
     for (let state = 0; state < 64; state++) if (isUp(more, state)) expect(isUp(less, state)).toBe(true);
   }

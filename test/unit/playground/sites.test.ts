@@ -2,13 +2,13 @@
 import { render } from "preact-render-to-string";
 import { describe, expect, test } from "vitest";
 import type { InjectedFault } from "../../../src/analysis/interactive/injected-faults.ts";
-import { Recorder } from "../../../src/analysis/interactive/recorder.ts";
+import { PlaybackRecorder } from "../../../src/analysis/interactive/recorder.ts";
 import { conditionOf } from "../../../src/model/moment.ts";
-import { needsOf, tightestConditionOf } from "../../../src/playground/margin.ts";
+import { kOfNConditionsOfService, tightestConditionOf } from "../../../src/playground/margin.ts";
 import { type PlaygroundDesign, PlaygroundSimulator } from "../../../src/playground/simulator.ts";
 import type { TopologyViewState } from "../../../src/report/topology/part.tsx";
 import { TopologyPicture } from "../../../src/report/topology/picture.tsx";
-import { layOutSite, primaryOf } from "../../../src/report/topology/plan.ts";
+import { layOutTopology, primaryOf } from "../../../src/report/topology/plan.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 const REPLICATION = { seed: "1", replication: 0 };
@@ -48,12 +48,12 @@ services:
 `;
 
 const model = compile(parseScenario(METRO, "t.yaml"));
-const plan = layOutSite(model);
+const plan = layOutTopology(model);
 const POSTGRES = model.services.findIndex(({ name }) => name === "postgres");
 
 /** Returns the picture's state at `time`, in seconds, if the `failed` components are down from 1 h to 5 h. */
 function viewAt(time: number, ...failed: string[]): TopologyViewState {
-  const recorder = new Recorder(model, REPLICATION);
+  const recorder = new PlaybackRecorder(model, REPLICATION);
   recorder.setFaults(
     failed.map(
       (part, i): InjectedFault => ({ verb: "fail", part, at: 1000 * HOUR + i + 1, lasts: 4000 * HOUR }),
@@ -116,7 +116,7 @@ describe("the picture of two sites", () => {
 
 describe("the playground of two sites", () => {
   test("counts the store of the lease in the margin of the primary", () => {
-    expect(tightestConditionOf(needsOf(plan, POSTGRES), viewAt(0).moment)).toMatchObject({
+    expect(tightestConditionOf(kOfNConditionsOfService(plan, POSTGRES), viewAt(0).moment)).toMatchObject({
       need: 1,
       have: 1,
     });

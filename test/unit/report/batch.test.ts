@@ -6,8 +6,8 @@ import picocolors from "picocolors";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { BatchManifest } from "../../../src/metrics/estimates/manifest.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";
-import { renderBlocks, renderTerminal } from "../../../src/report/document/terminal.ts";
-import { type BatchData, readBatchData } from "../../../src/report/read/batch.ts";
+import { renderBlocksForTerminal, renderTerminal } from "../../../src/report/document/terminal.ts";
+import { type BatchReportData, readBatchData } from "../../../src/report/read/batch.ts";
 import { batchDocument } from "../../../src/report/views/batch/page.ts";
 import { batchRows, batchSummary } from "../../../src/report/views/batch/summary.ts";
 import { commandsForBatch } from "../../../src/report/views/commands.ts";
@@ -38,7 +38,7 @@ const SCENARIOS = {
 };
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-batch-view-"));
-let batch: BatchData;
+let batch: BatchReportData;
 
 beforeAll(async () => {
   for (const [i, [name, text]] of Object.entries(SCENARIOS).entries())
@@ -77,7 +77,7 @@ describe("the terminal output", () => {
     const objective = { longest: "1min", years: "90%" };
     const text = scenario({ shop: "90%" }).replace('"90%"', JSON.stringify(["90%", objective]));
     const { result } = await runInto(join(folder, "yearly"), text, { name: "yearly", replications: 40 });
-    const summary = renderBlocks(batchSummary([result], { rows: 9, elsewhere: "" }), STYLE);
+    const summary = renderBlocksForTerminal(batchSummary([result], { rows: 9, elsewhere: "" }), STYLE);
     expect(summary).toContain("! In yearly: shop misses its SLO of no outage over 1 min in 90 % of years.");
   });
 

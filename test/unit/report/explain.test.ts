@@ -1,11 +1,11 @@
 import pc from "picocolors";
 import { expect, test } from "vitest";
-import { renderBlocks } from "../../../src/report/document/terminal.ts";
+import { renderBlocksForTerminal } from "../../../src/report/document/terminal.ts";
 import { explainView } from "../../../src/report/views/explain.ts";
 import { type ExplainedValue, loadScenario } from "../../../src/scenario/index.ts";
 
 const render = (values: readonly ExplainedValue[], width = 80): string =>
-  renderBlocks(explainView(values), { colors: pc.createColors(false), width });
+  renderBlocksForTerminal(explainView(values), { colors: pc.createColors(false), width });
 
 function row(section: string, key: string, fields: Partial<ExplainedValue>): ExplainedValue {
   return { section, path: `${section}.${key}`, value: "10m", origin: "assumption", ...fields };

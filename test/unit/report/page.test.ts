@@ -7,7 +7,7 @@ import type { Difference } from "../../../src/analysis/compare/comparison.ts";
 import { contentSecurityHash, readBundle } from "../../../src/report/bundles.ts";
 import { type Blocks, withNoBreakSpaces } from "../../../src/report/document/document.ts";
 import { renderHtml } from "../../../src/report/document/html.tsx";
-import { readResults } from "../../../src/report/read/results.ts";
+import { readResultsForReport } from "../../../src/report/read/results.ts";
 import { differencesSection } from "../../../src/report/views/compare/differences.ts";
 import { commandBlocks, reproduceSection } from "../../../src/report/views/run/reproduce.ts";
 import { writeReport } from "../../../src/report/write.ts";
@@ -145,7 +145,7 @@ describe.each(["run", "comparison"] as const)("the page of a %s", (kind) => {
 
 describe("on the report page", () => {
   test("availability and downtime match metrics.arrow", async () => {
-    const results = await readResults(run);
+    const results = await readResultsForReport(run);
     if (results.kind !== "run") throw new Error("several");
     const rows = [
       ...documentOf("run").querySelectorAll("[aria-labelledby=answer] table"),
@@ -196,7 +196,7 @@ describe("on the report page", () => {
   });
 
   test("the error budget used is the downtime over the budget", async () => {
-    const results = await readResults(run);
+    const results = await readResultsForReport(run);
     if (results.kind !== "run") throw new Error("several");
     const { estimate, lower, upper } = results.run.result.services[0].metrics.downtime_per_year;
     const cell = documentOf("run").querySelector("[aria-labelledby=answer] td:has(.meter) .bad");
@@ -285,7 +285,7 @@ test("each availability is compared with its own SLO, and colored by the verdict
 });
 
 test("the instructions for repeating a run name the files that the scenario reads", async () => {
-  const results = await readResults(run);
+  const results = await readResultsForReport(run);
   if (results.kind !== "run") throw new Error("several");
   const files = { "fans.csv": "1", "data/psus.csv": "2" };
   const reading = { ...results.run, scenario: { ...results.run.scenario, files } };

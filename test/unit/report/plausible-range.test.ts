@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { readManifest } from "../../../src/metrics/estimates/read-manifest.ts";
 import type { Result } from "../../../src/metrics/estimates/result.ts";
-import { parameterName } from "../../../src/report/views/run/parameter-name.ts";
+import { shortParameterName } from "../../../src/report/views/run/parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "../../../src/report/views/run/plausible-range.ts";
 import { metSloLine, missedOrUndecidedSloLines, verdictCell } from "../../../src/report/views/verdict.ts";
 import { readResult } from "../../../src/runner/stored/read-result.ts";
@@ -82,7 +82,7 @@ test.each([
   ["clusters.prod.policies.recovery.operator", "people response"],
   ["services.api.quorum.etcd.restore", "api rebuild"],
 ])("the setting %s is called %s", (path, name) => {
-  expect(parameterName(path)).toBe(name);
+  expect(shortParameterName(path)).toBe(name);
 });
 
 test("a verdict's sentence says when assumed values could reverse it", async () => {

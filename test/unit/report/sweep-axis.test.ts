@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { axisFor } from "../../../src/report/views/sweep/chart.ts";
+import { chooseDowntimeAxis } from "../../../src/report/views/sweep/chart.ts";
 
 const axisOf = (...downtimes) =>
-  axisFor(
+  chooseDowntimeAxis(
     downtimes.map((estimate) => ({ estimate, lower: 0.9 * estimate, upper: 1.1 * estimate })),
     1,
   );

@@ -2,7 +2,7 @@
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
-import { tuneBranches, withBranches } from "../../../src/runner/pool/branches.ts";
+import { tuneImportanceSampling, withImportanceSampling } from "../../../src/runner/pool/branches.ts";
 import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { LocalRunner } from "../../support/simulator.ts";
@@ -32,12 +32,12 @@ export async function runInto(
     1,
     async () => {},
   );
-  const learned = isForced ? await tuneBranches(runner, model, seed) : undefined;
+  const learned = isForced ? await tuneImportanceSampling(runner, model, seed) : undefined;
   const [finished] = await runPlanned([
     {
       scenario: describeScenarioForRun(resolved, model),
       model,
-      sampling: { runner: learned === undefined ? runner : withBranches(runner, learned.plan) },
+      sampling: { runner: learned === undefined ? runner : withImportanceSampling(runner, learned.plan) },
       plan: { replications, pilotReplications: 0, services: [] },
       pilot: 0,
       options: {

@@ -5,7 +5,7 @@ import { negligibleDowntimeForSlo } from "../../../src/engine/rare-events/downti
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { chooseSampling, negligibleDowntimeFlags } from "../../../src/runner/method.ts";
 import { DEFAULT_PRECISION_GOAL } from "../../../src/runner/precision.ts";
-import { decidingEstimates } from "../../../src/runner/slo-intervals.ts";
+import { runSizingEstimates } from "../../../src/runner/slo-intervals.ts";
 import { ciTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
 import { LocalRunner } from "../../support/simulator.ts";
@@ -101,7 +101,7 @@ describe("the stopping rule", () => {
     const model = modelWith(objective);
     const run = new RunAccumulator(summarizeModel(model, { classes: [], frequencies: [], effects }));
     for (let i = 0; i < 30; i++) run.services[0].addReplication(9 + (i % 3), 1, 0);
-    return decidingEstimates(run, goal, 0.95)[0].exemption;
+    return runSizingEstimates(run, goal, 0.95)[0].exemption;
   }
 
   test.each([

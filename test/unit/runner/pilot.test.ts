@@ -1,8 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
-import { FIRST_PILOT_REPLICATION, planReplications } from "../../../src/runner/pilot.ts";
-import { decidingService, precisionReached, precisionWarnings } from "../../../src/runner/precision.ts";
+import { FIRST_PILOT_REPLICATION, planRunSizeWithPilot } from "../../../src/runner/pilot.ts";
+import {
+  precisionReached,
+  precisionWarnings,
+  serviceNeedingMostReplications,
+} from "../../../src/runner/precision.ts";
 import { HOUR, LocalRunner, STUB_MODEL, StubSimulator, YEAR } from "../../support/simulator.ts";
 import { exponential, uniforms } from "../statistics/random.ts";
 
@@ -28,12 +32,12 @@ const simulatorFactory = (services: number) => () =>
 
 const noDelay = async () => {};
 
-describe("planReplications", () => {
+describe("planRunSizeWithPilot", () => {
   const goal = { precision: 0.1, maximum: 20_000 };
 
   test("runs the pilot on a separate range of replication numbers, with a fixed size", async () => {
     const runner = new LocalRunner(simulatorFactory(1), 2, noDelay);
-    const plan = await planReplications(runner, model(1), "s", goal, 0.95);
+    const plan = await planRunSizeWithPilot(runner, model(1), "s", goal, 0.95);
     expect(plan?.pilotReplications).toBe(64);
     expect(plan?.services).toEqual([
       { service: "service 0", precision: 0.1, replications: plan?.replications },
@@ -43,14 +47,14 @@ describe("planReplications", () => {
   });
 
   test("grows the pilot until every service has failed often enough, so the rarest decides", async () => {
-    const single = await planReplications(
+    const single = await planRunSizeWithPilot(
       new LocalRunner(simulatorFactory(1), 2, noDelay),
       model(1),
       "s",
       goal,
       0.95,
     );
-    const both = await planReplications(
+    const both = await planRunSizeWithPilot(
       new LocalRunner(simulatorFactory(2), 2, noDelay),
       model(2),
       "s",
@@ -67,7 +71,7 @@ describe("planReplications", () => {
   test("does not depend on the batch size or the number of workers", async () => {
     const plans = await Promise.all(
       [1, 5, undefined].map((batchSize, i) =>
-        planReplications(new LocalRunner(simulatorFactory(2), i + 1), model(2), "s", goal, 0.95, {
+        planRunSizeWithPilot(new LocalRunner(simulatorFactory(2), i + 1), model(2), "s", goal, 0.95, {
           batchSize,
         }),
       ),
@@ -77,7 +81,7 @@ describe("planReplications", () => {
   });
 
   test("plans the maximum, and no count for the service, when a service never fails", async () => {
-    const plan = await planReplications(
+    const plan = await planRunSizeWithPilot(
       new LocalRunner(simulatorFactory(3), 2, noDelay),
       model(3),
       "s",
@@ -86,14 +90,14 @@ describe("planReplications", () => {
     );
     expect(plan).toMatchObject({ replications: 1024, pilotReplications: 256 });
     expect(plan?.services.at(2)).toEqual({ service: "service 2", precision: 0.1 });
-    expect(plan && decidingService(plan)?.service).toBe("service 1");
+    expect(plan && serviceNeedingMostReplications(plan)?.service).toBe("service 1");
   });
 
   test("returns no plan when aborted", async () => {
     const stop = new AbortController();
     stop.abort();
     const options = { signal: stop.signal };
-    const plan = await planReplications(
+    const plan = await planRunSizeWithPilot(
       new LocalRunner(simulatorFactory(3)),
       model(3),
       "s",
@@ -120,7 +124,7 @@ describe("the requested precision", () => {
         return uniform() < 0.25 ? [often, rare] : [often];
       };
       const runner = new LocalRunner(() => new StubSimulator(outages, 2), 1, noDelay);
-      const plan = await planReplications(
+      const plan = await planRunSizeWithPilot(
         runner,
         twoServices,
         "s",
@@ -140,7 +144,7 @@ describe("the requested precision", () => {
           reached[i]++;
         }
       });
-      deciding[decidingService(plan) === plan.services[1] ? 1 : 0]++;
+      deciding[serviceNeedingMostReplications(plan) === plan.services[1] ? 1 : 0]++;
       expect(precisionWarnings(plan, services)).toHaveLength(
         services.filter((service, i) => (precisionReached(service) ?? 0) > plan.services[i].precision).length,
       );

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { builtInCauseIndex } from "../../../src/model/parts.ts";
-import { incidentsWithoutRoutine } from "../../../src/runner/routine-incidents.ts";
-import { rowsOf } from "../../../src/tables/batch-rows.ts";
-import { ColumnLog } from "../../../src/tables/column-log.ts";
+import { nonRoutineIncidentRows } from "../../../src/runner/routine-incidents.ts";
+import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
+import { TableRowCollector } from "../../../src/tables/column-log.ts";
 import { CHAINS, INCIDENTS, VIOLATIONS } from "../../../src/tables/tables.ts";
 import { tinyModel } from "../engine/mechanisms/tiny-model.ts";
 
@@ -15,9 +15,9 @@ const CAUSES: Record<number, "warning" | "maintenance" | "rollout"> = {
 test("keeps a routine incident only if it took something down, or if a causal chain or rule violation refers to it", () => {
   const model = tinyModel({ hosts: [], groups: [] });
   const [incidents, chains, violations] = [
-    new ColumnLog(INCIDENTS),
-    new ColumnLog(CHAINS),
-    new ColumnLog(VIOLATIONS),
+    new TableRowCollector(INCIDENTS),
+    new TableRowCollector(CHAINS),
+    new TableRowCollector(VIOLATIONS),
   ];
   const add = (
     log: typeof incidents | typeof chains | typeof violations,
@@ -34,6 +34,6 @@ test("keeps a routine incident only if it took something down, or if a causal ch
   add(chains, 0, 3);
   add(violations, 0, 4);
   add(chains, 1, 5);
-  const kept = incidentsWithoutRoutine([incidents.take(), chains.take(), violations.take()], model);
-  expect([...rowsOf([kept], INCIDENTS).columns.incident]).toEqual([1, 2, 3, 4, 6]);
+  const kept = nonRoutineIncidentRows([incidents.take(), chains.take(), violations.take()], model);
+  expect([...taskRowsForTable([kept], INCIDENTS).columns.incident]).toEqual([1, 2, 3, 4, 6]);
 });

@@ -1,7 +1,7 @@
 /** Validates the scenario syntax that the descriptions of keys quote between backticks. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { jsonSchema } from "../../../src/scenario/index.ts";
+import { scenarioJsonSchema } from "../../../src/scenario/index.ts";
 import { applyOverrides } from "../../../src/scenario/load/overrides.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
 import { errorsOf } from "./suggestions/site.ts";
@@ -68,7 +68,7 @@ function collect(schema: unknown, path: readonly string[]): void {
   collect(then, otherwise === undefined ? path : ["clusters", "k8s"]);
   for (const child of [items, schema.anyOf, schema.allOf].flat()) collect(child, path);
 }
-collect(jsonSchema(), []);
+collect(scenarioJsonSchema(), []);
 
 /** The options of a product are described in the vendor's terms, which are not all scenario keys. */
 const isPlatformOption = (path: readonly string[]): boolean =>

@@ -1,5 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { defaultRates, loadScenario, parseScenario, resolveNames } from "../../../src/scenario/index.ts";
+import {
+  defaultFailureRates,
+  loadScenario,
+  parseScenario,
+  resolveNames,
+} from "../../../src/scenario/index.ts";
 import { SMALL } from "./texts.ts";
 
 const valuesOf = (text: string, changes = {}) => parseScenario(text, "s.yaml", changes).values;
@@ -86,15 +91,15 @@ test("each name in a scenario is listed with the components that it resolves to"
 });
 
 test("the default failure rates that are in effect are listed", () => {
-  expect(defaultRates(parseScenario(SMALL, "s.yaml"))).toMatchObject([
+  expect(defaultFailureRates(parseScenario(SMALL, "s.yaml"))).toMatchObject([
     { cause: "feed outage", rate: "every 5y", paths: ["domains.feed.failures.outage.mtbf"] },
     { cause: "net outage", rate: "10% a year" },
   ]);
   const old = SMALL.replace(/failures: {from: none.*}}/, "failures: {from: 3x, hardware: none}");
-  expect(defaultRates(parseScenario(old, "s.yaml"))).toContainEqual(
+  expect(defaultFailureRates(parseScenario(old, "s.yaml"))).toContainEqual(
     expect.objectContaining({ cause: "host crash", rate: "every 3.33y" }),
   );
   const chosen = SMALL.replace(/failures: {from: none.*}}/, "failures: google-cluster-year");
-  expect(defaultRates(parseScenario(chosen, "s.yaml"))).toHaveLength(2);
-  expect(defaultRates(parseScenario(`${SMALL}only: script\nscript: []\n`, "s.yaml"))).toEqual([]);
+  expect(defaultFailureRates(parseScenario(chosen, "s.yaml"))).toHaveLength(2);
+  expect(defaultFailureRates(parseScenario(`${SMALL}only: script\nscript: []\n`, "s.yaml"))).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { parseScenario } from "../../../src/scenario/index.ts";
-import { valuesWithFixedFlags } from "../../../src/scenario/load/fixed-values.ts";
+import { valuesWithUnsettableFlags } from "../../../src/scenario/load/fixed-values.ts";
 import { ciTest } from "../../support/cases.ts";
 
 const SITE = `
@@ -28,7 +28,7 @@ function isAccepted(text: string, path: string, value: string): boolean {
 
 /** Returns the paths that are marked as fixed although they can be set, or the reverse. */
 function wronglyMarked(text: string): string[] {
-  return valuesWithFixedFlags(parseScenario(text, "scenarios/site.yaml"))
+  return valuesWithUnsettableFlags(parseScenario(text, "scenarios/site.yaml"))
     .filter(({ path, value, fixed = false }) => isAccepted(text, path, value) === fixed)
     .map(({ path }) => path);
 }
@@ -43,7 +43,7 @@ ciTest.each(["opencenter-vsphere", "two-sites", "same-workload"])("the same hold
 
 test("a timing of a quorum names the key that sets it, and that key replaces its row", () => {
   const restore = (text: string) =>
-    valuesWithFixedFlags(parseScenario(text, "site.yaml")).find(
+    valuesWithUnsettableFlags(parseScenario(text, "site.yaml")).find(
       ({ path }) => path === "services.api.quorum.etcd.restore",
     );
   expect(restore(SITE)).toMatchObject({ fixed: true, setWith: "services.api.rebuild" });
@@ -52,7 +52,7 @@ test("a timing of a quorum names the key that sets it, and that key replaces its
 
 test("a 0.1.0 scenario marks the paths that its language lacks, but not those that need its notation", () => {
   const file = "scenarios/same-workload-bare-metal.yaml";
-  const rows = valuesWithFixedFlags(parseScenario(readFileSync(file, "utf8"), file));
+  const rows = valuesWithUnsettableFlags(parseScenario(readFileSync(file, "utf8"), file));
   const isFixed = (key: string) => rows.find(({ path }) => path === `quorums.etcd.${key}`)!.fixed ?? false;
   expect(["patience", "restore", "electionTimeout"].map(isFixed)).toEqual([true, false, false]);
 });

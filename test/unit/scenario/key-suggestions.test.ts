@@ -5,12 +5,16 @@
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { isMap, type KeyPath, pathText, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
+import { formatKeyPath, isMap, type KeyPath, type RawMap, valueAt } from "../../../src/scenario/paths.ts";
 import { ConfigNode, type Diagnostic, ReadContext } from "../../../src/scenario/schema/config-node.ts";
-import { EXAMPLE_LINE_HINTS, exampleOf, KEY_SYNONYMS } from "../../../src/scenario/schema/key-suggestions.ts";
+import {
+  exampleValueText,
+  KEY_SYNONYMS,
+  UNKNOWN_KEYS_BY_EXAMPLE_LINE,
+} from "../../../src/scenario/schema/key-suggestions.ts";
 import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
-import { managementDefaults } from "../../../src/scenario/schema/management.ts";
-import { scenario } from "../../../src/scenario/schema/scenario.ts";
+import { managementPlaneDefaults } from "../../../src/scenario/schema/management.ts";
+import { scenarioSchemaType } from "../../../src/scenario/schema/scenario.ts";
 import { formatValueForDisplay, type SchemaType } from "../../../src/scenario/schema/type.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 
@@ -32,7 +36,7 @@ script: [{at: 1h, fail: rack-1}]
 
 function diagnosticsOf(tree: RawMap): Diagnostic[] {
   const reading = new ReadContext();
-  new ConfigNode(reading, [], tree, managementDefaults(tree)).read(scenario);
+  new ConfigNode(reading, [], tree, managementPlaneDefaults(tree)).read(scenarioSchemaType);
   return reading.diagnostics;
 }
 
@@ -59,7 +63,7 @@ function checkSuggestion(at: KeyPath, key: string, value: unknown): string | und
   if (Object.hasOwn(place, key)) return undefined;
   place[key] = value;
   const diagnostic = diagnosticsOf(tree).find(
-    ({ path, atKey }) => atKey && pathText(path) === pathText([...at, key]),
+    ({ path, atKey }) => atKey && formatKeyPath(path) === formatKeyPath([...at, key]),
   );
   const [, line, atTopLevel] = /write `(.*?)`( at the top level)?/.exec(diagnostic?.message ?? "") ?? [];
   // Keys of 0.1.0 are skipped, because `quorate convert` handles them more completely.
@@ -109,7 +113,7 @@ function placesIn(value: unknown, path: KeyPath = []): KeyPath[] {
 const PLACES = placesIn(BASE);
 
 const WORDS = [
-  ...new Set([...Object.entries(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINE_HINTS)].flat(2)),
+  ...new Set([...Object.entries(KEY_SYNONYMS), ...Object.values(UNKNOWN_KEYS_BY_EXAMPLE_LINE)].flat(2)),
   ...Object.keys(DOMAIN_KINDS),
 ];
 const VALUES = [5, "2y", "10%", "rack-1", { count: 3 }, { every: "2y", for: "1h" }, ["rack-1"]];
@@ -133,10 +137,10 @@ nightlyTest.each(PLACES.map((place, i) => [place.join(".") || "the top", place, 
 
 test("the example value of every key is valid at that key", () => {
   const tree = structuredClone(BASE);
-  const root = new ConfigNode(new ReadContext(), [], tree, managementDefaults(tree));
+  const root = new ConfigNode(new ReadContext(), [], tree, managementPlaneDefaults(tree));
   const check = (type: SchemaType<unknown>, at: ConfigNode) => {
     for (const [key, { type: inner }] of Object.entries(type.settings ?? {})) {
-      const example = exampleOf(inner);
+      const example = exampleValueText(inner);
       if (example === undefined) continue;
       expect(at.at(key).accepts(inner, parse(example)), `${[...at.path, key].join(".")}: ${example}`).toBe(
         true,
@@ -146,7 +150,7 @@ test("the example value of every key is valid at that key", () => {
     if (type.each !== undefined)
       check(type.each, at.at(Object.keys(isMap(at.written) ? at.written : {})[0] ?? "thing"));
   };
-  check(scenario, root);
+  check(scenarioSchemaType, root);
 });
 
 describe("the exact replacement line is suggested", () => {

@@ -28,7 +28,7 @@ services:
 `;
 
 /**
- * Returns `TEXT_FONT` with `original` replaced, and the position of the « in `replacement`, which marks the
+ * Returns `TEXT` with `original` replaced, and the position of the « in `replacement`, which marks the
  * expected problem.
  */
 function marked(original: string, replacement: string) {

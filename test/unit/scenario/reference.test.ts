@@ -13,9 +13,9 @@ import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
 import { clusterTypeForPlatform } from "../../../src/scenario/schema/clusters.ts";
 import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
-import { scenario } from "../../../src/scenario/schema/scenario.ts";
+import { scenarioSchemaType } from "../../../src/scenario/schema/scenario.ts";
 import { scriptEventType } from "../../../src/scenario/schema/script.ts";
-import { DATA_KEYS } from "../../../src/scenario/schema/service-data.ts";
+import { SERVICE_DATA_KEYS } from "../../../src/scenario/schema/service-data.ts";
 import { storageTypeFor } from "../../../src/scenario/schema/storage.ts";
 import { formatValueForDisplay, type SchemaType, type Settings } from "../../../src/scenario/schema/type.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
@@ -28,7 +28,7 @@ const written = readFileSync(FILE, "utf8");
  * a cluster.
  */
 function settingsAt(path: string): Settings {
-  let type: SchemaType<unknown> | undefined = scenario;
+  let type: SchemaType<unknown> | undefined = scenarioSchemaType;
   for (const key of path.split(".")) type = type?.settings?.[key].type.each;
   if (type?.settings === undefined) throw new Error(`${path} has no keys`);
   return type.settings;
@@ -75,7 +75,7 @@ function kindsTable(): string {
 
 const TABLES: Readonly<Record<string, () => string>> = {
   "kinds of domains": kindsTable,
-  "keys of the scenario": () => keysTable(scenario.settings ?? {}),
+  "keys of the scenario": () => keysTable(scenarioSchemaType.settings ?? {}),
   "keys of workloads": () =>
     keysTable(clusterTypeForPlatform(kubernetes).settings?.instances.type.each?.settings ?? {}),
   "keys of script lines": () => keysTable(scriptEventType.settings ?? {}),
@@ -97,7 +97,7 @@ test("the section on two sites describes each key of failover, backup and stretc
   const section = written.slice(written.indexOf("## Two sites"), written.indexOf("## Responders"));
   const rows = section.split("\n").filter((row) => row.startsWith("| `"));
   const keysIn = (key: "failover" | "backup") =>
-    Object.keys(DATA_KEYS[key].type.settings ?? {}).map((each) => `${key}.${each}`);
+    Object.keys(SERVICE_DATA_KEYS[key].type.settings ?? {}).map((each) => `${key}.${each}`);
   const stores = { ...vsphere.storage, ...proxmox.storage };
   const storageKeys = [
     ...JSON.stringify(storageTypeFor(stores).schema).matchAll(/"(\w+)":\{[^{]*"description"/g),

@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { compile, jsonSchema, loadScenario, scenarioHash } from "../../../src/scenario/index.ts";
+import { compile, loadScenario, scenarioHash, scenarioJsonSchema } from "../../../src/scenario/index.ts";
 
 test("the schema requires the keys that have no default, and describes units", () => {
-  const schema = jsonSchema();
+  const schema = scenarioJsonSchema();
   expect(schema.$schema).toBe("https://json-schema.org/draft/2020-12/schema");
   expect(schema).toMatchObject({ if: { required: ["include"] }, else: { required: ["clusters"] } });
   const properties = schema.properties as Record<string, { pattern: string; description: string }>;

@@ -1,6 +1,6 @@
 /** Tests how links, stretched storage and primaries are compiled, and which mistakes are refused. */
 import { expect, test } from "vitest";
-import { Parts, partNames } from "../../../src/model/parts.ts";
+import { allComponentNames, ComponentNumbering } from "../../../src/model/parts.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 
 function modelWith({
@@ -61,7 +61,9 @@ test("the primary comes first, and only its service and the services that need i
     service: "primary: db-2, standbys: [db, one]",
     others: "app: {needs: s}, other: {needs: one}",
   });
-  const names = model.data?.[0].members.map((member) => partNames(model)[new Parts(model).of(member)]);
+  const names = model.data?.[0].members.map(
+    (member) => allComponentNames(model)[new ComponentNumbering(model).of(member)],
+  );
   expect(names).toEqual(["prod/db-2", "prod/db-1", "prod/one-1"]);
   expect(model.services.filter(({ hasData }) => hasData).map(({ name }) => name)).toEqual(["s", "app"]);
 });

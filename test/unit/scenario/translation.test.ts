@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PRODUCTION_SETUPS } from "../../../src/catalog/production.ts";
 import { compile, parseScenario, parseVariants } from "../../../src/scenario/index.ts";
-import { capacityOf } from "../../../src/warnings/capacity.ts";
+import { clusterCapacityAndDemand } from "../../../src/warnings/capacity.ts";
 import { singlePointsOfFailure } from "../../../src/warnings/single-points/single-point-warnings.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
@@ -59,7 +59,7 @@ test.each(Object.keys(PRODUCTION_SETUPS).slice(1))(
     expect(model.clusters.map(({ platform, recovery }) => `${platform} ${recovery.by}`)).toEqual(
       new Array(2).fill(`${translate} automatic`),
     );
-    expect(model.clusters.map((cluster) => capacityOf(model, cluster).hosts)).toEqual([6, 6]);
+    expect(model.clusters.map((cluster) => clusterCapacityAndDemand(model, cluster).hosts)).toEqual([6, 6]);
     expect(membersOf(model, "all")).toEqual(["SQL-01", "SQL-02", "Web 1", "test/lab-1", "test/lab-2"]);
     expect(membersOf(model, "orders")).toEqual(["SQL-02"]);
     expect(model.groups[0].guaranteedCpu).toBe(0);
@@ -136,7 +136,7 @@ clusters:
     instances: {vm: {in: site-1}, other: {}}`,
     );
     expect(singlePointsOfFailure(model)).toEqual([]);
-    expect(model.clusters.map((cluster) => capacityOf(model, cluster).hosts)).toEqual([8]);
+    expect(model.clusters.map((cluster) => clusterCapacityAndDemand(model, cluster).hosts)).toEqual([8]);
   },
 );
 

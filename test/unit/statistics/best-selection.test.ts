@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BestSelection, type BestSelectionResult } from "../../../src/statistics/best-selection.ts";
+import { BestSelectionProcedure, type BestSelectionResult } from "../../../src/statistics/best-selection.ts";
 import { chiSquareQuantile } from "../../../src/statistics/distributions.ts";
 import { decisionMargin } from "../../../src/statistics/selection.ts";
 import { cases } from "../../support/cases.ts";
@@ -15,7 +15,7 @@ type Draw = (design: number, replication: number) => number;
  */
 function runSelections(count: number, indifference: number, draws: () => Draw): BestSelectionResult[] {
   return Array.from({ length: count }, () => {
-    const selection = new BestSelection({ designs: 20, confidence: 0.95, indifference });
+    const selection = new BestSelectionProcedure({ designs: 20, confidence: 0.95, indifference });
     drive(selection, draws());
     return selection.result();
   });
@@ -94,11 +94,11 @@ test("makes the same decisions however the observations are batched", () => {
     Float64Array.from({ length: 20_000 }, () => compoundPoisson(uniform, 1 + 0.1 * design, 1)),
   );
   const options = { designs: 5, confidence: 0.95, indifference: 0.1 };
-  const asked = new BestSelection(options);
+  const asked = new BestSelectionProcedure(options);
   drive(asked, (design, j) => (values[design] as Float64Array)[j] as number);
-  const atOnce = new BestSelection(options);
+  const atOnce = new BestSelectionProcedure(options);
   for (const design of [3, 1, 4, 0, 2]) atOnce.add(design, values[design] as Float64Array);
-  const bitByBit = new BestSelection(options);
+  const bitByBit = new BestSelectionProcedure(options);
   for (let j = 0; bitByBit.wanted().length > 0; j += 7) {
     for (let design = 4; design >= 0; design--) {
       bitByBit.add(design, (values[design] as Float64Array).slice(j, j + 7));
@@ -113,7 +113,7 @@ test("makes the same decisions however the observations are batched", () => {
 test("drops one of two designs that never differ as identical, and selects the other", () => {
   const uniform = uniforms("best alike");
   const same: number[] = [];
-  const selection = new BestSelection({ designs: 3, confidence: 0.95, indifference: 0.1 });
+  const selection = new BestSelectionProcedure({ designs: 3, confidence: 0.95, indifference: 0.1 });
   drive(selection, (design, j) => {
     same[j] ??= compoundPoisson(uniform, 0.5, 1);
     return design === 0 ? 2 + compoundPoisson(uniform, 1, 1) : same[j];
@@ -124,7 +124,12 @@ test("drops one of two designs that never differ as identical, and selects the o
 });
 
 test("stays undecided up to the replication limit if no design has any downtime", () => {
-  const selection = new BestSelection({ designs: 2, confidence: 0.95, indifference: 1, maximum: 5000 });
+  const selection = new BestSelectionProcedure({
+    designs: 2,
+    confidence: 0.95,
+    indifference: 1,
+    maximum: 5000,
+  });
   drive(selection, () => 0);
   expect(selection.result()).toMatchObject({ selected: 0, decided: false, observations: 10_000 });
   expect(selection.wanted()).toEqual([]);
@@ -132,7 +137,12 @@ test("stays undecided up to the replication limit if no design has any downtime"
 
 test("picks the remaining design with the lowest mean at the replication limit, without deciding", () => {
   const uniform = uniforms("best cap");
-  const selection = new BestSelection({ designs: 3, confidence: 0.95, indifference: 0.02, maximum: 300 });
+  const selection = new BestSelectionProcedure({
+    designs: 3,
+    confidence: 0.95,
+    indifference: 0.02,
+    maximum: 300,
+  });
   expect(selection.result()).toMatchObject({ decided: false, observations: 0 });
   expect(selection.wanted()).toEqual([0, 1, 2].map((design) => ({ design, count: 100 })));
   drive(selection, (design) => ([1, 0.95, 4][design] as number) + 0.3 * normal(uniform));
@@ -153,14 +163,17 @@ test("the decision margin is Kim and Nelson's with half the error probability, a
 
 test("rejects invalid options and observations", () => {
   const good = { designs: 2, confidence: 0.95, indifference: 1 };
-  expect(() => new BestSelection({ ...good, designs: 0 })).toThrow(RangeError);
-  expect(() => new BestSelection({ ...good, confidence: 1 })).toThrow(RangeError);
-  expect(() => new BestSelection({ ...good, indifference: 0 })).toThrow(
+  expect(() => new BestSelectionProcedure({ ...good, designs: 0 })).toThrow(RangeError);
+  expect(() => new BestSelectionProcedure({ ...good, confidence: 1 })).toThrow(RangeError);
+  expect(() => new BestSelectionProcedure({ ...good, indifference: 0 })).toThrow(
     /indifference must be positive, got 0/,
   );
-  expect(() => new BestSelection({ ...good, maximum: 1 })).toThrow(RangeError);
-  const selection = new BestSelection(good);
+  expect(() => new BestSelectionProcedure({ ...good, maximum: 1 })).toThrow(RangeError);
+  const selection = new BestSelectionProcedure(good);
   expect(() => selection.add(2, new Float64Array(1))).toThrow(/from 0 to 1, got 2/);
   expect(() => selection.add(0, Float64Array.of(Number.NaN))).toThrow(/finite/);
-  expect(new BestSelection({ ...good, designs: 1 }).result()).toMatchObject({ selected: 0, decided: true });
+  expect(new BestSelectionProcedure({ ...good, designs: 1 }).result()).toMatchObject({
+    selected: 0,
+    decided: true,
+  });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CheapestSelection } from "../../../src/statistics/cheapest-selection.ts";
+import { CheapestSelectionProcedure } from "../../../src/statistics/cheapest-selection.ts";
 import { cases } from "../../support/cases.ts";
 import { clopperPearsonInterval } from "./classical-intervals.ts";
 import { drive } from "./drive.ts";
@@ -30,7 +30,7 @@ for (const { name, draw } of [
     const runs = cases(50);
     let right = 0;
     for (let run = 0; run < runs; run++) {
-      const selection = new CheapestSelection(options);
+      const selection = new CheapestSelectionProcedure(options);
       drive(selection, (design) => draw(uniform, design < 6 ? 1.3 : 0.7));
       const { selected, decided } = selection.result();
       if (selected === 6 && decided) right++;
@@ -42,7 +42,7 @@ for (const { name, draw } of [
 
 test("checks designs in order of cost, spends little on clear misses and nothing on designs beyond the selected one", () => {
   const uniform = uniforms("cheapest clear");
-  const selection = new CheapestSelection(options);
+  const selection = new CheapestSelectionProcedure(options);
   drive(selection, (design) => compoundPoisson(uniform, 8 / (1 << design), 1));
   const { selected, decided, designs, observations } = selection.result();
   // The means are 8, 4, 2, 1 (within the tolerance), 0.5 and so on.
@@ -59,26 +59,26 @@ test("checks designs in order of cost, spends little on clear misses and nothing
 
 test("selects nothing if no design meets the limit", () => {
   const uniform = uniforms("cheapest none");
-  const selection = new CheapestSelection({ ...options, designs: 3 });
+  const selection = new CheapestSelectionProcedure({ ...options, designs: 3 });
   drive(selection, () => compoundPoisson(uniform, 3, 1));
   expect(selection.result()).toMatchObject({ selected: undefined, decided: true, observations: 300 });
 });
 
 test("accepts a design without outages only after other designs have shown how long an outage can be", () => {
   const uniform = uniforms("cheapest perfect");
-  const selection = new CheapestSelection({ ...options, designs: 2 });
+  const selection = new CheapestSelectionProcedure({ ...options, designs: 2 });
   drive(selection, (design) => (design === 0 ? compoundPoisson(uniform, 3, 1) : 0));
   expect(selection.result()).toMatchObject({ selected: 1, decided: true });
   // A design without outages is not judged before 1,000 replications.
   expect(selection.result().designs[1]?.observations).toBeGreaterThanOrEqual(1000);
-  const alone = new CheapestSelection({ ...options, designs: 1, maximum: 3000 });
+  const alone = new CheapestSelectionProcedure({ ...options, designs: 1, maximum: 3000 });
   drive(alone, () => 0);
   expect(alone.result()).toMatchObject({ selected: undefined, decided: false, observations: 3000 });
 });
 
 test("skips a design that is undecided at the replication limit, and reports the selection as undecided", () => {
   const uniform = uniforms("cheapest cap");
-  const selection = new CheapestSelection({ ...options, tolerance: 0.1, designs: 4, maximum: 400 });
+  const selection = new CheapestSelectionProcedure({ ...options, tolerance: 0.1, designs: 4, maximum: 400 });
   drive(selection, (design) => compoundPoisson(uniform, [5, 1, 0.1, 0.1][design] as number, 1));
   const { selected, decided, designs } = selection.result();
   expect({ selected, decided }).toEqual({ selected: 2, decided: false });
@@ -92,9 +92,9 @@ test("makes the same decisions however the observations are batched", () => {
   const values = [1.6, 0.5].map((mean) =>
     Float64Array.from({ length: 5000 }, () => compoundPoisson(uniform, mean, 1)),
   );
-  const asked = new CheapestSelection({ ...options, designs: 2 });
+  const asked = new CheapestSelectionProcedure({ ...options, designs: 2 });
   drive(asked, (design, j) => (values[design] as Float64Array)[j] as number);
-  const atOnce = new CheapestSelection({ ...options, designs: 2 });
+  const atOnce = new CheapestSelectionProcedure({ ...options, designs: 2 });
   atOnce.add(1, values[1] as Float64Array);
   atOnce.add(0, values[0] as Float64Array);
   expect(atOnce.result()).toEqual(asked.result());
@@ -102,10 +102,12 @@ test("makes the same decisions however the observations are batched", () => {
 });
 
 test("rejects invalid options", () => {
-  expect(() => new CheapestSelection({ ...options, designs: 1.5 })).toThrow(RangeError);
-  expect(() => new CheapestSelection({ ...options, tolerance: 0 })).toThrow(
+  expect(() => new CheapestSelectionProcedure({ ...options, designs: 1.5 })).toThrow(RangeError);
+  expect(() => new CheapestSelectionProcedure({ ...options, tolerance: 0 })).toThrow(
     /tolerance must be positive, got 0/,
   );
-  expect(() => new CheapestSelection({ ...options, limit: Number.NaN })).toThrow(/limit must be finite/);
-  expect(() => new CheapestSelection({ ...options, confidence: 95 })).toThrow(RangeError);
+  expect(() => new CheapestSelectionProcedure({ ...options, limit: Number.NaN })).toThrow(
+    /limit must be finite/,
+  );
+  expect(() => new CheapestSelectionProcedure({ ...options, confidence: 95 })).toThrow(RangeError);
 });

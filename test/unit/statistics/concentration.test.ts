@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { kishEffectiveSize, replicationCountForShare } from "../../../src/statistics/concentration.ts";
+import { fewestReplicationsCoveringShare, kishEffectiveSize } from "../../../src/statistics/concentration.ts";
 
 test("replicationsHolding returns the fewest replications that account for a share of the total", () => {
   const values = Float64Array.from([0, 5, 1, 0, 3, 1]);
-  expect(replicationCountForShare(values, 0.5)).toBe(1);
-  expect(replicationCountForShare(values, 0.51)).toBe(2);
-  expect(replicationCountForShare(values, 1)).toBe(4);
-  expect(replicationCountForShare(new Float64Array(9), 0.5)).toBe(0);
-  expect(() => replicationCountForShare(values, 50)).toThrow(RangeError);
+  expect(fewestReplicationsCoveringShare(values, 0.5)).toBe(1);
+  expect(fewestReplicationsCoveringShare(values, 0.51)).toBe(2);
+  expect(fewestReplicationsCoveringShare(values, 1)).toBe(4);
+  expect(fewestReplicationsCoveringShare(new Float64Array(9), 0.5)).toBe(0);
+  expect(() => fewestReplicationsCoveringShare(values, 50)).toThrow(RangeError);
 });
 
 test("effectiveNumber is n for n equal values, and 1 if a single value is the whole sum", () => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { studentQuantile } from "../../../src/statistics/distributions.ts";
-import { hallLimits, hallMeanInterval } from "../../../src/statistics/mean-interval.ts";
+import { hallMeanInterval, hallTStatisticBounds } from "../../../src/statistics/mean-interval.ts";
 import { momentsOf } from "../../../src/statistics/moments.ts";
 import { studentMeanInterval } from "./classical-intervals.ts";
 
@@ -30,12 +30,12 @@ test("Hall's limits solve g(T) = +-t, and equal Student's when there is no skewn
         const a = skew / (3 * Math.sqrt(n));
         const g = (T: number) => T + a * T * T + (a * a * T * T * T) / 3 + a / 2;
         const t = studentQuantile(0.975, n - 1);
-        const limits = hallLimits(n, skew, 0.95);
+        const limits = hallTStatisticBounds(n, skew, 0.95);
         // The cubic is flat around T = -1/a, so an error of 1e-9 in T barely shows there, although it does
         // elsewhere.
         expect(Math.abs(g(limits.above) - t)).toBeLessThan(1e-7 * (1 + Math.abs(t)));
         expect(Math.abs(g(limits.below) + t)).toBeLessThan(1e-7 * (1 + Math.abs(t)));
-        const symmetric = hallLimits(n, 0, 0.95);
+        const symmetric = hallTStatisticBounds(n, 0, 0.95);
         expect(Math.abs(symmetric.above / t - 1)).toBeLessThan(1e-14);
         expect(symmetric.below).toBe(-symmetric.above);
       },

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { availabilityInterval } from "../../../src/statistics/availability.ts";
+import { unavailabilityInterval } from "../../../src/statistics/availability.ts";
 import { complementInterval, nines, ninesInterval } from "../../../src/statistics/nines.ts";
 
 test("nines is -log10 of the unavailability", () => {
@@ -28,7 +28,7 @@ test("converting an unavailability interval to nines or availability swaps its b
 });
 
 test("the nines have a finite lower bound even if no downtime was seen", () => {
-  const interval = ninesInterval(availabilityInterval(new Float64Array(2995), 0.95));
+  const interval = ninesInterval(unavailabilityInterval(new Float64Array(2995), 0.95));
   expect(interval.estimate).toBe(Infinity);
   expect(interval.lower).toBeCloseTo(3, 3);
 });

@@ -3,11 +3,11 @@
  * values.
  */
 import { describe, expect, it } from "vitest";
-import { type ShareSums, shareIntervalFromSums } from "../../../src/statistics/pair-sums.ts";
-import { shareInterval } from "../../../src/statistics/share.ts";
+import { type PartAndWholeSums, shareIntervalFromSums } from "../../../src/statistics/pair-sums.ts";
+import { shareOfWholeInterval } from "../../../src/statistics/share.ts";
 import { uniforms } from "./random.ts";
 
-function sumsOf(parts: Float64Array, wholes: Float64Array): ShareSums {
+function sumsOf(parts: Float64Array, wholes: Float64Array): PartAndWholeSums {
   const sums = { count: 0, part: 0, whole: 0, partSquares: 0, wholeSquares: 0, products: 0 };
   parts.forEach((part, i) => {
     const whole = wholes[i];
@@ -27,7 +27,7 @@ describe("shareOfSums", () => {
     for (const size of [2, 7, 60]) {
       const wholes = Float64Array.from({ length: size }, (_, i) => (i % 3 === 2 ? 0 : 1000 * random()));
       const parts = wholes.map((whole) => whole * random() * random());
-      const expected = shareInterval(parts, wholes, 0.9);
+      const expected = shareOfWholeInterval(parts, wholes, 0.9);
       const interval = shareIntervalFromSums(sumsOf(parts, wholes), 0.9);
       expect(interval.estimate).toBeCloseTo(expected.estimate, 12);
       expect(interval.lower).toBeCloseTo(expected.lower, 9);
@@ -39,7 +39,7 @@ describe("shareOfSums", () => {
   it("gives bounds when the share is 0 or 1, or rests on at most one replication", () => {
     const wholes = Float64Array.of(4, 0, 5, 6);
     for (const parts of [wholes, new Float64Array(4)]) {
-      const expected = shareInterval(parts, wholes, 0.95);
+      const expected = shareOfWholeInterval(parts, wholes, 0.95);
       expect(shareIntervalFromSums(sumsOf(parts, wholes), 0.95)).toMatchObject({
         lower: expected.lower,
         upper: expected.upper,

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { availabilityInterval } from "../../../src/statistics/availability.ts";
+import { unavailabilityInterval } from "../../../src/statistics/availability.ts";
 import { momentsOf, variance } from "../../../src/statistics/moments.ts";
 import { nextPilotSize, pilotIsEnough } from "../../../src/statistics/pilot.ts";
 import { replicationsNeeded } from "../../../src/statistics/replications-needed.ts";
@@ -78,7 +78,7 @@ function twoStageRun(draw: () => number, precision: number) {
     planned = replicationsNeeded(pilot, precision, 0.95).replications;
     if (pilotIsEnough(pilot, planned)) break;
   }
-  return availabilityInterval(Float64Array.from({ length: planned }, draw), 0.95);
+  return unavailabilityInterval(Float64Array.from({ length: planned }, draw), 0.95);
 }
 
 for (const { mtbfH, precision } of [

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
-import { availabilityInterval } from "../../../src/statistics/availability.ts";
+import { unavailabilityInterval } from "../../../src/statistics/availability.ts";
 import { normalCdf, studentQuantile } from "../../../src/statistics/distributions.ts";
 import { replicationsToDecide } from "../../../src/statistics/replications-to-decide.ts";
 import { exponential, uniforms } from "./random.ts";
 
 /** Returns whether the confidence interval of the mean excludes `limit`. */
 function decides(values: Float64Array, limit: number): boolean {
-  const { lower, upper } = availabilityInterval(values, 0.95);
+  const { lower, upper } = unavailabilityInterval(values, 0.95);
   return upper <= limit || lower > limit;
 }
 

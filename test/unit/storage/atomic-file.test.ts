@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { AtomicFile } from "../../../src/storage/atomic-file.ts";
+import { AtomicFileWriter } from "../../../src/storage/atomic-file.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -8,7 +8,7 @@ const inFolder = useTemporaryFolder();
 test("replaces the existing file only when rename is called", () => {
   const path = inFolder("a.csv");
   writeFileSync(path, "before");
-  const file = new AtomicFile(path);
+  const file = new AtomicFileWriter(path);
   file.write("ä");
   file.write("b\n");
   file.finish();
@@ -20,7 +20,7 @@ test("replaces the existing file only when rename is called", () => {
 });
 
 test("writes text that is longer than its buffer in the right order", () => {
-  const file = new AtomicFile(inFolder("a.txt"));
+  const file = new AtomicFileWriter(inFolder("a.txt"));
   const long = "€".repeat(700_000);
   file.write(long);
   file.write(long);
@@ -33,7 +33,7 @@ test("writes text that is longer than its buffer in the right order", () => {
 
 test("leaves the existing file unchanged when aborted, even twice", () => {
   writeFileSync(inFolder("a.csv"), "before");
-  const file = new AtomicFile(inFolder("a.csv"));
+  const file = new AtomicFileWriter(inFolder("a.csv"));
   file.write("after");
   file.abort();
   file.abort();
@@ -42,11 +42,11 @@ test("leaves the existing file unchanged when aborted, even twice", () => {
 });
 
 test("reports which file cannot be written, and why", () => {
-  expect(() => new AtomicFile(inFolder("none", "a.csv"))).toThrow(
+  expect(() => new AtomicFileWriter(inFolder("none", "a.csv"))).toThrow(
     /none.a\.csv cannot be written: no such file/,
   );
   mkdirSync(inFolder("folder.csv"));
-  const file = new AtomicFile(inFolder("folder.csv"));
+  const file = new AtomicFileWriter(inFolder("folder.csv"));
   file.finish();
   expect(() => file.rename()).toThrow(/folder\.csv cannot be written: /);
   file.abort();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { ColumnLog } from "../../../src/tables/column-log.ts";
-import type { Table } from "../../../src/tables/table.ts";
+import { TableRowCollector } from "../../../src/tables/column-log.ts";
+import type { TableDefinition } from "../../../src/tables/table.ts";
 import { INCIDENTS } from "../../../src/tables/tables.ts";
 
 const TIMES = {
@@ -18,11 +18,11 @@ const TIMES = {
     { name: "component", type: "name", dictionary: "components", nullable: true, description: "A name." },
     { name: "censored", type: "bool", description: "A flag." },
   ],
-} as const satisfies Table;
+} as const satisfies TableDefinition;
 
-describe("ColumnLog", () => {
+describe("TableRowCollector", () => {
   test("keeps every row while its arrays double", () => {
-    const log = new ColumnLog(TIMES, 1);
+    const log = new TableRowCollector(TIMES, 1);
     for (let i = 0; i < 1000; i++) {
       const row = log.add();
       expect(row).toBe(i);
@@ -38,7 +38,7 @@ describe("ColumnLog", () => {
   });
 
   test("starts each new row blank, even after growing or removing older rows", () => {
-    const log = new ColumnLog(INCIDENTS, 2);
+    const log = new TableRowCollector(INCIDENTS, 2);
     for (let pass = 0; pass < 3; pass++) {
       for (let i = 0; i < 5; i++) {
         const row = log.add();
@@ -57,7 +57,7 @@ describe("ColumnLog", () => {
   });
 
   test("allows a row to be changed after later rows were added", () => {
-    const log = new ColumnLog(INCIDENTS, 1);
+    const log = new TableRowCollector(INCIDENTS, 1);
     const open = log.add();
     for (let i = 0; i < 10; i++) log.add();
     log.columns.hosts_lost[open] += 2;
@@ -67,7 +67,7 @@ describe("ColumnLog", () => {
   });
 
   test("drops the rows beyond the length passed to truncate, and rejects a greater length", () => {
-    const log = new ColumnLog(TIMES);
+    const log = new TableRowCollector(TIMES);
     for (let i = 0; i < 4; i++) log.columns.duration_s[log.add()] = i;
     log.truncate(2);
     expect(log.length).toBe(2);
@@ -77,7 +77,7 @@ describe("ColumnLog", () => {
   });
 
   test("returns exact-size copies from take, and reuses its own arrays", () => {
-    const log = new ColumnLog(TIMES, 64);
+    const log = new TableRowCollector(TIMES, 64);
     const arrays = { ...log.columns };
     for (let i = 0; i < 3; i++) log.columns.start_s[log.add()] = i;
     const batch = log.take();
@@ -92,7 +92,7 @@ describe("ColumnLog", () => {
   });
 
   test("returns an empty batch when it is empty", () => {
-    const batch = new ColumnLog(TIMES).take();
+    const batch = new TableRowCollector(TIMES).take();
     expect(batch.rows).toBe(0);
     expect(batch.columns.map((column) => column.length)).toEqual(Array(9).fill(0));
   });

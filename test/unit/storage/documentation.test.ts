@@ -6,29 +6,29 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { POINT_COLUMN } from "../../../src/analysis/sweep/tables.ts";
+import { DESIGN_NUMBER_COLUMN } from "../../../src/analysis/sweep/tables.ts";
 import { DEPRECATED_COMPONENT_COLUMN, deprecatedColumns } from "../../../src/compat/storage/old-columns.ts";
 import {
-  COST_ITEM_FAMILIES,
+  COST_ITEM_METRIC_FAMILIES,
   COST_TOTAL_METRICS,
   DOWNTIME_COST_METRICS,
 } from "../../../src/metrics/definitions/cost.ts";
 import type { MetricCatalog, MetricFamily } from "../../../src/metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../src/metrics/definitions/platform.ts";
-import { RULE_METRICS } from "../../../src/metrics/definitions/rule.ts";
-import { SERVICE_FAMILIES, SERVICE_METRICS } from "../../../src/metrics/definitions/service/index.ts";
-import { DOWNTIME_SHARES } from "../../../src/metrics/definitions/service/shares.ts";
+import { PLACEMENT_RULE_METRICS } from "../../../src/metrics/definitions/rule.ts";
+import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../../../src/metrics/definitions/service/index.ts";
+import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../../../src/metrics/definitions/service/shares.ts";
 import { SERVICE_SET_METRICS } from "../../../src/metrics/definitions/service-set.ts";
 import { RUN_MANIFEST_SCHEMA } from "../../../src/metrics/estimates/manifest.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.ts";
 import * as shared from "../../../src/tables/schemas/columns.ts";
-import { DOWNTIME_PER_YEAR } from "../../../src/tables/schemas/outages.ts";
-import type { Column, Table } from "../../../src/tables/table.ts";
-import { ACTIVITY, DESIGNS, OUTAGES, TABLES, TIMELINE, VERDICTS } from "../../../src/tables/tables.ts";
+import { DOWNTIME_PER_YEAR_COLUMN } from "../../../src/tables/schemas/outages.ts";
+import type { ColumnDefinition, TableDefinition } from "../../../src/tables/table.ts";
+import { ACTIVITY, DESIGNS, OUTAGES, RESULT_TABLES, TIMELINE, VERDICTS } from "../../../src/tables/tables.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/results.md";
-const INPUT: Column = {
+const INPUT: ColumnDefinition = {
   name: "PATH",
   type: "float64",
   nullable: true,
@@ -36,48 +36,54 @@ const INPUT: Column = {
     "One column for [each input that differs](../guides/analyze.md#load-a-study), in SI units; null if the design lacks it. Counts are int32, flags are bool, and other values are names.",
 };
 
-const DOCUMENTED: readonly Table[] = [...TABLES, VERDICTS, TIMELINE];
+const DOCUMENTED: readonly TableDefinition[] = [...RESULT_TABLES, VERDICTS, TIMELINE];
 
 /** The columns that are described once, under "Common columns". The section of each table only names them. */
-const COMMON: readonly Column[] = [
-  shared.VARIANT,
-  shared.REPLICATION,
-  shared.BRANCH,
-  shared.WEIGHT,
-  shared.SERVICE,
-  shared.OUTAGE,
-  shared.INCIDENT,
-  shared.CAUSE,
-  shared.PART,
+const COMMON: readonly ColumnDefinition[] = [
+  shared.VARIANT_COLUMN,
+  shared.REPLICATION_COLUMN,
+  shared.BRANCH_COLUMN,
+  shared.WEIGHT_COLUMN,
+  shared.SERVICE_COLUMN,
+  shared.OUTAGE_COLUMN,
+  shared.INCIDENT_COLUMN,
+  shared.CAUSE_COLUMN,
+  shared.COMPONENT_COLUMN,
   DEPRECATED_COMPONENT_COLUMN,
-  shared.UNIT,
-  shared.METHOD,
+  shared.UNIT_COLUMN,
+  shared.METHOD_COLUMN,
 ];
 
 /** The generated content of each section, by heading. */
 const generated = new Map([
   ["## Common columns", columnsTable(COMMON)],
   ...DOCUMENTED.map((table) => [`## ${table.file}`, tableSection(table)] as const),
-  ["### Metrics of a service", metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARES, ...SERVICE_FAMILIES })],
+  [
+    "### Metrics of a service",
+    metricsTable(SERVICE_METRICS, { ...DOWNTIME_SHARE_METRIC_FAMILIES, ...SERVICE_METRIC_FAMILIES }),
+  ],
   ["### Metrics of a service set", metricsTable(SERVICE_SET_METRICS)],
   ["### Metrics of the platform", platformTable()],
-  ["### Metrics of placement rules", metricsTable(RULE_METRICS, {}, "/RULE")],
+  ["### Metrics of placement rules", metricsTable(PLACEMENT_RULE_METRICS, {}, "/RULE")],
   [
     "### Metrics of costs",
-    metricsTable({ ...COST_TOTAL_METRICS, ...DOWNTIME_COST_METRICS }, COST_ITEM_FAMILIES),
+    metricsTable({ ...COST_TOTAL_METRICS, ...DOWNTIME_COST_METRICS }, COST_ITEM_METRIC_FAMILIES),
   ],
 ]);
 
-function tableSection(table: Table): string {
+function tableSection(table: TableDefinition): string {
   const common = [
     ...table.columns.filter((column) => COMMON.includes(column)),
     ...deprecatedColumns(table).map(({ column }) => column),
   ];
   const specific = [
     ...table.columns.filter((column) => !COMMON.includes(column)),
-    ...(table === OUTAGES ? [DOWNTIME_PER_YEAR] : []),
+    ...(table === OUTAGES ? [DOWNTIME_PER_YEAR_COLUMN] : []),
     ...(table === DESIGNS
-      ? [{ ...POINT_COLUMN, description: `${POINT_COLUMN.description} Only in a sweep.` }, INPUT]
+      ? [
+          { ...DESIGN_NUMBER_COLUMN, description: `${DESIGN_NUMBER_COLUMN.description} Only in a sweep.` },
+          INPUT,
+        ]
       : []),
   ];
   const shares = common.length === 0 ? "" : `Common columns: ${nameList(common)}.\n\n`;
@@ -88,7 +94,7 @@ function tableSection(table: Table): string {
  * Formats `columns` as a Markdown table. The two bounds of an interval share the row of the estimate that
  * precedes them.
  */
-function columnsTable(columns: readonly Column[]): string {
+function columnsTable(columns: readonly ColumnDefinition[]): string {
   const rows = columns.flatMap((column, i) => {
     if (isBound(column)) return [];
     const { type, nullable, unit, description } = column;
@@ -99,7 +105,7 @@ function columnsTable(columns: readonly Column[]): string {
   return ["| Column | Type | Description |", "|---|---|---|", ...rows].join("\n");
 }
 
-function isBound({ missing }: Column): boolean {
+function isBound({ missing }: ColumnDefinition): boolean {
   return missing === Number.NEGATIVE_INFINITY || missing === Number.POSITIVE_INFINITY;
 }
 

@@ -11,7 +11,7 @@ import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario, scenarioHash } from "../../../src/scenario/index.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
 import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.ts";
-import { TABLES } from "../../../src/tables/tables.ts";
+import { RESULT_TABLES } from "../../../src/tables/tables.ts";
 import { quorate, twoOfThree, writeScenario } from "../../end-to-end/quorate.ts";
 import { jsonIn, tableIn } from "../../regression/compat/storage/released.ts";
 import { hashOf } from "../../regression/stored-answers/answers.ts";
@@ -45,7 +45,7 @@ async function runSmall(): Promise<void> {
 }
 
 test("the columns of the tables do not change without a new format number", () => {
-  const layout = TABLES.map(({ name, columns }) => [
+  const layout = RESULT_TABLES.map(({ name, columns }) => [
     name,
     columns.map((column) => [column.name, column.type]),
   ]);

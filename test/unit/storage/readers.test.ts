@@ -6,8 +6,8 @@ import { describe, expect, test } from "vitest";
 import { exportTables } from "../../../src/storage/export/export-tables.ts";
 import { readTable } from "../../../src/storage/read-table.ts";
 import { type CellValue, writeRows } from "../../../src/storage/write-rows.ts";
-import type { Column, Table } from "../../../src/tables/table.ts";
-import { TABLES, TIMELINE } from "../../../src/tables/tables.ts";
+import type { ColumnDefinition, TableDefinition } from "../../../src/tables/table.ts";
+import { RESULT_TABLES, TIMELINE } from "../../../src/tables/tables.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { queryWithDuckDb, quoted } from "./duckdb.ts";
 import { NAMES } from "./export/edge-case-table.ts";
@@ -18,7 +18,7 @@ const inFolder = useTemporaryFolder();
 const ROWS = 200;
 const METADATA = { scenario: "a scenario", scenario_hash: "0f", seed: "7", version: "1.2.3" };
 
-const VALUES: Readonly<Record<Column["type"], fc.Arbitrary<CellValue>>> = {
+const VALUES: Readonly<Record<ColumnDefinition["type"], fc.Arbitrary<CellValue>>> = {
   float64: fc.double({ noNaN: true, noDefaultInfinity: true }),
   int32: fc.integer({ min: 0, max: 2 ** 31 - 1 }),
   uint32: fc.integer({ min: 0, max: 2 ** 32 - 1 }),
@@ -29,7 +29,7 @@ const VALUES: Readonly<Record<Column["type"], fc.Arbitrary<CellValue>>> = {
 /**
  * Returns reproducible random values for each column of `table`, including nulls where a column allows them.
  */
-function randomColumns(table: Table): Record<string, CellValue[]> {
+function randomColumns(table: TableDefinition): Record<string, CellValue[]> {
   return Object.fromEntries(
     table.columns.map(({ name, type, nullable }, index) => {
       const value = nullable ? fc.option(VALUES[type], { freq: 3 }) : VALUES[type];
@@ -42,7 +42,10 @@ function randomColumns(table: Table): Record<string, CellValue[]> {
   );
 }
 
-async function write(table: Table, columns: Readonly<Record<string, readonly CellValue[]>>): Promise<string> {
+async function write(
+  table: TableDefinition,
+  columns: Readonly<Record<string, readonly CellValue[]>>,
+): Promise<string> {
   const names = Object.keys(columns);
   const rows = Array.from({ length: ROWS }, (_, row) =>
     Object.fromEntries(names.map((name) => [name, columns[name][row]])),
@@ -56,9 +59,9 @@ async function write(table: Table, columns: Readonly<Record<string, readonly Cel
  * Reads a table with `readTable`, and converts its dictionary codes, 0/1 flags and null markers to plain
  * values.
  */
-async function readBack(path: string, table: Table): Promise<Record<string, CellValue[]>> {
-  const { columns, names } = await readTable<Table>(path, table);
-  const plain = ({ name, type, nullable }: Column, value: number): CellValue => {
+async function readBack(path: string, table: TableDefinition): Promise<Record<string, CellValue[]>> {
+  const { columns, names } = await readTable<TableDefinition>(path, table);
+  const plain = ({ name, type, nullable }: ColumnDefinition, value: number): CellValue => {
     if (type === "name") return value === -1 ? null : names[name][value];
     if (type === "bool") return value === 1;
     return nullable && (Number.isNaN(value) || value === -1) && type !== "uint32" ? null : value;
@@ -75,7 +78,7 @@ async function readBack(path: string, table: Table): Promise<Record<string, Cell
 const asStored = (columns: Record<string, CellValue[]>) =>
   "part" in columns ? { ...columns, component: columns.part } : columns;
 
-const ALL_TABLES: readonly Table[] = [...TABLES, TIMELINE];
+const ALL_TABLES: readonly TableDefinition[] = [...RESULT_TABLES, TIMELINE];
 
 describe.each(ALL_TABLES)("$file", (table) => {
   test.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {

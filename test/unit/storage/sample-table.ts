@@ -1,4 +1,4 @@
-import type { ColumnBatch, Table } from "../../../src/tables/table.ts";
+import type { ColumnBatch, TableDefinition } from "../../../src/tables/table.ts";
 
 /** A small table with a column of every kind, for tests. */
 export const SAMPLE = {
@@ -15,7 +15,7 @@ export const SAMPLE = {
     { name: "host", type: "name", dictionary: "hosts", description: "A host." },
     { name: "spare", type: "name", dictionary: "hosts", nullable: true, description: "Another host." },
   ],
-} as const satisfies Table;
+} as const satisfies TableDefinition;
 
 export const HOSTS = ["host-a", "höst-b", "", "host d"];
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { TableWriter } from "../../../src/storage/table-writer.ts";
-import { TABLES } from "../../../src/tables/tables.ts";
+import { RESULT_TABLES } from "../../../src/tables/tables.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "./polars.ts";
 
@@ -13,7 +13,7 @@ const SUFFIX_OF_UNIT: Record<string, string> = {
   bytes: "_bytes",
 };
 
-describe.each(TABLES)("table $name", (table) => {
+describe.each(RESULT_TABLES)("table $name", (table) => {
   test("is stored in a file of the same name, and has unique snake_case column names", () => {
     expect(table.file).toBe(`${table.name}.arrow`);
     const names = table.columns.map((column) => column.name);

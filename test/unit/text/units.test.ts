@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import {
   type Dimension,
   missingUnitProblem,
-  parseUnit,
+  numberWithUnitPattern,
+  parseNumberWithUnit,
   unitExamples,
-  unitPattern,
 } from "../../../src/text/units.ts";
 
 const value = (text: string, dimension: Dimension) => {
-  const parsed = parseUnit(text, dimension);
+  const parsed = parseNumberWithUnit(text, dimension);
   return "value" in parsed ? parsed.value : parsed.problem;
 };
 
@@ -81,7 +81,7 @@ describe("in numbers with units,", () => {
     for (const dimension of ["duration", "size", "bandwidth", "percentage", "eventRate"] as const) {
       for (const example of unitExamples(dimension)) {
         expect(value(example, dimension)).toBeTypeOf("number");
-        expect(example).toMatch(new RegExp(unitPattern(dimension)));
+        expect(example).toMatch(new RegExp(numberWithUnitPattern(dimension)));
       }
     }
   });
@@ -93,13 +93,13 @@ describe("in numbers with units,", () => {
     ["4 per year", "eventRate"],
     ["once a year", "eventRate"],
   ] as const)("%s also matches the pattern for editors", (text, dimension) => {
-    expect(text).toMatch(new RegExp(unitPattern(dimension)));
+    expect(text).toMatch(new RegExp(numberWithUnitPattern(dimension)));
   });
 
   test("any text gives either a finite number or a problem", () => {
     fc.assert(
       fc.property(fc.string(), fc.constantFrom("duration", "size", "percentage"), (text, dimension) => {
-        const parsed = parseUnit(text, dimension);
+        const parsed = parseNumberWithUnit(text, dimension);
         expect("value" in parsed ? Number.isFinite(parsed.value) : parsed.problem.length > 0).toBe(true);
       }),
     );

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { wrap } from "../../../src/text/wrap.ts";
+import { wrapText } from "../../../src/text/wrap.ts";
 
 test("breaks at spaces", () => {
-  expect(wrap("one two three", 7)).toEqual(["one two", "three"]);
-  expect(wrap("one", 7)).toEqual(["one"]);
-  expect(wrap("", 7)).toEqual([""]);
+  expect(wrapText("one two three", 7)).toEqual(["one two", "three"]);
+  expect(wrapText("one", 7)).toEqual(["one"]);
+  expect(wrapText("", 7)).toEqual([""]);
 });
 
 test("breaks a word that is too long after a hyphen, or anywhere", () => {
-  expect(wrap("same-workload-vsphere", 16)).toEqual(["same-workload-", "vsphere"]);
-  expect(wrap("a same-workload-vsphere", 16)).toEqual(["a", "same-workload-", "vsphere"]);
-  expect(wrap("abcdefghij", 4)).toEqual(["abcd", "efgh", "ij"]);
+  expect(wrapText("same-workload-vsphere", 16)).toEqual(["same-workload-", "vsphere"]);
+  expect(wrapText("a same-workload-vsphere", 16)).toEqual(["a", "same-workload-", "vsphere"]);
+  expect(wrapText("abcdefghij", 4)).toEqual(["abcd", "efgh", "ij"]);
 });

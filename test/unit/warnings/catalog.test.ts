@@ -5,7 +5,12 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { WARNING_CATALOG, type WarningCode, type WarningFinding } from "../../../src/warnings/catalog.ts";
-import { kindOf, toWarning, type Warning, warningLine } from "../../../src/warnings/warning.ts";
+import {
+  formatWarningLine,
+  toWarning,
+  type Warning,
+  warningCategoryOf,
+} from "../../../src/warnings/warning.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/warnings.md";
@@ -177,13 +182,15 @@ test("a warning's figures are safe for JSON: undefined values are dropped and in
 test("a warning's line starts with its location, if it has one", () => {
   const warning = example("note");
   const location = { file: "site.yaml", line: 3, column: 9, path: "script" };
-  expect(warningLine(warning)).toBe("One row was skipped.");
-  expect(warningLine({ ...warning, location })).toBe("site.yaml:3:9 script: One row was skipped.");
+  expect(formatWarningLine(warning)).toBe("One row was skipped.");
+  expect(formatWarningLine({ ...warning, location })).toBe("site.yaml:3:9 script: One row was skipped.");
 });
 
 test("a warning has the kind of its code, and none if the code is unknown", () => {
-  expect(kindOf(example("single-storage-array"))).toBe("single point of failure");
-  expect(kindOf({ ...example("note"), code: "from-a-later-release" as WarningCode })).toBeUndefined();
+  expect(warningCategoryOf(example("single-storage-array"))).toBe("single point of failure");
+  expect(
+    warningCategoryOf({ ...example("note"), code: "from-a-later-release" as WarningCode }),
+  ).toBeUndefined();
 });
 
 test(`${FILE} lists every code`, { tags: ["docs"] }, () => {

@@ -1,7 +1,7 @@
 /** Tests the check that a design carries its peak load after the failures that it is meant to survive. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { overloadOf } from "../../../src/warnings/overload/overload.ts";
+import { findFirstOverload } from "../../../src/warnings/overload/overload.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 /** Twelve VMs demand 4 cores each at the daily peak, 48 in all, and a host has 16. */
@@ -31,7 +31,7 @@ type Changes = Record<string, unknown>;
 
 function check(changes: Changes, text = SITE) {
   const model = compile(parseScenario(text, "s.yaml", changes));
-  return overloadOf(model, [model.services.findIndex(({ name }) => name === "app")]);
+  return findFirstOverload(model, [model.services.findIndex(({ name }) => name === "app")]);
 }
 
 const fault = (at: string, fail: string) => ({ at, fail, for: "2h" });

@@ -1,7 +1,7 @@
 /** Warnings about risks that depend on the drawn placement: their probability and the rule that they name. */
 import { expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { largestHostLosses } from "../../../src/warnings/capacity.ts";
+import { impactsOfLosingLargestHost } from "../../../src/warnings/capacity.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
 import { placementShareText } from "../../../src/warnings/wording/placement-share.ts";
 
@@ -70,7 +70,7 @@ test("the members of a nested cluster need a rule on the VMs that act as their h
 test("of equally large hosts, the one whose loss strands instances is reported, wherever it is listed", () => {
   for (const host of ["h-01", "h-12"]) {
     const model = modelWith({ "clusters.c.instances.pinned": { cpu: 1, memory: "1GB", in: host } });
-    expect(largestHostLosses(model)[0]).toMatchObject({ host, homeless: 1 });
+    expect(impactsOfLosingLargestHost(model)[0]).toMatchObject({ host, homeless: 1 });
   }
 });
 

@@ -1,7 +1,7 @@
 /** Warnings about workloads for which Kubernetes waits forever, and other warnings in a pod cluster. */
 import { describe, expect } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { largestHostLosses } from "../../../src/warnings/capacity.ts";
+import { impactsOfLosingLargestHost } from "../../../src/warnings/capacity.ts";
 import { ciTest } from "../../support/cases.ts";
 import { type Changes, NESTED, PHYSICAL, WEB, WORKER, warningsOf, warningsWith } from "./pod-sites.ts";
 
@@ -106,5 +106,5 @@ ciTest("the pending pods of a cluster share one warning", () => {
 
 ciTest("the loss of a node that is a VM leaves one of six node-sized pods pending", () => {
   const model = compile(parseScenario(NESTED, "s.yaml", { [WEB]: { count: 6, cpu: 3 } }));
-  expect(largestHostLosses(model).map((loss) => loss?.homeless)).toEqual([0, 1]);
+  expect(impactsOfLosingLargestHost(model).map((loss) => loss?.homeless)).toEqual([0, 1]);
 });

@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
-import { wrap } from "../../../src/text/wrap.ts";
+import { wrapText } from "../../../src/text/wrap.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
-import { toWarning, warningLine } from "../../../src/warnings/warning.ts";
+import { formatWarningLine, toWarning } from "../../../src/warnings/warning.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -47,7 +47,7 @@ test("JSON has the diagnostics of the baseline, those that a variant adds, and t
 test("the terminal shows the same warnings within 80 columns", async () => {
   const [{ diagnostics }] = JSON.parse(await validate("--json")).scenarios;
   const text = await validate();
-  expect(text.replaceAll("\n  ", " ").match(/(?<=^! ).*/gm)).toEqual(diagnostics.map(warningLine));
+  expect(text.replaceAll("\n  ", " ").match(/(?<=^! ).*/gm)).toEqual(diagnostics.map(formatWarningLine));
   expect(text).toContain("N-1: if c loses its largest host (h-01), there is no capacity for 1 instance.");
   expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
@@ -69,5 +69,7 @@ test("the warnings of the reference scenario have their figures, and fit in eigh
   const figures = { cause: "array outage", rate: "every 10y" };
   const warnings = [...singlePoints, toWarning({ code: "depends-on-default", parts: ["array"], figures })];
   // The two warnings that depend on the placement need three more lines for their advice.
-  expect(warnings.flatMap((warning) => wrap(warningLine(warning), 78)).length).toBeLessThanOrEqual(8);
+  expect(warnings.flatMap((warning) => wrapText(formatWarningLine(warning), 78)).length).toBeLessThanOrEqual(
+    8,
+  );
 });

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { capacityOf, largestHostLosses } from "../../../src/warnings/capacity.ts";
+import { clusterCapacityAndDemand, impactsOfLosingLargestHost } from "../../../src/warnings/capacity.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
 
 /**
@@ -64,18 +64,18 @@ describe("the capacity check", () => {
       parseScenario(site("nutanix", "n: {count: 2, SIZE}, m: {cpu: 20, memory: 200GB}", 25), "s.yaml"),
     );
     const [cluster] = model.clusters;
-    expect(capacityOf(model, cluster)).toMatchObject({
+    expect(clusterCapacityAndDemand(model, cluster)).toMatchObject({
       hosts: 3,
       asked_vcpus: 25,
       asked_memory_bytes: 250e9,
     });
-    expect(largestHostLosses(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
+    expect(impactsOfLosingLargestHost(model)[0]).toMatchObject({ host: "m-01", homeless: 5 });
   });
 
   test("uses the capacity reserved for failover for the VMs of a lost host", () => {
     const text = site("nutanix", "n: {count: 3, SIZE}", 18).replace("    hosts:", "    spare: 1\n    hosts:");
     const model = compile(parseScenario(text, "s.yaml"));
-    expect(largestHostLosses(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
+    expect(impactsOfLosingLargestHost(model)[0]).toMatchObject({ host: "n-01", homeless: 0 });
   });
 });
 

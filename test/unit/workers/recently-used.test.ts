@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../src/index.ts";
-import { RecentlyUsed } from "../../../workers/recently-used.ts";
+import { LruCache } from "../../../workers/recently-used.ts";
 import { createTaskHandler } from "../../../workers/simulators.ts";
 
-describe("RecentlyUsed", () => {
+describe("LruCache", () => {
   /** Uses each of `keys` in a cache of two values, and returns the keys whose value had to be created. */
   function createdBy(keys: string): string {
-    const cache = new RecentlyUsed<string, number>(2);
+    const cache = new LruCache<string, number>(2);
     const created: string[] = [];
     for (const key of keys) cache.use(key, () => created.push(key));
     return created.join("");
@@ -21,7 +21,7 @@ describe("RecentlyUsed", () => {
   });
 
   test("does not count a peek as a use", () => {
-    const cache = new RecentlyUsed<string, string>(2);
+    const cache = new LruCache<string, string>(2);
     for (const key of "ab") cache.use(key, () => key);
     expect(cache.peek("a")).toBe("a");
     cache.use("c", () => "c");

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { runTask } from "../../../workers/task.ts";
+import { runReplicationTask } from "../../../workers/task.ts";
 import { StubSimulator } from "../../support/simulator.ts";
 
-describe("runTask", () => {
+describe("runReplicationTask", () => {
   test("returns the rows of its replications as plain data", () => {
     const simulator = new StubSimulator((replication) => [{ duration: replication, cause: 0 }]);
-    const result = runTask(() => simulator, { seed: "s", from: 3, to: 5 });
+    const result = runReplicationTask(() => simulator, { seed: "s", from: 3, to: 5 });
     if (!result.ok) throw new Error(result.message);
     expect(result.value).toMatchObject({ from: 3, to: 5, events: 20 });
     expect(result.value.batches.map(({ table, rows }) => `${table} ${rows}`)).toEqual([
@@ -29,7 +29,7 @@ describe("runTask", () => {
       if (replication === 4) throw new RangeError("no");
       return [];
     });
-    const result = runTask(() => simulator, { seed: "s", from: 3, to: 9 });
+    const result = runReplicationTask(() => simulator, { seed: "s", from: 3, to: 9 });
     expect(result).toMatchObject({ ok: false, replication: 4, message: "no" });
   });
 
@@ -37,7 +37,7 @@ describe("runTask", () => {
     const broken = () => {
       throw new Error("cannot be built");
     };
-    expect(runTask(broken, { seed: "s", from: 0, to: 1 })).toMatchObject({
+    expect(runReplicationTask(broken, { seed: "s", from: 0, to: 1 })).toMatchObject({
       ok: false,
       message: "cannot be built",
     });

@@ -1,22 +1,22 @@
 /** Compares the search for advice with the exact values of a textbook model. */
 import { afterAll, describe, expect, test } from "vitest";
-import { procedureSetting } from "../../../src/analysis/advise/catalog/commands/settings.ts";
-import type { CatalogEntry } from "../../../src/analysis/advise/catalog/entry.ts";
-import { CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
-import { DesignPool } from "../../../src/analysis/designs/pool.ts";
+import { procedureInstructions } from "../../../src/analysis/advise/catalog/commands/settings.ts";
+import type { ChangeCatalogEntry } from "../../../src/analysis/advise/catalog/entry.ts";
+import { CHANGE_CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
+import { DesignWorkerPool } from "../../../src/analysis/designs/pool.ts";
 import { parseScenario, run } from "../../../src/index.ts";
 import { savingText } from "../../../src/report/views/advise/phrases.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { adviceFor, exactDowntime, savingsWithExactValues, TEXTBOOK } from "./textbook.ts";
 
-const pool = new DesignPool({ workers: 1 });
+const pool = new DesignWorkerPool({ workers: 1 });
 afterAll(() => pool.close());
 
-const only = (...ids: string[]) => ({ catalog: CATALOG.filter(({ id }) => ids.includes(id)) });
+const only = (...ids: string[]) => ({ catalog: CHANGE_CATALOG.filter(({ id }) => ids.includes(id)) });
 const entries = (changes: readonly { entry: string }[]) => changes.map(({ entry }) => entry);
 
-function entryWith(id: string, patch: Record<string, unknown>): CatalogEntry {
-  const proposal = { subject: "site", title: id, patch, setting: procedureSetting(id) };
+function entryWith(id: string, patch: Record<string, unknown>): ChangeCatalogEntry {
+  const proposal = { subject: "site", title: id, patch, setting: procedureInstructions(id) };
   return { id, title: id, kind: "project", sideEffects: "", propose: () => [proposal] };
 }
 

@@ -3,10 +3,10 @@
  * that a team repairs. The three parts fail independently. Times are in hours.
  */
 import type { Advice } from "../../../src/analysis/advise/advice.ts";
-import { SiteDesign } from "../../../src/analysis/advise/design.ts";
-import { type SearchOptions, searchForAdvice } from "../../../src/analysis/advise/search.ts";
+import { PatchedDesign } from "../../../src/analysis/advise/design.ts";
+import { type AdviceSearchOptions, searchForAdvice } from "../../../src/analysis/advise/search.ts";
 import { summarizeAdvice } from "../../../src/analysis/advise/summary.ts";
-import type { DesignPool } from "../../../src/analysis/designs/pool.ts";
+import type { DesignWorkerPool } from "../../../src/analysis/designs/pool.ts";
 import { parseScenario } from "../../../src/scenario/index.ts";
 
 const YEAR = 8760 * 3600;
@@ -58,12 +58,12 @@ export function savingsWithExactValues({ plan, total }: Pick<Advice, "plan" | "t
 
 /** Searches on a pool that several tests share, so that its engine is compiled only once. */
 export async function adviceFor(
-  pool: DesignPool,
+  pool: DesignWorkerPool,
   text: string,
   changes: Record<string, unknown> = {},
-  options: Partial<SearchOptions> = {},
+  options: Partial<AdviceSearchOptions> = {},
 ) {
-  const baseline = SiteDesign.baseline(parseScenario(text, "site.yaml", changes));
+  const baseline = PatchedDesign.baseline(parseScenario(text, "site.yaml", changes));
   return summarizeAdvice(
     await searchForAdvice(pool, baseline, { seed: "1", confidence: 0.95, ...options }),
     baseline,

@@ -1,18 +1,18 @@
 /** Checks the advice for workloads and uplinks against the closed forms of independent components. */
 
 import { afterAll, expect } from "vitest";
-import { CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
-import { DesignPool } from "../../../src/analysis/designs/pool.ts";
-import { briefUnreplicated } from "../../../src/report/views/advise/unreplicated.ts";
+import { CHANGE_CATALOG } from "../../../src/analysis/advise/catalog/index.ts";
+import { DesignWorkerPool } from "../../../src/analysis/designs/pool.ts";
+import { briefUnreplicatedWorkloads } from "../../../src/report/views/advise/unreplicated.ts";
 import { ciTest } from "../../support/cases.ts";
 import { adviceFor } from "./textbook.ts";
 
-const pool = new DesignPool({ workers: 1 });
+const pool = new DesignWorkerPool({ workers: 1 });
 afterAll(() => pool.close());
 
 const YEAR = 8760 * 3600;
 const down = (mtbf: number, repair: number) => repair / (mtbf + repair);
-const only = (id: string) => ({ catalog: CATALOG.filter((entry) => entry.id === id) });
+const only = (id: string) => ({ catalog: CHANGE_CATALOG.filter((entry) => entry.id === id) });
 
 function expectNear({ estimate, lower, upper }, exact: number) {
   expect(Math.abs(estimate - exact)).toBeLessThan(upper - lower);
@@ -50,7 +50,7 @@ services:
     );
     expect(advice.unreplicated).toMatchObject([{ workload: "ledger", affects: ["shop"] }]);
     expectNear(advice.unreplicated[0].downtime_s_per_year, YEAR * down(1000, 4));
-    expect(briefUnreplicated(advice)).toMatch(
+    expect(briefUnreplicatedWorkloads(advice)).toMatch(
       /^ledger needs replication.* causes .* of downtime a year for shop\.$/,
     );
   },

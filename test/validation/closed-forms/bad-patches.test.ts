@@ -3,7 +3,7 @@
  * down at once.
  */
 import { expect, test } from "vitest";
-import { causeNames, partNames } from "../../../src/model/parts.ts";
+import { allComponentNames, causeNames } from "../../../src/model/parts.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { cases } from "../../support/cases.ts";
 import { outagesBegun, type Simulated, simulate } from "../../support/simulate.ts";
@@ -96,7 +96,7 @@ test("an operator error that hits another host is equally likely to hit each hos
   const { incidents } = simulate(text, REPLICATIONS);
   const model = compile(parseScenario(text, "test.yaml"));
   const error = causeNames(model).indexOf("operator error");
-  const hit = partNames(model).map(
+  const hit = allComponentNames(model).map(
     (_, part) =>
       incidents.part.filter((failed, row) => failed === part && incidents.cause[row] === error).length,
   );

@@ -1,6 +1,6 @@
 /** Compares the size and the chance of a data loss with closed forms, down to once in a billion years. */
 import { describe, expect, test } from "vitest";
-import { scalePlan } from "../../../src/engine/rare-events/branch-plan.ts";
+import { scaleBranchPlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
 import type { ServiceResult } from "../../../src/metrics/estimates/result.ts";
@@ -82,7 +82,7 @@ function pilotedRuns(scenario: string, runs: number, fraction: number): ServiceR
   return Array.from({ length: runs }, (_, run) => {
     const accumulator = new RunAccumulator(summarizeModel(model));
     for (let replication = 0; replication < 20; replication++) {
-      simulation.run(`run ${run}`, replication, scalePlan(plan, fraction));
+      simulation.run(`run ${run}`, replication, scaleBranchPlan(plan, fraction));
       accumulator.add(simulation.take());
     }
     return estimateRun(accumulator, 0.95).services[0];

@@ -1,6 +1,6 @@
 import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
-import type { DemandProfile } from "../../../src/model/instances.ts";
+import type { CpuDemandProfile } from "../../../src/model/instances.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { mean, simulate } from "../../support/simulate.ts";
 import { expectMean } from "./expect-exact.ts";
@@ -11,7 +11,7 @@ const DAY = 24 * 3600;
  * Simulates three instances of 2 vCPUs on one host with `cores` cores for 20 days. `profile` overrides how
  * their demand varies.
  */
-function oneHost(cores: number, demand: string, profile: Partial<DemandProfile> = {}, replications = 1) {
+function oneHost(cores: number, demand: string, profile: Partial<CpuDemandProfile> = {}, replications = 1) {
   const text = `
 horizon: 20d
 clusters:

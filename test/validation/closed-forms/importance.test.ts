@@ -8,8 +8,8 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { cutSetsFor } from "../../../src/metrics/estimates/cut-sets.ts";
 import {
-  downtimeSavedBy,
-  importanceFor,
+  componentImportanceRows,
+  downtimeSavedIfNeverFailing,
   importanceMeasureOf,
 } from "../../../src/metrics/estimates/importance.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
@@ -89,7 +89,7 @@ describe.each(Object.entries(SYSTEMS))("in the %s system", (name, { works }) => 
 
   test.each(PARTS)("the importance measures of %s match state enumeration", (part) => {
     const unit = PARTS.indexOf(part);
-    const estimate = importanceFor(service, record, CONFIDENCE).find((row) => row.part === part);
+    const estimate = componentImportanceRows(service, record, CONFIDENCE).find((row) => row.part === part);
     const exact = importanceOf(system, unit);
     if (exact.birnbaum === 0) {
       expect(estimate).toBeUndefined();
@@ -101,7 +101,7 @@ describe.each(Object.entries(SYSTEMS))("in the %s system", (name, { works }) => 
     expectCovered(importanceMeasureOf(estimate, "fussell_vesely"), exact.fussellVesely);
     expectCovered(importanceMeasureOf(estimate, "risk_achievement_worth"), exact.riskAchievement);
     expectCovered(importanceMeasureOf(estimate, "risk_reduction_worth"), exact.riskReduction);
-    expectCovered(downtimeSavedBy(estimate), exact.saved * 8760 * 3600);
+    expectCovered(downtimeSavedIfNeverFailing(estimate), exact.saved * 8760 * 3600);
   });
 
   test("the observed cut sets are the minimal cut sets and account for all downtime", () => {
@@ -134,7 +134,7 @@ domains: {room: {failures: {fire: {mtbf: 1000h, repair: 1h}}}}
 clusters: {shop: {platform: plain, hosts: {a: {count: 2, in: room, start: 9h, failures: none}}}}
 services: {all: {needs: shop}}
 `);
-  const [room] = importanceFor(0, record, CONFIDENCE);
+  const [room] = componentImportanceRows(0, record, CONFIDENCE);
   expect(room).toMatchObject({ part: "room", birnbaum: 1, fussell_vesely: 1 });
   // The room is failed for 1 h in 1,001 h. Each failure takes the service down for 10 h, unless the room
   // fails again sooner.
@@ -147,7 +147,7 @@ services: {all: {needs: shop}}
 
 describe("the time in which a component counts as failed", () => {
   const importance = (scenario: string) =>
-    importanceFor(0, simulateAndRecord(`horizon: 1000h\n${scenario}`).record, CONFIDENCE);
+    componentImportanceRows(0, simulateAndRecord(`horizon: 1000h\n${scenario}`).record, CONFIDENCE);
   const birnbaum = (scenario: string) =>
     Object.fromEntries(importance(scenario).map((row) => [row.part, row.birnbaum]));
   const cluster = (more: string) =>

@@ -1,5 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { COMPLETED, NOT_CONVERGING, TIMED_OUT } from "../../../src/engine/mechanisms/migration/outcomes.ts";
+import {
+  MIGRATION_COMPLETED,
+  MIGRATION_TIMED_OUT,
+  NOT_CONVERGING,
+} from "../../../src/engine/mechanisms/migration/outcomes.ts";
 import type { Model } from "../../../src/model/model.ts";
 import type { Policies } from "../../support/policies.ts";
 import { simulate } from "../../support/simulate.ts";
@@ -86,7 +90,7 @@ describe("a single migration on a dedicated link", () => {
     expect(migrated.downtime).toBeCloseTo(exact.downtime, 6);
     expect(migrated.rounds).toBe(exact.rounds);
     expect(migrated.bytes / exact.bytes).toBeCloseTo(1, 9);
-    expect(migrated.outcome).toBe(COMPLETED);
+    expect(migrated.outcome).toBe(MIGRATION_COMPLETED);
   });
 
   test("is aborted if the guest dirties memory faster than the link can copy it", () => {
@@ -120,7 +124,7 @@ describe("the migration of a guest that dirties memory quickly", () => {
     expect(migrated.downtime).toBeCloseTo(exact.downtime, 6);
     expect(migrated.rounds).toBe(exact.rounds);
     expect(migrated.bytes / exact.bytes).toBeCloseTo(1, 9);
-    expect(migrated.outcome).toBe(COMPLETED);
+    expect(migrated.outcome).toBe(MIGRATION_COMPLETED);
   });
 
   // Round 0 sends 16 GB in 16 s, and each later round sends 8 GB. A timeout of 12 s falls in round 0, and one
@@ -130,7 +134,7 @@ describe("the migration of a guest that dirties memory quickly", () => {
       whenNotConverging: "go-on",
       timeoutPerByte: `${timeout / 16}s/GB`,
     });
-    expect(migrated.outcome).toBe(TIMED_OUT);
+    expect(migrated.outcome).toBe(MIGRATION_TIMED_OUT);
     expect(migrated.duration).toBeCloseTo(6 + timeout, 6);
     expect(migrated.downtime).toBe(0);
     expect(migrated.bytes).toBeCloseTo(timeout * GB, 0);
@@ -156,7 +160,7 @@ describe("the migration of a guest that dirties memory quickly", () => {
         timeoutPerByte,
         timeoutAction: "pause",
       });
-      expect(migrated.outcome).toBe(COMPLETED);
+      expect(migrated.outcome).toBe(MIGRATION_COMPLETED);
       expect(migrated.downtime).toBeCloseTo(left / GB, 6);
       expect(migrated.duration).toBeCloseTo(6 + timeout + left / GB, 6);
       expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
@@ -174,7 +178,7 @@ describe("the migration of a guest that dirties memory quickly", () => {
         timeoutPerByte,
         timeoutAction: "post-copy",
       });
-      expect(migrated.outcome).toBe(COMPLETED);
+      expect(migrated.outcome).toBe(MIGRATION_COMPLETED);
       expect(migrated.downtime).toBeCloseTo(0.5, 6);
       expect(migrated.duration).toBeCloseTo(6 + timeout + 0.5 + left / GB, 6);
       expect(migrated.bytes / (timeout * GB + left)).toBeCloseTo(1, 9);
@@ -187,7 +191,7 @@ describe("the migration of a guest that dirties memory quickly", () => {
     // unsent and 1 GB is newly dirty.
     const guest: Guest = { ...ALL, dirtyRate: 0.5 * GB };
     const paused = migrateGuest(guest, { timeoutPerByte: "1.625s/GB", timeoutAction: "pause" });
-    expect(paused).toMatchObject({ rounds: 3, outcome: COMPLETED });
+    expect(paused).toMatchObject({ rounds: 3, outcome: MIGRATION_COMPLETED });
     expect(paused.downtime).toBeCloseTo(3, 6);
     expect(paused.duration).toBeCloseTo(6 + 26 + 3, 6);
   });

@@ -3,7 +3,10 @@
  * of fault-tree tools. Times are in hours.
  */
 import { expect, test } from "vitest";
-import { downtimeOverestimateBound, sourceClasses } from "../../../src/engine/rare-events/source-classes.ts";
+import {
+  downtimeOverestimateBound,
+  forcibleFailureClasses,
+} from "../../../src/engine/rare-events/source-classes.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { mean, modelFor, simulate, unavailability } from "../../support/simulate.ts";
@@ -47,7 +50,7 @@ const CELLS = [
 
 test("the interval allows for a short, rare failure that would interrupt the branches of a hidden fault", () => {
   const classes = (hidden: string) =>
-    sourceClasses(
+    forcibleFailureClasses(
       modelFor(
         `clusters: {c: {platform: plain, hosts: {h: {failures: {short: {mtbf: 1000y, repair: 1s}, ${hidden}}}}}}
 services: {trip: {needs: h, standby: true}}`,

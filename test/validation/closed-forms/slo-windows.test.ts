@@ -5,9 +5,9 @@
 
 import { describe, expect, test } from "vitest";
 import { mean as meanOf } from "../../../src/kernel/distributions.ts";
-import { sloValues } from "../../../src/metrics/definitions/service/slo-values.ts";
+import { sloMeasureByReplication } from "../../../src/metrics/definitions/service/slo-values.ts";
 import { sampledModel } from "../../../src/scenario/uncertainty/sampled-model.ts";
-import { PARAMETER_SAMPLES } from "../../../src/statistics/uncertainty/parameter-samples.ts";
+import { PARAMETER_SAMPLE_COUNT } from "../../../src/statistics/uncertainty/parameter-samples.ts";
 import { DAY } from "../../../src/text/units.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { estimateServices } from "../../support/estimate-services.ts";
@@ -119,7 +119,7 @@ changes: {patches: {to: s, every: 30d, takes: 30m}}`;
     expect(thresholds.map(({ verdict }) => verdict)).toEqual(["met", "missed", "missed"]);
     expectInterval(thresholds[2].reached, Math.exp(-1.2));
     for (const slo of thresholds)
-      expect(1 - mean([...sloValues(accumulator.services[0], slo)])).toBeCloseTo(
+      expect(1 - mean([...sloMeasureByReplication(accumulator.services[0], slo)])).toBeCloseTo(
         slo.reached?.estimate ?? 0,
         9,
       );
@@ -145,7 +145,7 @@ nightlyTest.each([
   const scenario = site("mtbf: {unknown: 100d..2500d}, repair: 1h", `{${MONTHLY}}`);
   const { model, services } = estimateServices(scenario, method, replications);
   const { estimates } = services[0].thresholds[0];
-  const mtbfs = Array.from({ length: PARAMETER_SAMPLES }, (_, sample) =>
+  const mtbfs = Array.from({ length: PARAMETER_SAMPLE_COUNT }, (_, sample) =>
     meanOf(sampledModel(model, "test", 2 * sample).processes[0].lifetime),
   );
   const chanceIn = (days: number): number => mean(mtbfs.map((mtbf) => -Math.expm1((-days * DAY) / mtbf)));

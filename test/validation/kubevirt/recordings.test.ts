@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { whatif } from "../../../src/api/whatif.ts";
-import { COMPLETED } from "../../../src/engine/mechanisms/migration/outcomes.ts";
+import { MIGRATION_COMPLETED } from "../../../src/engine/mechanisms/migration/outcomes.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { editing, expectAnswer } from "../../behaviour/whatif/support.ts";
@@ -53,7 +53,7 @@ function simulate(scenario) {
           drained[groupOf(model.hosts[host])] = engine.queue.now - BEGIN;
         },
         migrationEnded(instance, _source, _target, _reason, outcome) {
-          if (outcome === COMPLETED) migrated[instance] = engine.queue.now - BEGIN;
+          if (outcome === MIGRATION_COMPLETED) migrated[instance] = engine.queue.now - BEGIN;
         },
       },
     ],

@@ -4,10 +4,10 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { PHASES } from "../../../src/engine/attribution/phases.ts";
+import { RECOVERY_PHASES } from "../../../src/engine/attribution/phases.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { Parts } from "../../../src/model/parts.ts";
+import { ComponentNumbering } from "../../../src/model/parts.ts";
 import { modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
 import { rowsOf } from "../../support/simulate.ts";
@@ -26,9 +26,9 @@ function rowNumbers(columns: { replication: ArrayLike<number> }): number[] {
 
 function expectPhasesToAddUp({ outages }: Rows, horizon: number): void {
   for (const row of rowNumbers(outages)) {
-    const sum = PHASES.reduce((total, phase) => total + outages[`${phase}_s`][row], 0);
+    const sum = RECOVERY_PHASES.reduce((total, phase) => total + outages[`${phase}_s`][row], 0);
     expect(Math.abs(sum - outages.duration_s[row])).toBeLessThan(ROUNDING * horizon);
-    for (const phase of PHASES) expect(outages[`${phase}_s`][row]).toBeGreaterThanOrEqual(0);
+    for (const phase of RECOVERY_PHASES) expect(outages[`${phase}_s`][row]).toBeGreaterThanOrEqual(0);
   }
 }
 
@@ -36,7 +36,7 @@ function expectPhasesToAddUp({ outages }: Rows, horizon: number): void {
  * Asserts that every outage has a causal chain from its root cause to the service, and that every chain
  * begins with its incident's component.
  */
-function expectChains({ outages, chains, incidents }: Rows, parts: Parts): void {
+function expectChains({ outages, chains, incidents }: Rows, parts: ComponentNumbering): void {
   const key = (replication: number, outage: number, incident = -1) => `${replication} ${outage} ${incident}`;
   const byIncident = new Map<string, number[]>();
   for (const row of rowNumbers(chains)) {
@@ -119,11 +119,11 @@ test("all downtime is attributed to phases and to components, and every outage h
         simulation.run("blame", replication);
       const rows = rowsOf(simulation);
       expectPhasesToAddUp(rows, model.horizon);
-      expectChains(rows, new Parts(model));
+      expectChains(rows, new ComponentNumbering(model));
       expectParts(rows, model);
       expectAttribution(rows);
       outages += rows.outages.replication.length;
-      for (const phase of PHASES)
+      for (const phase of RECOVERY_PHASES)
         if (rows.outages[`${phase}_s`].some((seconds) => seconds > 0)) phases.add(phase);
     }),
     SETTINGS,

@@ -5,7 +5,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { causeNames, partNames } from "../../../src/model/parts.ts";
+import { allComponentNames, causeNames } from "../../../src/model/parts.ts";
 import { type Fragment, modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
 import { rowsOf } from "../../support/simulate.ts";
@@ -23,7 +23,7 @@ function failures(site: Site): { all: string[]; names: Set<string> } {
   simulation.run("common", 0);
   const { incidents } = rowsOf(simulation);
   const causes = causeNames(model);
-  const parts = partNames(model);
+  const parts = allComponentNames(model);
   const lines = Array.from(incidents.start_s).flatMap((start, row) => {
     const cause = incidents.cause[row];
     const isOfModel = cause < model.causes.length;

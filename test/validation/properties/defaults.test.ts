@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { exponential, isExponential, isNever, mean } from "../../../src/kernel/distributions.ts";
 import type { Model } from "../../../src/model/model.ts";
-import { causeNames, partNames } from "../../../src/model/parts.ts";
+import { allComponentNames, causeNames } from "../../../src/model/parts.ts";
 import {
   compile,
   parseScenario,
@@ -13,7 +13,7 @@ import {
   type ResolvedScenario,
   ScenarioError,
 } from "../../../src/scenario/index.ts";
-import { mapValues, pathText, type RawMap } from "../../../src/scenario/paths.ts";
+import { formatKeyPath, mapValues, type RawMap } from "../../../src/scenario/paths.ts";
 import { CURRENT_SCENARIOS } from "../../regression/scenarios/current.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 import { simulate } from "../../support/simulate.ts";
@@ -34,7 +34,7 @@ function tablesOf(model: Model): unknown {
   );
   const horizon = Math.min(model.horizon, Math.max(3 * DAY, ...model.script.map(({ at }) => at + DAY)));
   const { events: _, ...tables } = simulate({ ...model, processes, horizon, warmUp: 0 }, 2);
-  return { ...tables, causes: causeNames(model), parts: partNames(model) };
+  return { ...tables, causes: causeNames(model), parts: allComponentNames(model) };
 }
 
 /**
@@ -52,7 +52,7 @@ function offenders(resolved: ResolvedScenario, sets: readonly (readonly Default[
   let tables: unknown;
   return sets.flatMap((defaults) => {
     const [{ path, value }] = defaults;
-    const which = defaults.length > 1 ? "all defaults" : `${pathText(path)}: ${JSON.stringify(value)}`;
+    const which = defaults.length > 1 ? "all defaults" : `${formatKeyPath(path)}: ${JSON.stringify(value)}`;
     try {
       const explicit = modelWith(defaults);
       // The tables depend only on the model and the seed, so equal models need not be simulated.
@@ -127,7 +127,7 @@ test("a site of two arrays has the same tables with each of its defaults written
     "metro.yaml",
   );
   const defaults = defaultsIn(resolved);
-  expect(defaults.map(({ path }) => pathText(path))).toEqual(
+  expect(defaults.map(({ path }) => formatKeyPath(path))).toEqual(
     expect.arrayContaining(["script.0.effect", "clusters.prod.hosts.esx.start", "clusters.prod.management"]),
   );
   expect(offenders(resolved, [defaults, ...singly(defaults)])).toEqual([]);

@@ -5,7 +5,7 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { HOST_UP, RUNNING } from "../../../src/engine/state/phases.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../../../src/engine/state/phases.ts";
 import {
   type Fragment,
   failure,
@@ -106,7 +106,7 @@ test("all hosts, instances and services recover once every failure is repaired",
       const history = new TestTimeline(build(parameters)).run();
       const { state } = history.simulation.context;
       expect([...state.hostPhase].every((phase) => phase === HOST_UP)).toBe(true);
-      expect([...state.phase].every((phase) => phase === RUNNING)).toBe(true);
+      expect([...state.phase].every((phase) => phase === INSTANCE_RUNNING)).toBe(true);
       expect([...state.available].every((available) => available === 1)).toBe(true);
       const { incidents, outages, activity } = history.tables();
       for (const { recovery_s, instances_lost, instances_restarted } of incidents) {

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { afterEach, expect, vi } from "vitest";
 import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
-import { SoleCauses } from "../../../src/engine/attribution/sole-causes.ts";
-import { Demand } from "../../../src/engine/mechanisms/demand/demand.ts";
+import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
+import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
@@ -17,7 +17,7 @@ afterEach(() => {
 });
 
 const disableEquivalenceClasses = () =>
-  vi.spyOn(SoleCauses.prototype, "equivalenceKeyOf").mockImplementation((part) => ~part);
+  vi.spyOn(SoleCauseFinder.prototype, "equivalenceKeyOf").mockImplementation((part) => ~part);
 
 /**
  * Makes the engine retry every waiting instance each time. Returns a function that reports how often the fast
@@ -48,7 +48,7 @@ ciTest("the sole-cause fast path attributes outages exactly as walking the whole
     fc.property(withAllCauses, (site) => {
       vi.restoreAllMocks();
       const quick = attributionRows(site);
-      vi.spyOn(SoleCauses.prototype, "of").mockReturnValue(MULTI_CAUSE);
+      vi.spyOn(SoleCauseFinder.prototype, "of").mockReturnValue(MULTI_CAUSE);
       disableEquivalenceClasses();
       expect(quick).toEqual(attributionRows(site));
       outages += quick?.outages.outage.length ?? 0;
@@ -61,7 +61,7 @@ ciTest("the sole-cause fast path attributes outages exactly as walking the whole
 ciTest("skipping a cluster's quiet hours gives the same results as evaluating every hour", () => {
   const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
   const quick = simulate(model, cases(1));
-  vi.spyOn(Demand.prototype, "rest").mockReturnValue();
+  vi.spyOn(CpuDemandTracker.prototype, "rest").mockReturnValue();
   const slow = simulate(model, cases(1));
   expect(quick.activity.events[0]).toBeLessThan(0.7 * slow.activity.events[0]);
   expect(quick.migrations).toEqual(slow.migrations);

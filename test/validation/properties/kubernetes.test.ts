@@ -1,6 +1,6 @@
 /** Checks invariants of random Kubernetes scenarios, and pod outages against a closed form. */
 import { expect, test } from "vitest";
-import { scalePlan } from "../../../src/engine/rare-events/branch-plan.ts";
+import { scaleBranchPlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { DAY, YEAR } from "../../../src/text/units.ts";
 import { cases } from "../../support/cases.ts";
@@ -117,7 +117,7 @@ services: {shop: {needs: app}}`,
     {},
   );
   const { simulation, plan } = runPilotInProcess(model, "pods");
-  const fewerBranches = scalePlan(plan, 0.05);
+  const fewerBranches = scaleBranchPlan(plan, 0.05);
   const downtimes = Array.from({ length: 30 }, (_, replication) => {
     simulation.run("pods", replication, fewerBranches);
     simulation.take();

@@ -4,7 +4,10 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { REPLICA_ABSENT, type Replicas } from "../../../src/engine/mechanisms/storage/replicas.ts";
+import {
+  REPLICA_ABSENT,
+  type StorageReplicaTracker,
+} from "../../../src/engine/mechanisms/storage/replicas.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { modelOf, vms, vsphere } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
@@ -27,7 +30,7 @@ const site = fc.record({
 
 /** Returns the number of hosts or racks in which a replica of the data set `set` is down or stale. */
 function placesMissing(
-  { sets, hostOf, ...pieces }: Replicas,
+  { sets, hostOf, ...pieces }: StorageReplicaTracker,
   set: number,
   serves: (replica: number) => boolean,
 ) {

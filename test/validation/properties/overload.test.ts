@@ -4,10 +4,10 @@
  */
 import { expect, test } from "vitest";
 import type { Mechanisms } from "../../../src/engine/mechanisms/all.ts";
-import type { Context } from "../../../src/engine/mechanisms/context.ts";
+import type { MechanismContext } from "../../../src/engine/mechanisms/context.ts";
 import { createIsUp } from "../../../src/engine/mechanisms/is-up.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { RUNNING } from "../../../src/engine/state/phases.ts";
+import { INSTANCE_RUNNING } from "../../../src/engine/state/phases.ts";
 import { modelFor, rowsOf } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 
@@ -47,8 +47,12 @@ services:
   shop: {needs: [3 of web, data]}`;
 
 /** Returns the fraction that each running instance on `host` lacks, if all have equal shares per unit. */
-function lacksOn({ model, state }: Context, { demand }: Mechanisms, host: number): Map<number, number> {
-  const running = state.instancesOn(host).filter((instance) => state.phase[instance] === RUNNING);
+function lacksOn(
+  { model, state }: MechanismContext,
+  { demand }: Mechanisms,
+  host: number,
+): Map<number, number> {
+  const running = state.instancesOn(host).filter((instance) => state.phase[instance] === INSTANCE_RUNNING);
   const { cores, memory, cluster } = model.hosts[host];
   const lackOf = (capacity: number, size: "cpu" | "memory", asked: (instance: number) => number) => {
     const granted = (instance: number, level: number) =>
@@ -67,7 +71,7 @@ function lacksOn({ model, state }: Context, { demand }: Mechanisms, host: number
 }
 
 /** Returns the numbers of components that are degraded, starved, and in another state than they should be. */
-function audit(context: Context, mechanisms: Mechanisms) {
+function audit(context: MechanismContext, mechanisms: Mechanisms) {
   const { model, state, parts } = context;
   const isUp = createIsUp(context, mechanisms.dependencies, mechanisms.quorums, mechanisms.services);
   const lacks = new Map(model.clusters[0].hosts.flatMap((host) => [...lacksOn(context, mechanisms, host)]));

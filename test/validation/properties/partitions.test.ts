@@ -6,7 +6,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
-import { partNames } from "../../../src/model/parts.ts";
+import { allComponentNames } from "../../../src/model/parts.ts";
 import { cases } from "../../support/cases.ts";
 import { fail, METRO } from "../../support/drill.ts";
 import { modelFor } from "../../support/simulate.ts";
@@ -148,7 +148,7 @@ services:
   db: {primary: [a-db, b-db], failover: {${failover}}}`;
   const announced: number[] = [];
   const simulation = simulationOf(scenario, faults, (part) => announced.push(part));
-  const names = partNames(simulation.context.model);
+  const names = allComponentNames(simulation.context.model);
   const isLocked = failover.includes(`lease: ${LEASE}s`);
   // This maps the site of each member that accepts writes to the time at which it must stop.
   const writers = new Map([[0, Infinity]]);

@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import { tuneBranches } from "../../../src/runner/pool/branches.ts";
+import { tuneImportanceSampling } from "../../../src/runner/pool/branches.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { rowsOf } from "../../../src/tables/batch-rows.ts";
+import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import type { ColumnBatch } from "../../../src/tables/table.ts";
 import { OUTAGES } from "../../../src/tables/tables.ts";
 import { cases } from "../../support/cases.ts";
@@ -21,7 +21,7 @@ const IGNORED_COLUMNS = ["outage", "incident", "weight"];
  * Returns the outage rows of each branch as text, except for outages that are censored before the horizon.
  */
 function outagesByBranch(batches: readonly ColumnBatch[], horizon: number): Map<number, string[]> {
-  const { rows, columns } = rowsOf(batches, OUTAGES);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
   const byBranch = new Map<number, string[]>();
   for (let row = 0; row < rows; row++) {
     const end = columns.start_s[row] + columns.duration_s[row];
@@ -45,7 +45,7 @@ test.each([["common-cause-beta", 2] as const, ["harvester-two-nodes", 1] as cons
     const file = `scenarios/${name}.yaml`;
     const model = compile(parseScenario(readFileSync(file, "utf8"), file));
     const simulation = new BranchingSimulation(model);
-    const learned = await tuneBranches(new LocalRunner(() => simulation), model, "1");
+    const learned = await tuneImportanceSampling(new LocalRunner(() => simulation), model, "1");
     const plan = learned?.plan ?? expect.unreachable();
     simulation.run("1", 3, plan);
     const outages = outagesByBranch(simulation.take(), model.horizon);

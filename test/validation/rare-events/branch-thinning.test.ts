@@ -4,7 +4,11 @@
  */
 import { test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import { stratumCount, stratumForFailureCount, UNDISTURBED } from "../../../src/engine/rare-events/strata.ts";
+import {
+  stratumCount,
+  stratumForFailureCount,
+  UNDISTURBED_STRATUM,
+} from "../../../src/engine/rare-events/strata.ts";
 import { modelFor, SEED } from "../../support/simulate.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 
@@ -26,8 +30,8 @@ test.each([5, 13, 40, 200])(
   (planned) => {
     const simulation = new BranchingSimulation(model);
     const frequencies = new Float64Array(stratumCount({ classes: 1 }));
-    frequencies[UNDISTURBED] = 20 / model.horizon;
-    const weightOfFirst = 2 / MTBF / frequencies[UNDISTURBED];
+    frequencies[UNDISTURBED_STRATUM] = 20 / model.horizon;
+    const weightOfFirst = 2 / MTBF / frequencies[UNDISTURBED_STRATUM];
     frequencies[stratumForFailureCount(1, 0, { classes: 1 })] = planned / REPAIR / weightOfFirst;
     const plan = { classes: simulation.classes.map(({ name }) => name), frequencies };
     const shares = Array.from({ length: 100 }, (_, replication) => {

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
-import { initialBranchPlan, scalePlan } from "../../../src/engine/rare-events/branch-plan.ts";
+import { initialBranchPlan, scaleBranchPlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { sectorsOf } from "../../../src/engine/rare-events/sectors.ts";
 import { cases, ciTest, nightlyTest } from "../../support/cases.ts";
@@ -134,7 +134,7 @@ nightlyTest("a branch for one cluster costs about as much beside eleven others a
 test("a branch in which other clusters are idle has the same outages when it is replayed", () => {
   const model = modelFor(patchedEstate(3), {});
   const simulation = new BranchingSimulation(model, { migrations: true });
-  const plan = scalePlan(initialBranchPlan(simulation.classes, model), 0.2);
+  const plan = scaleBranchPlan(initialBranchPlan(simulation.classes, model), 0.2);
   simulation.run(SEED, 0, plan);
   const { outages } = rowsOf(simulation);
   const rows = [...outages.branch.keys()].filter(

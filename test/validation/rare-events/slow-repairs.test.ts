@@ -1,6 +1,6 @@
 /** Checks the yearly figures of k-of-n groups whose outages repeat during one long repair. */
 import { describe, expect, test } from "vitest";
-import { scalePlan } from "../../../src/engine/rare-events/branch-plan.ts";
+import { scaleBranchPlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { breachChances } from "../../../src/metrics/definitions/service/breach-chances.ts";
 import { exceedanceChance } from "../../../src/metrics/definitions/service/exceedance-chance.ts";
@@ -75,7 +75,7 @@ function coverageOf(group: Group, runs: number, replications: number): Record<st
   for (let seed = 0; seed < runs; seed++) {
     const run = new RunAccumulator(summarizeModel(model));
     for (let replication = 0; replication < replications; replication++)
-      simulation.run(String(seed), replication, scalePlan(plan, Math.min(scale, 0.2)));
+      simulation.run(String(seed), replication, scaleBranchPlan(plan, Math.min(scale, 0.2)));
     // Without the unforced years, no interval is widened to cover theirs.
     run.add(simulation.take().filter(({ table }) => table !== "unforced"));
     const [service] = run.services;

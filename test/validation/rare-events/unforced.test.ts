@@ -1,7 +1,7 @@
 /** Checks that no kind of failure is left out silently: a short run covers its exact downtime, or warns. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { unforcedClasses } from "../../../src/engine/rare-events/unforced-classes.ts";
+import { unforcedFailureClasses } from "../../../src/engine/rare-events/unforced-classes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { ciTest } from "../../support/cases.ts";
 import { runModel } from "./beyond-the-branch/run.ts";
@@ -101,7 +101,7 @@ ciTest("a scenario in which nothing can be forced is probed too", async () => {
 
 test("a change that renews a lifetime before it can end leaves nothing to probe", () => {
   const classesOf = (rest: string) =>
-    unforcedClasses(compile(parseScenario(host("lifetime: 60d..90d", rest), "a.yaml")));
+    unforcedFailureClasses(compile(parseScenario(host("lifetime: 60d..90d", rest), "a.yaml")));
   expect(classesOf("")[0].failures).toBeCloseTo(365 / 75);
   expect(classesOf("changes: {u: {to: h, every: 30d, takes: 1m}}")).toEqual([]);
 });

@@ -9,10 +9,10 @@ import { unavailabilitiesOfRun } from "../../../src/metrics/definitions/service/
 import type { Model } from "../../../src/model/model.ts";
 import { chooseSampling, type SamplingSetup } from "../../../src/runner/method.ts";
 import { extendForPrecision } from "../../../src/runner/pilot.ts";
-import { initialPlan } from "../../../src/runner/plan.ts";
+import { initialRunSizePlan } from "../../../src/runner/plan.ts";
 import { DEFAULT_PRECISION_GOAL } from "../../../src/runner/precision.ts";
-import { decidingEstimates } from "../../../src/runner/slo-intervals.ts";
-import { availabilityInterval } from "../../../src/statistics/availability.ts";
+import { runSizingEstimates } from "../../../src/runner/slo-intervals.ts";
+import { unavailabilityInterval } from "../../../src/statistics/availability.ts";
 import type { Interval } from "../../../src/statistics/interval.ts";
 import { modelFor } from "../../support/simulate.ts";
 import { LocalRunner } from "../../support/simulator.ts";
@@ -69,7 +69,7 @@ export async function runToPrecision(
 ): Promise<Interval> {
   const simulation = new BranchingSimulation(model);
   const shares: number[] = [];
-  let plan = await initialPlan(sampling, model, {
+  let plan = await initialRunSizePlan(sampling, model, {
     seed,
     confidence: 0.95,
     replications: { precision, maximum },
@@ -81,7 +81,7 @@ export async function runToPrecision(
       simulation.take();
       shares.push(simulation.takePilotStatistics().totals[0] / model.horizon);
     }
-    const interval = availabilityInterval(Float64Array.from(shares), 0.95);
+    const interval = unavailabilityInterval(Float64Array.from(shares), 0.95);
     plan = extendForPrecision(plan, [interval]);
     if (plan.replications === shares.length) return interval;
   }
@@ -95,13 +95,13 @@ export async function runToDefault(model: Model, sampling: SamplingSetup, seed: 
   const simulation = new BranchingSimulation(model);
   const run = new RunAccumulator(summarizeModel(model, sampling.runner.plan));
   const replications = { ...DEFAULT_PRECISION_GOAL, precision: 0.25 };
-  let plan = await initialPlan(sampling, model, { seed, confidence: 0.95, replications });
+  let plan = await initialRunSizePlan(sampling, model, { seed, confidence: 0.95, replications });
   while (run.replications < plan.replications) {
     while (run.replications < plan.replications) {
       simulation.run(seed, run.replications, sampling.runner.plan);
       run.add(simulation.take());
     }
-    plan = extendForPrecision(plan, decidingEstimates(run, plan.goal, 0.95));
+    plan = extendForPrecision(plan, runSizingEstimates(run, plan.goal, 0.95));
   }
   return unavailabilitiesOfRun(run, 0.95)[0];
 }

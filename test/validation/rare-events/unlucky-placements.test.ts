@@ -1,7 +1,10 @@
 /** Checks that a run accounts for rare initial placements that carry most of the downtime. */
 import { expect, test } from "vitest";
-import { PlacementExposure } from "../../../src/engine/rare-events/placement-exposure.ts";
-import { SCREENING_SEED, unluckyPlacements } from "../../../src/engine/rare-events/unlucky-placements.ts";
+import { PlacementExposureScorer } from "../../../src/engine/rare-events/placement-exposure.ts";
+import {
+  PLACEMENT_SCREENING_SEED,
+  unluckyPlacements,
+} from "../../../src/engine/rare-events/unlucky-placements.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
@@ -21,7 +24,7 @@ test("the screening finds the placements with a shared rack, and their probabili
   const simulation = new Simulation(model);
   expect(replications).toHaveLength(3);
   for (const replication of replications) {
-    const [first, second] = simulation.place(SCREENING_SEED, replication);
+    const [first, second] = simulation.place(PLACEMENT_SCREENING_SEED, replication);
     expect(model.hosts[first].requirements).toEqual(model.hosts[second].requirements);
   }
 });
@@ -43,7 +46,7 @@ services: {api: {quorum: {etcd: member}}}
 `,
     {},
   );
-  const exposure = new PlacementExposure(model);
+  const exposure = new PlacementExposureScorer(model);
   expect(exposure.of(Int32Array.of(0, 1, 2))[0]).toBeCloseTo(0.003, 12);
   expect(exposure.of(Int32Array.of(0, 2, 4))).toEqual([0]);
 });

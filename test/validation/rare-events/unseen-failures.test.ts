@@ -1,17 +1,20 @@
 /** Checks that a plain run covers the exact downtime, or names the failure that it has not seen. */
 import { describe, expect, test } from "vitest";
-import { outagesAtRatesOf, prescanOutages } from "../../../src/engine/rare-events/outage-prescan.ts";
+import { prescanOutages, scaleOutagesToModelRates } from "../../../src/engine/rare-events/outage-prescan.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../src/metrics/estimates/estimate.ts";
-import { hasUnseenFailures, unseenFinding } from "../../../src/metrics/estimates/unseen-warnings.ts";
-import { structureOf } from "../../../src/model/structure/structure.ts";
-import { OutagePrescans } from "../../../src/runner/pool/outage-prescans.ts";
+import {
+  describeWorstUnseenFailure,
+  hasUnseenFailures,
+} from "../../../src/metrics/estimates/unseen-warnings.ts";
+import { withUniformFailureRates } from "../../../src/model/structure/structure.ts";
+import { OutagePrescanCache } from "../../../src/runner/pool/outage-prescans.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { HOUR, YEAR } from "../../../src/text/units.ts";
 
 const modelOf = (text: string) => compile(parseScenario(text, "test.yaml"));
-const prescanOf = (model) => outagesAtRatesOf(model, prescanOutages(structureOf(model)));
+const prescanOf = (model) => scaleOutagesToModelRates(model, prescanOutages(withUniformFailureRates(model)));
 
 /** Returns the first service of a plain run for each of the seeds 1 to `seeds`, with its unseen failure. */
 function plainRuns(text: string, replications: number, seeds: number) {
@@ -26,7 +29,9 @@ function plainRuns(text: string, replications: number, seeds: number) {
     const isWarned = hasUnseenFailures(service);
     return {
       ...service,
-      unseen: isWarned ? unseenFinding(service.name, accumulator.services[0], summary.causes) : undefined,
+      unseen: isWarned
+        ? describeWorstUnseenFailure(service.name, accumulator.services[0], summary.causes)
+        : undefined,
     };
   });
 }
@@ -152,13 +157,13 @@ test.each([
 
 describe("designs", () => {
   async function prescansFor(texts: readonly string[], durationRatio?: number) {
-    const prescans = new OutagePrescans(durationRatio);
+    const prescans = new OutagePrescanCache(durationRatio);
     let count = 0;
     const downtimes = [];
     for (const model of texts.map(modelOf)) {
       const outages = await prescans.of(model, async () => {
         count++;
-        return prescanOutages(structureOf(model));
+        return prescanOutages(withUniformFailureRates(model));
       });
       const rare = outages.filter(({ cause }) => model.causes[cause] === "room outage");
       downtimes.push(rare.reduce((sum, { weight, seconds }) => sum + weight * seconds, 0));

@@ -6,14 +6,14 @@ import {
   longestOfSimultaneousOutages,
   sampleOutages,
 } from "../../../src/analysis/calibrate/outage-sample.ts";
-import { factorQuantile, posteriorFactors } from "../../../src/analysis/calibrate/posterior.ts";
+import { factorQuantile, posteriorSiteFactorRanges } from "../../../src/analysis/calibrate/posterior.ts";
 import { EvaluationRunner } from "../../../src/analysis/designs/evaluation-runner.ts";
-import { DesignPool } from "../../../src/analysis/designs/pool.ts";
+import { DesignWorkerPool } from "../../../src/analysis/designs/pool.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { withSiteFactors } from "../../../src/model/uncertainty/site-factors.ts";
 import { compile } from "../../../src/scenario/compile/compile.ts";
 import { parseScenario } from "../../../src/scenario/load/files.ts";
-import { rowsOf } from "../../../src/tables/batch-rows.ts";
+import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import { OUTAGES } from "../../../src/tables/schemas/outages.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { SITE_PRIOR } from "./site-prior.ts";
@@ -50,7 +50,7 @@ nightlyTest.each([...Object.entries(SITES).map(([name, site]) => [name, site, si
   "nine in ten ranges hold the true factors of %s",
   async (name, ...texts) => {
     const [model, real] = texts.map((text) => compile(parseScenario(`horizon: 2y\n${text}`, "site.yaml")));
-    const pool = new DesignPool({ workers: 1 });
+    const pool = new DesignWorkerPool({ workers: 1 });
     const sample = longestOfSimultaneousOutages(
       await sampleOutages(new EvaluationRunner(pool, {}), model, [0], "1").finally(() => pool.close()),
     );
@@ -63,12 +63,12 @@ nightlyTest.each([...Object.entries(SITES).map(([name, site]) => [name, site, si
       };
       const simulation = new Simulation(withSiteFactors(real, truth));
       simulation.run("log", i);
-      const durations = rowsOf(simulation.take(), OUTAGES).columns.duration_s.filter(
+      const durations = taskRowsForTable(simulation.take(), OUTAGES).columns.duration_s.filter(
         (seconds) => seconds >= 60,
       );
       const { length } = durations;
       const exposure = durations.reduce((rest, seconds) => rest - seconds, model.horizon);
-      const ranges = posteriorFactors(sample, {
+      const ranges = posteriorSiteFactorRanges(sample, {
         exposure,
         shortest: 60,
         outages: length,

@@ -4,10 +4,10 @@ import {
   longestOfSimultaneousOutages,
   sampleOutages,
 } from "../../../src/analysis/calibrate/outage-sample.ts";
-import { posteriorFactors } from "../../../src/analysis/calibrate/posterior.ts";
+import { posteriorSiteFactorRanges } from "../../../src/analysis/calibrate/posterior.ts";
 import { resampledPeriods } from "../../../src/analysis/calibrate/prediction.ts";
 import { EvaluationRunner } from "../../../src/analysis/designs/evaluation-runner.ts";
-import { DesignPool } from "../../../src/analysis/designs/pool.ts";
+import { DesignWorkerPool } from "../../../src/analysis/designs/pool.ts";
 import { compile } from "../../../src/scenario/compile/compile.ts";
 import { loadScenario } from "../../../src/scenario/load/files.ts";
 import { nightlyTest } from "../../support/cases.ts";
@@ -41,7 +41,7 @@ function chart(rows) {
 nightlyTest(
   "the reference scenario covers the records, and a calibration predicts the next period",
   async () => {
-    const pool = new DesignPool({ workers: 1 });
+    const pool = new DesignWorkerPool({ workers: 1 });
     const model = compile(loadScenario("scenarios/opencenter-vsphere.yaml"));
     const all = await sampleOutages(new EvaluationRunner(pool, {}), model, [0], "1").finally(() =>
       pool.close(),
@@ -71,7 +71,10 @@ nightlyTest(
           relativeVariance: 0,
           logVariance,
         };
-        const [predicted, next] = [hoursIn(length, posteriorFactors(sample, evidence)), periods[i + 1][4]];
+        const [predicted, next] = [
+          hoursIn(length, posteriorSiteFactorRanges(sample, evidence)),
+          periods[i + 1][4],
+        ];
         return [
           Number(isInside(next, central(predicted, 0.9))),
           crps(predicted.map(Math.log1p), Math.log1p(next)),

@@ -2,7 +2,7 @@
 
 import { describeHardware } from "../../../src/analysis/size/hardware.ts";
 import {
-  checksFailedByCurrentEstate,
+  capacityChecksFailingToday,
   describeUnknownInputs,
 } from "../../../src/analysis/size/input-checks.ts";
 import { smallestDesignByCapacity } from "../../../src/analysis/size/minimum.ts";
@@ -19,7 +19,7 @@ export async function designOf(text, platform, { changes = {}, sheet, ...inputs 
   return {
     ...describeHardware(found, { current: today, clusters, prices }),
     services,
-    todayFails: checksFailedByCurrentEstate(today),
+    todayFails: capacityChecksFailingToday(today),
     unknown: describeUnknownInputs(today, clusters).join(" "),
   };
 }

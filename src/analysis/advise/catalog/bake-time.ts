@@ -1,13 +1,13 @@
 /** Lengthens the pause between the stages of a rollout that can go wrong. */
 import { HOUR } from "../../../text/units.ts";
 import { patchAt } from "../patch.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { rolloutEndsInTime } from "./rollouts.ts";
 
 const HOURS = 3;
 
-export const bakeTime: CatalogEntry = {
+export const bakeTime: ChangeCatalogEntry = {
   id: "bake-time",
   title: "Wait longer between rollout stages",
   kind: "setting",
@@ -22,6 +22,8 @@ export const bakeTime: CatalogEntry = {
         subject: name,
         title: `Wait ${HOURS} h between the stages of ${name}`,
         patch: patchAt(["changes", name], { pause: `${HOURS}h` }),
-        setting: procedureSetting(`Pause for ${HOURS} h after each stage, and stop the rollout on an alert.`),
+        setting: procedureInstructions(
+          `Pause for ${HOURS} h after each stage, and stop the rollout on an alert.`,
+        ),
       })),
 };

@@ -1,10 +1,10 @@
 /** Declares what an entry of the catalog of changes must provide. */
 import type { ChangeInstructions, ChangeKind } from "../advice.ts";
 import type { Patch } from "../patch.ts";
-import type { SiteView } from "./site.ts";
+import type { CatalogDesignView } from "./site.ts";
 
 /** One kind of change, such as adding a replica, with the function that proposes it for a design. */
-export interface CatalogEntry {
+export interface ChangeCatalogEntry {
   readonly id: string;
   /** A generic title for the change, in the imperative, such as "Add VMs to pools". */
   readonly title: string;
@@ -27,11 +27,11 @@ export interface CatalogEntry {
   /** The preconditions and costs that the simulation does not capture, in complete sentences. */
   readonly sideEffects: string;
   /** Returns the ways in which the change applies to `site`. */
-  propose(site: SiteView): readonly Proposal[];
+  propose(site: CatalogDesignView): readonly ChangeProposal[];
 }
 
 /** A change that an entry proposes for one cluster, group, team or service. */
-export interface Proposal {
+export interface ChangeProposal {
   /** The name of the cluster, group, team or service that changes. */
   readonly subject: string;
   /** Distinguishes several proposals of an entry for the same subject. */

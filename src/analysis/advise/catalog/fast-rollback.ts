@@ -4,9 +4,13 @@ import { mean } from "../../../kernel/distributions.ts";
 import { isSoftwareStage } from "../../../model/causes/infrastructure.ts";
 import type { ChangeInstructions } from "../advice.ts";
 import { patchAt } from "../patch.ts";
-import { kubectlIn, workloadSetting, workloadTarget } from "./commands/kubectl.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import {
+  kubectlPrefixForNamespace,
+  kubectlTargetOfWorkload,
+  workloadChangeInstructions,
+} from "./commands/kubectl.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { isRestartable } from "./kubernetes/workload-safety.ts";
 import type { SiteGroup } from "./site.ts";
 
@@ -17,7 +21,7 @@ const ROLLBACK = { written: "5m..15m", mean: 600 };
 
 const SOURCE = "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/";
 
-export const fastRollback: CatalogEntry = {
+export const fastRollback: ChangeCatalogEntry = {
   id: "fast-rollback",
   title: "Roll back bad releases in an assumed 5 to 15 min",
   kind: "project",
@@ -48,11 +52,11 @@ export const fastRollback: CatalogEntry = {
 
 function settingFor([first, ...others]: readonly SiteGroup[]): ChangeInstructions {
   if (first === undefined || ![first, ...others].every(isRestartable))
-    return procedureSetting("Keep the previous version ready, and rehearse the return to it.");
+    return procedureInstructions("Keep the previous version ready, and rehearse the return to it.");
   const { kubectl, object } =
     others.length === 0
-      ? workloadTarget(first)
-      : { kubectl: kubectlIn(first.cluster), object: "KIND/WORKLOAD" };
+      ? kubectlTargetOfWorkload(first)
+      : { kubectl: kubectlPrefixForNamespace(first.cluster), object: "KIND/WORKLOAD" };
   const steps = ["# Run this when a release is bad.", `${kubectl} rollout undo ${object}`];
-  return workloadSetting(first, "a runbook that starts with kubectl rollout undo", steps, SOURCE);
+  return workloadChangeInstructions(first, "a runbook that starts with kubectl rollout undo", steps, SOURCE);
 }

@@ -1,12 +1,12 @@
 /** Defines the events that several changes can make worse, such as an outage of the management network. */
 import type { HazardScript } from "./entry.ts";
-import type { SiteCluster, SiteView } from "./site.ts";
+import type { CatalogDesignView, SiteCluster } from "./site.ts";
 
 /** The default limit on the number of components for which a hazard is simulated. */
 const EXAMPLES_MAX = 4;
 
 /** Returns up to `most` evenly spaced items. */
-export function evenlySpaced<T>(items: readonly T[], most = EXAMPLES_MAX): T[] {
+export function pickEvenlySpaced<T>(items: readonly T[], most = EXAMPLES_MAX): T[] {
   const count = Math.min(items.length, most);
   return Array.from({ length: count }, (_, i) => items[Math.floor((i * items.length) / count)]);
 }
@@ -27,7 +27,7 @@ export function hostOrLocationHazard(
   const subject = smallest?.level ?? (cluster.kubernetes ? "node" : "host");
   return {
     event: `a ${subject} ${what} for ${minutes} min`,
-    lines: evenlySpaced(names).map((fail) => ({ fail, effect, for: `${minutes}m` })),
+    lines: pickEvenlySpaced(names).map((fail) => ({ fail, effect, for: `${minutes}m` })),
   };
 }
 
@@ -37,7 +37,7 @@ export function hostOrLocationHazard(
  * assumption.
  */
 export function managementOutageHazard(
-  { model }: SiteView,
+  { model }: CatalogDesignView,
   cluster: SiteCluster,
   minutes = 20,
 ): HazardScript | undefined {

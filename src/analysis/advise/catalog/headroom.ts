@@ -1,15 +1,15 @@
 /** Enlarges a pool of VMs so that it survives the loss of a location, a host or one VM. */
 
-import { clusterApiScaleSetting, usesClusterApi } from "./commands/cluster-api.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry, Proposal } from "./entry.ts";
+import { clusterApiScaleInstructions, usesClusterApi } from "./commands/cluster-api.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "./entry.ts";
 import { resizingPatch } from "./patches/resizing.ts";
 import { isRedundant } from "./site.ts";
 
 /** The maximum factor by which a pool may grow. Adding a single VM is always allowed. */
 const GROWTH_MAX = 1.5;
 
-export const headroom: CatalogEntry = {
+export const headroom: ChangeCatalogEntry = {
   id: "headroom",
   title: "Add VMs to pools",
   kind: "project",
@@ -19,7 +19,7 @@ export const headroom: CatalogEntry = {
   propose: (site) =>
     site.vmGroups
       .filter((group) => !group.areMembers && isRedundant(group))
-      .flatMap((group): Proposal[] => {
+      .flatMap((group): ChangeProposal[] => {
         const { label, need, instances, cluster, areNodes } = group;
         const size = instances.length;
         const counts = [...cluster.locations.map(({ places }) => places.length), cluster.hosts.length];
@@ -32,8 +32,8 @@ export const headroom: CatalogEntry = {
             patch: resizingPatch(site, group, count),
             setting:
               areNodes && usesClusterApi(site.model, group)
-                ? clusterApiScaleSetting("MachineDeployment", group, count)
-                : procedureSetting("Create the VMs like the others, and add them to the service."),
+                ? clusterApiScaleInstructions("MachineDeployment", group, count)
+                : procedureInstructions("Create the VMs like the others, and add them to the service."),
           },
         ];
       }),

@@ -2,7 +2,7 @@
 
 import { automaticFailover } from "./automatic-failover.ts";
 import { bakeTime } from "./bake-time.ts";
-import type { CatalogEntry } from "./entry.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { fastRollback } from "./fast-rollback.ts";
 import { headroom } from "./headroom.ts";
 import { antiAffinity } from "./hypervisors/anti-affinity.ts";
@@ -37,7 +37,7 @@ import { storageLossRestart } from "./storage/storage-loss-restart.ts";
 import { storageWitness } from "./storage/storage-witness.ts";
 import { synchronousReplication } from "./synchronous-replication.ts";
 
-export const CATALOG: readonly CatalogEntry[] = [
+export const CHANGE_CATALOG: readonly ChangeCatalogEntry[] = [
   antiAffinity,
   spreadMembers,
   spreadWorkers,

@@ -1,8 +1,8 @@
 /** Gives a team an on-call rotation, or a faster one. */
 import { lognormalWithQuantile, mean } from "../../../kernel/distributions.ts";
 import { patchAt } from "../patch.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 
 /**
  * The response time that escalation is assumed to achieve, in scenario syntax. `RESPONSE_MEAN` is its mean in
@@ -11,7 +11,7 @@ import type { CatalogEntry } from "./entry.ts";
 const RESPONSE = { median: "15m", p95: "1h" };
 const RESPONSE_MEAN = mean(lognormalWithQuantile(900, 0.95, 3600));
 
-export const onCall: CatalogEntry = {
+export const onCall: ChangeCatalogEntry = {
   id: "on-call",
   title: "Answer pages outside working hours in 15 min",
   kind: "staff",
@@ -32,7 +32,9 @@ export const onCall: CatalogEntry = {
             ? `Put ${name} on call, with a 15 min response`
             : `Shorten the on-call response of ${name} to 15 min`,
         patch: patchAt(["people", name], { [key]: RESPONSE }),
-        setting: procedureSetting("Page around the clock, with escalation. The 15 min is an assumed median."),
+        setting: procedureInstructions(
+          "Page around the clock, with escalation. The 15 min is an assumed median.",
+        ),
       };
     }),
 };

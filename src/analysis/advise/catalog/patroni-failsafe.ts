@@ -6,12 +6,12 @@
 import { locksNeededByPrimary } from "../../../model/service-data.ts";
 import { patchAt } from "../patch.ts";
 import { placeholderFor } from "./commands/real-objects.ts";
-import { sh, shellSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { sh, shellInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 
 const SOURCE = "https://github.com/patroni/patroni/blob/master/docs/dcs_failsafe_mode.rst";
 
-export const patroniFailsafe: CatalogEntry = {
+export const patroniFailsafe: ChangeCatalogEntry = {
   id: "patroni-failsafe",
   title: "Turn on Patroni's failsafe mode",
   kind: "setting",
@@ -32,7 +32,7 @@ export const patroniFailsafe: CatalogEntry = {
           subject: name,
           title: `Turn on Patroni's failsafe mode for ${name}`,
           patch: patchAt(["services", oneOf], { "failover.failsafe": true }),
-          setting: shellSetting(
+          setting: shellInstructions(
             "failsafe_mode (only with Patroni)",
             [sh`patronictl edit-config -s failsafe_mode=true -- ${placeholderFor(name)}`],
             SOURCE,

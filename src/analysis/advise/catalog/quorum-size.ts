@@ -1,10 +1,10 @@
 /** Grows a quorum to the next odd number of members, up to five. */
 import { patchAt } from "../patch.ts";
-import { clusterApiScaleSetting, usesClusterApi } from "./commands/cluster-api.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { clusterApiScaleInstructions, usesClusterApi } from "./commands/cluster-api.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 
-export const quorumSize: CatalogEntry = {
+export const quorumSize: ChangeCatalogEntry = {
   id: "quorum-size",
   title: "Add quorum members",
   kind: "project",
@@ -32,8 +32,8 @@ export const quorumSize: CatalogEntry = {
           usesClusterApi(model, group) &&
           quorum.name.includes("etcd") &&
           /control|master|\bcp\b/.test(localName)
-            ? clusterApiScaleSetting("KubeadmControlPlane", group, count)
-            : procedureSetting("Add the members one at a time, with the product's own procedure."),
+            ? clusterApiScaleInstructions("KubeadmControlPlane", group, count)
+            : procedureInstructions("Add the members one at a time, with the product's own procedure."),
       };
     }),
 };

@@ -3,20 +3,20 @@
  * quorum survives the loss of either one.
  */
 
-import { Parts, partNames } from "../../../model/parts.ts";
-import { pathText } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { nameList } from "../../../text/format/name-list.ts";
+import { allComponentNames, ComponentNumbering } from "../../../model/parts.ts";
+import { formatKeyPath } from "../../../scenario/paths.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import { patchAt } from "../patch.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry, Proposal } from "./entry.ts";
-import { thirdLocation, unusedName } from "./patches/third-location.ts";
-import type { SiteView } from "./site.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "./entry.ts";
+import { proposeWitnessLocation, unusedName } from "./patches/third-location.ts";
+import type { CatalogDesignView } from "./site.ts";
 import { findTwoLocationQuorums, type TwoLocationQuorum } from "./split-quorums.ts";
 
 const GIB = 2 ** 30;
 
-export const quorumWitness: CatalogEntry = {
+export const quorumWitness: ChangeCatalogEntry = {
   id: "quorum-witness",
   title: "Run a quorum member in a third location",
   kind: "purchase",
@@ -24,7 +24,7 @@ export const quorumWitness: CatalogEntry = {
   sideEffects:
     "The new location is assumed to fail like the other two. It needs its own power and network, and a round-trip time well below the election timeout.",
   propose: (site) =>
-    grouped(findTwoLocationQuorums(site), ({ places }) => places.join()).flatMap(([, quorums]) => {
+    groupByKey(findTwoLocationQuorums(site), ({ places }) => places.join()).flatMap(([, quorums]) => {
       const within = quorums.map((quorum) => inOwnCluster(site, quorum));
       const written = quorums.filter(({ path }) => path !== undefined);
       // A service that needs several quorums gains nothing until all of them have a witness.
@@ -38,19 +38,19 @@ export const quorumWitness: CatalogEntry = {
  * Proposes a witness server in a third location for all `quorums`. The server replaces one member of a quorum
  * of odd size, and joins a quorum of even size as an extra member.
  */
-function onServer(site: SiteView, quorums: readonly TwoLocationQuorum[]): Proposal {
+function onServer(site: CatalogDesignView, quorums: readonly TwoLocationQuorum[]): ChangeProposal {
   const [{ level, places }] = quorums;
-  const { place, patch } = thirdLocation(site, level, places);
+  const { place, patch } = proposeWitnessLocation(site, level, places);
   const cluster = unusedName("witness", site.keysAt("clusters"));
-  const subject = nameList(
+  const subject = formatAbridgedNameList(
     quorums.map(({ name }) => name),
     2,
     " and ",
   );
-  const [names, parts] = [partNames(site.model), new Parts(site.model)];
+  const [names, parts] = [allComponentNames(site.model), new ComponentNumbering(site.model)];
   const members = quorums.map(({ path = [], members, surplus }) => {
     const kept = members.filter((member) => members.length % 2 === 0 || member !== surplus);
-    return [pathText(path), [...kept.map((member) => names[parts.of(member)]), `${cluster}/voter`]];
+    return [formatKeyPath(path), [...kept.map((member) => names[parts.of(member)]), `${cluster}/voter`]];
   });
   const server = { platform: "bare-metal", management: "none", hosts: { voter: { count: 1, in: place } } };
   return {
@@ -63,7 +63,10 @@ function onServer(site: SiteView, quorums: readonly TwoLocationQuorum[]): Propos
  * Proposes to add a host in a third location to the members' own cluster. Returns undefined unless the
  * members are one group of VMs that can move to that host.
  */
-function inOwnCluster(site: SiteView, { members, level, places }: TwoLocationQuorum): Proposal | undefined {
+function inOwnCluster(
+  site: CatalogDesignView,
+  { members, level, places }: TwoLocationQuorum,
+): ChangeProposal | undefined {
   const group = site.vmGroups.find(({ instances }) =>
     members.every(({ kind, index }) => kind === "instance" && instances.includes(index)),
   );
@@ -74,7 +77,7 @@ function inOwnCluster(site: SiteView, { members, level, places }: TwoLocationQuo
   const isPinned = cluster.product === "openstack";
   if (cluster.below !== undefined || (isPinned && members.length > 3)) return undefined;
   const hostGroups = site.keysAt(...cluster.path, "hosts");
-  const { place, patch } = thirdLocation(site, level, places);
+  const { place, patch } = proposeWitnessLocation(site, level, places);
   const host = { count: 1, cpu: 2 * Math.ceil(cpu), memory: `${2 * Math.ceil(memory / GIB)}GiB`, in: place };
   const others = site.vmGroups.filter(
     (other) => other.cluster === cluster && other.label !== label && other.affinity.length === 0,
@@ -93,11 +96,11 @@ function inOwnCluster(site: SiteView, { members, level, places }: TwoLocationQuo
   };
 }
 
-function described(subject: string, level: string): Omit<Proposal, "patch"> {
+function described(subject: string, level: string): Omit<ChangeProposal, "patch"> {
   return {
     subject,
     title: `Run one member of ${subject} in a third ${level}`,
-    setting: procedureSetting(
+    setting: procedureInstructions(
       `Put a small host for this member in a third ${level}, and keep the other members in separate ${level}s.`,
     ),
   };

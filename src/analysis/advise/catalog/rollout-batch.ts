@@ -1,10 +1,10 @@
 /** Makes a rollout take one host or VM out of service at a time. */
 import { patchAt } from "../patch.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { rolloutEndsInTime } from "./rollouts.ts";
 
-export const rolloutBatch: CatalogEntry = {
+export const rolloutBatch: ChangeCatalogEntry = {
   id: "rollout-batch",
   title: "Roll out to one target at a time",
   kind: "setting",
@@ -18,6 +18,6 @@ export const rolloutBatch: CatalogEntry = {
         subject: name,
         title: `Roll out ${name} to one target at a time`,
         patch: patchAt(["changes", name], { atOnce: 1 }),
-        setting: procedureSetting("Set the rollout's batch size (maxUnavailable, serial) to 1."),
+        setting: procedureInstructions("Set the rollout's batch size (maxUnavailable, serial) to 1."),
       })),
 };

@@ -3,7 +3,7 @@
  * releasing less often.
  */
 import { mean } from "../../../kernel/distributions.ts";
-import type { Change } from "../../../model/changes.ts";
+import type { PlannedChange } from "../../../model/changes.ts";
 import { shareOfWeek } from "../../../model/hours.ts";
 import { HOUR } from "../../../text/units.ts";
 
@@ -17,7 +17,7 @@ const OVERHEAD = { host: HOUR, other: 300 };
  * Returns whether one rollout takes at most half of the working hours available between two consecutive
  * rollouts.
  */
-export function rolloutEndsInTime({ stages, takes, atOnce, pause, every, hours }: Change): boolean {
+export function rolloutEndsInTime({ stages, takes, atOnce, pause, every, hours }: PlannedChange): boolean {
   const work = stages.reduce((sum, { kind, subjects }) => {
     const each = (takes === undefined ? 0 : mean(takes)) + OVERHEAD[kind === "host" ? "host" : "other"];
     return sum + each * Math.ceil(subjects.length / atOnce);

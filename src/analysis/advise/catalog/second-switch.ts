@@ -2,9 +2,9 @@
 
 import { valueAt } from "../../../scenario/paths.ts";
 import { powerCliScript } from "./commands/powercli.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
-import { COMMON_CAUSE_SHARE, pairingPatch } from "./patches/pairing.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
+import { COMMON_CAUSE_SHARE, redundantDevicePatch } from "./patches/pairing.ts";
 
 const TEAMING = [
   "$policy = Get-VDPortgroup | Select-Named 'PORTGROUP' |",
@@ -13,7 +13,7 @@ const TEAMING = [
   "$policy | Set-VDUplinkTeamingPolicy -ActiveUplinkPort $active",
 ];
 
-export const secondSwitch: CatalogEntry = {
+export const secondSwitch: ChangeCatalogEntry = {
   id: "second-switch",
   title: "Make switches redundant",
   kind: "purchase",
@@ -22,7 +22,7 @@ export const secondSwitch: CatalogEntry = {
     site.keysAt("domains").flatMap((name) => {
       const kind = valueAt(site.effective, ["domains", name, "kind"]);
       if (kind !== "switch" && kind !== "router") return [];
-      const patch = pairingPatch(site, name);
+      const patch = redundantDevicePatch(site, name);
       if (patch === undefined) return [];
       const summary = "a second device, with an active uplink from every host to each";
       const isVsphere = site.vmClusters.every(({ product }) => product === "vsphere");
@@ -33,7 +33,7 @@ export const secondSwitch: CatalogEntry = {
         setting:
           isVsphere && kind === "switch"
             ? powerCliScript(summary, TEAMING)
-            : procedureSetting(`Install ${summary}.`),
+            : procedureInstructions(`Install ${summary}.`),
       };
     }),
 };

@@ -1,10 +1,10 @@
 /** Doubles an uplink on which services, hosts or locations depend without redundancy. */
 import { valueAt } from "../../../scenario/paths.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
-import { COMMON_CAUSE_SHARE, pairingPatch } from "./patches/pairing.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
+import { COMMON_CAUSE_SHARE, redundantDevicePatch } from "./patches/pairing.ts";
 
-export const secondUplink: CatalogEntry = {
+export const secondUplink: ChangeCatalogEntry = {
   id: "second-uplink",
   title: "Make uplinks redundant",
   kind: "purchase",
@@ -12,13 +12,13 @@ export const secondUplink: CatalogEntry = {
   propose: (site) =>
     site.keysAt("domains").flatMap((name) => {
       const patch =
-        valueAt(site.effective, ["domains", name, "kind"]) === "network" && pairingPatch(site, name);
+        valueAt(site.effective, ["domains", name, "kind"]) === "network" && redundantDevicePatch(site, name);
       if (!patch) return [];
       return {
         subject: name,
         title: name === "uplink" ? "Add a second uplink" : `Add a second uplink beside ${name}`,
         patch,
-        setting: procedureSetting(
+        setting: procedureInstructions(
           "Install a second uplink on another route, with automatic failover such as BGP.",
         ),
       };

@@ -4,14 +4,14 @@ import type { SoftwareKind } from "../../../catalog/stateful-software.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { Model } from "../../../model/model.ts";
-import type { Part } from "../../../model/services.ts";
+import type { ComponentRef } from "../../../model/services.ts";
 import { enclosingSite } from "../../../model/sites.ts";
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../scenario/paths.ts";
 import type { RealVm, RealWorkload } from "../../../scenario/real-names.ts";
-import type { GroupSpec } from "../../../scenario/schema/workloads.ts";
+import type { AnyInstanceGroupSpec } from "../../../scenario/schema/workloads.ts";
 import { targetAndSloServices } from "../../designs/targets.ts";
 import { groupsAffecting } from "../dependents.ts";
-import type { SiteDesign } from "../design.ts";
+import type { PatchedDesign } from "../design.ts";
 import { RealNameLookup } from "./commands/real-objects.ts";
 
 /** The kinds of location, from the largest to the smallest. */
@@ -99,7 +99,7 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
 }
 
 /** A design as the catalog of changes reads it. */
-export class SiteView {
+export class CatalogDesignView {
   readonly model: Model;
   /** The scenario as the user wrote it, without defaults. */
   readonly written: RawMap;
@@ -109,7 +109,7 @@ export class SiteView {
   /** The groups that the scenario defines. Those that a platform adds are left out. */
   readonly groups: readonly SiteGroup[];
 
-  constructor(design: SiteDesign) {
+  constructor(design: PatchedDesign) {
     const { model, resolved } = design;
     this.model = model;
     this.written = resolved.written;
@@ -174,11 +174,11 @@ export class SiteView {
   }
 }
 
-const sites = new WeakMap<SiteDesign, SiteView>();
+const sites = new WeakMap<PatchedDesign, CatalogDesignView>();
 
 /** Returns the catalog's view of `design`, which is cached. */
-export function siteViewOf(design: SiteDesign): SiteView {
-  const site = sites.get(design) ?? new SiteView(design);
+export function catalogViewOf(design: PatchedDesign): CatalogDesignView {
+  const site = sites.get(design) ?? new CatalogDesignView(design);
   sites.set(design, site);
   return site;
 }
@@ -196,7 +196,7 @@ function productOf({ platform }: Cluster): string {
   return PRODUCTS[platform] ?? platform;
 }
 
-function clusterOf(design: SiteDesign, index: number): SiteCluster {
+function clusterOf(design: PatchedDesign, index: number): SiteCluster {
   const { model, realNames, resolved } = design;
   const { domains, hosts, groups, instances } = model;
   const cluster = model.clusters[index];
@@ -227,11 +227,11 @@ function clusterOf(design: SiteDesign, index: number): SiteCluster {
   };
 }
 
-function groupsOf({ model, resolved, estate }: SiteDesign, clusters: readonly SiteCluster[]): SiteGroup[] {
+function groupsOf({ model, resolved, estate }: PatchedDesign, clusters: readonly SiteCluster[]): SiteGroup[] {
   const { written, scenario } = resolved;
   const affecting = groupsAffecting(model, targetAndSloServices(model));
   const { groups, instances, quorums, data = [], services, hosts } = model;
-  const groupsIn = (parts: readonly Part[]): number[] =>
+  const groupsIn = (parts: readonly ComponentRef[]): number[] =>
     parts.flatMap(({ kind, index }) => (kind === "instance" ? instances[index].group : []));
   const voting = new Set(quorums.flatMap(({ members }) => groupsIn(members)));
   const holding = new Set(data.flatMap(({ members }) => groupsIn(members)));
@@ -255,7 +255,7 @@ function groupsOf({ model, resolved, estate }: SiteDesign, clusters: readonly Si
     if (key === undefined) return [];
     const per = valueAt(written, [...path, key, "per"]);
     const { runs, replicable } =
-      (scenario.clusters[cluster.name].instances?.[key] as GroupSpec | undefined)?.workload ?? {};
+      (scenario.clusters[cluster.name].instances?.[key] as AnyInstanceGroupSpec | undefined)?.workload ?? {};
     const places = [valueAt(written, [...path, key, "in"]) ?? []].flat();
     const instanceNames = members[index].map((instance) => withoutClusterPrefix(instances[instance].name));
     const ownLabel =

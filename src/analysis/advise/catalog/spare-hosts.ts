@@ -1,10 +1,10 @@
 /** Buys one more host for a cluster, or one for each of its locations. */
-import { pluralize } from "../../../text/format/format.ts";
-import { procedureSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { procedureInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { largestHostGroup } from "./patches/resizing.ts";
 
-export const spareHosts: CatalogEntry = {
+export const spareHosts: ChangeCatalogEntry = {
   id: "spare-hosts",
   title: "Add hosts",
   kind: "purchase",
@@ -15,9 +15,9 @@ export const spareHosts: CatalogEntry = {
       if (group === undefined) return [];
       return {
         subject: cluster.name,
-        title: `Add ${pluralize(group.step, "host")} to ${cluster.name}`,
+        title: `Add ${formatCountWithNoun(group.step, "host")} to ${cluster.name}`,
         patch: group.resized(group.hosts + group.step),
-        setting: procedureSetting(
+        setting: procedureInstructions(
           `Add ${group.step > 1 ? "one host in each location" : "a host"}, of the same size as the others.`,
         ),
       };

@@ -6,12 +6,12 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { Quorum } from "../../../model/quorums.ts";
-import type { Part } from "../../../model/services.ts";
+import type { ComponentRef } from "../../../model/services.ts";
 import { enclosingSite, siteOfDomain } from "../../../model/sites.ts";
-import { ruleName } from "../../../scenario/compile/rules.ts";
+import { placementRuleName } from "../../../scenario/compile/rules.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { LOCATION_LEVELS, type SiteView } from "./site.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { type CatalogDesignView, LOCATION_LEVELS } from "./site.ts";
 
 /** A quorum whose members span exactly two locations. */
 export interface TwoLocationQuorum extends Pick<Quorum, "name" | "members"> {
@@ -23,11 +23,11 @@ export interface TwoLocationQuorum extends Pick<Quorum, "name" | "members"> {
   readonly level: string;
   readonly places: readonly string[];
   /** The member that a witness can replace: the last one in the location with more members. */
-  readonly surplus: Part;
+  readonly surplus: ComponentRef;
 }
 
 /** Returns the quorums whose members span exactly two locations. */
-export function findTwoLocationQuorums(site: SiteView): TwoLocationQuorum[] {
+export function findTwoLocationQuorums(site: CatalogDesignView): TwoLocationQuorum[] {
   const { model } = site;
   const { domains } = model;
   return model.quorums.flatMap(({ name, members }, index) => {
@@ -37,7 +37,7 @@ export function findTwoLocationQuorums(site: SiteView): TwoLocationQuorum[] {
       const places = [...new Set(members.flatMap((member) => placesOf(model, member, all, false)))];
       if (places.length < 2) continue;
       if (places.length > 2 || places.includes(NONE)) break;
-      const sides = grouped(members, (member) => placesOf(model, member, all, true).join());
+      const sides = groupByKey(members, (member) => placesOf(model, member, all, true).join());
       const [[, larger]] = sides.sort(([, a], [, b]) => b.length - a.length);
       const names = places.sort((a, b) => a - b).map((place) => domains[place].name);
       return {
@@ -57,7 +57,12 @@ export function findTwoLocationQuorums(site: SiteView): TwoLocationQuorum[] {
  * Returns the locations among `all` in which a component can run. If `atStart` is true, an instance is
  * limited to its initial placement, where it has one.
  */
-function placesOf(model: Model, { kind, index }: Part, all: readonly number[], atStart: boolean): number[] {
+function placesOf(
+  model: Model,
+  { kind, index }: ComponentRef,
+  all: readonly number[],
+  atStart: boolean,
+): number[] {
   const { domains, hosts, instances, groups, clusters, rules } = model;
   if (kind === "domain") return [siteOfDomain(domains, index, all)];
   if (kind === "host") {
@@ -67,12 +72,13 @@ function placesOf(model: Model, { kind, index }: Part, all: readonly number[], a
   }
   const { group, beginsOn } = instances[index];
   const { name, cluster, workload } = groups[group];
-  const allowed = workload?.allowed ?? rules.find((rule) => rule.name === ruleName(name, "in"))?.allowed;
+  const allowed =
+    workload?.allowed ?? rules.find((rule) => rule.name === placementRuleName(name, "in"))?.allowed;
   const open = (atStart && beginsOn) || clusters[cluster].hosts.filter((host) => allowed?.[host] !== 0);
   return [...new Set(open.flatMap((host) => placesOf(model, { kind: "host", index: host }, all, atStart)))];
 }
 
-function pathOf(site: SiteView, quorum: number): KeyPath | undefined {
+function pathOf(site: CatalogDesignView, quorum: number): KeyPath | undefined {
   const { name } = site.model.quorums[quorum];
   const paths = site
     .keysAt("services")

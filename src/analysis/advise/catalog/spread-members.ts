@@ -1,9 +1,9 @@
 /** Spreads the members of a quorum, or a primary and its standbys, over racks, rooms or sites. */
-import type { CatalogEntry } from "./entry.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { spreadProposals } from "./patches/spreading.ts";
 import { isRedundant } from "./site.ts";
 
-export const spreadMembers: CatalogEntry = {
+export const spreadMembers: ChangeCatalogEntry = {
   id: "spread-members",
   title: "Spread quorum members and standbys over locations",
   kind: "setting",

@@ -1,9 +1,9 @@
 /** Spreads a pool of interchangeable VMs over racks, rooms or sites. */
-import type { CatalogEntry } from "./entry.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 import { spreadProposals } from "./patches/spreading.ts";
 import { isRedundant } from "./site.ts";
 
-export const spreadWorkers: CatalogEntry = {
+export const spreadWorkers: ChangeCatalogEntry = {
   id: "spread-workers",
   title: "Spread pools of VMs over locations",
   kind: "setting",

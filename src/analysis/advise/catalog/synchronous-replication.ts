@@ -4,18 +4,18 @@ import type { FailoverManager } from "../../../model/service-data.ts";
 import type { ChangeInstructions } from "../advice.ts";
 import { patchAt } from "../patch.ts";
 import { placeholderFor } from "./commands/real-objects.ts";
-import { DOCUMENTATION_URLS, procedureSetting, sh, shellSetting } from "./commands/settings.ts";
-import type { CatalogEntry } from "./entry.ts";
+import { DOCUMENTATION_URLS, procedureInstructions, sh, shellInstructions } from "./commands/settings.ts";
+import type { ChangeCatalogEntry } from "./entry.ts";
 
 function settingOf(manager: FailoverManager | undefined, cluster: string): ChangeInstructions {
   if (manager === "patroni")
-    return shellSetting(
+    return shellInstructions(
       "synchronous_mode (only with Patroni)",
       [sh`patronictl edit-config -s synchronous_mode=true -- ${cluster}`],
       DOCUMENTATION_URLS.patroni,
     );
   if (manager !== "cloudnative-pg")
-    return procedureSetting(
+    return procedureInstructions(
       "Turn on synchronous replication. To get the command, set failover.manager in the scenario.",
     );
   // With `dataDurability: preferred`, the primary keeps accepting writes without its standbys, as it does in
@@ -26,14 +26,14 @@ function settingOf(manager: FailoverManager | undefined, cluster: string): Chang
     sh`kubectl -n NAMESPACE patch ${`clusters.postgresql.cnpg.io/${cluster}`}`,
     sh`--type merge -p ${patch}`,
   ];
-  return shellSetting(
+  return shellInstructions(
     "postgresql.synchronous (only with CloudNativePG)",
     [command.join(" \\\n  ")],
     DOCUMENTATION_URLS.cloudNativePg,
   );
 }
 
-export const synchronousReplication: CatalogEntry = {
+export const synchronousReplication: ChangeCatalogEntry = {
   id: "synchronous-replication",
   title: "Replicate synchronously",
   kind: "project",

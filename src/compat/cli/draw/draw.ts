@@ -1,15 +1,15 @@
 /** Implements `quorate draw`: reads a scenario or run, simulates up to a time, and writes the picture. */
 
 import { fidelityWarning } from "../../../analysis/replay/fidelity.ts";
-import { replaySource } from "../../../analysis/replay/source.ts";
+import { readReplaySource } from "../../../analysis/replay/source.ts";
 import { writeOutputFile } from "../../../cli/running/write-file.ts";
 import { text } from "../../../report/document/document.ts";
-import { renderBlocks } from "../../../report/document/terminal.ts";
-import { appearanceOf } from "../../../report/terminal/appearance.ts";
-import { snapshotOf } from "../../../report/topology/snapshot.ts";
-import { blastRadiusCaveat, blastRadiusLines, stateText } from "../../../report/views/play.ts";
+import { renderBlocksForTerminal } from "../../../report/document/terminal.ts";
+import { terminalAppearanceOf } from "../../../report/terminal/appearance.ts";
+import { simulateTopologySnapshot } from "../../../report/topology/snapshot.ts";
+import { blastRadiusCaveat, blastRadiusLines, unhealthyStateText } from "../../../report/views/play.ts";
 import { safeFileName } from "../../../storage/file-name.ts";
-import { formatDayTime } from "../../../text/format/day-time.ts";
+import { formatSimTimeToTenthSecond } from "../../../text/format/day-time.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { UsageError } from "../../../usage-error.ts";
 import { siteSvg } from "./svg.ts";
@@ -22,17 +22,17 @@ export interface DrawOptions {
   readonly seed?: string;
 }
 
-export function draw(path: string, options: DrawOptions): void {
+export function runDrawCommand(path: string, options: DrawOptions): void {
   const { at, out, replication = 0 } = options;
   if (at === undefined && options.replication !== undefined)
     throw new UsageError("--replication requires --at; specify the time to draw");
-  const { model, seed, run } = replaySource(path, options.seed);
+  const { model, seed, run } = readReplaySource(path, options.seed);
   if (at !== undefined && at > model.horizon)
     throw new UsageError(
       `--at is ${formatDuration(at)}, but a replication ends after ${formatDuration(model.horizon)}; specify an earlier time`,
     );
-  const clock = at === undefined ? undefined : formatDayTime(at).replace(/\.0$/, "");
-  const snapshot = snapshotOf(model, { seed, replication }, at ?? 0);
+  const clock = at === undefined ? undefined : formatSimTimeToTenthSecond(at).replace(/\.0$/, "");
+  const snapshot = simulateTopologySnapshot(model, { seed, replication }, at ?? 0);
   const warning = run && clock !== undefined ? fidelityWarning(run, undefined) : undefined;
   const svg = siteSvg(snapshot, [
     ...(clock === undefined ? [] : [`Replication ${replication} (seed ${seed}) at ${clock}.`]),
@@ -47,10 +47,10 @@ export function draw(path: string, options: DrawOptions): void {
   const file = out ?? `${safeFileName(model.name + moment)}.svg`;
   writeOutputFile(file, svg);
   const summary = text(
-    stateText(snapshot) || undefined,
+    unhealthyStateText(snapshot) || undefined,
     ...blastRadiusLines(snapshot),
     blastRadiusCaveat(snapshot),
   );
   process.stdout.write(`${file}: ${Math.ceil(svg.length / 1000)} kB\n`);
-  process.stdout.write(renderBlocks(summary, appearanceOf(process.stdout)));
+  process.stdout.write(renderBlocksForTerminal(summary, terminalAppearanceOf(process.stdout)));
 }

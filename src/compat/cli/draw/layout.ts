@@ -30,7 +30,7 @@ function textWidth(text: string, size: number): number {
  * Returns a block with one line of text. `style` holds CSS class names, and `size` is the font size in
  * pixels.
  */
-export function text(content: string, style = "", size = 12): SvgBlock {
+export function textBlock(content: string, style = "", size = 12): SvgBlock {
   return {
     width: textWidth(content, style.includes("bold") ? 1.08 * size : size),
     height: Math.ceil(1.3 * size),
@@ -39,12 +39,12 @@ export function text(content: string, style = "", size = 12): SvgBlock {
   };
 }
 
-export function space(width: number, height: number): SvgBlock {
+export function spacerBlock(width: number, height: number): SvgBlock {
   return { width, height, draw: () => "" };
 }
 
 /** Draws a rectangle around `inner`, with a tooltip if `title` is not empty. */
-export function frame(inner: SvgBlock, style: string, padding: number, title = ""): SvgBlock {
+export function framedBlock(inner: SvgBlock, style: string, padding: number, title = ""): SvgBlock {
   const height = inner.height + 2 * padding;
   return {
     width: inner.width + 2 * padding,
@@ -57,7 +57,7 @@ export function frame(inner: SvgBlock, style: string, padding: number, title = "
 }
 
 /** Stacks blocks vertically and gives them all the same width. */
-export function column(items: readonly SvgBlock[], gap: number): SvgBlock {
+export function columnOfBlocks(items: readonly SvgBlock[], gap: number): SvgBlock {
   const blocks = items.filter(({ height }) => height > 0);
   return {
     width: largest(blocks, "width"),
@@ -74,7 +74,7 @@ export function column(items: readonly SvgBlock[], gap: number): SvgBlock {
 }
 
 /** Places blocks side by side. With `stretches`, they share any spare width. */
-export function row(blocks: readonly SvgBlock[], gap: number, stretches = false): SvgBlock {
+export function rowOfBlocks(blocks: readonly SvgBlock[], gap: number, stretches = false): SvgBlock {
   const naturalWidth = total(blocks, "width", gap);
   return {
     width: naturalWidth,
@@ -92,7 +92,12 @@ export function row(blocks: readonly SvgBlock[], gap: number, stretches = false)
 }
 
 /** Wraps blocks into rows of at most `limit` pixels. A wider block gets a row to itself. */
-export function flow(blocks: readonly SvgBlock[], limit: number, gap: number, stretches = false): SvgBlock {
+export function wrapBlocksIntoRows(
+  blocks: readonly SvgBlock[],
+  limit: number,
+  gap: number,
+  stretches = false,
+): SvgBlock {
   const rows: SvgBlock[][] = [];
   let used = Number.POSITIVE_INFINITY;
   for (const block of blocks) {
@@ -103,8 +108,8 @@ export function flow(blocks: readonly SvgBlock[], limit: number, gap: number, st
     }
     rows[rows.length - 1].push(block);
   }
-  return column(
-    rows.map((line) => row(line, gap, stretches)),
+  return columnOfBlocks(
+    rows.map((line) => rowOfBlocks(line, gap, stretches)),
     gap,
   );
 }

@@ -1,17 +1,26 @@
 /** Lays out a site for SVG: locations as boxes, dependencies as bars, and hosts with instance cells. */
 
-import { conditionOf, isInService } from "../../../model/moment.ts";
-import type { Box, DependencyBar } from "../../../report/topology/boxes.ts";
+import { conditionOf, isComponentServing } from "../../../model/moment.ts";
+import type { DependencyBar, TopologyBox } from "../../../report/topology/boxes.ts";
 import { type InstancesByHost, instancesByHostOf } from "../../../report/topology/host.tsx";
-import { abbreviateInstanceName, unqualifiedPartName } from "../../../report/topology/names.ts";
+import { abbreviateInstanceName, unqualifiedComponentName } from "../../../report/topology/names.ts";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { startsCollapsed } from "../../../report/topology/plan.ts";
-import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { column, flow, frame, row, type SvgBlock, space, text, withEqualWidths } from "./layout.ts";
+import type { TopologySnapshot } from "../../../report/topology/snapshot.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import {
+  columnOfBlocks,
+  framedBlock,
+  rowOfBlocks,
+  type SvgBlock,
+  spacerBlock,
+  textBlock,
+  withEqualWidths,
+  wrapBlocksIntoRows,
+} from "./layout.ts";
 
-interface SvgView extends SiteSnapshot {
+interface SvgView extends TopologySnapshot {
   readonly guests: InstancesByHost;
 }
 
@@ -26,45 +35,56 @@ const BOX_MIN = 240;
 const LETTERS_MAX = 3;
 
 /** Lays out the whole site of `snapshot` in a block that is about `width` pixels wide. */
-export function siteBlock(snapshot: SiteSnapshot, width: number): SvgBlock {
+export function siteBlock(snapshot: TopologySnapshot, width: number): SvgBlock {
   return inside({ ...snapshot, guests: instancesByHostOf(snapshot) }, snapshot.plan.site, width);
 }
 
-function inside(view: SvgView, box: Box, width: number): SvgBlock {
+function inside(view: SvgView, box: TopologyBox, width: number): SvgBlock {
   const bars = (isBelow: boolean) =>
     box.bars.filter((bar) => bar.isBelow === isBelow).map((bar) => barBlock(view, box, bar, width));
   const abreast = Math.max(1, Math.min(box.boxes.length, Math.floor(width / BOX_MIN)));
   const boxWidth = Math.floor((width + GAP) / abreast) - GAP;
   const boxes = box.boxes.map((inner) => place(view, inner, boxWidth));
   const hosts = box.hosts.map((host) => hostBlock(view, host));
-  return column(
+  return columnOfBlocks(
     [
       ...bars(false),
-      flow(withEqualWidths(boxes), width, GAP),
-      flow(withEqualWidths(hosts), width, GAP),
+      wrapBlocksIntoRows(withEqualWidths(boxes), width, GAP),
+      wrapBlocksIntoRows(withEqualWidths(hosts), width, GAP),
       ...bars(true),
     ],
     GAP,
   );
 }
 
-function place(view: SvgView, box: Box, width: number): SvgBlock {
+function place(view: SvgView, box: TopologyBox, width: number): SvgBlock {
   const { plan, moment } = view;
   const part = plan.parts.firstDomain + box.domain;
   const names = box.hosts.map((host) => plan.names[host]);
   const head =
-    box.domain >= 0 ? label(view, part, kindOf(view, box.domain)) : text(nameList(names, 1), "bold");
-  const out = box.hosts.filter((host) => !isInService(moment, host)).length;
+    box.domain >= 0
+      ? label(view, part, kindOf(view, box.domain))
+      : textBlock(formatAbridgedNameList(names, 1), "bold");
+  const out = box.hosts.filter((host) => !isComponentServing(moment, host)).length;
   const content = startsCollapsed(plan, box)
-    ? text(
-        `${pluralize(box.hosts.length, "host")}${out > 0 ? `, ${out} out of service` : ""}`,
+    ? textBlock(
+        `${formatCountWithNoun(box.hosts.length, "host")}${out > 0 ? `, ${out} out of service` : ""}`,
         out > 0 ? "alarm" : "",
       )
     : inside(view, box, width - 2 * PADDING);
-  return frame(column([head, content], GAP), `box ${box.domain >= 0 ? stateOf(view, part) : "up"}`, PADDING);
+  return framedBlock(
+    columnOfBlocks([head, content], GAP),
+    `box ${box.domain >= 0 ? stateOf(view, part) : "up"}`,
+    PADDING,
+  );
 }
 
-function barBlock(view: SvgView, box: Box, { domains, need, hosts }: DependencyBar, width: number): SvgBlock {
+function barBlock(
+  view: SvgView,
+  box: TopologyBox,
+  { domains, need, hosts }: DependencyBar,
+  width: number,
+): SvgBlock {
   const blocks = domains.map((domain) => {
     const part = view.plan.parts.firstDomain + domain;
     const isPartial = hosts.length > 0 && hosts.length < box.allHosts.length;
@@ -72,11 +92,13 @@ function barBlock(view: SvgView, box: Box, { domains, need, hosts }: DependencyB
       ...kindOf(view, domain),
       ...(isPartial ? [`serves ${hosts.length} of ${box.allHosts.length} hosts`] : []),
     ];
-    return frame(label(view, part, notes), `bar ${stateOf(view, part)}`, 4);
+    return framedBlock(label(view, part, notes), `bar ${stateOf(view, part)}`, 4);
   });
   const needed =
-    need < domains.length ? [text(`redundant (${need} of ${domains.length} required)`, "muted", 11)] : [];
-  return column([flow(blocks, width, GAP, true), ...needed], 2);
+    need < domains.length
+      ? [textBlock(`redundant (${need} of ${domains.length} required)`, "muted", 11)]
+      : [];
+  return columnOfBlocks([wrapBlocksIntoRows(blocks, width, GAP, true), ...needed], 2);
 }
 
 /**
@@ -92,12 +114,12 @@ function hostBlock(view: SvgView, host: number): SvgBlock {
   const { plan, guests } = view;
   const isTile = plan.scale !== "rows";
   const cells = guests[host].map((part) => cell(view, part));
-  const bay = flow(cells, isTile ? BAY / 2 : BAY, 2);
+  const bay = wrapBlocksIntoRows(cells, isTile ? BAY / 2 : BAY, 2);
   const failed = plan.dedicatedDomains[host]
     .map((domain) => plan.parts.firstDomain + domain)
-    .flatMap((part) => (isInService(view.moment, part) ? [] : `${plan.names[part]} down`));
-  const content = column([label(view, host, failed, isTile ? 9 : 12), bay], 3);
-  return frame(content, `host ${stateOf(view, host)}`, isTile ? 3 : 5, titleOf(view, host));
+    .flatMap((part) => (isComponentServing(view.moment, part) ? [] : `${plan.names[part]} down`));
+  const content = columnOfBlocks([label(view, host, failed, isTile ? 9 : 12), bay], 3);
+  return framedBlock(content, `host ${stateOf(view, host)}`, isTile ? 3 : 5, titleOf(view, host));
 }
 
 /**
@@ -107,15 +129,23 @@ function hostBlock(view: SvgView, host: number): SvgBlock {
 function cell(view: SvgView, part: number): SvgBlock {
   const { plan, moment, guests } = view;
   const inner = plan.hostIn[part - plan.parts.firstInstance];
-  const shown = inner >= 0 && isInService(moment, part) && !isInService(moment, inner) ? inner : part;
+  const shown =
+    inner >= 0 && isComponentServing(moment, part) && !isComponentServing(moment, inner) ? inner : part;
   const role = plan.roles.get(part) ?? plan.roles.get(inner);
   const name =
-    inner >= 0 ? unqualifiedPartName(plan.names[part]) : role && abbreviateInstanceName(plan.names[part]);
+    inner >= 0
+      ? unqualifiedComponentName(plan.names[part])
+      : role && abbreviateInstanceName(plan.names[part]);
   const side = plan.scale === "rows" ? 12 : 4;
-  const head = name && plan.scale === "rows" ? text(name, "", 9) : space(side, side);
+  const head = name && plan.scale === "rows" ? textBlock(name, "", 9) : spacerBlock(side, side);
   const nested = inner >= 0 ? guests[inner].map((guest) => cell(view, guest)) : [];
   const style = ["cell", stateOf(view, shown), role ?? ""].join(" ").trim();
-  return frame(column([head, flow(nested, BAY, 2)], 1), style, 2, titleOf(view, shown));
+  return framedBlock(
+    columnOfBlocks([head, wrapBlocksIntoRows(nested, BAY, 2)], 1),
+    style,
+    2,
+    titleOf(view, shown),
+  );
 }
 
 /**
@@ -131,15 +161,15 @@ function label(
   const condition = CONDITION_TEXT[conditionOf(moment, part)];
   const interrupted = (blastRadii.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
   const more = interrupted.length - LETTERS_MAX;
-  return row(
+  return rowOfBlocks(
     [
-      text(plan.names[part], "bold", size),
-      ...notes.map((note) => text(note, "muted", size)),
-      ...(condition === "" ? [] : [text(condition, "alarm bold", size)]),
+      textBlock(plan.names[part], "bold", size),
+      ...notes.map((note) => textBlock(note, "muted", size)),
+      ...(condition === "" ? [] : [textBlock(condition, "alarm bold", size)]),
       ...interrupted
         .slice(0, LETTERS_MAX)
         .map(({ service, lasts }) => serviceBadge(plan.letters[service], lasts)),
-      ...(more > 0 ? [text(`+${more}`, "muted", size)] : []),
+      ...(more > 0 ? [textBlock(`+${more}`, "muted", size)] : []),
     ],
     4,
   );
@@ -150,11 +180,11 @@ function label(
  * highlighted if `lasts` is true, which marks a sustained outage.
  */
 export function serviceBadge(name: string, lasts: boolean): SvgBlock {
-  return frame(text(name, "bold", 9), lasts ? "letter lasts" : "letter", 2);
+  return framedBlock(textBlock(name, "bold", 9), lasts ? "letter lasts" : "letter", 2);
 }
 
 function stateOf({ moment }: SvgView, part: number): "up" | "impaired" | "out" {
-  if (!isInService(moment, part)) return "out";
+  if (!isComponentServing(moment, part)) return "out";
   return conditionOf(moment, part) === "up" ? "up" : "impaired";
 }
 

@@ -1,11 +1,20 @@
 /** Builds the standalone SVG document of a site: its title, services, topology, legend and blast radii. */
-import { isInService } from "../../../model/moment.ts";
-import { abbreviationsOf } from "../../../report/topology/plan.ts";
-import type { SiteSnapshot } from "../../../report/topology/snapshot.ts";
-import { blastRadiusCaveat, blastRadiusLines, stateText } from "../../../report/views/play.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { wrap } from "../../../text/wrap.ts";
-import { column, escapeSvgText, flow, frame, row, type SvgBlock, space, text } from "./layout.ts";
+import { isComponentServing } from "../../../model/moment.ts";
+import { abbreviationExamples } from "../../../report/topology/plan.ts";
+import type { TopologySnapshot } from "../../../report/topology/snapshot.ts";
+import { blastRadiusCaveat, blastRadiusLines, unhealthyStateText } from "../../../report/views/play.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { wrapText } from "../../../text/wrap.ts";
+import {
+  columnOfBlocks,
+  escapeSvgText,
+  framedBlock,
+  rowOfBlocks,
+  type SvgBlock,
+  spacerBlock,
+  textBlock,
+  wrapBlocksIntoRows,
+} from "./layout.ts";
 import { serviceBadge, siteBlock } from "./site.ts";
 
 const WIDTH = 1040;
@@ -35,17 +44,17 @@ const STYLE = [
   .join("\n");
 
 /** Returns the SVG document for `snapshot`. `captions` are sentences that say which moment is drawn. */
-export function siteSvg(snapshot: SiteSnapshot, captions: readonly string[]): string {
+export function siteSvg(snapshot: TopologySnapshot, captions: readonly string[]): string {
   const { name, title, domains, hosts, instances } = snapshot.plan.model;
-  const counts = `${pluralize(domains.length, "failure domain")}, ${pluralize(hosts.length, "host")} and ${pluralize(instances.length, "instance")}.`;
-  const above = [counts, ...captions, stateText(snapshot)].filter((sentence) => sentence !== "");
+  const counts = `${formatCountWithNoun(domains.length, "failure domain")}, ${formatCountWithNoun(hosts.length, "host")} and ${formatCountWithNoun(instances.length, "instance")}.`;
+  const above = [counts, ...captions, unhealthyStateText(snapshot)].filter((sentence) => sentence !== "");
   const below = [
     ...blastRadiusLines(snapshot).map((line) => line.text),
     blastRadiusCaveat(snapshot) ?? [],
   ].flat();
   const content = [
-    column(
-      wrap(title || name, 70).map((line) => text(line, "bold", 20)),
+    columnOfBlocks(
+      wrapText(title || name, 70).map((line) => textBlock(line, "bold", 20)),
       0,
     ),
     paragraphs(above),
@@ -54,9 +63,9 @@ export function siteSvg(snapshot: SiteSnapshot, captions: readonly string[]): st
     legend(snapshot),
     paragraphs(below),
   ];
-  const page = frame(
-    column(
-      content.map((block) => row([block], 0)),
+  const page = framedBlock(
+    columnOfBlocks(
+      content.map((block) => rowOfBlocks([block], 0)),
       12,
     ),
     "page",
@@ -72,28 +81,28 @@ ${page.draw(0, 0, width)}</svg>
 }
 
 function paragraphs(sentences: readonly string[]): SvgBlock {
-  return column(
-    sentences.flatMap((sentence) => wrap(sentence, LINE).map((line) => text(line))),
+  return columnOfBlocks(
+    sentences.flatMap((sentence) => wrapText(sentence, LINE).map((line) => textBlock(line))),
     2,
   );
 }
 
-function services({ plan, moment }: SiteSnapshot): SvgBlock {
+function services({ plan, moment }: TopologySnapshot): SvgBlock {
   const blocks = plan.model.services.map(({ name }, service) => {
-    const isUp = isInService(moment, plan.parts.firstService + service);
+    const isUp = isComponentServing(moment, plan.parts.firstService + service);
     const words = [
-      text(plan.letters[service], "bold"),
-      text(name),
-      ...(isUp ? [] : [text("down", "alarm bold")]),
+      textBlock(plan.letters[service], "bold"),
+      textBlock(name),
+      ...(isUp ? [] : [textBlock("down", "alarm bold")]),
     ];
-    return frame(row(words, 5), `service ${isUp ? "up" : "out"}`, 4);
+    return framedBlock(rowOfBlocks(words, 5), `service ${isUp ? "up" : "out"}`, 4);
   });
-  return flow(blocks, WIDTH, 6);
+  return wrapBlocksIntoRows(blocks, WIDTH, 6);
 }
 
-function legend({ plan }: SiteSnapshot): SvgBlock {
+function legend({ plan }: TopologySnapshot): SvgBlock {
   const { model, letters } = plan;
-  const sample = (style: string) => frame(space(12, 12), style, 2);
+  const sample = (style: string) => framedBlock(spacerBlock(12, 12), style, 2);
   const entries: [isShown: boolean, sign: SvgBlock, meaning: string][] = [
     [model.instances.length > 0, sample("cell"), "instance (VM or pod)"],
     [model.quorums.length > 0, sample("cell voter"), "quorum member"],
@@ -111,8 +120,10 @@ function legend({ plan }: SiteSnapshot): SvgBlock {
     ],
   ];
   const blocks = entries.flatMap(([isShown, sign, meaning]) =>
-    isShown ? row([sign, text(meaning, "muted")], 4) : [],
+    isShown ? rowOfBlocks([sign, textBlock(meaning, "muted")], 4) : [],
   );
-  const labels = abbreviationsOf(plan).map(({ label, name }) => text(`${label} = ${name}`, "muted"));
-  return flow([...blocks, ...labels], WIDTH, 10);
+  const labels = abbreviationExamples(plan).map(({ label, name }) =>
+    textBlock(`${label} = ${name}`, "muted"),
+  );
+  return wrapBlocksIntoRows([...blocks, ...labels], WIDTH, 10);
 }

@@ -3,10 +3,10 @@
  * field `kinds`, but with the names and notation of release 0.1.0.
  */
 
-import type { FieldData } from "../../../catalog/field-data/index.ts";
+import type { FailureDataSet } from "../../../catalog/field-data/index.ts";
 import type { SourcedDefault } from "../../../catalog/sourced-default.ts";
 import { mapValues } from "../../../scenario/paths.ts";
-import { legacyValue } from "./values.ts";
+import { toLegacyNotation } from "./values.ts";
 
 function levelOf(kind: string): string {
   return kind === "feed" ? "power-feed" : kind;
@@ -16,7 +16,7 @@ function levelOf(kind: string): string {
  * Adds `levels` to the JSON summary of a built-in failure data set. The field lists the kinds of components
  * that the data covers, under their 0.1.0 names (`power-feed` for `feed`).
  */
-export function withLegacyLevelNames(entry: { readonly kinds: readonly string[] }): object {
+export function withLegacyDataSetSummaryFields(entry: { readonly kinds: readonly string[] }): object {
   return { ...entry, levels: entry.kinds.map(levelOf) };
 }
 
@@ -24,7 +24,7 @@ export function withLegacyLevelNames(entry: { readonly kinds: readonly string[] 
  * Adds `levels` to the full JSON of a built-in failure data set. The field repeats `kinds` with the names and
  * notation of release 0.1.0.
  */
-export function withLegacyLevels(data: FieldData): object {
+export function withLegacyDataSetFields(data: FailureDataSet): object {
   const levels = Object.entries(data.kinds).map(([kind, processes]) => [
     levelOf(kind),
     mapValues(processes, (fields) =>
@@ -38,5 +38,5 @@ function legacyField([key, { value, source, isAssumed }]: [string, SourcedDefaul
   const origin = { source, ...(isAssumed && { assumption: true }) };
   return key === "effect" && value === "destroyed"
     ? ["diskLoss", { value: "100%", ...origin }]
-    : [key, { value: legacyValue(value), ...origin }];
+    : [key, { value: toLegacyNotation(value), ...origin }];
 }

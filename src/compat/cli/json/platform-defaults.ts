@@ -5,10 +5,10 @@
 import { parse } from "yaml";
 import type { Platform } from "../../../catalog/platforms/index.ts";
 import { parseScenario, type ResolvedScenario } from "../../../scenario/index.ts";
-import { parsePath, valueAt } from "../../../scenario/paths.ts";
+import { parseKeyPath, valueAt } from "../../../scenario/paths.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
 import type { Settings } from "../../../scenario/schema/type.ts";
-import { legacyText, legacyValue } from "./values.ts";
+import { legacyNotationText, toLegacyNotation } from "./values.ts";
 
 /** One default value of a setting in the 0.1.0 scenario format, with its source. */
 export interface LegacyDefault {
@@ -142,7 +142,7 @@ function defaultIn(probed: ProbeCase, below: string, isList = false): LegacyDefa
   const isAssumption = rows.some(({ origin }) => origin === "assumption");
   // Datastore defaults are missing from the raw scenario data, so parse them from the text that `quorate
   // explain` prints.
-  const value = valueAt(raw, parsePath(path)) ?? parse(rows[0].value);
+  const value = valueAt(raw, parseKeyPath(path)) ?? parse(rows[0].value);
   return [
     described(isList ? Object.values(value as object) : value, probed, [...sources].join("; "), isAssumption),
   ];
@@ -154,6 +154,12 @@ function described(
   source: string,
   isAssumption: boolean,
 ): LegacyDefault {
-  const value = legacyValue(current);
-  return { value, text: legacyText(value), ...(when !== undefined && { when }), source, isAssumption };
+  const value = toLegacyNotation(current);
+  return {
+    value,
+    text: legacyNotationText(value),
+    ...(when !== undefined && { when }),
+    source,
+    isAssumption,
+  };
 }

@@ -7,39 +7,40 @@ import type { Compilation } from "../../../scenario/compile/compilation.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import type { LegacyScenario } from "../open.ts";
 import { applyCommonCauses, badChangesOf, operatorErrorsOf } from "./causes.ts";
-import { ApplyContext } from "./context.ts";
+import { LegacyCompileContext } from "./context.ts";
 import { costOf } from "./cost.ts";
 import { applyDomains, resetDomainLevelsToKinds } from "./domains.ts";
-import { applyFailures, renameJoinedCauses } from "./failures.ts";
+import { applyFailures, renameSharedCommonCauses } from "./failures.ts";
 import { applyPolicies } from "./policies.ts";
-import { applyRules } from "./rules.ts";
+import { applyPlacementRules } from "./rules.ts";
 import { applyServices } from "./services.ts";
-import { applyStores } from "./stores.ts";
-import { tracesOf } from "./traces.ts";
+import { applyDatastores } from "./stores.ts";
+import { outageTracesOf } from "./traces.ts";
 
 const REPLICATIONS = 200;
 
 /**
  * Connects the failure domains and hosts of a 0.1.0 scenario, and returns a function that applies its
- * remaining settings to the assembled model. Call `applyLegacy` as soon as all domains, hosts and instances
- * exist, because later compiler steps ask which domains a host is in. Errors are reported to `compilation`.
+ * remaining settings to the assembled model. Call `beginApplyingLegacySettings` as soon as all domains, hosts
+ * and instances exist, because later compiler steps ask which domains a host is in. Errors are reported to
+ * `compilation`.
  */
-export function applyLegacy(
+export function beginApplyingLegacySettings(
   compilation: Compilation,
   { settings, recordings, expansion }: LegacyScenario,
 ): (model: Model) => Model {
   // After an error, the compiled components may be incomplete.
   if (compilation.diagnostics.length > 0) return (model) => model;
-  const context = new ApplyContext(compilation, settings);
+  const context = new LegacyCompileContext(compilation, settings);
   applyDomains(context);
   applyFailures(context);
   return (model) => {
     if (compilation.diagnostics.length > 0) return model;
     applyPolicies(context);
-    applyRules(context);
-    applyStores(context);
+    applyPlacementRules(context);
+    applyDatastores(context);
     applyServices(context, expansion.tenants);
-    renameJoinedCauses(context);
+    renameSharedCommonCauses(context);
     applyCommonCauses(context);
     resetDomainLevelsToKinds(context);
     return {
@@ -47,7 +48,7 @@ export function applyLegacy(
       services: compilation.services,
       badChanges: badChangesOf(context, model.changes),
       operatorErrors: operatorErrorsOf(context, model.changes),
-      traces: tracesOf(context, recordings),
+      traces: outageTracesOf(context, recordings),
       cost: costOf(context),
       legacy: runSettingsOf(settings),
     };

@@ -1,6 +1,6 @@
 /** Applies the triggers of failures in a 0.1.0 scenario: common causes, bad patches and operator errors. */
 import { type Distribution, exponential, mean, mixture } from "../../../kernel/distributions.ts";
-import type { BadChange, Change, OperatorError } from "../../../model/changes.ts";
+import type { OperatorError, PlannedChange, RolloutDefect } from "../../../model/changes.ts";
 import { NEVER } from "../../../scenario/compile/compilation.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { log1p } from "../../../statistics/numerics/elementary.ts";
@@ -8,16 +8,16 @@ import { HOUR, YEAR } from "../../../text/units.ts";
 import type { OldScenario } from "../grammar/scenario.ts";
 import { markAsOldPath } from "../positions.ts";
 import {
-  type ApplyContext,
-  type ClusterEntry,
   componentsInCluster,
   indexComponentsByName,
+  type LegacyClusterEntry,
+  type LegacyCompileContext,
 } from "./context.ts";
-import { processesNamed } from "./failures.ts";
+import { failureProcessesNamed } from "./failures.ts";
 
 type OldCause = NonNullable<OldScenario["commonCauses"]>[string];
 
-export function applyCommonCauses(context: ApplyContext): void {
+export function applyCommonCauses(context: LegacyCompileContext): void {
   const { compilation } = context;
   for (const [name, spec] of Object.entries(context.old.commonCauses ?? {})) {
     const { when, hits, probability = 1, spread } = spec;
@@ -25,7 +25,11 @@ export function applyCommonCauses(context: ApplyContext): void {
     const interval = intervalOf(spec);
     compilation.checkLifetime(markAsOldPath(path), mean(interval));
     const { owner, subjects } = subjectsOf(context, hits, [...path, "hits"]);
-    const processes = processesNamed(context, owner, subjects, hits.failure, [...path, "hits", "failure"]);
+    const processes = failureProcessesNamed(context, owner, subjects, hits.failure, [
+      ...path,
+      "hits",
+      "failure",
+    ]);
     const isInstant = spread === undefined || mean(spread) === 0;
     // Failures that trigger each other with no delay would loop forever without simulated time advancing.
     if (when && isInstant && processes.some((process) => mean(compilation.processes[process].repair) === 0))
@@ -53,7 +57,7 @@ function intervalOf({ mtbf, afr, fit, lifetime = NEVER }: OldCause): Distributio
 }
 
 function subjectsOf(
-  context: ApplyContext,
+  context: LegacyCompileContext,
   { cluster = "", domain, group, in: place }: Partial<OldCause["hits"]>,
   path: KeyPath,
 ): { owner: "host" | "domain"; subjects: readonly number[] } {
@@ -83,24 +87,31 @@ function subjectsOf(
  * Returns the index in `changes` of the planned rollout that performs maintenance on the given cluster's
  * hosts, or -1 if there is none.
  */
-function changeOf(context: ApplyContext, changes: readonly Change[], { index }: ClusterEntry): number {
+function changeOf(
+  context: LegacyCompileContext,
+  changes: readonly PlannedChange[],
+  { index }: LegacyClusterEntry,
+): number {
   return changes.findIndex(
     ({ stages }) => context.compilation.hosts[stages[0].subjects[0]].cluster === index,
   );
 }
 
 /**
- * Converts the key `maintenance.badPatch` of each 0.1.0 cluster to a `BadChange`, which is a defect that a
- * rollout may carry.
+ * Converts the key `maintenance.badPatch` of each 0.1.0 cluster to a `RolloutDefect`, which is a defect that
+ * a rollout may carry.
  */
-export function badChangesOf(context: ApplyContext, changes: readonly Change[]): BadChange[] {
+export function badChangesOf(
+  context: LegacyCompileContext,
+  changes: readonly PlannedChange[],
+): RolloutDefect[] {
   const { compilation } = context;
-  return context.clusters.flatMap((cluster): BadChange[] => {
+  return context.clusters.flatMap((cluster): RolloutDefect[] => {
     const { badPatch } = cluster.spec.maintenance ?? {};
     if (badPatch === undefined) return [];
     const { probability, failure, after, share = 1, noticed } = badPatch;
     const path = [...cluster.path, "maintenance", "badPatch", "failure"];
-    const processes = processesNamed(
+    const processes = failureProcessesNamed(
       context,
       "host",
       compilation.clusters[cluster.index].hosts,
@@ -130,7 +141,10 @@ export function badChangesOf(context: ApplyContext, changes: readonly Change[]):
  * Returns the operator errors that the key `maintenance.mistake` of each 0.1.0 cluster describes, one for
  * each host that is worked on.
  */
-export function operatorErrorsOf(context: ApplyContext, changes: readonly Change[]): OperatorError[] {
+export function operatorErrorsOf(
+  context: LegacyCompileContext,
+  changes: readonly PlannedChange[],
+): OperatorError[] {
   const { compilation } = context;
   return context.clusters.flatMap((cluster): OperatorError[] => {
     const { mistake } = cluster.spec.maintenance ?? {};
@@ -144,7 +158,7 @@ export function operatorErrorsOf(context: ApplyContext, changes: readonly Change
       ["another-host", hosts],
     ]);
     const subjects = context.find(new Map([...context.domains, ...targets]), of, "domain", [...path, "of"]);
-    const candidates = processesNamed(context, isOfHost ? "host" : "domain", subjects, failure, [
+    const candidates = failureProcessesNamed(context, isOfHost ? "host" : "domain", subjects, failure, [
       ...path,
       "failure",
     ]);

@@ -15,7 +15,7 @@ export type ComponentsByName = ReadonlyMap<string, readonly number[]>;
 /**
  * A cluster of a 0.1.0 scenario: its name, its index in the model, its settings and their path in the file.
  */
-export interface ClusterEntry {
+export interface LegacyClusterEntry {
   readonly name: string;
   readonly index: number;
   readonly spec: OldCluster;
@@ -26,10 +26,10 @@ export interface ClusterEntry {
  * Resolves the component names of a 0.1.0 scenario during compilation. All domains, hosts and instances must
  * already be compiled.
  */
-export class ApplyContext {
+export class LegacyCompileContext {
   readonly compilation: Compilation;
   readonly old: OldScenario;
-  readonly clusters: readonly ClusterEntry[];
+  readonly clusters: readonly LegacyClusterEntry[];
   /**
    * The indexes of the failure domains that each name refers to. A name can denote a group, such as `rack`,
    * or one domain, such as `rack-1`.

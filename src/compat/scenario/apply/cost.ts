@@ -2,10 +2,10 @@
  * Builds the cost model of a 0.1.0 scenario, in which costs are summed over `cost.period` instead of the
  * horizon.
  */
-import type { Cost } from "../../../model/cost.ts";
-import type { ApplyContext } from "./context.ts";
+import type { CostModel } from "../../../model/cost.ts";
+import type { LegacyCompileContext } from "./context.ts";
 
-export function costOf(context: ApplyContext): Cost | undefined {
+export function costOf(context: LegacyCompileContext): CostModel | undefined {
   const { cost, services = {} } = context.old;
   if (cost === undefined) return undefined;
   const { period, items = {}, downtime = {} } = cost;

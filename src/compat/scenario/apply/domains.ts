@@ -1,16 +1,16 @@
 /** Applies the domain memberships of a 0.1.0 scenario, and the effect of losing each domain. */
-import type { Requirement } from "../../../model/domains.ts";
-import { ancestorsOf } from "../../../scenario/compile/domains/domain-graph.ts";
-import { checkDepth } from "../../../scenario/compile/limits.ts";
+import type { DomainRequirement } from "../../../model/domains.ts";
+import { ancestorDomainsOf } from "../../../scenario/compile/domains/domain-graph.ts";
+import { checkChainDepth } from "../../../scenario/compile/limits.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
-import { effectOfDomain } from "../defaults.ts";
+import { effectOfDomainLossOnHosts } from "../defaults.ts";
 import type { DomainMembership } from "../grammar/clusters.ts";
 import { hasSameJson, withoutUndefinedValues } from "../old.ts";
 import { markAsOldPath } from "../positions.ts";
-import type { ApplyContext } from "./context.ts";
+import type { LegacyCompileContext } from "./context.ts";
 
 /** The effect that the loss of a domain has on the components that depend on it. */
-type DomainLoss = Pick<Requirement, "effect" | "after" | "slow">;
+type DomainLoss = Pick<DomainRequirement, "effect" | "after" | "slow">;
 
 /**
  * The position of a host or domain within its group, used to distribute the group over domains such as racks.
@@ -23,7 +23,7 @@ type Position = { readonly index: number; readonly of: number } | undefined;
  * Applies the 0.1.0 settings of each failure domain: its level (such as rack), its dependencies, and the
  * effect of losing it. Also sets the dependencies of each host.
  */
-export function applyDomains(context: ApplyContext): void {
+export function applyDomains(context: LegacyCompileContext): void {
   const { domains } = context.compilation;
   const declared = Object.entries(context.old.domains ?? {}).flatMap(([name, spec]) =>
     (context.domains.get(name) ?? []).map((domain, index) => ({ name, spec, domain, index })),
@@ -31,7 +31,7 @@ export function applyDomains(context: ApplyContext): void {
   const losses = declared.map(
     ({ spec }) =>
       withoutUndefinedValues({
-        effect: effectOfDomain(spec),
+        effect: effectOfDomainLossOnHosts(spec),
         after: spec.after,
         slow: spec.slow,
       }) as DomainLoss,
@@ -50,9 +50,9 @@ export function applyDomains(context: ApplyContext): void {
   }
   const outerOf = (domain: number) =>
     domains[domain].requirements.flatMap((requirement) => requirement.domains);
-  checkDepth(domains.length, outerOf, (domain) => markAsOldPath(["domains", declared[domain].name]));
+  checkChainDepth(domains.length, outerOf, (domain) => markAsOldPath(["domains", declared[domain].name]));
   for (const { name, domain } of declared)
-    if (ancestorsOf(domains, domain).has(domain))
+    if (ancestorDomainsOf(domains, domain).has(domain))
       context.report(
         ["domains", name, "in"],
         "circular dependency: the domain is in itself, directly or indirectly",
@@ -64,7 +64,7 @@ export function applyDomains(context: ApplyContext): void {
  * Assigns hosts to failure domains. A host group can name its own domains, such as racks, with the scenario
  * key `in`. The hosts of a cluster's remaining groups are pooled and spread over the cluster's domains.
  */
-function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void {
+function placeHosts(context: LegacyCompileContext, losses: readonly DomainLoss[]): void {
   const { hosts, clusters } = context.compilation;
   const place = (members: readonly number[], membership: DomainMembership | undefined, path: KeyPath) => {
     members.forEach((host, index) => {
@@ -85,13 +85,13 @@ function placeHosts(context: ApplyContext, losses: readonly DomainLoss[]): void 
 }
 
 function requirementsOf(
-  context: ApplyContext,
+  context: LegacyCompileContext,
   losses: readonly DomainLoss[],
   membership: DomainMembership = [],
   position: Position,
   path: KeyPath,
-): Requirement[] {
-  const requirements = membership.flatMap((entry, i): Requirement[] => {
+): DomainRequirement[] {
+  const requirements = membership.flatMap((entry, i): DomainRequirement[] => {
     const at = [...path, i];
     if (typeof entry !== "string") return redundancyOf(context, losses, entry, at);
     const set = context.find(context.domains, entry, "domain", at);
@@ -113,11 +113,11 @@ function requirementsOf(
 }
 
 function redundancyOf(
-  context: ApplyContext,
+  context: LegacyCompileContext,
   losses: readonly DomainLoss[],
   { of, atLeast, after }: Exclude<DomainMembership[number], string>,
   path: KeyPath,
-): Requirement[] {
+): DomainRequirement[] {
   const sets = of.map((name, i) => context.find(context.domains, name, "domain", [...path, "of", i]));
   if (sets.some((set) => set.length === 0)) return [];
   const domains = [...new Set(sets.flat())];
@@ -141,7 +141,9 @@ function redundancyOf(
  * compilation, `level` temporarily holds the label from the 0.1.0 file, because that file's placement rules
  * and datastores refer to it.
  */
-export function resetDomainLevelsToKinds({ compilation: { domains, domainSpecs } }: ApplyContext): void {
+export function resetDomainLevelsToKinds({
+  compilation: { domains, domainSpecs },
+}: LegacyCompileContext): void {
   domains.forEach((domain, i) => {
     domains[i] = { ...domain, level: domainSpecs[i].kind };
   });

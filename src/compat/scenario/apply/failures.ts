@@ -1,9 +1,9 @@
 /** Applies the failure settings of a 0.1.0 scenario that the current scenario format cannot express. */
 import { piecewiseHazard } from "../../../kernel/distributions.ts";
-import { pathText } from "../../../scenario/paths.ts";
+import { formatKeyPath } from "../../../scenario/paths.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
 import { hostGroupsOf } from "../old.ts";
-import type { ApplyContext } from "./context.ts";
+import type { LegacyCompileContext } from "./context.ts";
 
 type FailureSettings = Pick<OldCluster["hosts"], "failures" | "age">;
 
@@ -11,7 +11,7 @@ type FailureSettings = Pick<OldCluster["hosts"], "failures" | "age">;
  * Applies the failure settings of a 0.1.0 scenario to the compiled failure processes. Call this before the
  * compiler derives common-cause failures from those processes.
  */
-export function applyFailures(context: ApplyContext): void {
+export function applyFailures(context: LegacyCompileContext): void {
   for (const [name, domain] of Object.entries(context.old.domains ?? {}))
     amend(context, ["domains", name], domain);
   for (const { path, spec } of context.clusters) {
@@ -19,7 +19,7 @@ export function applyFailures(context: ApplyContext): void {
     for (const failure of Object.keys(spec.hosts.failures ?? {}))
       join(
         context,
-        inheritingGroups(spec).map((group) => pathText([...path, "hosts", group, "failures", failure])),
+        inheritingGroups(spec).map((group) => formatKeyPath([...path, "hosts", group, "failures", failure])),
       );
   }
 }
@@ -30,7 +30,7 @@ export function applyFailures(context: ApplyContext): void {
  * `down`.
  */
 function amend(
-  { compilation }: ApplyContext,
+  { compilation }: LegacyCompileContext,
   path: readonly (string | number)[],
   { failures = {}, age = 0 }: FailureSettings,
 ): void {
@@ -43,7 +43,7 @@ function amend(
         steps.map(({ until = Infinity }) => until),
         steps.map(({ rate = 0, mtbf }) => units * (mtbf === undefined ? rate : 1 / mtbf)),
       );
-    for (const process of processGroups.get(pathText([...path, "failures", name]))?.processes ?? [])
+    for (const process of processGroups.get(formatKeyPath([...path, "failures", name]))?.processes ?? [])
       processes[process] = {
         ...processes[process],
         ...(lifetime && { lifetime, age }),
@@ -57,7 +57,10 @@ function amend(
  * Each entry lists the failure processes of one host group that a common cause can trigger. After the merge,
  * one common cause can hit all host groups that inherit the same failure mode from their cluster.
  */
-function join({ compilation: { processGroups } }: ApplyContext, [first, ...others]: readonly string[]): void {
+function join(
+  { compilation: { processGroups } }: LegacyCompileContext,
+  [first, ...others]: readonly string[],
+): void {
   const joined = processGroups.get(first);
   if (joined === undefined) return;
   for (const key of others) {
@@ -70,7 +73,10 @@ function join({ compilation: { processGroups } }: ApplyContext, [first, ...other
  * Renames each common cause that several host groups share. The compiler names it after the first group, as
  * in "prod/esx crash ...", and the new name uses only the cluster, as in "prod crash ...".
  */
-export function renameJoinedCauses({ clusters, compilation: { commonCauses } }: ApplyContext): void {
+export function renameSharedCommonCauses({
+  clusters,
+  compilation: { commonCauses },
+}: LegacyCompileContext): void {
   for (const { name, spec } of clusters) {
     const [group] = inheritingGroups(spec);
     for (const failure of group === undefined ? [] : Object.keys(spec.hosts.failures ?? {})) {
@@ -93,8 +99,8 @@ function inheritingGroups({ hosts }: OldCluster): string[] {
  * Returns the failure processes that implement the failure mode named `failure` on the components listed in
  * `subjects`. Reports an error if none of those components has that mode.
  */
-export function processesNamed(
-  context: ApplyContext,
+export function failureProcessesNamed(
+  context: LegacyCompileContext,
   owner: "host" | "domain",
   subjects: readonly number[],
   failure: string,

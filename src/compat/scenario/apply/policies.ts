@@ -7,7 +7,7 @@ import type { InstanceGroup } from "../../../model/instances.ts";
 import { POLICY_SETTINGS } from "../../../scenario/schema/policies.ts";
 import { lowestClockRate, oldRebalancingDefaults } from "../defaults.ts";
 import type { OldCluster } from "../grammar/clusters.ts";
-import type { ApplyContext, ClusterEntry } from "./context.ts";
+import type { LegacyClusterEntry, LegacyCompileContext } from "./context.ts";
 
 const POLICIES = [
   "recovery",
@@ -34,7 +34,9 @@ const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
  * Returns the settings of a 0.1.0 cluster that can be copied directly, because a policy of the simulation
  * engine has a field of the same name.
  */
-export function policyValuesOf(spec: OldCluster): { policy: PolicyName; key: string; value: unknown }[] {
+export function directlyCopyablePolicyValues(
+  spec: OldCluster,
+): { policy: PolicyName; key: string; value: unknown }[] {
   const rebalancing = {
     ...oldRebalancingDefaults(spec.platform, spec.rebalancing?.strategy),
     ...spec.rebalancing,
@@ -54,7 +56,7 @@ export function coresOf({ cores, hertz }: { cores: number; hertz: number }, { ho
   return cores + hertz / lowestClockRate(hosts);
 }
 
-export function applyPolicies(context: ApplyContext): void {
+export function applyPolicies(context: LegacyCompileContext): void {
   const { clusters, groups } = context.compilation;
   for (const entry of context.clusters)
     clusters[entry.index] = withPolicies(context, clusters[entry.index], entry);
@@ -63,9 +65,13 @@ export function applyPolicies(context: ApplyContext): void {
   });
 }
 
-function withPolicies(context: ApplyContext, compiled: Cluster, { spec, path }: ClusterEntry): Cluster {
+function withPolicies(
+  context: LegacyCompileContext,
+  compiled: Cluster,
+  { spec, path }: LegacyClusterEntry,
+): Cluster {
   let cluster = compiled;
-  for (const { policy, key, value } of policyValuesOf(spec))
+  for (const { policy, key, value } of directlyCopyablePolicyValues(spec))
     cluster = { ...cluster, [policy]: { ...cluster[policy], [key]: value } };
   // A fencing time that the scenario sets is the total, so no time is added for the number of peers.
   if (spec.recovery?.fencing !== undefined)
@@ -86,7 +92,7 @@ function withPolicies(context: ApplyContext, compiled: Cluster, { spec, path }: 
   return { ...cluster, admission: { ...cluster.admission, slotCpu: slot } };
 }
 
-function withSettings(group: InstanceGroup, { name, spec }: ClusterEntry): InstanceGroup {
+function withSettings(group: InstanceGroup, { name, spec }: LegacyClusterEntry): InstanceGroup {
   const { shares, demand } = spec.instances?.[group.name.slice(name.length + 1)] ?? {};
   const { cpu } = group;
   return {

@@ -2,21 +2,21 @@
  * Adds the placement rules of a scenario in the format of release 0.1.0 to the model. Such rules have names,
  * and can cover several instance groups or individual instances.
  */
-import type { Rule } from "../../../model/rules.ts";
+import type { PlacementRule } from "../../../model/rules.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldPlacementRule } from "../grammar/clusters.ts";
 import { markAsOldPath } from "../positions.ts";
 import {
-  type ApplyContext,
-  type ClusterEntry,
   type ComponentsByName,
   componentsInCluster,
+  type LegacyClusterEntry,
+  type LegacyCompileContext,
   replaceArrayContents,
 } from "./context.ts";
 
 const NOWHERE = -1;
 
-export function applyRules(context: ApplyContext): void {
+export function applyPlacementRules(context: LegacyCompileContext): void {
   const rules = context.clusters.flatMap((cluster) => {
     const members = componentsInCluster(cluster.name, context.instances);
     return Object.entries(cluster.spec.rules ?? {})
@@ -31,12 +31,12 @@ export function applyRules(context: ApplyContext): void {
 }
 
 function ruleOf(
-  context: ApplyContext,
-  cluster: ClusterEntry,
+  context: LegacyCompileContext,
+  cluster: LegacyClusterEntry,
   members: ComponentsByName,
   name: string,
   rule: OldPlacementRule,
-): Rule {
+): PlacementRule {
   const path = [...cluster.path, "rules", name];
   const kind = rule.separate ? "separate" : rule.spread ? "spread" : "pin";
   const { over = "host", strength = "must", maxSkew } = rule;
@@ -44,7 +44,7 @@ function ruleOf(
     context.find(members, member, "instance or group", [...path, kind, i]),
   );
   const instances = [...new Set(sets.flat())];
-  const { placeOfHost, places } = numberSpreadPlaces(context, cluster, over, [...path, "over"]);
+  const { placeOfHost, places } = assignNumbersToSpreadPlaces(context, cluster, over, [...path, "over"]);
   const must = strength === "must";
   if (kind === "separate" && must && places > 0 && instances.length > places)
     context.report(
@@ -73,7 +73,7 @@ function ruleOf(
  * Returns the spread rule `rule` without the hosts that none of its instances may run on under the pinning
  * (host affinity) rules `pins`. Such hosts would always stay empty.
  */
-function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
+function withoutExcludedHosts(rule: PlacementRule, pins: readonly PlacementRule[]): PlacementRule {
   const pinsOf = rule.instances.map((instance) =>
     pins.filter(({ instances }) => instances.includes(instance)),
   );
@@ -85,12 +85,12 @@ function withoutExcludedHosts(rule: Rule, pins: readonly Rule[]): Rule {
  * Assigns numbers, starting at 0, to the places over which a cluster's instances can be spread. The places
  * are the cluster's hosts, or their failure domains of the kind that `over` names, such as `rack`.
  */
-export function numberSpreadPlaces(
-  context: ApplyContext,
-  cluster: ClusterEntry,
+export function assignNumbersToSpreadPlaces(
+  context: LegacyCompileContext,
+  cluster: LegacyClusterEntry,
   over: string,
   path: KeyPath,
-): Pick<Rule, "placeOfHost" | "places"> {
+): Pick<PlacementRule, "placeOfHost" | "places"> {
   const { clusters, domains, domainsOfHost } = context.compilation;
   const { hosts } = clusters[cluster.index];
   const placeOfHost = new Int32Array(domainsOfHost.length).fill(NOWHERE);
@@ -120,8 +120,8 @@ export function numberSpreadPlaces(
  * groups and failure domains.
  */
 function allowedHosts(
-  context: ApplyContext,
-  cluster: ClusterEntry,
+  context: LegacyCompileContext,
+  cluster: LegacyClusterEntry,
   to: readonly string[],
   path: KeyPath,
 ): Uint8Array {

@@ -2,17 +2,17 @@
  * Applies the quorums and service requirements of a 0.1.0 scenario. Each reference in them states the kind of
  * component that it names, so no name is ambiguous.
  */
-import type { Part, Term } from "../../../model/services.ts";
-import { checkDepth } from "../../../scenario/compile/limits.ts";
+import type { ComponentRef, ServiceRequirement } from "../../../model/services.ts";
+import { checkChainDepth } from "../../../scenario/compile/limits.ts";
 import { reachableFrom } from "../../../scenario/compile/reach.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import type { OldServiceRequirement } from "../grammar/scenario.ts";
 import { quorumDefaults } from "../inherited.ts";
 import { markAsOldPath } from "../positions.ts";
 import {
-  type ApplyContext,
   type ComponentsByName,
   indexComponentsByName,
+  type LegacyCompileContext,
   replaceArrayContents,
 } from "./context.ts";
 
@@ -22,13 +22,13 @@ type TermKey = Exclude<keyof OldServiceRequirement, "atLeast">;
  * Maps each key of a 0.1.0 service requirement to the kind of component that it refers to, and to the name
  * lookup table for that kind.
  */
-type Kinds = Readonly<Record<TermKey, readonly [Part["kind"], ComponentsByName]>>;
+type Kinds = Readonly<Record<TermKey, readonly [ComponentRef["kind"], ComponentsByName]>>;
 
 /**
  * Sets the quorum groups and service requirements of a 0.1.0 scenario on the model. `tenants` maps the
  * service of each hosted cluster (tenant) to the name of its hosted control plane.
  */
-export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string, string>): void {
+export function applyServices(context: LegacyCompileContext, tenants: ReadonlyMap<string, string>): void {
   const { quorums = {}, services = {} } = context.old;
   const { compilation } = context;
   const numbered = (entries: object) => indexComponentsByName(Object.keys(entries).map((name) => [name]));
@@ -61,7 +61,7 @@ export function applyServices(context: ApplyContext, tenants: ReadonlyMap<string
  * Returns the instances of each group, keyed by the group's full name, and also by its name without the
  * cluster prefix if that is unique.
  */
-function groupsOf({ compilation: { groups }, instances }: ApplyContext): ComponentsByName {
+function groupsOf({ compilation: { groups }, instances }: LegacyCompileContext): ComponentsByName {
   const short = indexComponentsByName(groups.map(({ name }) => [name.slice(name.indexOf("/") + 1)]));
   const members = (group: number) => instances.get(groups[group].name) ?? [];
   return new Map([
@@ -72,7 +72,12 @@ function groupsOf({ compilation: { groups }, instances }: ApplyContext): Compone
   ]);
 }
 
-function partsOf(context: ApplyContext, kinds: Kinds, term: OldServiceRequirement, path: KeyPath): Part[] {
+function partsOf(
+  context: LegacyCompileContext,
+  kinds: Kinds,
+  term: OldServiceRequirement,
+  path: KeyPath,
+): ComponentRef[] {
   return (Object.keys(kinds) as TermKey[]).flatMap((key) => {
     const [kind, sets] = kinds[key];
     return [term[key] ?? []]
@@ -84,7 +89,12 @@ function partsOf(context: ApplyContext, kinds: Kinds, term: OldServiceRequiremen
   });
 }
 
-function termOf(context: ApplyContext, kinds: Kinds, term: OldServiceRequirement, path: KeyPath): Term {
+function termOf(
+  context: LegacyCompileContext,
+  kinds: Kinds,
+  term: OldServiceRequirement,
+  path: KeyPath,
+): ServiceRequirement {
   const parts = partsOf(context, kinds, term, path);
   checkDistinct(context, parts, path);
   const { atLeast } = term;
@@ -99,20 +109,20 @@ function termOf(context: ApplyContext, kinds: Kinds, term: OldServiceRequirement
   return { need, parts };
 }
 
-function checkDistinct(context: ApplyContext, parts: readonly Part[], path: KeyPath): void {
+function checkDistinct(context: LegacyCompileContext, parts: readonly ComponentRef[], path: KeyPath): void {
   context.compilation.limits.take("ties", parts.length, markAsOldPath(path));
   if (new Set(parts.map(({ kind, index }) => `${kind} ${index}`)).size < parts.length)
     context.report(path, "a member is listed twice");
 }
 
-function checkCycles(context: ApplyContext): void {
+function checkCycles(context: LegacyCompileContext): void {
   const { services } = context.compilation;
   const required = services.map(({ terms }) =>
     terms.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "service").map(({ index }) => index)),
   );
   const next = (service: number) => required[service];
   const pathOf = (service: number) => ["services", services[service].name, "requires"];
-  checkDepth(services.length, next, (service) => markAsOldPath(pathOf(service)));
+  checkChainDepth(services.length, next, (service) => markAsOldPath(pathOf(service)));
   for (const service of services.keys())
     if (reachableFrom(next(service), next).has(service))
       context.report(

@@ -3,21 +3,21 @@
  * have several that use the same storage product.
  */
 import type { Datastore, ReplicatedDatastore } from "../../../model/datastores.ts";
-import { OLD_PLATFORM_DEFAULTS, storesOf } from "../defaults.ts";
-import type { OldStore } from "../grammar/clusters.ts";
-import { storeDefaults } from "../inherited.ts";
-import { type ApplyContext, type ClusterEntry, replaceArrayContents } from "./context.ts";
-import { numberSpreadPlaces } from "./rules.ts";
+import { legacyDatastoresOf, OLD_PLATFORM_DEFAULTS } from "../defaults.ts";
+import type { OldDatastore } from "../grammar/clusters.ts";
+import { replicatedDatastoreDefaults } from "../inherited.ts";
+import { type LegacyClusterEntry, type LegacyCompileContext, replaceArrayContents } from "./context.ts";
+import { assignNumbersToSpreadPlaces } from "./rules.ts";
 
 /** The values of an instance group's scenario key `storage` that do not name a datastore. */
 const WITHOUT_STORE = ["shared", "local", "ephemeral"];
 
-export function applyStores(context: ApplyContext): void {
+export function applyDatastores(context: LegacyCompileContext): void {
   const { groups, stores } = context.compilation;
   replaceArrayContents(
     stores,
     context.clusters.flatMap((cluster) =>
-      Object.entries(storesOf(cluster.spec.platform, cluster.spec.storage)).map(([name, spec]) =>
+      Object.entries(legacyDatastoresOf(cluster.spec.platform, cluster.spec.storage)).map(([name, spec]) =>
         storeOf(context, cluster, name, spec),
       ),
     ),
@@ -35,7 +35,12 @@ export function applyStores(context: ApplyContext): void {
   });
 }
 
-function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, spec: OldStore): Datastore {
+function storeOf(
+  context: LegacyCompileContext,
+  cluster: LegacyClusterEntry,
+  name: string,
+  spec: OldDatastore,
+): Datastore {
   const path = [...cluster.path, "storage", name];
   const common = { name: `${cluster.name}/${name}`, cluster: cluster.index };
   const { platform, maintenance } = cluster.spec;
@@ -52,8 +57,8 @@ function storeOf(context: ApplyContext, cluster: ClusterEntry, name: string, spe
   }
   if ((spec.replicas ?? OLD_PLATFORM_DEFAULTS[platform].replicas) === undefined)
     context.report(path, "one of domain, replicas is required");
-  const policy = { ...storeDefaults(platform, name, spec).values, ...settings };
-  const places = numberSpreadPlaces(context, cluster, over, [...path, "over"]);
+  const policy = { ...replicatedDatastoreDefaults(platform, name, spec).values, ...settings };
+  const places = assignNumbersToSpreadPlaces(context, cluster, over, [...path, "over"]);
   const most = Math.min(policy.replicas + policy.witnesses, places.places || Infinity);
   if (policy.need > most)
     context.report(

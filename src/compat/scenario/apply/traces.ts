@@ -3,16 +3,19 @@
  * traces with a script.
  */
 import { crashFlagFor } from "../../../model/failures.ts";
-import type { Trace } from "../../../model/traces.ts";
+import type { OutageTrace } from "../../../model/traces.ts";
 import type { KeyPath } from "../../../scenario/paths.ts";
 import { DAY } from "../../../text/units.ts";
-import type { OldTrace } from "../grammar/scenario.ts";
-import { rounded } from "../old.ts";
+import type { OldOutageTrace } from "../grammar/scenario.ts";
+import { withoutFloatNoise } from "../old.ts";
 import { markAsOldPath } from "../positions.ts";
-import type { RecordedOutages } from "../tables.ts";
-import type { ApplyContext } from "./context.ts";
+import type { OutageLogContents } from "../tables.ts";
+import type { LegacyCompileContext } from "./context.ts";
 
-export function tracesOf(context: ApplyContext, recordings: ReadonlyMap<string, RecordedOutages>): Trace[] {
+export function outageTracesOf(
+  context: LegacyCompileContext,
+  recordings: ReadonlyMap<string, OutageLogContents>,
+): OutageTrace[] {
   return Object.entries(context.old.traces ?? {}).flatMap(([name, spec]) => {
     const recording = recordings.get(name);
     return recording === undefined ? [] : [traceOf(context, name, spec, recording)];
@@ -20,15 +23,15 @@ export function tracesOf(context: ApplyContext, recordings: ReadonlyMap<string, 
 }
 
 function traceOf(
-  context: ApplyContext,
+  context: LegacyCompileContext,
   name: string,
-  spec: OldTrace,
-  { length, outages }: RecordedOutages,
-): Trace {
+  spec: OldOutageTrace,
+  { length, outages }: OutageLogContents,
+): OutageTrace {
   const { compilation } = context;
   const path = ["traces", name];
   const block = spec.mode === "bootstrap" ? (spec.block ?? 7 * DAY) : Infinity;
-  const covers = `the log covers ${rounded(Math.round((10 * length) / DAY) / 10)} days`;
+  const covers = `the log covers ${withoutFloatNoise(Math.round((10 * length) / DAY) / 10)} days`;
   if (block === Infinity && length < compilation.scenario.horizon)
     context.report(
       path,
@@ -71,8 +74,8 @@ function traceOf(
 }
 
 function partOf(
-  context: ApplyContext,
-  { file, map = {} }: OldTrace,
+  context: LegacyCompileContext,
+  { file, map = {} }: OldOutageTrace,
   component: string,
   line: number,
   path: KeyPath,

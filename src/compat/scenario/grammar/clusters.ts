@@ -1,43 +1,43 @@
 /** The 0.1.0 grammar of clusters: hosts, instances, placement rules and datastores. */
 import { HOUR } from "../../../text/units.ts";
 import { OLD_PLATFORM_DEFAULTS } from "../defaults.ts";
-import { hostFailures } from "./failures.ts";
+import { hostFailuresGrammar } from "./failures.ts";
 import * as policies from "./policies.ts";
 import {
   appliedToModel,
   either,
   list,
-  map,
   mapOfNamedEntries,
   mapOfNamedSections,
+  mapWithClassifiedFields,
+  mapWithFields,
   noLongerSimulated,
   oneOrMore,
   type ParsedBy,
   refined,
-  section,
   translated,
 } from "./rules.ts";
 import {
-  amount,
+  amountWithUnit,
   bandwidthOrUnlimited,
+  clockRateGrammar,
   count,
   cpuAmount,
   distribution,
   duration,
   durationOrNever,
   flag,
-  frequency,
   isText,
   number,
+  oneOfKeywords,
   orWord,
   percentage,
   positiveDuration,
   size,
   text,
-  word,
 } from "./values.ts";
 
-const redundancy = map(
+const redundancy = mapWithFields(
   { of: list(text), atLeast: count(), after: distribution },
   { required: ["of", "atLeast"] },
 );
@@ -52,15 +52,15 @@ const hostFields = {
   count: translated(count()),
   instances: translated(oneOrMore(text)),
   cores: translated(orWord(count(), "instance")),
-  clock: translated(frequency),
+  clock: translated(clockRateGrammar),
   memory: translated(orWord(size, "instance")),
-  reserved: translated(map({ cores: number(0), memory: size })),
+  reserved: translated(mapWithFields({ cores: number(0), memory: size })),
   numaNodes: translated(count(1, 64)),
   hugePages: translated(size),
-  network: translated(amount("bandwidth", { isPositive: true })),
-  otherTraffic: translated(amount("percentage", { most: 0.99 })),
+  network: translated(amountWithUnit("bandwidth", { isPositive: true })),
+  otherTraffic: translated(amountWithUnit("percentage", { most: 0.99 })),
   storageNetwork: noLongerSimulated(
-    amount("bandwidth", { isPositive: true, infinite: "shared" }),
+    amountWithUnit("bandwidth", { isPositive: true, infinite: "shared" }),
     (value) => value === Infinity,
     'rebuilds share the migration network; remove it, and limit rebuilds with the datastore\'s "rebuildBandwidth"',
   ),
@@ -69,16 +69,19 @@ const hostFields = {
   boot: translated(orWord(distribution, "instance")),
   joins: translated(positiveDuration),
   age: translated(duration),
-  failures: hostFailures,
+  failures: hostFailuresGrammar,
 };
 
-const hosts = section(
-  { ...hostFields, groups: mapOfNamedSections(section(hostFields, { oneOf: [["count", "instances"]] })) },
+const hosts = mapWithClassifiedFields(
+  {
+    ...hostFields,
+    groups: mapOfNamedSections(mapWithClassifiedFields(hostFields, { oneOf: [["count", "instances"]] })),
+  },
   { oneOf: [["count", "instances", "groups"]] },
 );
 
-const shares = either(isText, word("low", "normal", "high"), count(1, 1_000_000));
-const reservation = map({ cpu: cpuAmount, memory: size });
+const shares = either(isText, oneOfKeywords("low", "normal", "high"), count(1, 1_000_000));
+const reservation = mapWithFields({ cpu: cpuAmount, memory: size });
 
 const workingSet = either(
   (written) => typeof written === "number" || String(written).includes("%"),
@@ -94,37 +97,37 @@ export const instanceFields = {
   reservation: translated(reservation),
   // refusals.ts rejects a CPU limit that is below the instance's vCPU count, because the simulator no longer
   // models throttling.
-  limit: appliedToModel(map({ cpu: cpuAmount }, { required: ["cpu"] })),
+  limit: appliedToModel(mapWithFields({ cpu: cpuAmount }, { required: ["cpu"] })),
   shares: appliedToModel(shares),
-  priority: translated(word("highest", "high", "medium", "low", "lowest", "disabled")),
+  priority: translated(oneOfKeywords("highest", "high", "medium", "low", "lowest", "disabled")),
   start: translated(distribution),
   storage: translated(text),
   disk: translated(size),
-  accessMode: translated(word("ReadWriteMany", "ReadWriteOnce")),
-  eviction: translated(word("migrate", "migrate-if-possible", "restart")),
+  accessMode: translated(oneOfKeywords("ReadWriteMany", "ReadWriteOnce")),
+  eviction: translated(oneOfKeywords("migrate", "migrate-if-possible", "restart")),
   dedicatedCpu: translated(flag),
   hugePages: translated(flag),
   cpuClass: translated(count(1, 1000)),
-  dirtyRate: translated(amount("bandwidth", { usualUnit: "MB/s" })),
+  dirtyRate: translated(amountWithUnit("bandwidth", { usualUnit: "MB/s" })),
   workingSet: translated(workingSet),
   demand: appliedToModel(
-    map({
+    mapWithFields({
       mean: percentage,
       daily: percentage,
       peak: refined(duration, (value, _, path, checked) => {
         if (value > 24 * HOUR) checked.report(path, "a time of day must not exceed 24h");
         return value;
       }),
-      noise: amount("percentage", { most: 10 }),
-      correlation: amount("percentage", { most: 0.999999 }),
+      noise: amountWithUnit("percentage", { most: 10 }),
+      correlation: amountWithUnit("percentage", { most: 0.999999 }),
     }),
   ),
 };
 
 /** The grammar rule for whether a placement rule is hard (`must`) or soft (`should`). */
-export const placementRuleStrength = word("must", "should");
+export const placementRuleStrength = oneOfKeywords("must", "should");
 
-const rule = map(
+const rule = mapWithFields(
   {
     separate: list(text),
     together: noLongerSimulated(
@@ -142,13 +145,13 @@ const rule = map(
   { oneOf: [["separate", "together", "pin", "spread"]] },
 );
 
-const store = map(
+const store = mapWithFields(
   {
     domain: text,
     replicas: count(1, 100),
     witnesses: count(0, 100),
     need: count(1, 100),
-    layout: word("volumes", "spread"),
+    layout: oneOfKeywords("volumes", "spread"),
     over: text,
     pause: distribution,
     rebuildAfter: durationOrNever,
@@ -161,13 +164,15 @@ const store = map(
   { exclusive: [["domain", "replicas"]] },
 );
 
-export const cluster = section(
+export const clusterGrammar = mapWithClassifiedFields(
   {
-    platform: translated(word(...Object.keys(OLD_PLATFORM_DEFAULTS))),
+    platform: translated(oneOfKeywords(...Object.keys(OLD_PLATFORM_DEFAULTS))),
     hosts,
     evc: translated(flag),
-    pools: translated(mapOfNamedEntries(map({ shares, reservation }))),
-    instances: mapOfNamedSections(section({ count: translated(count(1, 1_000_000)), ...instanceFields })),
+    pools: translated(mapOfNamedEntries(mapWithFields({ shares, reservation }))),
+    instances: mapOfNamedSections(
+      mapWithClassifiedFields({ count: translated(count(1, 1_000_000)), ...instanceFields }),
+    ),
     rules: appliedToModel(mapOfNamedEntries(rule)),
     storage: appliedToModel(mapOfNamedEntries(store)),
     management: translated(text),
@@ -176,7 +181,7 @@ export const cluster = section(
   { required: ["platform", "hosts"] },
 );
 
-export type OldCluster = ParsedBy<typeof cluster>;
+export type OldCluster = ParsedBy<typeof clusterGrammar>;
 export type OldPlacementRule = ParsedBy<typeof rule>;
 /** A parsed datastore of a 0.1.0 cluster. */
-export type OldStore = ParsedBy<typeof store>;
+export type OldDatastore = ParsedBy<typeof store>;

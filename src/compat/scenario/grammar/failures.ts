@@ -1,45 +1,45 @@
 /** The 0.1.0 grammar of failure modes and common causes. */
-import { isMap, mapOf } from "../old.ts";
+import { asMapOrEmpty, isMap } from "../old.ts";
 import {
   appliedToModel,
   either,
   type GrammarRule,
   list,
-  map,
   mapOfNamedEntries,
+  mapWithFields,
   refined,
   removedSettingError,
   translated,
 } from "./rules.ts";
 import {
-  amount,
+  amountWithUnit,
   count,
   distribution,
   duration,
-  effect,
+  failureEffectGrammar,
   hazardSteps,
   number,
+  oneOfKeywords,
   percentage,
   positiveDuration,
-  slowness,
+  requireSlowKeyForSlowEffect,
+  slowdownGrammar,
   text,
-  withSlowKeyCheck,
-  word,
 } from "./values.ts";
 
-const afr = amount("percentage", { isPositive: true, most: 0.999999 });
+const afr = amountWithUnit("percentage", { isPositive: true, most: 0.999999 });
 const lifetimes = { mtbf: positiveDuration, afr, fit: number(1e-9, 1e12), lifetime: distribution };
 
-const shared = map(
+const shared = mapWithFields(
   {
     beta: percentage,
     alpha: list(percentage),
     mgl: list(percentage),
-    shocks: map(
+    shocks: mapWithFields(
       {
         mtbf: positiveDuration,
         probability: percentage,
-        lethal: map({ mtbf: positiveDuration }, { required: ["mtbf"] }),
+        lethal: mapWithFields({ mtbf: positiveDuration }, { required: ["mtbf"] }),
       },
       { required: ["mtbf", "probability"] },
     ),
@@ -52,7 +52,7 @@ const process = {
   ...lifetimes,
   // Makes the hazard rate depend on the component's age. For `steps`, apply/failures.ts keeps the 0.1.0
   // meaning of age: the component's total age, which a repair does not reset.
-  ageing: map({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
+  ageing: mapWithFields({ afr: list(afr), steps: hazardSteps }, { oneOf: [["afr", "steps"]] }),
   units: count(),
   mttr: duration,
   repair: distribution,
@@ -67,11 +67,11 @@ const ALTERNATIVES = [
 
 const ofHost = {
   ...process,
-  effect,
-  slow: slowness,
+  effect: failureEffectGrammar,
+  slow: slowdownGrammar,
   diskLoss: percentage,
-  warning: map(
-    { share: percentage, ahead: distribution, severity: word("moderate", "severe") },
+  warning: mapWithFields(
+    { share: percentage, ahead: distribution, severity: oneOfKeywords("moderate", "severe") },
     { required: ["share", "ahead"] },
   ),
 };
@@ -88,7 +88,7 @@ function failures<T>(
   return either(
     isMap,
     (written, path, checked) => {
-      const { from, ...modes } = mapOf(written);
+      const { from, ...modes } = asMapOrEmpty(written);
       if (from !== undefined) text(from, [...path, "from"], checked);
       return mapOfNamedEntries(from === undefined ? whole : partial)(modes, path, checked);
     },
@@ -100,19 +100,24 @@ const ONLY_RATES = ["lifetime", "units"] as const;
 const WHOLE = { oneOf: ALTERNATIVES, exclusive: [ONLY_RATES] };
 const PARTIAL = { exclusive: [...ALTERNATIVES, ONLY_RATES] };
 
-export const hostFailures = translated(
-  failures(withSlowKeyCheck(map(ofHost, WHOLE)), withSlowKeyCheck(map(ofHost, PARTIAL))),
+export const hostFailuresGrammar = translated(
+  failures(
+    requireSlowKeyForSlowEffect(mapWithFields(ofHost, WHOLE)),
+    requireSlowKeyForSlowEffect(mapWithFields(ofHost, PARTIAL)),
+  ),
 );
-export const domainFailures = translated(failures(map(process, WHOLE), map(process, PARTIAL)));
+export const domainFailuresGrammar = translated(
+  failures(mapWithFields(process, WHOLE), mapWithFields(process, PARTIAL)),
+);
 
-const commonCause = map(
+const commonCause = mapWithFields(
   {
     ...lifetimes,
-    when: map(
-      { domain: text, cluster: text, group: text, whenBack: word("spare", "go-on") },
+    when: mapWithFields(
+      { domain: text, cluster: text, group: text, whenBack: oneOfKeywords("spare", "go-on") },
       { oneOf: [["domain", "cluster"]], exclusive: [["domain", "group"]] },
     ),
-    hits: map(
+    hits: mapWithFields(
       { cluster: text, domain: text, group: text, in: text, failure: text },
       {
         required: ["failure"],
@@ -129,7 +134,7 @@ const commonCause = map(
   { required: ["hits"], oneOf: [["mtbf", "afr", "fit", "lifetime", "when"]] },
 );
 
-export const commonCauses = appliedToModel(
+export const commonCausesGrammar = appliedToModel(
   mapOfNamedEntries(
     refined(commonCause, (cause, _, path, checked) => {
       // `whenBack` says whether a cascading failure continues after its trigger recovers. That matters only

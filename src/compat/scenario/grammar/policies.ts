@@ -1,7 +1,15 @@
 /** The 0.1.0 grammar of cluster policies. */
-import { appliedToModel, list, map, noLongerSimulated, refined, section, translated } from "./rules.ts";
 import {
-  amount,
+  appliedToModel,
+  list,
+  mapWithClassifiedFields,
+  mapWithFields,
+  noLongerSimulated,
+  refined,
+  translated,
+} from "./rules.ts";
+import {
+  amountWithUnit,
   bandwidthOrUnlimited,
   count,
   cpuAmount,
@@ -10,12 +18,12 @@ import {
   durationOrNever,
   flag,
   number,
+  oneOfKeywords,
   orWord,
   percentage,
   positiveDuration,
   size,
   text,
-  word,
 } from "./values.ts";
 
 const time = appliedToModel(distribution);
@@ -26,20 +34,20 @@ const attempts = refined(list(duration, 0), (times, _, path, checked) => {
   return times;
 });
 
-export const recovery = section({
+export const recovery = mapWithClassifiedFields({
   method: translated(text),
-  detection: appliedToModel(word("primary", "management", "none")),
-  by: appliedToModel(word("automatic", "operator", "nobody")),
+  detection: appliedToModel(oneOfKeywords("primary", "management", "none")),
+  by: appliedToModel(oneOfKeywords("automatic", "operator", "nobody")),
   deadAfter: time,
   primaryLostAfter: time,
   managementGrace: appliedToModel(duration),
   managementBackAfter: time,
-  whenSilent: appliedToModel(word("leave", "fence")),
+  whenSilent: appliedToModel(oneOfKeywords("leave", "fence")),
   fencing: time,
   selfFenceAfter: appliedToModel(durationOrNever),
   minHealthy: appliedToModel(percentage),
   preparation: time,
-  isolationResponse: appliedToModel(word("leave", "power-off", "shut-down")),
+  isolationResponse: appliedToModel(oneOfKeywords("leave", "power-off", "shut-down")),
   isolatedAfter: time,
   primaryIsolatedAfter: time,
   isolationDelay: time,
@@ -49,11 +57,11 @@ export const recovery = section({
   handling: time,
   attempts: appliedToModel(attempts),
   operator: time,
-  whenNoRoom: appliedToModel(word("wait", "operator")),
+  whenNoRoom: appliedToModel(oneOfKeywords("wait", "operator")),
   respectSeparation: appliedToModel(flag),
   needsManagement: appliedToModel(flag),
   restartOnReturn: appliedToModel(flag),
-  storageLoss: appliedToModel(word("wait", "restart")),
+  storageLoss: appliedToModel(oneOfKeywords("wait", "restart")),
   storageLossAfter: time,
   returnsHome: appliedToModel(flag),
 });
@@ -65,8 +73,8 @@ const weight = noLongerSimulated(
   "placement weights memory, CPU and soft rules equally; remove it, or set it to 1",
 );
 
-export const placement = section({
-  strategy: appliedToModel(word("most-free", "weighers")),
+export const placement = mapWithClassifiedFields({
+  strategy: appliedToModel(oneOfKeywords("most-free", "weighers")),
   cpuOvercommit: overcommit,
   memoryOvercommit: overcommit,
   memoryWeight: weight,
@@ -74,14 +82,14 @@ export const placement = section({
   softRuleWeight: weight,
 });
 
-export const admission = section({
-  policy: translated(word("none", "percentage", "slots", "dedicated")),
+export const admission = mapWithClassifiedFields({
+  policy: translated(oneOfKeywords("none", "percentage", "slots", "dedicated")),
   hosts: translated(count(0)),
   slotCpu: appliedToModel(cpuAmount),
   slotMemory: appliedToModel(size),
 });
 
-export const migration = section({
+export const migration = mapWithClassifiedFields({
   enabled: translated(flag),
   perHost: appliedToModel(count()),
   outboundPerHost: appliedToModel(count()),
@@ -91,23 +99,23 @@ export const migration = section({
   downtimeTarget: appliedToModel(duration),
   switchoverLimit: appliedToModel(durationOrNever),
   overhead: time,
-  whenNotConverging: appliedToModel(word("slow-guest", "throttle", "go-on", "abort")),
+  whenNotConverging: appliedToModel(oneOfKeywords("slow-guest", "throttle", "go-on", "abort")),
   progressTimeout: noLongerSimulated(
     durationOrNever,
     (value) => value === Infinity,
     'migrations have no progress timeout; remove it, and limit the total time with "timeoutPerByte"',
   ),
-  timeoutPerByte: appliedToModel(amount("timePerSize", { isPositive: true, infinite: "never" })),
+  timeoutPerByte: appliedToModel(amountWithUnit("timePerSize", { isPositive: true, infinite: "never" })),
   timeoutLeastMemory: appliedToModel(size),
-  timeoutAction: appliedToModel(word("abort", "post-copy", "pause")),
+  timeoutAction: appliedToModel(oneOfKeywords("abort", "post-copy", "pause")),
 });
 
-export const rebalancing = section({
+export const rebalancing = mapWithClassifiedFields({
   enabled: translated(flag),
-  strategy: appliedToModel(word("drs", "deviation", "overload", "low-utilization")),
+  strategy: appliedToModel(oneOfKeywords("drs", "deviation", "overload", "low-utilization")),
   threshold: appliedToModel(count(1, 5)),
   deviation: appliedToModel(percentage),
-  above: appliedToModel(amount("percentage", { most: 10 })),
+  above: appliedToModel(amountWithUnit("percentage", { most: 10 })),
   below: appliedToModel(percentage),
   repairsRules: appliedToModel(flag),
   interval: appliedToModel(positiveDuration),
@@ -116,18 +124,18 @@ export const rebalancing = section({
   movesPerRun: appliedToModel(count()),
 });
 
-export const maintenance = section({
-  every: translated(amount("duration", { isPositive: true, infinite: "never", usualUnit: "d" })),
+export const maintenance = mapWithClassifiedFields({
+  every: translated(amountWithUnit("duration", { isPositive: true, infinite: "never", usualUnit: "d" })),
   first: translated(durationOrNever),
   concurrent: translated(count()),
   work: time,
-  whenBlocked: appliedToModel(word("wait", "power-off")),
+  whenBlocked: appliedToModel(oneOfKeywords("wait", "power-off")),
   retryAfter: appliedToModel(positiveDuration),
   retries: appliedToModel(count(0)),
   pauseWhenDegraded: appliedToModel(flag),
   keepsVolumes: appliedToModel(flag),
   badPatch: appliedToModel(
-    map(
+    mapWithFields(
       {
         probability: percentage,
         failure: text,
@@ -139,11 +147,14 @@ export const maintenance = section({
     ),
   ),
   mistake: appliedToModel(
-    map({ probability: percentage, failure: text, of: text }, { required: ["probability", "failure", "of"] }),
+    mapWithFields(
+      { probability: percentage, failure: text, of: text },
+      { required: ["probability", "failure", "of"] },
+    ),
   ),
 });
 
-export const proactive = section({
-  mode: translated(word("off", "quarantine", "mixed", "maintenance")),
+export const proactive = mapWithClassifiedFields({
+  mode: translated(oneOfKeywords("off", "quarantine", "mixed", "maintenance")),
   delay: time,
 });

@@ -7,9 +7,9 @@
 import type { KeyPath } from "../../../scenario/paths.ts";
 import {
   ConfigNode,
+  type ConfigNodeReader,
   type Diagnostic,
   ReadContext,
-  type Reader,
 } from "../../../scenario/schema/config-node.ts";
 import { describeValue, nameProblem } from "../../../scenario/schema/type.ts";
 import { spellingSuggestionText } from "../../../text/nearest.ts";
@@ -19,7 +19,7 @@ import { isMap } from "../old.ts";
  * Collects the findings of checking a 0.1.0 scenario against the grammar: errors, keys to apply directly to
  * the compiled model, and keys that are no longer simulated.
  */
-export class GrammarFindings {
+export class GrammarFindingsCollector {
   readonly reading = new ReadContext();
   /**
    * The keys whose values are set directly on the compiled model instead of being translated to the current
@@ -42,7 +42,7 @@ export class GrammarFindings {
  * A function that checks and parses the value at `path`. Its result is meaningless if it reported an error to
  * `checked`.
  */
-export type GrammarRule<T> = (written: unknown, path: KeyPath, checked: GrammarFindings) => T;
+export type GrammarRule<T> = (written: unknown, path: KeyPath, checked: GrammarFindingsCollector) => T;
 type Classified<T> = GrammarRule<T> & { readonly isClassified: true };
 /** The type of the value that the grammar rule `R` returns. */
 export type ParsedBy<R> = R extends GrammarRule<infer T> ? T : never;
@@ -64,11 +64,11 @@ interface Constraints<F, R> {
  * Returns a grammar rule for a single value that has the same syntax in the 0.1.0 and current scenario
  * formats.
  */
-export function scalar<T>(type: Reader<T>): GrammarRule<T> {
+export function scalar<T>(type: ConfigNodeReader<T>): GrammarRule<T> {
   return (written, path, { reading }) => new ConfigNode(reading, path, written).read(type);
 }
 
-export function map<F extends FieldRules, R extends keyof F & string = never>(
+export function mapWithFields<F extends FieldRules, R extends keyof F & string = never>(
   fields: F,
   { required = [], oneOf = [], exclusive = [] }: Constraints<F, R> = {},
 ): GrammarRule<FieldValues<F, R>> {
@@ -148,7 +148,7 @@ export function either<A, B>(
  */
 export function refined<A, B>(
   rule: GrammarRule<A>,
-  next: (value: A, written: unknown, path: KeyPath, checked: GrammarFindings) => B,
+  next: (value: A, written: unknown, path: KeyPath, checked: GrammarFindingsCollector) => B,
 ): GrammarRule<B> {
   return (written, path, checked) => {
     const before = checked.errors.length;
@@ -205,13 +205,14 @@ export function removedSettingError(path: KeyPath, advice: string): Diagnostic {
 
 /**
  * Returns a grammar rule for a map in a 0.1.0 scenario. The rule of each key must be wrapped in one of the
- * functions `translated`, `appliedToModel` or `noLongerSimulated`, which say how the current release handles that key.
+ * functions `translated`, `appliedToModel` or `noLongerSimulated`, which say how the current release handles
+ * that key.
  */
-export function section<
+export function mapWithClassifiedFields<
   F extends Readonly<Record<string, Classified<unknown>>>,
   R extends keyof F & string = never,
 >(fields: F, constraints?: Constraints<F, R>): Classified<FieldValues<F, R>> {
-  return classified(map(fields, constraints));
+  return classified(mapWithFields(fields, constraints));
 }
 
 /**

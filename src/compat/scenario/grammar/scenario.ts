@@ -1,43 +1,43 @@
 /** The top level of the 0.1.0 grammar. It is frozen: it lists exactly the keys of that release. */
-import { money } from "../../../scenario/schema/money.ts";
+import { moneyTypeFor } from "../../../scenario/schema/money.ts";
 import { mostSimilarName } from "../../../text/nearest.ts";
 import { HOUR } from "../../../text/units.ts";
 import { BUILT_IN_DOMAIN_LEVELS } from "../defaults.ts";
-import { mapOf } from "../old.ts";
-import { cluster, domainMembership, instanceFields, placementRuleStrength } from "./clusters.ts";
-import { commonCauses, domainFailures } from "./failures.ts";
+import { asMapOrEmpty } from "../old.ts";
+import { clusterGrammar, domainMembership, instanceFields, placementRuleStrength } from "./clusters.ts";
+import { commonCausesGrammar, domainFailuresGrammar } from "./failures.ts";
 import {
   appliedToModel,
   either,
   type GrammarRule,
   list,
-  map,
   mapOfNamedEntries,
   mapOfNamedSections,
+  mapWithClassifiedFields,
+  mapWithFields,
   noLongerSimulated,
   oneOrMore,
   type ParsedBy,
   refined,
   scalar,
-  section,
   translated,
 } from "./rules.ts";
 import {
   count,
   distribution,
   duration,
-  effect,
+  failureEffectGrammar,
   flag,
   isText,
-  name,
+  nameGrammar,
   number,
+  oneOfKeywords,
   percentage,
   positiveDuration,
   positivePercentage,
-  slowness,
+  requireSlowKeyForSlowEffect,
+  slowdownGrammar,
   text,
-  withSlowKeyCheck,
-  word,
 } from "./values.ts";
 
 /**
@@ -45,7 +45,7 @@ import {
  * misspelled built-in level, because a typo would silently change how the loss of the domain affects its
  * hosts.
  */
-const level = refined(name, (value, _, path, checked) => {
+const level = refined(nameGrammar, (value, _, path, checked) => {
   const meant = BUILT_IN_DOMAIN_LEVELS.includes(value)
     ? undefined
     : mostSimilarName(value, BUILT_IN_DOMAIN_LEVELS);
@@ -54,16 +54,16 @@ const level = refined(name, (value, _, path, checked) => {
   return value;
 });
 
-const domain = section(
+const domain = mapWithClassifiedFields(
   {
     level: translated(level),
     count: translated(count(1, 10_000)),
     in: domainMembership,
-    effect: appliedToModel(effect),
-    slow: appliedToModel(slowness),
+    effect: appliedToModel(failureEffectGrammar),
+    slow: appliedToModel(slowdownGrammar),
     after: appliedToModel(distribution),
     age: translated(duration),
-    failures: domainFailures,
+    failures: domainFailuresGrammar,
   },
   { required: ["level"] },
 );
@@ -72,13 +72,13 @@ const domain = section(
  * The grammar of a hosted Kubernetes control plane. This is shorthand, which hosted.ts expands into
  * instances, rules, quorums and services. The expanded scenario is then validated again.
  */
-const hostedControlPlane = map(
+const hostedControlPlane = mapWithFields(
   {
     count: count(1, 1000),
     cluster: text,
-    etcd: map({ members: count(), ...instanceFields }),
-    api: map({ count: count(), ...instanceFields }),
-    spread: map({ strength: placementRuleStrength, over: text, maxSkew: count() }),
+    etcd: mapWithFields({ members: count(), ...instanceFields }),
+    api: mapWithFields({ count: count(), ...instanceFields }),
+    spread: mapWithFields({ strength: placementRuleStrength, over: text, maxSkew: count() }),
     to: list(text),
     objective: positivePercentage,
     precision: positivePercentage,
@@ -86,21 +86,21 @@ const hostedControlPlane = map(
   { required: ["count", "cluster"] },
 );
 
-const scriptLine = map(
+const scriptLine = mapWithFields(
   {
     at: duration,
     fail: oneOrMore(text),
     maintain: oneOrMore(text),
     for: positiveDuration,
-    effect,
-    slow: slowness,
+    effect: failureEffectGrammar,
+    slow: slowdownGrammar,
     losesDisks: flag,
   },
   { required: ["at"], oneOf: [["fail", "maintain"]] },
 );
 
 const script = list(
-  refined(withSlowKeyCheck(scriptLine), (line, _, path, checked) => {
+  refined(requireSlowKeyForSlowEffect(scriptLine), (line, _, path, checked) => {
     if (line.losesDisks && (line.effect ?? "down") !== "down")
       checked.report(
         [...path, "losesDisks"],
@@ -115,36 +115,36 @@ const script = list(
 const moment = either(isText, text, number(-Number.MAX_VALUE, Number.MAX_VALUE));
 
 /**
- * The grammar rule for the key `map` of an outage trace, which maps the trace's names to components. Unlike
- * names in a scenario, the trace's names can contain any character.
+ * The grammar rule for the key `mapWithFields` of an outage trace, which maps the trace's names to
+ * components. Unlike names in a scenario, the trace's names can contain any character.
  */
 const renaming: GrammarRule<Readonly<Record<string, string>>> = (written, path, checked) =>
-  map(Object.fromEntries(Object.keys(mapOf(written)).map((key) => [key, text])))(
+  mapWithFields(Object.fromEntries(Object.keys(asMapOrEmpty(written)).map((key) => [key, text])))(
     written,
     path,
     checked,
   ) as Record<string, string>;
 
-const trace = map(
+const trace = mapWithFields(
   {
     file: text,
     component: text,
     start: text,
     end: text,
     duration: text,
-    unit: word("s", "m", "h", "d"),
+    unit: oneOfKeywords("s", "m", "h", "d"),
     from: moment,
     until: moment,
     map: renaming,
-    mode: word("recorded", "bootstrap"),
+    mode: oneOfKeywords("recorded", "bootstrap"),
     block: positiveDuration,
   },
   { required: ["file", "component", "start"], oneOf: [["end", "duration"]] },
 );
 
-const quorum = map(
+const quorum = mapWithFields(
   {
-    members: oneOrMore(map({ instances: text, hosts: text }, { oneOf: [["instances", "hosts"]] })),
+    members: oneOrMore(mapWithFields({ instances: text, hosts: text }, { oneOf: [["instances", "hosts"]] })),
     electionTimeout: duration,
     heartbeat: duration,
     settle: distribution,
@@ -155,7 +155,7 @@ const quorum = map(
   { required: ["members"] },
 );
 
-const term = map(
+const term = mapWithFields(
   {
     quorum: text,
     instances: text,
@@ -172,7 +172,7 @@ const term = map(
   { oneOf: [["quorum", "instances", "hosts", "domain", "service", "services"]] },
 );
 
-const service = section(
+const service = mapWithClassifiedFields(
   {
     requires: appliedToModel(list(term)),
     objective: translated(positivePercentage),
@@ -181,13 +181,16 @@ const service = section(
   { required: ["requires"] },
 );
 
-const cost = map(
+const cost = mapWithFields(
   {
     period: positiveDuration,
     items: mapOfNamedEntries(
-      map({ amount: scalar(money()), count: number(1e-9, 1e9), optional: flag }, { required: ["amount"] }),
+      mapWithFields(
+        { amount: scalar(moneyTypeFor()), count: number(1e-9, 1e9), optional: flag },
+        { required: ["amount"] },
+      ),
     ),
-    downtime: mapOfNamedEntries(scalar(money("per time"))),
+    downtime: mapOfNamedEntries(scalar(moneyTypeFor("per time"))),
   },
   { required: ["period"] },
 );
@@ -196,9 +199,9 @@ const cost = map(
  * The schema of a scenario file in the format of quorate 0.1.0. It omits `variants`, which the loader removes
  * before validation.
  */
-export const scenario = section(
+export const legacyScenarioGrammar = mapWithClassifiedFields(
   {
-    name: translated(name),
+    name: translated(nameGrammar),
     title: translated(text),
     horizon: translated(positiveDuration),
     warmUp: translated(duration),
@@ -210,11 +213,11 @@ export const scenario = section(
       (step) => step >= HOUR,
       "demand always changes hourly; remove it, or set it to 1h",
     ),
-    domains: mapOfNamedSections(translated(withSlowKeyCheck(domain))),
-    crews: translated(mapOfNamedEntries(map({ size: count() }, { required: ["size"] }))),
-    clusters: mapOfNamedSections(cluster),
+    domains: mapOfNamedSections(translated(requireSlowKeyForSlowEffect(domain))),
+    crews: translated(mapOfNamedEntries(mapWithFields({ size: count() }, { required: ["size"] }))),
+    clusters: mapOfNamedSections(clusterGrammar),
     hostedControlPlanes: translated(mapOfNamedEntries(hostedControlPlane)),
-    commonCauses,
+    commonCauses: commonCausesGrammar,
     randomFaults: translated(flag),
     script: translated(script),
     traces: appliedToModel(mapOfNamedEntries(trace)),
@@ -226,7 +229,7 @@ export const scenario = section(
 );
 
 /** A parsed 0.1.0 scenario in SI units, without defaults. */
-export type OldScenario = ParsedBy<typeof scenario>;
-export type OldTrace = ParsedBy<typeof trace>;
+export type OldScenario = ParsedBy<typeof legacyScenarioGrammar>;
+export type OldOutageTrace = ParsedBy<typeof trace>;
 /** One parsed entry of the `requires` list of a 0.1.0 service. */
 export type OldServiceRequirement = ParsedBy<typeof term>;

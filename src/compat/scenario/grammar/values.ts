@@ -4,44 +4,44 @@ import { InvalidValueError } from "../../../scenario/schema/config-node.ts";
 import { quantity } from "../../../scenario/schema/quantities.ts";
 import { durationDistribution } from "../../../scenario/schema/time.ts";
 import * as current from "../../../scenario/schema/type.ts";
-import { translateTimeDistribution, withoutDuplicateParameters } from "../failures.ts";
+import { dedupeLognormalParameters, translateTimeDistribution } from "../failures.ts";
 import { hertzOf, isMap, type OldYamlMap } from "../old.ts";
-import { either, type GrammarRule, list, map, refined, scalar } from "./rules.ts";
+import { either, type GrammarRule, list, mapWithFields, refined, scalar } from "./rules.ts";
 
 export const text = scalar(current.text);
 export const flag = scalar(current.flag);
 export const count = (least = 1, most = 100_000): GrammarRule<number> => scalar(current.count(least, most));
 export const number = (least: number, most?: number): GrammarRule<number> =>
   scalar(current.number(least, most));
-export const word = <const W extends string>(...words: readonly W[]): GrammarRule<W> =>
+export const oneOfKeywords = <const W extends string>(...words: readonly W[]): GrammarRule<W> =>
   scalar(current.word(...words));
 /** Returns a grammar rule that parses a number with a unit, such as a duration or a size, into SI units. */
-export const amount = (...kind: Parameters<typeof quantity>): GrammarRule<number> =>
+export const amountWithUnit = (...kind: Parameters<typeof quantity>): GrammarRule<number> =>
   scalar(quantity(...kind));
 
-export const duration = amount("duration");
-export const positiveDuration = amount("duration", { isPositive: true });
-export const durationOrNever = amount("duration", { infinite: "never" });
-export const size = amount("size");
-export const percentage = amount("percentage", { most: 1 });
-export const positivePercentage = amount("percentage", { isPositive: true, most: 1 });
-export const bandwidthOrUnlimited = amount("bandwidth", { isPositive: true, infinite: "unlimited" });
+export const duration = amountWithUnit("duration");
+export const positiveDuration = amountWithUnit("duration", { isPositive: true });
+export const durationOrNever = amountWithUnit("duration", { infinite: "never" });
+export const size = amountWithUnit("size");
+export const percentage = amountWithUnit("percentage", { most: 1 });
+export const positivePercentage = amountWithUnit("percentage", { isPositive: true, most: 1 });
+export const bandwidthOrUnlimited = amountWithUnit("bandwidth", { isPositive: true, infinite: "unlimited" });
 
 export const isText = (written: unknown): boolean => typeof written === "string";
 
 /** Returns a rule that accepts either a value of `rule` or the keyword `alternative`. */
 export function orWord<T, const W extends string>(rule: GrammarRule<T>, alternative: W): GrammarRule<T | W> {
-  return either((written) => written === alternative, word(alternative), rule);
+  return either((written) => written === alternative, oneOfKeywords(alternative), rule);
 }
 
-export const name = refined(text, (value, _, path, checked) => {
+export const nameGrammar = refined(text, (value, _, path, checked) => {
   const problem = current.nameProblem(value);
   if (problem !== undefined) checked.report(path, problem);
   return value;
 });
 
 /** The grammar rule for a clock rate such as `2.5GHz`. It returns the rate in hertz. */
-export const frequency = scalar({
+export const clockRateGrammar = scalar({
   read: ({ written }): number => {
     const hertz = hertzOf(written);
     if (hertz !== undefined) return hertz;
@@ -54,7 +54,7 @@ export const frequency = scalar({
 /** A CPU amount: a number of cores, or a clock rate that is later divided by the hosts' clock rate. */
 export const cpuAmount = either(
   isText,
-  refined(frequency, (hertz) => ({ cores: 0, hertz })),
+  refined(clockRateGrammar, (hertz) => ({ cores: 0, hertz })),
   refined(number(0), (cores) => ({ cores, hertz: 0 })),
 );
 
@@ -63,29 +63,29 @@ export const cpuAmount = either(
  * applies until a given age.
  */
 export const hazardSteps = list(
-  map(
-    { until: positiveDuration, rate: amount("eventRate"), mtbf: positiveDuration },
+  mapWithFields(
+    { until: positiveDuration, rate: amountWithUnit("eventRate"), mtbf: positiveDuration },
     { oneOf: [["rate", "mtbf"]] },
   ),
 );
 
-const shaped = map(
+const shaped = mapWithFields(
   { shape: number(0.05, 1000), scale: positiveDuration, mean: positiveDuration },
   { required: ["shape"], oneOf: [["scale", "mean"]] },
 );
 
 const FAMILIES = {
   fixed: duration,
-  exponential: map({ mean: positiveDuration }, { required: ["mean"] }),
+  exponential: mapWithFields({ mean: positiveDuration }, { required: ["mean"] }),
   weibull: shaped,
   gamma: shaped,
-  lognormal: map(
+  lognormal: mapWithFields(
     {
       median: positiveDuration,
       mean: positiveDuration,
       p90: positiveDuration,
       p95: positiveDuration,
-      cv: amount("percentage", { isPositive: true, most: 100 }),
+      cv: amountWithUnit("percentage", { isPositive: true, most: 100 }),
     },
     {
       oneOf: [
@@ -95,22 +95,25 @@ const FAMILIES = {
       exclusive: [["median", "cv"]],
     },
   ),
-  uniform: map({ min: duration, max: duration }, { required: ["min", "max"] }),
+  uniform: mapWithFields({ min: duration, max: duration }, { required: ["min", "max"] }),
   // If the scenario names a CSV `file`, the durations in its column have already been read into `values`.
-  empirical: map({ values: list(duration), file: text, column: text, unit: text }, { required: ["values"] }),
-  hazard: map({ steps: hazardSteps }, { required: ["steps"] }),
+  empirical: mapWithFields(
+    { values: list(duration), file: text, column: text, unit: text },
+    { required: ["values"] },
+  ),
+  hazard: mapWithFields({ steps: hazardSteps }, { required: ["steps"] }),
 };
 const families = Object.keys(FAMILIES) as (keyof typeof FAMILIES)[];
 
 const mixture = list(
-  map(
+  mapWithFields(
     { weight: number(Number.MIN_VALUE, Number.MAX_VALUE), ...FAMILIES },
     { required: ["weight"], oneOf: [families] },
   ),
 );
 
 const family = refined(
-  map({ ...FAMILIES, mixture }, { oneOf: [[...families, "mixture"]] }),
+  mapWithFields({ ...FAMILIES, mixture }, { oneOf: [[...families, "mixture"]] }),
   (_, written, path, checked) =>
     scalar(durationDistribution)(translateTimeDistribution(written), path, checked),
 );
@@ -118,25 +121,25 @@ const family = refined(
 /** The grammar rule for a probability distribution of durations. The parsed durations are in seconds. */
 export const distribution: GrammarRule<Distribution> = either(
   isMap,
-  (written, path, checked) => family(withoutDuplicateParameters(written as OldYamlMap), path, checked),
+  (written, path, checked) => family(dedupeLognormalParameters(written as OldYamlMap), path, checked),
   scalar(durationDistribution),
 );
 
-export const effect = word("down", "cut-off", "isolate", "partition", "stall", "slow");
+export const failureEffectGrammar = oneOfKeywords("down", "cut-off", "isolate", "partition", "stall", "slow");
 
 /**
  * The grammar rule for the key `slow`: the shares of network and CPU capacity that remain, which default to
  * 100%, and a pause, which defaults to 0.
  */
-export const slowness = refined(
-  map({ network: positivePercentage, cpu: positivePercentage, pause: duration }),
+export const slowdownGrammar = refined(
+  mapWithFields({ network: positivePercentage, cpu: positivePercentage, pause: duration }),
   ({ network = 1, cpu = 1, pause = 0 }) => ({ network, cpu, pause }),
 );
 
 /**
  * Extends a grammar rule to require the key `slow` when `effect: slow` is set, and to forbid it otherwise.
  */
-export function withSlowKeyCheck<T extends { effect?: string; slow?: unknown }>(
+export function requireSlowKeyForSlowEffect<T extends { effect?: string; slow?: unknown }>(
   rule: GrammarRule<T>,
 ): GrammarRule<T> {
   return refined(rule, (value, _, path, checked) => {

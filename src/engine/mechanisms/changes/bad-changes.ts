@@ -18,13 +18,13 @@ import {
   type PackedLists,
   packLists,
 } from "../../../model/lists.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { Responders } from "../responders/responders.ts";
 
 export class BadChanges implements Mechanism {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
   private readonly responders: Responders;
   /**
@@ -74,7 +74,7 @@ export class BadChanges implements Mechanism {
   /** For each entry of `victims.items`, 1 while its component has the dormant defect. */
   private readonly isCarrier: Uint8Array;
 
-  constructor(context: Context, failures: Failures, responders: Responders) {
+  constructor(context: MechanismContext, failures: Failures, responders: Responders) {
     this.context = context;
     this.failures = failures;
     this.responders = responders;
@@ -132,7 +132,7 @@ export class BadChanges implements Mechanism {
    * Returns whether a defective rollout is in progress, a defect is dormant, or a delayed failure is still
    * pending.
    */
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     const { model, engine, parts } = this.context;
     const { badChangeOf, isBad, isCarrier } = this;
     for (let victim = 0; victim < badChangeOf.length; victim++) {

@@ -9,30 +9,30 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
-import { LOST, STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { INSTANCE_LOST, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
-import type { DrainGate } from "../storage/drain-gate.ts";
+import type { StorageDrainGate } from "../storage/drain-gate.ts";
 import type { Maintenance } from "./maintenance.ts";
 import {
-  CAPACITY_NEEDED,
+  CANNOT_SPARE_CAPACITY,
+  CANNOT_SPARE_REPLICAS,
   COMPONENT_DOWN,
-  NO_MANAGEMENT,
-  type Obstacle,
-  REPLICAS_NEEDED,
+  MANAGEMENT_PLANE_DOWN,
+  type MaintenanceObstacle,
 } from "./obstacles.ts";
-import { RolloutWaits } from "./rollout-waits.ts";
+import { RolloutWaitTracker } from "./rollout-waits.ts";
 import type { StageRunner } from "./rollouts.ts";
 
 interface HostStagesDeps {
   readonly maintenance: Maintenance;
   readonly admission: AdmissionControl;
-  readonly volumes: Pick<DrainGate, "canSpare" | "areWholeFor">;
+  readonly volumes: Pick<StorageDrainGate, "canSpare" | "areWholeFor">;
 }
 
 export class HostStageRunner implements Mechanism, StageRunner {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: HostStagesDeps;
   private readonly nextTimer: number;
   /** For each cluster, the change that is being rolled out to its hosts, or `NONE`. */
@@ -49,7 +49,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
    * skipped.
    */
   private readonly begun: Int32Array;
-  private readonly waits: RolloutWaits;
+  private readonly waits: RolloutWaitTracker;
   /** For each change, the hosts of its current stage in the order in which they are drained. */
   private readonly order: readonly Int32Array[];
   /**
@@ -58,7 +58,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
    */
   private readonly canGoWrong: readonly boolean[];
 
-  constructor(context: Context, deps: HostStagesDeps) {
+  constructor(context: MechanismContext, deps: HostStagesDeps) {
     this.context = context;
     this.deps = deps;
     const { clusters, changes, badChanges, operatorErrors } = context.model;
@@ -70,7 +70,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
     this.stage = arrays.int32(changes.length);
     this.awaited = arrays.int32(changes.length).fill(NONE);
     this.begun = arrays.int32(changes.length);
-    this.waits = new RolloutWaits(context);
+    this.waits = new RolloutWaitTracker(context);
     this.order = changes.map(({ stages }) =>
       arrays.int32(
         stages.reduce((most, { kind, subjects }) => Math.max(most, kind === "host" ? subjects.length : 0), 0),
@@ -192,25 +192,25 @@ export class HostStageRunner implements Mechanism, StageRunner {
   }
 
   /** Returns what keeps `host` from being drained now, or undefined if nothing does. */
-  private obstacleTo(host: number, cluster: number): Obstacle | undefined {
+  private obstacleTo(host: number, cluster: number): MaintenanceObstacle | undefined {
     const { model, state } = this.context;
     const { admission, volumes } = this.deps;
-    if (!state.isManaged(cluster)) return NO_MANAGEMENT;
+    if (!state.isManaged(cluster)) return MANAGEMENT_PLANE_DOWN;
     if (model.clusters[cluster].maintenance.pauseWhenDegraded && this.isDegraded(cluster))
       return COMPONENT_DOWN;
     // Skip the storage and admission checks for a host that accepts no new instances, as when it is down or
     // disconnected, because `maintain` skips such a host.
     if (!state.isOpen(host)) return undefined;
-    if (!volumes.areWholeFor(host)) return REPLICAS_NEEDED;
-    if (!admission.admitsWithout(host)) return CAPACITY_NEEDED;
-    return volumes.canSpare(host) ? undefined : REPLICAS_NEEDED;
+    if (!volumes.areWholeFor(host)) return CANNOT_SPARE_REPLICAS;
+    if (!admission.admitsWithout(host)) return CANNOT_SPARE_CAPACITY;
+    return volumes.canSpare(host) ? undefined : CANNOT_SPARE_REPLICAS;
   }
 
   /**
    * Records that the rollout is waiting because `obstacle` prevents the drain of `host`. Does nothing while
    * other hosts of the cluster are under maintenance, or if that wait is already recorded.
    */
-  private wait(change: number, host: number, obstacle: Obstacle): void {
+  private wait(change: number, host: number, obstacle: MaintenanceObstacle): void {
     const { model, parts } = this.context;
     const { cluster } = model.hosts[host];
     if (this.deps.maintenance.busyIn(cluster) > 0 || this.waits.isWaitingFor(change, obstacle)) return;
@@ -219,7 +219,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
       change,
       parts.firstCluster + cluster,
       obstacle,
-      obstacle === NO_MANAGEMENT ? NONE : blocker,
+      obstacle === MANAGEMENT_PLANE_DOWN ? NONE : blocker,
     );
   }
 
@@ -233,7 +233,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
     for (const host of hosts) if (state.hasJoined(host) && !state.isOpen(host)) return host;
     for (const instance of instances) {
       const phase = state.phase[instance];
-      if (phase === LOST || phase === STARTING) return parts.firstInstance + instance;
+      if (phase === INSTANCE_LOST || phase === INSTANCE_STARTING) return parts.firstInstance + instance;
     }
     return NONE;
   }
@@ -250,7 +250,7 @@ export class HostStageRunner implements Mechanism, StageRunner {
     // A Kubernetes cluster does not count as degraded while pods are missing, because only disruption budgets
     // make its drains wait for them.
     if (this.context.model.clusters[cluster].kubernetes !== undefined) return false;
-    return totals.ofCluster(cluster, STARTING) + totals.ofCluster(cluster, LOST) > 0;
+    return totals.ofCluster(cluster, INSTANCE_STARTING) + totals.ofCluster(cluster, INSTANCE_LOST) > 0;
   }
 
   private hostsOf(change: number): readonly number[] {

@@ -5,14 +5,14 @@
 import { NONE } from "../../../kernel/none.ts";
 import { SortedListSet } from "../../../kernel/short-lists.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { Maintenance } from "./maintenance.ts";
-import { CAPACITY_NEEDED } from "./obstacles.ts";
+import { CANNOT_SPARE_CAPACITY } from "./obstacles.ts";
 
 export class MaintenanceRequests implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly maintenance: Maintenance;
   private readonly admission: AdmissionControl;
   private readonly retryTimer: number;
@@ -29,7 +29,7 @@ export class MaintenanceRequests implements Mechanism {
    */
   private readonly incident: Int32Array;
 
-  constructor(context: Context, maintenance: Maintenance, admission: AdmissionControl) {
+  constructor(context: MechanismContext, maintenance: Maintenance, admission: AdmissionControl) {
     this.context = context;
     this.maintenance = maintenance;
     this.admission = admission;
@@ -56,7 +56,7 @@ export class MaintenanceRequests implements Mechanism {
     this.incident[host] = engine.queue.incident + 1;
     this.work[host] = work;
     this.waiting.add(model.hosts[host].cluster, host);
-    events.drainBlocked(host, CAPACITY_NEEDED, host);
+    events.drainBlocked(host, CANNOT_SPARE_CAPACITY, host);
   }
 
   /** Schedules a retry of the waiting requests of `cluster`, after its hosts or instances have changed. */

@@ -7,33 +7,38 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { SortedListSet } from "../../../kernel/short-lists.ts";
-import type { Change } from "../../../model/changes.ts";
+import type { PlannedChange } from "../../../model/changes.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
-import { RUNNING, STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { Hosts } from "../hosts.ts";
-import type { Instances } from "../instances.ts";
+import { INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { HostLifecycle } from "../hosts.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
 import type { Migrations } from "../migration/migration.ts";
-import type { Placement } from "../placement/placement.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
-import type { DrainGate } from "../storage/drain-gate.ts";
-import type { DrainMoves } from "./drain-moves.ts";
-import { firstToMigrate } from "./drain-order.ts";
-import { MIGRATION_FAILED, NOT_MIGRATABLE, type Obstacle, REPLICAS_NEEDED } from "./obstacles.ts";
+import type { StorageDrainGate } from "../storage/drain-gate.ts";
+import type { DrainMigrationRequester } from "./drain-moves.ts";
+import { instancesToMigrateFirst } from "./drain-order.ts";
+import {
+  CANNOT_SPARE_REPLICAS,
+  type MaintenanceObstacle,
+  MIGRATION_FAILED,
+  NOT_MIGRATABLE,
+} from "./obstacles.ts";
 
 /** The mechanisms that `Maintenance` calls directly. */
 interface MaintenanceDeps {
   readonly migrations: Migrations;
-  readonly placement: Placement;
-  readonly moves: DrainMoves;
-  readonly instances: Pick<Instances, "powerOff">;
-  readonly hosts: Pick<Hosts, "takeOut" | "putBack">;
+  readonly placement: HostSelector;
+  readonly moves: DrainMigrationRequester;
+  readonly instances: Pick<InstanceLifecycle, "powerOff">;
+  readonly hosts: Pick<HostLifecycle, "takeOut" | "putBack">;
   readonly restart: Pick<RestartCoordinator, "evict" | "hostReturned">;
-  readonly volumes: Pick<DrainGate, "canSpare">;
+  readonly volumes: Pick<StorageDrainGate, "canSpare">;
   readonly drains: PlannedDrains | undefined;
 }
 
@@ -44,7 +49,7 @@ const WORK = 2;
 
 export class Maintenance implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: MaintenanceDeps;
   private readonly cause: number;
   private readonly drainTimer: number;
@@ -85,9 +90,9 @@ export class Maintenance implements Mechanism {
    */
   private readonly incident: Int32Array;
   /** The undo log of the arrays that describe the drain of each host. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor(context: Context, deps: MaintenanceDeps) {
+  constructor(context: MechanismContext, deps: MaintenanceDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
@@ -206,7 +211,7 @@ export class Maintenance implements Mechanism {
     );
   }
 
-  private changeOf(host: number): Change | undefined {
+  private changeOf(host: number): PlannedChange | undefined {
     return this.context.model.changes[this.change[host]];
   }
 
@@ -243,17 +248,17 @@ export class Maintenance implements Mechanism {
     let isEmpty =
       this.deps.migrations.headingFor(host) === 0 && this.deps.migrations.fetchingFrom(host) === 0;
     if (!isWaiting) this.requestFirstMoves(host);
-    let stuck: { instance: number; obstacle: Obstacle } | undefined;
+    let stuck: { instance: number; obstacle: MaintenanceObstacle } | undefined;
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      if (state.phase[instance] === RUNNING && this.isEvicted(instance)) {
+      if (state.phase[instance] === INSTANCE_RUNNING && this.isEvicted(instance)) {
         if (this.mayStop(instance)) this.deps.restart.evict(instance);
         else isEmpty = false;
-      } else if (state.phase[instance] >= STARTING) {
+      } else if (state.phase[instance] >= INSTANCE_STARTING) {
         isEmpty = false;
         const obstacle =
-          state.phase[instance] === RUNNING && !isWaiting ? moves.migrate(instance) : undefined;
+          state.phase[instance] === INSTANCE_RUNNING && !isWaiting ? moves.migrate(instance) : undefined;
         if (obstacle !== undefined) stuck = { instance, obstacle };
       }
       instance = next;
@@ -262,7 +267,7 @@ export class Maintenance implements Mechanism {
       // Volumes may have lost other replicas during the drain. If so, the host stays in service until those
       // replicas are rebuilt.
       if (this.deps.volumes.canSpare(host)) this.beginWork(host);
-      else this.block(host, REPLICAS_NEEDED, host);
+      else this.block(host, CANNOT_SPARE_REPLICAS, host);
     } else if (stuck !== undefined) this.block(host, stuck.obstacle, parts.firstInstance + stuck.instance);
   }
 
@@ -271,7 +276,7 @@ export class Maintenance implements Mechanism {
     const { moves, placement } = this.deps;
     if (model.clusters[model.hosts[host].cluster].migration.pendingTimeout)
       for (const vm of state.instancesOn(host)) if (!this.isEvicted(vm)) moves.holdSlotIfUnschedulable(vm);
-    for (const vm of firstToMigrate(this.context, placement, host))
+    for (const vm of instancesToMigrateFirst(this.context, placement, host))
       if (!this.isEvicted(vm)) moves.migrate(vm);
   }
 
@@ -307,7 +312,7 @@ export class Maintenance implements Mechanism {
    * and doubles until the delays add up to `retryAfter`, which then becomes the fixed delay. All those early
    * retries count as one, so the backoff does not make the drain give up sooner.
    */
-  private block(host: number, obstacle: Obstacle, blocker: number): void {
+  private block(host: number, obstacle: MaintenanceObstacle, blocker: number): void {
     const { model, engine, events } = this.context;
     const { queue } = engine;
     if (!this.isPowerOffRoutine(host, obstacle)) {
@@ -332,7 +337,7 @@ export class Maintenance implements Mechanism {
    * Returns whether `obstacle` is expected in every drain and so need not be reported. That is the case if
    * the cluster has no live migration and its drains power instances off.
    */
-  private isPowerOffRoutine(host: number, obstacle: Obstacle): boolean {
+  private isPowerOffRoutine(host: number, obstacle: MaintenanceObstacle): boolean {
     const { clusters, hosts } = this.context.model;
     const { enabled } = clusters[hosts[host].cluster].migration;
     return obstacle === NOT_MIGRATABLE && !enabled && this.powersOff(host);
@@ -352,7 +357,7 @@ export class Maintenance implements Mechanism {
     const { model, state, events } = this.context;
     const { cluster } = model.hosts[host];
     const { retries, retryAfter } = model.clusters[cluster].maintenance;
-    const obstacle = this.obstacle[host] as Obstacle | typeof NONE;
+    const obstacle = this.obstacle[host] as MaintenanceObstacle | typeof NONE;
     // Without the management plane no attempt was possible, so the retry does not count.
     if (state.isManaged(cluster) && this.backedOff[host] === retryAfter) {
       this.journal.changing(host);
@@ -367,8 +372,8 @@ export class Maintenance implements Mechanism {
     } else {
       // If the policy allows powering off instances, this branch is reached only because the datastore needs
       // this host's replicas. Record that as the obstacle.
-      if (this.powersOff(host)) this.block(host, REPLICAS_NEEDED, host);
-      events.drainGivenUp(host, this.obstacle[host] as Obstacle, this.blocker[host], false);
+      if (this.powersOff(host)) this.block(host, CANNOT_SPARE_REPLICAS, host);
+      events.drainGivenUp(host, this.obstacle[host] as MaintenanceObstacle, this.blocker[host], false);
       events.hostSkipped(host);
       this.skip(host);
     }
@@ -380,7 +385,8 @@ export class Maintenance implements Mechanism {
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      const runsOn = state.phase[instance] === RUNNING && !this.deps.migrations.isMigrating(instance);
+      const runsOn =
+        state.phase[instance] === INSTANCE_RUNNING && !this.deps.migrations.isMigrating(instance);
       if (runsOn && this.mayStop(instance)) this.deps.instances.powerOff(instance);
       instance = next;
     }

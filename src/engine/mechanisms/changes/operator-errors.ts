@@ -7,13 +7,13 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { OperatorError } from "../../../model/changes.ts";
 import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { IsUp } from "../is-up.ts";
 
 export class OperatorErrors implements Mechanism {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
   private readonly isUp: IsUp;
   /** For each component, the operator errors that can occur while a rollout works on it. */
@@ -27,7 +27,7 @@ export class OperatorErrors implements Mechanism {
    */
   private readonly hitStream: Int32Array;
 
-  constructor(context: Context, failures: Failures, isUp: IsUp) {
+  constructor(context: MechanismContext, failures: Failures, isUp: IsUp) {
     this.context = context;
     this.failures = failures;
     this.isUp = isUp;
@@ -68,7 +68,7 @@ export class OperatorErrors implements Mechanism {
   }
 
   /** Returns whether an operator error has been made but its delayed failure has not occurred yet. */
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     const { model, engine, parts } = this.context;
     return model.operatorErrors.some(
       ({ processes }, error) =>

@@ -12,20 +12,20 @@ import { NONE } from "../../../kernel/none.ts";
 import { isSoftwareStage } from "../../../model/causes/infrastructure.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
-import type { HiddenFaults } from "../failures/hidden-faults.ts";
+import type { HiddenFaultRevealer } from "../failures/hidden-faults.ts";
 import type { IsUp } from "../is-up.ts";
 import type { PlannedDrains } from "../kubernetes/planned-drains.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
 import { COMPONENT_DOWN } from "./obstacles.ts";
-import { RolloutWaits } from "./rollout-waits.ts";
+import { RolloutWaitTracker } from "./rollout-waits.ts";
 import type { StageRunner } from "./rollouts.ts";
-import { peersByStage } from "./stage-peers.ts";
+import { atOnceLimitPeersByStage } from "./stage-peers.ts";
 
 interface RollingStagesDeps {
   readonly failures: Failures;
-  readonly hiddenFaults: HiddenFaults;
+  readonly hiddenFaults: HiddenFaultRevealer;
   readonly restart: RestartCoordinator;
   readonly isUp: IsUp;
   readonly drains: PlannedDrains | undefined;
@@ -33,7 +33,7 @@ interface RollingStagesDeps {
 
 export class InPlaceStageRunner implements Mechanism, StageRunner {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: RollingStagesDeps;
   private readonly nextTimer: number;
   private readonly openTimer: number;
@@ -70,9 +70,9 @@ export class InPlaceStageRunner implements Mechanism, StageRunner {
    * on that component.
    */
   private readonly backTimer: number;
-  private readonly waits: RolloutWaits;
+  private readonly waits: RolloutWaitTracker;
 
-  constructor(context: Context, deps: RollingStagesDeps) {
+  constructor(context: MechanismContext, deps: RollingStagesDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine, parts } = context;
@@ -82,8 +82,8 @@ export class InPlaceStageRunner implements Mechanism, StageRunner {
     this.nextTimer = timers.block(changes.length, (change) => this.next(change));
     this.openTimer = timers.block(changes.length, (change) => this.next(change));
     this.backTimer = timers.block(isUsed ? parts.count : 0, (part) => this.done(part));
-    this.partsOf = isUsed ? peersByStage(model, parts) : [];
-    this.waits = new RolloutWaits(context);
+    this.partsOf = isUsed ? atOnceLimitPeersByStage(model, parts) : [];
+    this.waits = new RolloutWaitTracker(context);
     this.stream = Int32Array.from(changes, ({ name }) => engine.stream(`${name}|takes`));
     this.stage = arrays.int32(changes.length).fill(NONE);
     this.begun = arrays.int32(changes.length);

@@ -5,7 +5,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 
 /**
  * Applies a planned change to the components in one step (stage) of its rollout, and emits `stageEnded` when
@@ -19,7 +19,7 @@ export interface StageRunner {
 
 export class Rollouts implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly onHosts: StageRunner;
   private readonly onOthers: StageRunner;
   private readonly onPods: StageRunner | undefined;
@@ -37,7 +37,7 @@ export class Rollouts implements Mechanism {
   private readonly isStopped: Uint8Array;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     onHosts: StageRunner,
     onOthers: StageRunner,
     onPods: StageRunner | undefined,

@@ -1,8 +1,8 @@
 /** Finds the components whose state decides whether a rollout may update its next target. */
-import type { Stage } from "../../../model/changes.ts";
+import type { RolloutStage } from "../../../model/changes.ts";
 import type { Model } from "../../../model/model.ts";
-import type { Parts } from "../../../model/parts.ts";
-import { needsByPart } from "../../../model/structure/needs.ts";
+import type { ComponentNumbering } from "../../../model/parts.ts";
+import { requirementsServedByComponent } from "../../../model/structure/needs.ts";
 
 /**
  * Returns, by change and stage, the components that count toward the `atOnce` limit when they are down. These
@@ -10,14 +10,14 @@ import { needsByPart } from "../../../model/structure/needs.ts";
  * replace a target in a k-of-n requirement. A canary that is still down from an earlier stage therefore
  * delays the rollout.
  */
-export function peersByStage(model: Model, parts: Parts): ReadonlySet<number>[][] {
-  const needs = needsByPart(model, parts);
+export function atOnceLimitPeersByStage(model: Model, parts: ComponentNumbering): ReadonlySet<number>[][] {
+  const needs = requirementsServedByComponent(model, parts);
   const ranges = {
     instance: [parts.firstInstance, parts.firstDomain],
     domain: [parts.firstDomain, parts.firstQuorum],
     service: [parts.firstService, parts.firstService + model.services.length],
   };
-  const peersOf = ({ kind, subjects }: Stage): Set<number> => {
+  const peersOf = ({ kind, subjects }: RolloutStage): Set<number> => {
     if (kind === "host") return new Set();
     const [first, end] = ranges[kind];
     const peers = new Set(subjects.map((subject) => first + subject));

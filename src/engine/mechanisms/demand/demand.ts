@@ -8,8 +8,8 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { isRebalanced } from "../../../model/clusters.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { HostResourceDemand } from "../overload/host-claims.ts";
 import { DemandForecast } from "./forecast.ts";
 import { DEMAND_STEP_SECONDS, STEPS_PER_DAY } from "./profiles.ts";
@@ -17,13 +17,13 @@ import { DEMAND_STEP_SECONDS, STEPS_PER_DAY } from "./profiles.ts";
 /** The tolerance, in cores, for rounding errors in sums of CPU demand. */
 const ROUNDING = 1e-9;
 
-export class Demand implements Mechanism {
+export class CpuDemandTracker implements Mechanism {
   readonly hasUnfinishedWork = false;
   readonly forecast: DemandForecast;
   /** The cores that the running instances on each host currently demand. */
   readonly demandOn: Float64Array;
 
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly timer: number;
   /** The hosts of each cluster. */
   private readonly hosts: readonly Int32Array[];
@@ -62,7 +62,7 @@ export class Demand implements Mechanism {
   private readonly noLoads: Float64Array;
   private readonly hostClaims: HostResourceDemand;
 
-  constructor(context: Context, hostClaims: HostResourceDemand) {
+  constructor(context: MechanismContext, hostClaims: HostResourceDemand) {
     this.context = context;
     this.hostClaims = hostClaims;
     const { model, engine } = context;
@@ -94,7 +94,8 @@ export class Demand implements Mechanism {
     for (let cluster = 0; cluster < model.clusters.length; cluster++) {
       if (!this.forecast.hasDemand(cluster)) continue;
       for (const instance of model.clusters[cluster].instances) {
-        if (state.phase[instance] === RUNNING) this.forecast.move(instance, state.hostOf[instance], cluster);
+        if (state.phase[instance] === INSTANCE_RUNNING)
+          this.forecast.move(instance, state.hostOf[instance], cluster);
       }
       if (this.forecast.varies(cluster)) engine.queue.schedule(this.timer + cluster, DEMAND_STEP_SECONDS);
       this.recompute(cluster);

@@ -3,9 +3,9 @@
  * not depend on simulated events (see profiles.ts). When an instance moves, its demand for the rest of the
  * day is therefore subtracted from the old host and added to the new one.
  */
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import { DemandProfiles, STEPS_PER_DAY } from "./profiles.ts";
 
 /**
@@ -25,9 +25,9 @@ export class DemandForecast {
    */
   readonly hourly: Float64Array;
 
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly profiles: DemandProfiles;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   /** 1 for each cluster that has any CPU demand. */
   private readonly hasAnyDemand: Uint8Array;
   /** 1 for each cluster whose CPU demand varies over time. */
@@ -35,9 +35,9 @@ export class DemandForecast {
   /** A scratch list of the instances on the host whose demand is being summed. */
   private readonly instances: Int32Array;
   /** The undo log of `countedOn`. */
-  private readonly instanceJournal: Journal;
+  private readonly instanceJournal: UndoJournal;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const { arrays } = engine;

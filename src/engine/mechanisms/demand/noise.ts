@@ -8,8 +8,8 @@
  * is exactly 0 and its variance 1.
  */
 import { StateArrays } from "../../../kernel/arrays.ts";
-import { Streams } from "../../../kernel/streams.ts";
-import type { DemandProfile } from "../../../model/instances.ts";
+import { RandomStreams } from "../../../kernel/streams.ts";
+import type { CpuDemandProfile } from "../../../model/instances.ts";
 
 /**
  * The length of the circular noise series, in hours (7.5 years). At this length, the series' autocorrelations
@@ -44,7 +44,7 @@ const CACHE = new Map<string, NoiseSeries>();
 export function noiseSeriesOf({
   noise,
   correlation,
-}: Pick<DemandProfile, "noise" | "correlation">): NoiseSeries {
+}: Pick<CpuDemandProfile, "noise" | "correlation">): NoiseSeries {
   const key = `${noise} ${correlation}`;
   const known = CACHE.get(key);
   if (known !== undefined) return known;
@@ -57,7 +57,7 @@ export function noiseSeriesOf({
 
 function generateFactors(noise: number, correlation: number): Float32Array {
   const half = NOISE_SERIES_HOURS / 2;
-  const streams = new Streams(new StateArrays(), ["noise"]);
+  const streams = new RandomStreams(new StateArrays(), ["noise"]);
   streams.reseed("demand", 0);
   const innovations = new Float64Array(half).map(() => streams.uniform(0) - 0.5);
   const series = new Float64Array(half);

@@ -10,7 +10,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { denseIds } from "../../../model/lists.ts";
 import { cosineOfTurns } from "../../../statistics/numerics/elementary.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import { NOISE_RESOLUTION, NOISE_SERIES_HOURS, noiseSeriesOf } from "./noise.ts";
 
 /** The interval between changes of CPU demand, in seconds. */
@@ -38,7 +38,7 @@ const RESOLUTION = 2 ** -40;
 
 /** Computes the CPU demand of each instance in any hour, from its daily curve and its random noise. */
 export class DemandProfiles {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /**
    * The time series of random fluctuations in CPU demand, concatenated. Each distinct series is stored once.
    */
@@ -69,7 +69,7 @@ export class DemandProfiles {
    */
   private readonly noiseAt: Int32Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const { instances } = model;

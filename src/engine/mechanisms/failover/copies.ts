@@ -5,23 +5,23 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { locksNeededByPrimary, type ServiceData } from "../../../model/service-data.ts";
-import type { Part } from "../../../model/services.ts";
-import { HOST_UP, RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import type { ComponentRef } from "../../../model/services.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
-import type { Services } from "../services.ts";
+import type { ServiceEvaluator } from "../services.ts";
 import type { Partitions } from "../sites/partitions.ts";
-import type { DataHolders } from "./holders.ts";
-import { RecoveryPoints } from "./recovery-points.ts";
+import type { DataHolderTracker } from "./holders.ts";
+import { RecoveryPointTracker } from "./recovery-points.ts";
 
-export interface CopyDependencies {
+export interface DataCopyDependencies {
   readonly isUp: IsUp;
-  readonly services: Services;
-  readonly holders: DataHolders;
+  readonly services: ServiceEvaluator;
+  readonly holders: DataHolderTracker;
   readonly partitions: Partitions | undefined;
 }
 
-export class DataCopies {
+export class ServiceDataCopyTracker {
   /** The component index of each member. */
   readonly members: readonly number[];
   /** For each member, the components that it consists of. */
@@ -32,7 +32,7 @@ export class DataCopies {
    */
   readonly needs: readonly (readonly number[])[];
   /** The recovery points of the members, followed by that of the backup. */
-  readonly points: RecoveryPoints;
+  readonly points: RecoveryPointTracker;
   /**
    * The services and quorums that the primary needs in order to keep serving, such as its lock store, in the
    * same format as `needs`.
@@ -41,17 +41,17 @@ export class DataCopies {
   readonly backup: number;
   /** For each member, 1 from the loss of its data until the data has been restored or copied back. */
   readonly isEmpty: Uint8Array;
-  private readonly context: Context;
-  private readonly deps: CopyDependencies;
+  private readonly context: MechanismContext;
+  private readonly deps: DataCopyDependencies;
   private readonly data: ServiceData;
 
-  constructor(context: Context, deps: CopyDependencies, data: ServiceData) {
+  constructor(context: MechanismContext, deps: DataCopyDependencies, data: ServiceData) {
     this.context = context;
     this.deps = deps;
     this.data = data;
     const { model, engine, parts } = context;
     const { service, replication, failover, backupEvery } = data;
-    const members: readonly Part[] =
+    const members: readonly ComponentRef[] =
       data.members.length > 0 ? data.members : [{ kind: "service", index: service }];
     const { name } = model.services[service];
     this.members = members.map((member) => parts.of(member));
@@ -59,7 +59,7 @@ export class DataCopies {
     this.needs = failover.needs.map((need) => deps.holders.partsOf(need));
     this.locks = locksNeededByPrimary(failover).map((lock) => deps.holders.partsOf(lock));
     this.backup = members.length;
-    this.points = new RecoveryPoints(engine, [
+    this.points = new RecoveryPointTracker(engine, [
       ...members.map((_, member) => ({ name: `${name}|copy ${member}`, replication })),
       { name: `${name}|backup`, replication: { mode: "periodic", every: backupEvery } },
     ]);
@@ -124,7 +124,8 @@ export class DataCopies {
     const { state, parts } = this.context;
     return this.partsOf[member].some((part) => {
       const instance = part - parts.firstInstance;
-      if (part >= parts.firstDomain || (instance >= 0 && state.phase[instance] !== RUNNING)) return false;
+      if (part >= parts.firstDomain || (instance >= 0 && state.phase[instance] !== INSTANCE_RUNNING))
+        return false;
       const host = instance < 0 ? part : state.hostOf[instance];
       return state.hostPhase[host] === HOST_UP && state.isCutOff(host);
     });
@@ -167,7 +168,8 @@ export class DataCopies {
       return isVmCutOff || (state.partitioned[part] === 1 && state.cutOff[part] === 0);
     }
     const instance = part - parts.firstInstance;
-    const works = state.phase[instance] === RUNNING && state.faults[instance] + state.hangs[instance] === 0;
+    const works =
+      state.phase[instance] === INSTANCE_RUNNING && state.faults[instance] + state.hangs[instance] === 0;
     // An instance on a datastore cannot keep running while it is cut off, because a datastore serves only the
     // side of the partition on which its cluster continues.
     return works && state.groupOf(instance).store === NONE && this.isCutOff(state.hostOf[instance]);

@@ -5,21 +5,21 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { LossyRecovery } from "../../../model/service-data.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Volumes } from "../storage/volumes.ts";
-import { DataHolders } from "./holders.ts";
-import { LaggingVolumes } from "./lagging-volumes.ts";
+import { DataHolderTracker } from "./holders.ts";
+import { UnreplicatedWriteFinder } from "./lagging-volumes.ts";
 import { LostWritesAnnouncer } from "./losses.ts";
-import { PrimaryRole, type RoleDependencies } from "./role.ts";
+import { PrimaryRole, type PrimaryRoleDependencies } from "./role.ts";
 import { TIMERS_PER_ROLE } from "./role-timers.ts";
 import { SharedStorageLoss } from "./shared-disks.ts";
 
-export class ServiceDataRoles implements Mechanism {
+export class PrimaryRoleDispatcher implements Mechanism {
   readonly sharedDisks: SharedStorageLoss;
-  private readonly context: Context;
-  private readonly holders: DataHolders;
+  private readonly context: MechanismContext;
+  private readonly holders: DataHolderTracker;
   private readonly losses: LostWritesAnnouncer;
-  readonly volumes: LaggingVolumes;
+  readonly volumes: UnreplicatedWriteFinder;
   readonly roles: readonly PrimaryRole[];
   /** For each component, the positions in `roles` of the roles that it affects. */
   private readonly rolesOf: readonly (readonly number[])[];
@@ -27,13 +27,17 @@ export class ServiceDataRoles implements Mechanism {
   private readonly watched: readonly number[];
   private readonly timer: number;
 
-  constructor(context: Context, deps: Omit<RoleDependencies, "holders" | "losses">, volumes: Volumes) {
+  constructor(
+    context: MechanismContext,
+    deps: Omit<PrimaryRoleDependencies, "holders" | "losses">,
+    volumes: Volumes,
+  ) {
     this.context = context;
     const { model, engine, parts } = context;
     const { data = [] } = model;
     this.sharedDisks = new SharedStorageLoss(context);
-    this.volumes = new LaggingVolumes(context, volumes);
-    this.holders = new DataHolders(context, deps.isUp);
+    this.volumes = new UnreplicatedWriteFinder(context, volumes);
+    this.holders = new DataHolderTracker(context, deps.isUp);
     this.losses = new LostWritesAnnouncer(context, (...loss) => this.forwardLoss(...loss));
     const first = engine.timers.block(data.length * TIMERS_PER_ROLE, (at) =>
       this.roles[Math.floor(at / TIMERS_PER_ROLE)].expired(at % TIMERS_PER_ROLE),
@@ -81,7 +85,7 @@ export class ServiceDataRoles implements Mechanism {
     for (let role = 0; role < this.roles.length; role++) if (matches(this.roles[role])) this.wake(role);
   }
 
-  /** Records that the component `part` has lost its data. See `DataHolders.wipe`. */
+  /** Records that the component `part` has lost its data. See `DataHolderTracker.wipe`. */
   wipe(part: number, isRestoring: boolean): void {
     if (this.rolesOf[part].length > 0) this.holders.wipe(part, isRestoring);
     for (const role of this.rolesOf[part]) this.wake(role);

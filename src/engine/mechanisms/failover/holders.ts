@@ -1,26 +1,26 @@
 /** Finds the hosts, instances and domains that hold a service's data, and tracks which have lost it. */
 import { NONE } from "../../../kernel/none.ts";
-import type { Part } from "../../../model/services.ts";
+import type { ComponentRef } from "../../../model/services.ts";
 import { transitiveDependencies } from "../../../model/structure/terms.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 
 /**
- * The values of `DataHolders.wiped`. `WIPED_AND_RESTORING` means that the data is lost, but its datastore or
- * quorum group will restore it automatically once hosts are available.
+ * The values of `DataHolderTracker.wiped`. `WIPED_AND_RESTORING` means that the data is lost, but its
+ * datastore or quorum group will restore it automatically once hosts are available.
  */
 const INTACT = 0;
 const WIPED = 1;
 const WIPED_AND_RESTORING = 2;
 
-export class DataHolders {
-  private readonly context: Context;
+export class DataHolderTracker {
+  private readonly context: MechanismContext;
   private readonly isUp: IsUp;
   private readonly hasOwnData: ReadonlySet<number>;
   /** For each component, whether it has lost its data since it was last up. */
   private readonly wiped: Uint8Array;
 
-  constructor(context: Context, isUp: IsUp) {
+  constructor(context: MechanismContext, isUp: IsUp) {
     this.context = context;
     this.isUp = isUp;
     this.hasOwnData = new Set(context.model.data?.map(({ service }) => service));
@@ -28,7 +28,7 @@ export class DataHolders {
   }
 
   /** Returns the component indices of `part` and of everything that it consists of, outermost first. */
-  partsOf(part: Part): number[] {
+  partsOf(part: ComponentRef): number[] {
     const { model, parts } = this.context;
     return transitiveDependencies(model, part).map((each) => parts.of(each));
   }
@@ -60,7 +60,7 @@ export class DataHolders {
   isGone(part: number): boolean {
     const { model, state, parts } = this.context;
     if (part < parts.firstService) return this.wiped[part] !== INTACT;
-    const keeps = (each: Part): boolean =>
+    const keeps = (each: ComponentRef): boolean =>
       (each.kind === "instance" && state.groupOf(each.index).storage === "ephemeral") ||
       (each.kind === "service" && this.hasOwnData.has(each.index)) ||
       !this.isGone(parts.of(each));

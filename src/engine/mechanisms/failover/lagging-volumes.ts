@@ -4,14 +4,14 @@
  * up while no second replica can be reached.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Volumes } from "../storage/volumes.ts";
-import { RecoveryPoints } from "./recovery-points.ts";
+import { RecoveryPointTracker } from "./recovery-points.ts";
 
-export class LaggingVolumes {
-  private readonly context: Context;
+export class UnreplicatedWriteFinder {
+  private readonly context: MechanismContext;
   private readonly volumes: Volumes;
-  private readonly points: RecoveryPoints;
+  private readonly points: RecoveryPointTracker;
   /**
    * Maps each instance on an asynchronously replicated datastore to the index of its volume's remote copy in
    * `points` and in the arrays below.
@@ -24,7 +24,7 @@ export class LaggingVolumes {
   /** For each copy, the time at which its instance was last shut down gracefully, in seconds. */
   private readonly stoppedAt: Float64Array;
 
-  constructor(context: Context, volumes: Volumes) {
+  constructor(context: MechanismContext, volumes: Volumes) {
     this.volumes = volumes;
     this.context = context;
     const { model, engine, state } = context;
@@ -33,7 +33,7 @@ export class LaggingVolumes {
       const replication = store?.kind === "replicated" ? store.replication : undefined;
       return replication === undefined ? [] : [{ name: `${name}|volume`, replication, instance }];
     });
-    this.points = new RecoveryPoints(engine, copies);
+    this.points = new RecoveryPointTracker(engine, copies);
     this.copyOf = new Map(copies.map(({ instance }, copy) => [instance, copy]));
     this.lostOn = engine.arrays.int32(copies.length).fill(NONE);
     this.age = engine.arrays.float64(copies.length);

@@ -1,16 +1,21 @@
 /** Announces lost writes for a service and for every service that needs it. */
 import { NONE } from "../../../kernel/none.ts";
 import type { LossyRecovery } from "../../../model/service-data.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /** Passes a loss of writes in the component `part` on to `service`, which needs that component. */
-export type LossForwarder = (part: number, service: number, seconds: number, recovery: LossyRecovery) => void;
+export type LostWritesForwarder = (
+  part: number,
+  service: number,
+  seconds: number,
+  recovery: LossyRecovery,
+) => void;
 
 export class LostWritesAnnouncer {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** For each service, the services that require it. */
   private readonly dependents: readonly (readonly number[])[];
-  private readonly forward: LossForwarder;
+  private readonly forward: LostWritesForwarder;
   /**
    * For each service, the incident in which it last lost writes. `seconds` holds how many seconds of writes
    * it lost.
@@ -18,7 +23,7 @@ export class LostWritesAnnouncer {
   private readonly incident: Int32Array;
   private readonly seconds: Float64Array;
 
-  constructor(context: Context, forward: LossForwarder) {
+  constructor(context: MechanismContext, forward: LostWritesForwarder) {
     this.context = context;
     this.forward = forward;
     const { services } = context.model;

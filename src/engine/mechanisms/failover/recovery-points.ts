@@ -6,19 +6,19 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import type { Engine } from "../../../kernel/engine.ts";
-import type { Replication } from "../../../model/service-data.ts";
+import type { DataReplicationMode } from "../../../model/service-data.ts";
 
 /** The name and the replication mode of one copy of some data. */
 export interface DataCopySpec {
   /** A name that is unique in the model, from which the copy's random numbers are derived. */
   readonly name: string;
-  readonly replication: Replication;
+  readonly replication: DataReplicationMode;
 }
 
 /** The value of `since` for a copy whose stream is not running. */
 const STOPPED = Infinity;
 
-export class RecoveryPoints {
+export class RecoveryPointTracker {
   private readonly engine: Engine;
   private readonly specs: readonly DataCopySpec[];
   private readonly streams: Int32Array;

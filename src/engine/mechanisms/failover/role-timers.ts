@@ -20,11 +20,11 @@ export const STANDBY_REFILL_TIMER = 5;
 /** Stops a former primary that still runs, but is cut off. */
 export const ISOLATION_TIMER = 6;
 /** Fires when a primary that had stopped itself can serve again. */
-export const RESTART_TIMER = 7;
+export const PRIMARY_RESTART_TIMER = 7;
 /** The number of timers that each primary role has. */
 export const TIMERS_PER_ROLE = 8;
 
-export class RoleTimers {
+export class PrimaryRoleTimers {
   private readonly engine: Engine;
   private readonly first: number;
   private readonly stream: number;

@@ -13,26 +13,26 @@ import {
   type PrimaryWaitReason,
   type ServiceData,
 } from "../../../model/service-data.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import { tryRestore } from "../storage/backups.ts";
-import { type CopyDependencies, DataCopies } from "./copies.ts";
+import { canRestoreElseReschedule } from "../storage/backups.ts";
+import { type DataCopyDependencies, ServiceDataCopyTracker } from "./copies.ts";
 import type { LostWritesAnnouncer } from "./losses.ts";
 import {
   FAILBACK_TIMER,
   ISOLATION_TIMER,
   LEASE_TIMER,
+  PRIMARY_RESTART_TIMER,
+  PrimaryRoleTimers,
   RESPONDER_ARRIVAL_TIMER,
-  RESTART_TIMER,
   ROLE_STEP_TIMER,
-  RoleTimers,
   SPLIT_BRAIN_TIMER,
   STANDBY_REFILL_TIMER,
 } from "./role-timers.ts";
 import { SplitBrain } from "./split-brain.ts";
-import { Standbys } from "./standbys.ts";
+import { StandbyReplicator } from "./standbys.ts";
 
-export interface RoleDependencies extends CopyDependencies {
+export interface PrimaryRoleDependencies extends DataCopyDependencies {
   readonly responders: Responders;
   readonly losses: LostWritesAnnouncer;
 }
@@ -89,11 +89,11 @@ const ASYNCHRONOUS_LAG = 1;
 
 export class PrimaryRole {
   readonly data: ServiceData;
-  readonly copies: DataCopies;
-  private readonly context: Context;
-  private readonly deps: RoleDependencies;
-  private readonly timers: RoleTimers;
-  private readonly standbys: Standbys;
+  readonly copies: ServiceDataCopyTracker;
+  private readonly context: MechanismContext;
+  private readonly deps: PrimaryRoleDependencies;
+  private readonly timers: PrimaryRoleTimers;
+  private readonly standbys: StandbyReplicator;
   private readonly split: SplitBrain;
   private readonly integers: Int32Array;
   private readonly times: Float64Array;
@@ -102,14 +102,14 @@ export class PrimaryRole {
    * Creates the primary role of the service that `data` describes. `timer` is the index of the first timer in
    * the role's block of timers.
    */
-  constructor(context: Context, deps: RoleDependencies, data: ServiceData, timer: number) {
+  constructor(context: MechanismContext, deps: PrimaryRoleDependencies, data: ServiceData, timer: number) {
     this.context = context;
     this.deps = deps;
     this.data = data;
     const { model, engine } = context;
-    this.copies = new DataCopies(context, deps, data);
-    this.timers = new RoleTimers(engine, timer, model.services[data.service].name);
-    this.standbys = new Standbys(context, data, this.copies, this.timers);
+    this.copies = new ServiceDataCopyTracker(context, deps, data);
+    this.timers = new PrimaryRoleTimers(engine, timer, model.services[data.service].name);
+    this.standbys = new StandbyReplicator(context, data, this.copies, this.timers);
     this.split = new SplitBrain(context, data, this.copies, this.timers, deps.losses);
     this.integers = engine.arrays.int32(8);
     this.integers.set([0, HELD, NONE, NONE, NONE, 0, 0]);
@@ -191,7 +191,7 @@ export class PrimaryRole {
     else if (kind === LEASE_TIMER) this.release(NONE, true);
     else if (kind === ISOLATION_TIMER)
       this.integers[HAS_STOPPED] = Number(this.copies.isIsolated(this.holder));
-    else if (kind === RESTART_TIMER) this.integers[HAS_STOPPED] = 0;
+    else if (kind === PRIMARY_RESTART_TIMER) this.integers[HAS_STOPPED] = 0;
     else if (kind === SPLIT_BRAIN_TIMER) this.split.timedOut(this.holder);
     else if (kind === STANDBY_REFILL_TIMER && this.isHeld) this.standbys.seeded(this.holder);
     else if (kind === FAILBACK_TIMER && this.isHeld && this.holder !== 0) this.release(0);
@@ -281,7 +281,7 @@ export class PrimaryRole {
     if (!copies.hasData(holder) && rival === NONE) this.standbys.discardOutdated(this.times[LAST_WRITE]);
     const canResume = copies.isUp(holder) && copies.hasData(holder) && this.hasLock();
     const isRestarting = canResume && this.integers[HAS_STOPPED] === 1;
-    this.timers.runWhile(RESTART_TIMER, isRestarting, this.data.failover.restart ?? 0);
+    this.timers.runWhile(PRIMARY_RESTART_TIMER, isRestarting, this.data.failover.restart ?? 0);
     // A failover that is under way continues while the old primary restarts. Whichever finishes first decides
     // which member gets the role.
     if (isRestarting) this.wait("restart");
@@ -406,7 +406,8 @@ export class PrimaryRole {
     const { standbys, integers, holder } = this;
     const { service, failover } = this.data;
     const stage = integers[STAGE];
-    if (stage === RESTORING && !tryRestore(this.context, this.timers.indexOf(ROLE_STEP_TIMER))) return;
+    if (stage === RESTORING && !canRestoreElseReschedule(this.context, this.timers.indexOf(ROLE_STEP_TIMER)))
+      return;
     integers[STAGE] = BLOCKED;
     if (stage === RESTORING) {
       this.endRestore();
@@ -448,7 +449,7 @@ export class PrimaryRole {
     if (member !== this.holder) this.times[OWN_LOSS] = 0;
     this.cancelStep();
     this.timers.stop(ISOLATION_TIMER);
-    this.timers.stop(RESTART_TIMER);
+    this.timers.stop(PRIMARY_RESTART_TIMER);
     integers[HOLDER] = integers[ANNOUNCED] = member;
     integers[STAGE] = HELD;
     integers[WAIT] = NONE;

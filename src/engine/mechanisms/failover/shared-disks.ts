@@ -5,10 +5,10 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { outermostFirst } from "../../../model/structure/nesting.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class SharedStorageLoss {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** For each cluster, the arrays that its hosts need. */
   private readonly arraysOf: readonly (readonly number[])[];
   /** For each array, 1 from its destruction until it is up again. */
@@ -18,7 +18,7 @@ export class SharedStorageLoss {
   /** For each cluster, the latest incident that destroyed its shared storage. */
   private readonly clusterLostIn: Int32Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     this.arraysOf = model.clusters.map(({ hosts }) => {

@@ -4,16 +4,16 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { ServiceData } from "../../../model/service-data.ts";
-import type { Context } from "../context.ts";
-import type { DataCopies } from "./copies.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ServiceDataCopyTracker } from "./copies.ts";
 import type { LostWritesAnnouncer } from "./losses.ts";
-import { type RoleTimers, SPLIT_BRAIN_TIMER } from "./role-timers.ts";
+import { type PrimaryRoleTimers, SPLIT_BRAIN_TIMER } from "./role-timers.ts";
 
 export class SplitBrain {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly data: ServiceData;
-  private readonly copies: DataCopies;
-  private readonly timers: RoleTimers;
+  private readonly copies: ServiceDataCopyTracker;
+  private readonly timers: PrimaryRoleTimers;
   private readonly losses: LostWritesAnnouncer;
   /**
    * The member that acts as a second primary, or -1. It is a one-element array so that snapshots include it.
@@ -23,10 +23,10 @@ export class SplitBrain {
   private readonly since: Float64Array;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     data: ServiceData,
-    copies: DataCopies,
-    timers: RoleTimers,
+    copies: ServiceDataCopyTracker,
+    timers: PrimaryRoleTimers,
     losses: LostWritesAnnouncer,
   ) {
     this.context = context;
@@ -45,8 +45,8 @@ export class SplitBrain {
 
   /**
    * Updates the split-brain state while `holder` is the working primary. Discards the rival's writes if the
-   * rival has reconnected or stopped, and runs the `SPLIT_BRAIN_TIMER` timer while a standby that is cut off could
-   * promote itself.
+   * rival has reconnected or stopped, and runs the `SPLIT_BRAIN_TIMER` timer while a standby that is cut off
+   * could promote itself.
    */
   update(holder: number): void {
     const { service, failover } = this.data;

@@ -4,15 +4,15 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { PrimaryWaitReason, ServiceData } from "../../../model/service-data.ts";
-import type { Context } from "../context.ts";
-import type { DataCopies } from "./copies.ts";
-import { type RoleTimers, STANDBY_REFILL_TIMER } from "./role-timers.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ServiceDataCopyTracker } from "./copies.ts";
+import { type PrimaryRoleTimers, STANDBY_REFILL_TIMER } from "./role-timers.ts";
 
-export class Standbys {
-  private readonly context: Context;
+export class StandbyReplicator {
+  private readonly context: MechanismContext;
   private readonly data: ServiceData;
-  private readonly copies: DataCopies;
-  private readonly timers: RoleTimers;
+  private readonly copies: ServiceDataCopyTracker;
+  private readonly timers: PrimaryRoleTimers;
   /**
    * For each member, 1 if it replicates asynchronously because the primary already has enough synchronous
    * standbys.
@@ -20,7 +20,12 @@ export class Standbys {
   readonly isAsynchronous: Uint8Array;
   private readonly synchronousMax: number;
 
-  constructor(context: Context, data: ServiceData, copies: DataCopies, timers: RoleTimers) {
+  constructor(
+    context: MechanismContext,
+    data: ServiceData,
+    copies: ServiceDataCopyTracker,
+    timers: PrimaryRoleTimers,
+  ) {
     this.context = context;
     this.data = data;
     this.copies = copies;

@@ -2,20 +2,20 @@
  * Detects the cold start of a service, which begins when the first of its machines returns after all were
  * off.
  */
-import { coldStartMachines } from "../../../model/cold-starts.ts";
+import { machinesOffBeforeColdStart } from "../../../model/cold-starts.ts";
 import {
   groupPositionsByKey,
   listIndexByPosition,
   type PackedLists,
   packLists,
 } from "../../../model/lists.ts";
-import { HOST_UP, RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
-export class ColdStarts implements Mechanism {
+export class ColdStartDetector implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
   /**
    * For each service that can fail to start, the component indices of the hosts and instances that it runs
@@ -27,14 +27,14 @@ export class ColdStarts implements Mechanism {
   private readonly serviceAt: Int32Array;
   private readonly isCold: Uint8Array;
 
-  constructor(context: Context, failures: Failures) {
+  constructor(context: MechanismContext, failures: Failures) {
     this.context = context;
     this.failures = failures;
     const { model, parts, engine } = context;
     const machines = model.services.map((): number[] => []);
     for (const { owner, subject, atStart } of model.processes)
       if (owner === "service" && atStart)
-        machines[subject] = coldStartMachines(model, subject).map((part) => parts.of(part));
+        machines[subject] = machinesOffBeforeColdStart(model, subject).map((part) => parts.of(part));
     this.machines = packLists(machines);
     this.positions = groupPositionsByKey(parts.firstDomain, this.machines.items);
     this.serviceAt = listIndexByPosition(this.machines);
@@ -64,7 +64,7 @@ export class ColdStarts implements Mechanism {
     const { start, items } = this.machines;
     for (let i = start[service]; i < start[service + 1]; i++) {
       const instance = items[i] - parts.firstInstance;
-      if (instance < 0 ? state.hostPhase[items[i]] === HOST_UP : state.phase[instance] === RUNNING)
+      if (instance < 0 ? state.hostPhase[items[i]] === HOST_UP : state.phase[instance] === INSTANCE_RUNNING)
         return false;
     }
     return true;

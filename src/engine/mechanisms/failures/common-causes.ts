@@ -16,7 +16,7 @@ import { NONE } from "../../../kernel/none.ts";
 import {
   type CascadeTrigger,
   type CommonCause,
-  isOnDemand,
+  isFailureOnDemand,
   type JointFailure,
 } from "../../../model/common-causes.ts";
 import {
@@ -26,13 +26,13 @@ import {
   packLists,
 } from "../../../model/lists.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Failures } from "./failures.ts";
 
 export class CommonCauses implements Mechanism {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
   private readonly isUp: IsUp;
   private readonly clockTimer: number;
@@ -91,7 +91,7 @@ export class CommonCauses implements Mechanism {
   /** For each common cause, the number of its triggering components that are down. */
   private readonly triggersDown: Int32Array;
 
-  constructor(context: Context, failures: Failures, isUp: IsUp) {
+  constructor(context: MechanismContext, failures: Failures, isUp: IsUp) {
     this.context = context;
     this.failures = failures;
     this.isUp = isUp;
@@ -246,7 +246,7 @@ export class CommonCauses implements Mechanism {
       this.failJointly(cause, jointFailure);
       return;
     }
-    if (isOnDemand(model.commonCauses[cause])) {
+    if (isFailureOnDemand(model.commonCauses[cause])) {
       const source = this.context.sources.firstOnDemand + cause;
       const drawn = engine.streams.uniform(this.hitStreams[cause][0]);
       if (drawFailureOnDemand(this.context, source, probability, drawn)) this.failOnDemand(cause);

@@ -13,20 +13,20 @@
  */
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Requirement } from "../../../model/domains.ts";
-import { EFFECTS, type Effect, type Slowness } from "../../../model/effects.ts";
+import type { DomainRequirement } from "../../../model/domains.ts";
+import { FAILURE_EFFECTS, type FailureEffect, type SlowedHostCapacity } from "../../../model/effects.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
-import type { Dependent } from "../../../model/structure/dependents.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { RequirementWithDependent } from "../../../model/structure/dependents.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import { RideThroughReserves } from "./reserves.ts";
-import { Slowdowns } from "./slowdowns.ts";
+import { HostSlowdownTracker } from "./slowdowns.ts";
 
 /** Propagates the failures of failure domains to the hosts and domains that depend on them. */
-export class DomainDependencies implements Mechanism {
+export class DomainFailurePropagator implements Mechanism {
   readonly hasUnfinishedWork: Mechanism["hasUnfinishedWork"];
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /**
    * For each requirement, the number of domains that must be up. The requirements of all domains are numbered
    * first, followed by those of all hosts.
@@ -40,9 +40,9 @@ export class DomainDependencies implements Mechanism {
    * For each failure domain and each host, the index of its first requirement in `need` and the other
    * per-requirement arrays.
    */
-  private readonly firstOf: Readonly<Record<Dependent["owner"], Int32Array>>;
-  private readonly effects: readonly Effect[];
-  private readonly slow: readonly (Slowness | undefined)[];
+  private readonly firstOf: Readonly<Record<RequirementWithDependent["owner"], Int32Array>>;
+  private readonly effects: readonly FailureEffect[];
+  private readonly slow: readonly (SlowedHostCapacity | undefined)[];
   /**
    * For each failure domain, the requirements that name it, such as a host's need for one of two power feeds.
    * Each is given as an index into `need`, `up` and the other per-requirement arrays.
@@ -92,14 +92,14 @@ export class DomainDependencies implements Mechanism {
    * For each failure effect (such as a network partition or a storage stall) and each host, how many causes
    * currently impose that effect on the host.
    */
-  private readonly reasonsFor: ReadonlyMap<Effect, Int32Array>;
+  private readonly reasonsFor: ReadonlyMap<FailureEffect, Int32Array>;
   /** The undo log of `reasonsFor`. */
-  private readonly hostJournal: Journal;
-  private readonly slowdowns: Slowdowns;
+  private readonly hostJournal: UndoJournal;
+  private readonly slowdowns: HostSlowdownTracker;
   /** The undo log of `up` and `inEffect`. */
-  private readonly requirementJournal: Journal;
+  private readonly requirementJournal: UndoJournal;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const ofDomains = model.domains.flatMap((domain, owner) =>
@@ -156,8 +156,8 @@ export class DomainDependencies implements Mechanism {
     this.startTimer = engine.timers.block(model.domains.length, (domain) => this.started(domain));
     this.startStream = Int32Array.from(model.domains, ({ name }) => engine.stream(`${name}|start`));
     this.hostJournal = engine.arrays.journal(model.hosts.length);
-    this.reasonsFor = new Map(EFFECTS.map((effect) => [effect, this.hostJournal.int32()]));
-    this.slowdowns = new Slowdowns(context);
+    this.reasonsFor = new Map(FAILURE_EFFECTS.map((effect) => [effect, this.hostJournal.int32()]));
+    this.slowdowns = new HostSlowdownTracker(context);
   }
 
   isUp(domain: number): boolean {
@@ -168,7 +168,7 @@ export class DomainDependencies implements Mechanism {
    * Returns whether the given requirement is unmet and currently affects its host or failure domain. This is
    * false during the ride-through time, such as a battery's runtime.
    */
-  isInEffect({ owner, subject, position }: Dependent): boolean {
+  isInEffect({ owner, subject, position }: RequirementWithDependent): boolean {
     return this.inEffect[this.firstOf[owner][subject] + position] === 1;
   }
 
@@ -261,7 +261,7 @@ export class DomainDependencies implements Mechanism {
    * lost a dependency. Calls are counted, so the effect lasts until each has been matched by a call to
    * `hostReleased`.
    */
-  hostAffected(host: number, effect: Effect, slow?: Slowness): void {
+  hostAffected(host: number, effect: FailureEffect, slow?: SlowedHostCapacity): void {
     if (slow !== undefined) this.slowdowns.begin(host, slow);
     this.hostJournal.changing(host);
     if (++this.reasonsOf(effect)[host] === 1) this.context.events.effectBegan(host, effect);
@@ -271,14 +271,14 @@ export class DomainDependencies implements Mechanism {
    * Records that one cause of the failure effect `effect` (such as a storage stall) on `host` has ended. The
    * effect itself ends with its last cause.
    */
-  hostReleased(host: number, effect: Effect, slow?: Slowness): void {
+  hostReleased(host: number, effect: FailureEffect, slow?: SlowedHostCapacity): void {
     if (slow !== undefined) this.slowdowns.end(host, slow);
     this.hostJournal.changing(host);
     if (--this.reasonsOf(effect)[host] === 0) this.context.events.effectEnded(host, effect);
   }
 
   /** Returns how many causes currently impose `effect` on `host`. */
-  causesOf(host: number, effect: Effect): number {
+  causesOf(host: number, effect: FailureEffect): number {
     return this.reasonsOf(effect)[host];
   }
 
@@ -335,11 +335,11 @@ export class DomainDependencies implements Mechanism {
    * Returns a description of a requirement, such as "1 of feed-a, feed-b", which is part of the name of its
    * random stream.
    */
-  private nameOf({ need, domains }: Requirement): string {
+  private nameOf({ need, domains }: DomainRequirement): string {
     return `${need} of ${domains.map((domain) => this.context.model.domains[domain].name).join(", ")}`;
   }
 
-  private reasonsOf(effect: Effect): Int32Array {
+  private reasonsOf(effect: FailureEffect): Int32Array {
     const reasons = this.reasonsFor.get(effect);
     if (reasons === undefined) throw new Error(`unknown effect ${effect}`);
     return reasons;

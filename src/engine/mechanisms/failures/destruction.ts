@@ -1,21 +1,25 @@
 /**
  * Destructive failures of a failure domain, such as a fire, which destroy the disks of each host at the
- * moment the host goes down. `DomainDependencies` decides which hosts go down, so redundancy and batteries protect
- * a host as in any other failure. The arrays that go down are destroyed too.
+ * moment the host goes down. `DomainFailurePropagator` decides which hosts go down, so redundancy and
+ * batteries protect a host as in any other failure. The arrays that go down are destroyed too.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { hasSiteLinksOrVoters } from "../../../model/sites.ts";
-import { type Dependent, dependentsOf, passesEffect } from "../../../model/structure/dependents.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { DomainDependencies } from "./dependencies.ts";
+import {
+  dependentRequirementsByDomain,
+  propagatesFailureEffect,
+  type RequirementWithDependent,
+} from "../../../model/structure/dependents.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { DomainFailurePropagator } from "./dependencies.ts";
 
 /**
  * Destroys the disks of the hosts and arrays that a destructive domain failure, such as a fire, takes down.
  */
 export class DestructiveFailures implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly dependencies: DomainDependencies;
+  private readonly context: MechanismContext;
+  private readonly dependencies: DomainFailurePropagator;
   /**
    * The failure modes of failure domains that can destroy the disks of hosts, as indices into
    * `Model.processes`.
@@ -23,7 +27,7 @@ export class DestructiveFailures implements Mechanism {
   private readonly processes: readonly number[];
   /** Maps the model-wide index of each failure mode that can destroy disks to its position in `processes`. */
   private readonly positions: ReadonlyMap<number, number>;
-  private readonly dependents: readonly (readonly Dependent[])[];
+  private readonly dependents: readonly (readonly RequirementWithDependent[])[];
   /**
    * For each failure mode that can destroy disks (each entry of `processes`), the incident of its ongoing
    * failure, or `NONE`.
@@ -45,7 +49,7 @@ export class DestructiveFailures implements Mechanism {
   private readonly arrayStreams: ReadonlyMap<number, number>;
   private readonly arrayReachedIn: Int32Array;
 
-  constructor(context: Context, dependencies: DomainDependencies) {
+  constructor(context: MechanismContext, dependencies: DomainFailurePropagator) {
     this.context = context;
     this.dependencies = dependencies;
     const { model, engine } = context;
@@ -54,7 +58,7 @@ export class DestructiveFailures implements Mechanism {
     );
     this.positions = new Map(this.processes.map((process, position) => [process, position]));
     const hosts = this.processes.length === 0 ? [] : model.hosts;
-    this.dependents = this.processes.length === 0 ? [] : dependentsOf(model.domains, hosts);
+    this.dependents = this.processes.length === 0 ? [] : dependentRequirementsByDomain(model.domains, hosts);
     this.incident = engine.arrays.int32(this.processes.length).fill(NONE);
     this.underWay = engine.arrays.int32(1);
     this.reachedIn = engine.arrays.int32(hosts.length).fill(NONE);
@@ -109,7 +113,7 @@ export class DestructiveFailures implements Mechanism {
       for (const dependent of this.dependents[domain]) {
         const { owner, subject, requirement } = dependent;
         if (requirement.effect !== "down" || !this.dependencies.isInEffect(dependent)) continue;
-        if (!passesEffect(model.domains[failed], model.domains[domain], requirement)) continue;
+        if (!propagatesFailureEffect(model.domains[failed], model.domains[domain], requirement)) continue;
         if (owner === "domain") affected.add(subject);
         else if (this.reachedIn[subject] !== incident && state.hasJoined(subject)) {
           this.reachedIn[subject] = incident;

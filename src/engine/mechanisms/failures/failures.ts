@@ -14,21 +14,21 @@
  * no earlier than the start of the lifetime. Common-cause failures give no warning.
  */
 
-import { type Distribution, sample, sampleFromAge } from "../../../kernel/distributions.ts";
+import { type Distribution, sample, sampleRemainingLifetime } from "../../../kernel/distributions.ts";
 import { hazard } from "../../../kernel/hazard.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
 import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { Responders } from "../responders/responders.ts";
 import { Repairs } from "./repairs.ts";
 
 export class Failures implements Mechanism {
   readonly repairs: Repairs;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failTimer: number;
   private readonly warningTimer: number;
   /** The first of the timers for delayed failures that are caused by the return of power. */
@@ -76,7 +76,7 @@ export class Failures implements Mechanism {
    */
   private readonly lifetimeStart: JournaledTimes;
 
-  constructor(context: Context, responders: Responders) {
+  constructor(context: MechanismContext, responders: Responders) {
     this.context = context;
     const { model, engine } = context;
     const { timers } = engine;
@@ -167,7 +167,7 @@ export class Failures implements Mechanism {
    * Returns whether an announced failure or a power-up failure is still pending. A machine can be damaged by
    * a power cycle and fail some time after power returns.
    */
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     const { queue } = this.context.engine;
     const { items } = this.atStart;
     for (let i = 0; i < items.length; i++)
@@ -350,7 +350,10 @@ export class Failures implements Mechanism {
   private canFail(process: number): boolean {
     const { model, state } = this.context;
     if (this.isOfHost[process] === 1) return state.hasJoined(this.subject[process]);
-    return model.processes[process].resetBy === undefined || state.phase[this.subject[process]] === RUNNING;
+    return (
+      model.processes[process].resetBy === undefined ||
+      state.phase[this.subject[process]] === INSTANCE_RUNNING
+    );
   }
 
   private scheduleFailure(process: number): void {
@@ -368,7 +371,7 @@ export class Failures implements Mechanism {
     const lifetime = this.lifetime[process];
     const stream = this.lifetimeStream[process];
     const age = this.age[process];
-    if (!Number.isNaN(age)) return sampleFromAge(lifetime, age + queue.now, streams, stream);
+    if (!Number.isNaN(age)) return sampleRemainingLifetime(lifetime, age + queue.now, streams, stream);
     const aged = this.aged[process];
     return sample(lifetime, streams, stream) + (aged === undefined ? 0 : sample(aged, streams, stream));
   }

@@ -6,14 +6,14 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { namedVotersOf } from "../../../model/sites.ts";
-import { type Need, needsByPart } from "../../../model/structure/needs.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { type KOfNRequirement, requirementsServedByComponent } from "../../../model/structure/needs.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Repairs } from "./repairs.ts";
 
-export class HiddenFaults implements Mechanism {
+export class HiddenFaultRevealer implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly repairs: Repairs;
   private readonly isUp: IsUp;
   private readonly isAtWorkIn: (cluster: number) => boolean;
@@ -22,7 +22,7 @@ export class HiddenFaults implements Mechanism {
    * failure mode, and `part` is the index of its component.
    */
   private readonly faults: readonly { readonly process: number; readonly part: number }[];
-  private readonly needs: readonly (readonly Need[])[];
+  private readonly needs: readonly (readonly KOfNRequirement[])[];
   private readonly timer: number;
   /**
    * Holds 0 if there are no hidden faults (failures that nobody has noticed yet), and 1 if there may be some.
@@ -30,7 +30,12 @@ export class HiddenFaults implements Mechanism {
    */
   private readonly mayHaveHidden: Uint8Array;
 
-  constructor(context: Context, repairs: Repairs, isUp: IsUp, isAtWorkIn: (cluster: number) => boolean) {
+  constructor(
+    context: MechanismContext,
+    repairs: Repairs,
+    isUp: IsUp,
+    isAtWorkIn: (cluster: number) => boolean,
+  ) {
     this.context = context;
     this.repairs = repairs;
     this.isUp = isUp;
@@ -39,7 +44,7 @@ export class HiddenFaults implements Mechanism {
     this.faults = model.processes.flatMap((definition, process) =>
       definition.tested === undefined ? [] : { process, part: parts.ownerOf(definition) },
     );
-    this.needs = this.faults.length === 0 ? [] : needsByPart(model, parts);
+    this.needs = this.faults.length === 0 ? [] : requirementsServedByComponent(model, parts);
     this.timer = engine.timers.block(1, () => this.reveal((part) => this.isInDemand(part)));
     this.mayHaveHidden = engine.arrays.uint8(1);
   }

@@ -7,9 +7,9 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Impairment, ImpairmentPath } from "../../../model/script.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { DomainDependencies } from "./dependencies.ts";
+import type { ImpairmentPath, ScriptedImpairment } from "../../../model/script.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { DomainFailurePropagator } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
 /**
@@ -23,7 +23,7 @@ const DELAYED = 1;
 const IMPAIRED = 2;
 
 /** A scripted impairment together with its simulation state. */
-interface TrackedImpairment extends Impairment {
+interface TrackedImpairment extends ScriptedImpairment {
   /** The time at which the impairment ends, in seconds, or 0 while it is not active. */
   readonly end: Float64Array;
   /**
@@ -41,11 +41,11 @@ interface TrackedImpairment extends Impairment {
  * Simulates scripted faults that degrade a failure domain without taking it down, such as a partition or a
  * slow switch.
  */
-export class Impairments implements Mechanism {
+export class DomainImpairments implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
-  private readonly dependencies: DomainDependencies;
+  private readonly dependencies: DomainFailurePropagator;
   /**
    * The state of each impairment (a scripted fault that degrades a domain without taking it down, such as a
    * slow switch), keyed by the index of its event in the script.
@@ -57,7 +57,7 @@ export class Impairments implements Mechanism {
   private isUpdating = false;
   private isStale = false;
 
-  constructor(context: Context, failures: Failures, dependencies: DomainDependencies) {
+  constructor(context: MechanismContext, failures: Failures, dependencies: DomainFailurePropagator) {
     this.context = context;
     this.failures = failures;
     this.dependencies = dependencies;

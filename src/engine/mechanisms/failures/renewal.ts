@@ -6,13 +6,13 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
 /** Resets the time to failure of aging software when its component is restarted, migrated or updated. */
 export class SoftwareRejuvenation implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
   /**
    * For each component, the failure modes that an action such as a restart can reset (indices into
@@ -27,7 +27,7 @@ export class SoftwareRejuvenation implements Mechanism {
    */
   private readonly renewedByRollout: PackedLists;
 
-  constructor(context: Context, failures: Failures) {
+  constructor(context: MechanismContext, failures: Failures) {
     this.context = context;
     this.failures = failures;
     const { model, parts } = context;

@@ -8,7 +8,7 @@ import { type Distribution, isNever, sample } from "../../../kernel/distribution
 import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isNoticedLate } from "../../../model/failures.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import { RepairCrews } from "../responders/repair-crews.ts";
 import type { Responders } from "../responders/responders.ts";
 
@@ -20,7 +20,7 @@ export class Repairs {
    * seconds, or NaN to draw it at random.
    */
   readonly presetDuration: JournaledTimes;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
   private readonly crews: RepairCrews;
   private readonly repaired: (process: number) => void;
@@ -55,7 +55,7 @@ export class Repairs {
   private readonly planned?: { readonly start: JournaledTimes; readonly duration: JournaledTimes };
 
   /** Creates the repair mechanism, which calls `repaired` at the end of each repair. */
-  constructor(context: Context, responders: Responders, repaired: (process: number) => void) {
+  constructor(context: MechanismContext, responders: Responders, repaired: (process: number) => void) {
     this.context = context;
     this.responders = responders;
     this.repaired = repaired;

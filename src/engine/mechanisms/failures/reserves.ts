@@ -1,17 +1,17 @@
 /**
  * Tracks reserves that bridge an outage, such as a battery or the thermal mass of a room. Each reserve
- * belongs to one `Requirement`: a dependency of a host or failure domain, such as a rack's need for power.
- * The reserve drains linearly during an outage. Afterward it refills linearly, `recharge` times more slowly.
- * A second outage soon after the first therefore finds it partly empty.
+ * belongs to one `DomainRequirement`: a dependency of a host or failure domain, such as a rack's need for
+ * power. The reserve drains linearly during an outage. Afterward it refills linearly, `recharge` times more
+ * slowly. A second outage soon after the first therefore finds it partly empty.
  */
 
 import type { Engine } from "../../../kernel/engine.ts";
-import type { Journal } from "../../../kernel/journal.ts";
-import type { Requirement } from "../../../model/domains.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
+import type { DomainRequirement } from "../../../model/domains.ts";
 
 export class RideThroughReserves {
   private readonly engine: Engine;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   /** For each ride-through reserve (such as a battery), its refill time divided by its drain time. */
   private readonly recharge: Float64Array;
   /**
@@ -31,7 +31,7 @@ export class RideThroughReserves {
    */
   private readonly fills: Float64Array;
 
-  constructor(engine: Engine, requirements: readonly Requirement[]) {
+  constructor(engine: Engine, requirements: readonly DomainRequirement[]) {
     this.engine = engine;
     this.recharge = Float64Array.from(requirements, ({ recharge = 0 }) => recharge);
     this.journal = engine.arrays.journal(requirements.length);

@@ -4,26 +4,26 @@
  * that several entries take down stays down until the last of them ends.
  */
 
-import { STARTING } from "../../state/phases.ts";
+import { INSTANCE_STARTING } from "../../state/phases.ts";
 import type { MaintenanceRequests } from "../changes/maintenance-requests.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Kubectl } from "../kubernetes/kubectl.ts";
 import type { Failures } from "./failures.ts";
-import type { Impairments } from "./impairments.ts";
+import type { DomainImpairments } from "./impairments.ts";
 
 export class ScriptRunner implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
-  private readonly impairments: Impairments;
+  private readonly impairments: DomainImpairments;
   private readonly maintenance: MaintenanceRequests;
   private readonly kubectl: Kubectl | undefined;
   private readonly timer: number;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     failures: Failures,
-    impairments: Impairments,
+    impairments: DomainImpairments,
     maintenance: MaintenanceRequests,
     kubectl: Kubectl | undefined,
   ) {
@@ -56,7 +56,7 @@ export class ScriptRunner implements Mechanism {
     for (const process of processes) this.failures.inject(process);
     this.impairments.begin(event);
     for (const instance of instances) {
-      if (state.phase[instance] >= STARTING) events.guestLost(instance);
+      if (state.phase[instance] >= INSTANCE_STARTING) events.guestLost(instance);
     }
   }
 }

@@ -7,9 +7,9 @@
 import { isNever, sample } from "../../../kernel/distributions.ts";
 import { isNoticeablePause } from "../../../model/effects.ts";
 import { isDefragmentation, isStun } from "../../../model/failures.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { Instances } from "../instances.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { NestedClusters } from "../nesting.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Failures } from "./failures.ts";
@@ -22,14 +22,14 @@ const MICROSECONDS = 1e6;
 
 interface StunDependencies {
   readonly failures: Failures;
-  readonly instances: Instances;
+  readonly instances: InstanceLifecycle;
   readonly nesting: NestedClusters;
   readonly quorums: QuorumGroups;
 }
 
-export class Stuns implements Mechanism {
+export class InstanceStuns implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: StunDependencies;
   /**
    * Maps each failure process that is a stun or a defragmentation to its index in `streams` and `isCounted`.
@@ -39,7 +39,7 @@ export class Stuns implements Mechanism {
   /** For each stun or defragmentation, 1 while it is in progress and is long enough to count as downtime. */
   private readonly isCounted: Uint8Array;
 
-  constructor(context: Context, deps: StunDependencies) {
+  constructor(context: MechanismContext, deps: StunDependencies) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
@@ -57,7 +57,7 @@ export class Stuns implements Mechanism {
     const { model, state, events } = this.context;
     const instance = model.processes[process].subject;
     const pause = this.fixLength(process);
-    if (state.phase[instance] !== RUNNING) return;
+    if (state.phase[instance] !== INSTANCE_RUNNING) return;
     events.instanceStunned(instance, pause);
     if (isNoticeablePause(pause)) {
       this.isCounted[this.stunOf(process)] = 1;

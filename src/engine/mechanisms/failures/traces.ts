@@ -6,13 +6,13 @@
  *
  * Outages that start at the same instant form one incident.
  */
-import type { Trace } from "../../../model/traces.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { OutageTrace } from "../../../model/traces.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Failures } from "./failures.ts";
 
 export class OutageLogReplay implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failures: Failures;
   private readonly outageTimer: number;
   private readonly blockTimer: number;
@@ -25,7 +25,7 @@ export class OutageLogReplay implements Mechanism {
    */
   private readonly origin: Float64Array;
 
-  constructor(context: Context, failures: Failures) {
+  constructor(context: MechanismContext, failures: Failures) {
     this.context = context;
     this.failures = failures;
     const { model, engine } = context;
@@ -101,7 +101,7 @@ export class OutageLogReplay implements Mechanism {
 }
 
 /** Returns the index of the first of the ascending `times` that is at least `from`, by binary search. */
-function firstFrom(times: Trace["starts"], from: number): number {
+function firstFrom(times: OutageTrace["starts"], from: number): number {
   let low = 0;
   let high = times.length;
   while (low < high) {

@@ -1,16 +1,16 @@
 /** Takes running pods out of service while something that they need in order to serve is down. */
 
 import { NONE } from "../../../kernel/none.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
 import type { PodTable } from "./pod-table.ts";
-import { type ShareManagerDeps, ShareManagers } from "./share-managers.ts";
+import { LonghornShareManagers, type ShareManagerDeps } from "./share-managers.ts";
 
 /** Takes running pods out of service while a node agent or shared volume that they need is down. */
-export class BlockedPods {
-  readonly shares: ShareManagers;
-  private readonly context: Context;
+export class PodDependencyBlocker {
+  readonly shares: LonghornShareManagers;
+  private readonly context: MechanismContext;
   private readonly pods: PodTable;
   private readonly failures: Failures;
   /**
@@ -25,10 +25,10 @@ export class BlockedPods {
   /** The first of the timers, one per instance, that check a replica after the other events of an instant. */
   private readonly timer: number;
 
-  constructor(context: Context, deps: ShareManagerDeps, failures: Failures) {
+  constructor(context: MechanismContext, deps: ShareManagerDeps, failures: Failures) {
     this.context = context;
     this.pods = deps.pods;
-    this.shares = new ShareManagers(context, deps, (replica) => this.check(replica));
+    this.shares = new LonghornShareManagers(context, deps, (replica) => this.check(replica));
     this.failures = failures;
     const { model, engine } = context;
     this.blockage = new Int32Array(model.instances.length).fill(NONE);
@@ -64,7 +64,7 @@ export class BlockedPods {
   private update(replica: number): void {
     const { model, state } = this.context;
     if (
-      state.phase[replica] === RUNNING &&
+      state.phase[replica] === INSTANCE_RUNNING &&
       (this.shares.isAway(model.instances[replica].group) || this.lacksAgent(replica))
     )
       this.failures.injectUntil(this.blockage[replica], Infinity);

@@ -4,12 +4,12 @@
  * plane depends on it.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ReplacementObstacle } from "../../../model/kubernetes.ts";
+import type { MachineReplacementObstacle } from "../../../model/kubernetes.ts";
 import type { Model } from "../../../model/model.ts";
-import type { Part } from "../../../model/services.ts";
+import type { ComponentRef } from "../../../model/services.ts";
 import { nestedHostByInstance } from "../../../model/structure/nesting.ts";
-import { majority, transitiveDependencies } from "../../../model/structure/terms.ts";
-import type { Context } from "../context.ts";
+import { majoritySize, transitiveDependencies } from "../../../model/structure/terms.ts";
+import type { MechanismContext } from "../context.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { NodeController } from "./node-controller.ts";
 
@@ -24,8 +24,8 @@ interface ControlPlane {
   readonly quorums: readonly { readonly index: number; readonly members: readonly EtcdMember[] }[];
 }
 
-export class ControlPlaneMachines {
-  private readonly context: Context;
+export class ControlPlaneReplacementRules {
+  private readonly context: MechanismContext;
   private readonly quorums: Pick<QuorumGroups, "hasVoteOf">;
   private readonly nodes: NodeController;
   /**
@@ -34,7 +34,7 @@ export class ControlPlaneMachines {
    */
   private readonly planes: readonly ControlPlane[];
 
-  constructor(context: Context, quorums: Pick<QuorumGroups, "hasVoteOf">, nodes: NodeController) {
+  constructor(context: MechanismContext, quorums: Pick<QuorumGroups, "hasVoteOf">, nodes: NodeController) {
     this.context = context;
     this.quorums = quorums;
     this.nodes = nodes;
@@ -46,7 +46,10 @@ export class ControlPlaneMachines {
    * Returns what prevents the deletion of the control plane machine `node` now. Returns undefined if nothing
    * does, or if `node` is a worker.
    */
-  obstacleTo(node: number, isBeingReplaced: (node: number) => boolean): ReplacementObstacle | undefined {
+  obstacleTo(
+    node: number,
+    isBeingReplaced: (node: number) => boolean,
+  ): MachineReplacementObstacle | undefined {
     const { machines, quorums } = this.planes[this.context.model.hosts[node].cluster];
     if (!machines.includes(node)) return undefined;
     if (machines.length < 2) return "second machine";
@@ -54,7 +57,7 @@ export class ControlPlaneMachines {
     const keepsQuorum = quorums.every(({ index, members }) => {
       const others = members.filter((member) => member.node !== node);
       const healthy = others.filter((member) => this.isHealthy(index, member));
-      return others.length === members.length || healthy.length >= majority(members.length);
+      return others.length === members.length || healthy.length >= majoritySize(members.length);
     });
     return keepsQuorum ? undefined : "quorum";
   }
@@ -68,10 +71,14 @@ export class ControlPlaneMachines {
   }
 }
 
-function controlPlaneOf({ model, parts }: Context, cluster: number, nodeIn: Int32Array): ControlPlane {
+function controlPlaneOf(
+  { model, parts }: MechanismContext,
+  cluster: number,
+  nodeIn: Int32Array,
+): ControlPlane {
   const { management, kubernetes } = model.clusters[cluster];
   if (management === NONE || kubernetes?.healthCheck === undefined) return { machines: [], quorums: [] };
-  const nodeOf = (part: Part): number => {
+  const nodeOf = (part: ComponentRef): number => {
     const node = machineOf(model, part, nodeIn);
     return node !== NONE && model.hosts[node].cluster === cluster ? node : NONE;
   };
@@ -94,7 +101,7 @@ function controlPlaneOf({ model, parts }: Context, cluster: number, nodeIn: Int3
  * Returns the host that corresponds to a component: a host itself, the nested host that a VM backs, or the
  * node of a static pod. Returns -1 for any other component.
  */
-function machineOf({ instances, groups }: Model, { kind, index }: Part, nodeIn: Int32Array): number {
+function machineOf({ instances, groups }: Model, { kind, index }: ComponentRef, nodeIn: Int32Array): number {
   if (kind !== "instance") return kind === "host" ? index : NONE;
   const { group, beginsOn } = instances[index];
   const isStatic = groups[group].workload?.isStatic === true && beginsOn?.length === 1;

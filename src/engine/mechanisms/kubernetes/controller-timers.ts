@@ -4,16 +4,16 @@
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /** Tracks whether each cluster's control plane can act, and creates the timers that depend on that. */
-export class ControlPlanes {
-  private readonly context: Context;
+export class ControlPlaneTracker {
+  private readonly context: MechanismContext;
   private readonly isWatching: (cluster: number) => boolean;
   private readonly blocks: ControllerTimers[] = [];
 
   /** `isWatching` tells whether a cluster's controllers hold their leader lease. */
-  constructor(context: Context, isWatching: (cluster: number) => boolean) {
+  constructor(context: MechanismContext, isWatching: (cluster: number) => boolean) {
     this.context = context;
     this.isWatching = isWatching;
   }
@@ -63,7 +63,7 @@ export class ControlPlanes {
  * an outage is held until the control plane is back.
  */
 export class ControllerTimers {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly first: number;
   private readonly mayFire: (index: number) => boolean;
   private readonly held: BitSet;
@@ -71,7 +71,7 @@ export class ControllerTimers {
   private readonly incident: Int32Array;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     count: number,
     handler: (index: number) => void,
     mayFire: (index: number) => boolean,

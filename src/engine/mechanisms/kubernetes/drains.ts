@@ -6,12 +6,16 @@
 
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { BUDGET_EXHAUSTED, type Obstacle, POD_TERMINATING } from "../changes/obstacles.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import {
+  DISRUPTION_BUDGET_EXHAUSTED,
+  type MaintenanceObstacle,
+  POD_TERMINATING,
+} from "../changes/obstacles.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
-import type { Workloads } from "./workloads.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
+import type { WorkloadControllers } from "./workloads.ts";
 
 /** The interval at which a refused eviction is retried, in seconds. */
 const RETRY_INTERVAL = 5;
@@ -22,17 +26,17 @@ const RETRY_INTERVAL = 5;
 const BLOCKED_AFTER = 300;
 
 interface DrainDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
   readonly nodes: NodeController;
-  readonly workloads: Workloads;
+  readonly workloads: WorkloadControllers;
 }
 
-export class Drains {
+export class NodeDrainer {
   private readonly nodes: NodeController;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly pods: PodTable;
-  private readonly workloads: Workloads;
+  private readonly workloads: WorkloadControllers;
   private readonly evictionTimers: ControllerTimers;
   private readonly blockedTimers: ControllerTimers;
   private readonly isCordoned: Uint8Array;
@@ -43,7 +47,7 @@ export class Drains {
   /** For each node, 1 once its current drain has been reported as blocked. */
   private readonly isReported: Uint8Array;
 
-  constructor(context: Context, { planes, pods, nodes, workloads }: DrainDeps) {
+  constructor(context: MechanismContext, { planes, pods, nodes, workloads }: DrainDeps) {
     this.nodes = nodes;
     this.context = context;
     this.pods = pods;
@@ -116,14 +120,14 @@ export class Drains {
   }
 
   /** Returns what the drain of `node` is waiting for, and the component index of the replica responsible. */
-  obstacleOn(node: number): readonly [obstacle: Obstacle, blocker: number] {
+  obstacleOn(node: number): readonly [obstacle: MaintenanceObstacle, blocker: number] {
     const { pods } = this;
     const all = this.remainingOn(node);
     const refused = all.find((pod) => pods.isTerminating[pod] === 0);
     const blocker = refused ?? all.at(0);
     return [
-      refused === undefined ? POD_TERMINATING : BUDGET_EXHAUSTED,
-      blocker === undefined ? NONE : this.context.parts.firstInstance + replicaOf(blocker),
+      refused === undefined ? POD_TERMINATING : DISRUPTION_BUDGET_EXHAUSTED,
+      blocker === undefined ? NONE : this.context.parts.firstInstance + replicaOfPod(blocker),
     ];
   }
 
@@ -153,7 +157,7 @@ export class Drains {
 
   private mayEvict(pod: number): boolean {
     const { pods } = this;
-    const { budget } = pods.workloadOf(replicaOf(pod));
+    const { budget } = pods.workloadOf(replicaOfPod(pod));
     if (this.stays(pod)) return false;
     if (budget === undefined || pods.hasStarted[pod] === 0) return true;
     const ready = pods.readyInBudget(pod);
@@ -166,7 +170,7 @@ export class Drains {
    * that tolerates the cordon and was bound after the node was cordoned.
    */
   private stays(pod: number): boolean {
-    const { isStatic, isDaemon = false, ignoresCordon = false } = this.pods.workloadOf(replicaOf(pod));
+    const { isStatic, isDaemon = false, ignoresCordon = false } = this.pods.workloadOf(replicaOfPod(pod));
     return isStatic || isDaemon || (ignoresCordon && this.pods.isBoundLate[pod] === 1);
   }
 

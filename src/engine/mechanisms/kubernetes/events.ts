@@ -2,7 +2,7 @@
  * The events of Kubernetes clusters, which are part of `Events`. A `node` is a host index, a `replica` is an
  * instance index, and a `pod` is an index into the `PodTable`.
  */
-import type { ReplacementObstacle } from "../../../model/kubernetes.ts";
+import type { MachineReplacementObstacle } from "../../../model/kubernetes.ts";
 
 export class KubernetesEvents {
   /** The controllers of a cluster have a new leader after an outage of its management plane. */
@@ -34,7 +34,7 @@ export class KubernetesEvents {
    * Cluster API is postponing the replacement of a node's machine, because of the state of the other machines
    * or of the platform that runs its VM.
    */
-  replacementWithheld(_node: number, _reason: ReplacementObstacle): void {}
+  replacementWithheld(_node: number, _reason: MachineReplacementObstacle): void {}
   /**
    * The VM of a node has been deleted, and its replacement will be powered on at `_host` after `_delay`
    * seconds.

@@ -1,25 +1,25 @@
 /** Carries out the scripted actions on nodes and pods. An action waits while the cluster's API is down. */
 import { NONE } from "../../../kernel/none.ts";
-import type { ScriptedAction } from "../../../model/kubernetes.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { ScriptedKubernetesAction } from "../../../model/kubernetes.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { PodEvictions } from "./pod-evictions.ts";
 import { PODS_PER_REPLICA, type PodTable } from "./pod-table.ts";
 import type { RollingUpdates } from "./rolling-updates.ts";
-import type { Workloads } from "./workloads.ts";
+import type { WorkloadControllers } from "./workloads.ts";
 
 interface KubectlDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
   readonly nodes: NodeController;
-  readonly workloads: Workloads;
+  readonly workloads: WorkloadControllers;
   readonly evictions: PodEvictions;
   readonly updates: RollingUpdates;
 }
 
 export class Kubectl {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: KubectlDeps;
   private readonly beginTimers: ControllerTimers;
   private readonly endTimers: ControllerTimers;
@@ -32,7 +32,7 @@ export class Kubectl {
   private readonly deletedAfter: Int32Array;
   private readonly begun: Int32Array;
 
-  constructor(context: Context, deps: KubectlDeps) {
+  constructor(context: MechanismContext, deps: KubectlDeps) {
     this.context = context;
     this.deps = deps;
     const { script } = context.model;
@@ -69,8 +69,8 @@ export class Kubectl {
     this.context.events.cordonChanged(node);
   }
 
-  private actionOf(event: number): ScriptedAction {
-    return this.context.model.script[event].action as ScriptedAction;
+  private actionOf(event: number): ScriptedKubernetesAction {
+    return this.context.model.script[event].action as ScriptedKubernetesAction;
   }
 
   private begin(event: number): void {

@@ -9,9 +9,9 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import {
   POD_BOUND,
@@ -19,24 +19,24 @@ import {
   POD_STARTING,
   PODS_PER_REPLICA,
   type PodTable,
-  replicaOf,
+  replicaOfPod,
 } from "./pod-table.ts";
-import type { ReplicaStates } from "./replica-states.ts";
-import { PodStartDependencies } from "./start-needs.ts";
+import type { PodReplicaSynchronizer } from "./replica-states.ts";
+import { PodStartGate } from "./start-needs.ts";
 import type { VolumeAttachments } from "./volume-attachments.ts";
 
 interface KubeletDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
-  readonly replicas: ReplicaStates;
+  readonly replicas: PodReplicaSynchronizer;
   readonly nodes: NodeController;
   readonly attachments: VolumeAttachments;
   readonly responders: Responders;
 }
 
 export class Kubelets {
-  readonly startNeeds: PodStartDependencies;
-  private readonly context: Context;
+  readonly startNeeds: PodStartGate;
+  private readonly context: MechanismContext;
   private readonly deps: KubeletDeps;
   private readonly syncTimers: ControllerTimers;
   /** The first in a block of timers, one per pod. A timer fires when the pod has started or terminated. */
@@ -45,7 +45,7 @@ export class Kubelets {
   /** For each node, 1 if one of its pods cannot start until the pods that it preempted have terminated. */
   private readonly lacksRoom: Uint8Array;
 
-  constructor(context: Context, deps: KubeletDeps) {
+  constructor(context: MechanismContext, deps: KubeletDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine, state } = context;
@@ -56,7 +56,7 @@ export class Kubelets {
     );
     this.lacksRoom = engine.arrays.uint8(model.hosts.length);
     const { pods } = deps;
-    this.startNeeds = new PodStartDependencies(context, pods, deps.responders, (pod) => {
+    this.startNeeds = new PodStartGate(context, pods, deps.responders, (pod) => {
       if (pods.status[pod] === POD_BOUND && pods.isTerminating[pod] === 0) this.startIfPossible(pod);
     });
   }
@@ -67,7 +67,7 @@ export class Kubelets {
     for (const pod of pods.podsOn(node)) {
       this.context.engine.queue.cancel(this.podTimer + pod);
       pods.status[pod] = POD_BOUND;
-      replicas.refresh(replicaOf(pod));
+      replicas.refresh(replicaOfPod(pod));
     }
   }
 
@@ -78,7 +78,7 @@ export class Kubelets {
     this.syncTimers.wake(node);
     for (const pod of pods.podsOn(node)) {
       const isStopped = pods.status[pod] === POD_BOUND && pods.isTerminating[pod] === 0;
-      if (isStopped && pods.workloadOf(replicaOf(pod)).isStatic) this.startIfPossible(pod);
+      if (isStopped && pods.workloadOf(replicaOfPod(pod)).isStatic) this.startIfPossible(pod);
     }
   }
 
@@ -117,7 +117,7 @@ export class Kubelets {
   report(pod: number): void {
     const { pods, nodes, replicas } = this.deps;
     if (pod === NONE || pods.node[pod] === NONE || !nodes.isReporting(pods.node[pod])) return;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const passesProbe = replicas.podOf(replica) !== pod || this.context.state.available[replica] === 1;
     pods.setReady(pod, pods.status[pod] === POD_RUNNING && passesProbe);
   }
@@ -153,7 +153,7 @@ export class Kubelets {
   private startIfPossible(pod: number, isSetUp = false): void {
     const { state, engine, events } = this.context;
     const { pods, replicas, attachments } = this.deps;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const node = pods.node[pod];
     if (state.hostPhase[node] !== HOST_UP || !attachments.isMountable(replica, node)) return;
     const missing = this.startNeeds.hold(pod, isSetUp);
@@ -176,13 +176,13 @@ export class Kubelets {
     const { model, state } = this.context;
     const { pods } = this.deps;
     const node = pods.node[pod];
-    const { reservedCpu, reservedMemory } = state.groupOf(replicaOf(pod));
+    const { reservedCpu, reservedMemory } = state.groupOf(replicaOfPod(pod));
     let cpu = model.hosts[node].cores - pods.cpu[node] + reservedCpu;
     let memory = model.hosts[node].memory - pods.memory[node] + reservedMemory;
     if (fitsInto(cpu, reservedCpu) && fitsInto(memory, reservedMemory)) return true;
     for (let later = pods.onNode.next[pod]; later !== NONE; later = pods.onNode.next[later]) {
-      cpu += state.groupOf(replicaOf(later)).reservedCpu;
-      memory += state.groupOf(replicaOf(later)).reservedMemory;
+      cpu += state.groupOf(replicaOfPod(later)).reservedCpu;
+      memory += state.groupOf(replicaOfPod(later)).reservedMemory;
     }
     return fitsInto(cpu, reservedCpu) && fitsInto(memory, reservedMemory);
   }
@@ -190,7 +190,7 @@ export class Kubelets {
   private stop(pod: number): void {
     const { engine } = this.context;
     const { pods, replicas } = this.deps;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const stop = sample(pods.workloadOf(replica).stop, engine.streams, this.startStream[replica]);
     pods.status[pod] = POD_BOUND;
     engine.queue.schedule(this.podTimer + pod, engine.queue.now + stop);
@@ -204,7 +204,7 @@ export class Kubelets {
       return;
     }
     pods.status[pod] = POD_RUNNING;
-    replicas.refresh(replicaOf(pod));
+    replicas.refresh(replicaOfPod(pod));
     this.report(pod);
   }
 }

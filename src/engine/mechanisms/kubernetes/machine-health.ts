@@ -12,17 +12,17 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import {
   type MachineHealthCheck,
-  type ReplacementObstacle,
+  type MachineReplacementObstacle,
   resolveCountOrShare,
 } from "../../../model/kubernetes.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import { DEFAULT_PLACEMENT } from "../placement/options.ts";
-import { ANY_HOST, type Placement } from "../placement/placement.ts";
+import type { MechanismContext } from "../context.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "../placement/options.ts";
+import { ANY_HOST, type HostSelector } from "../placement/placement.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
-import { ControlPlaneMachines } from "./control-plane-machines.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
-import type { Drains } from "./drains.ts";
+import { ControlPlaneReplacementRules } from "./control-plane-machines.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
+import type { NodeDrainer } from "./drains.ts";
 import type { NodeController } from "./node-controller.ts";
 
 /** The stages of a machine, in order. */
@@ -36,16 +36,16 @@ const AWAITING_ROOM = 4;
 const PROVISIONING = 5;
 
 interface MachineHealthDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly nodes: NodeController;
-  readonly drains: Drains;
-  readonly placement: Placement;
+  readonly drains: NodeDrainer;
+  readonly placement: HostSelector;
   readonly quorums: QuorumGroups;
 }
 
 /** Replaces the machines of nodes that stay NotReady, as Cluster API's MachineHealthCheck does. */
-export class MachineHealth {
-  private readonly context: Context;
+export class UnhealthyMachineReplacer {
+  private readonly context: MechanismContext;
   private readonly deps: MachineHealthDeps;
   /** For each node, the timer that fires when its health check or its drain times out. */
   private readonly timeoutTimers: ControllerTimers;
@@ -59,14 +59,14 @@ export class MachineHealth {
    */
   private readonly isAnnounced: Uint8Array;
   private readonly stream: Int32Array;
-  private readonly controlPlanes: ControlPlaneMachines;
+  private readonly controlPlanes: ControlPlaneReplacementRules;
   private readonly isBeingReplaced = (node: number): boolean => this.stage[node] >= DRAINING;
 
-  constructor(context: Context, deps: MachineHealthDeps) {
+  constructor(context: MechanismContext, deps: MachineHealthDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
-    this.controlPlanes = new ControlPlaneMachines(context, deps.quorums, deps.nodes);
+    this.controlPlanes = new ControlPlaneReplacementRules(context, deps.quorums, deps.nodes);
     this.timeoutTimers = deps.planes.hostTimers((node) => this.timedOut(node));
     this.stepTimers = deps.planes.hostTimers((node) => this.step(node));
     this.stage = engine.arrays.uint8(model.hosts.length);
@@ -189,7 +189,7 @@ export class MachineHealth {
     else if (state.hostPhase[node] === HOST_UP) events.hostFenced(node);
   }
 
-  private withhold(node: number, obstacle: ReplacementObstacle): void {
+  private withhold(node: number, obstacle: MachineReplacementObstacle): void {
     if (this.isAnnounced[node] === 0) this.context.events.replacementWithheld(node, obstacle);
     this.isAnnounced[node] = 1;
   }
@@ -197,7 +197,7 @@ export class MachineHealth {
   /** Returns a host on which the underlying virtualization cluster can recreate `vm` now, or -1. */
   private hostFor(vm: number): number {
     const { state } = this.context;
-    const chosen = this.deps.placement.choose(vm, DEFAULT_PLACEMENT, ANY_HOST);
+    const chosen = this.deps.placement.choose(vm, DEFAULT_PLACEMENT_OPTIONS, ANY_HOST);
     // Deleting the old VM frees its capacity on its current host, which the search above counted as occupied.
     const own = state.hostOf[vm];
     return chosen === NONE && own !== NONE && state.isOpen(own) ? own : chosen;

@@ -8,8 +8,8 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeLabels } from "./node-labels.ts";
 
 /** The interval at which a kubelet renews its lease, in seconds. */
@@ -34,8 +34,8 @@ const UNHEALTHY_MIN = 3;
  */
 const TAINT_WINS_RACE = 2 / 3;
 /**
- * The `round` argument of `HostRanks.tieBreak` that orders nodes for tainting. It differs from the rounds
- * that placement uses, so the two orders are independent.
+ * The `round` argument of `HostTieBreakOrder.tieBreak` that orders nodes for tainting. It differs from the
+ * rounds that placement uses, so the two orders are independent.
  */
 const TAINT_ROUND = -2;
 
@@ -57,7 +57,7 @@ export class NodeController {
   readonly incident: Int32Array;
   /** For each node, when it last stopped renewing its lease, in seconds. */
   readonly silentSince: Float64Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly labels: NodeLabels;
   private readonly leaseTimers: ControllerTimers;
   private readonly zoneTimers: ControllerTimers;
@@ -87,7 +87,7 @@ export class NodeController {
   private readonly leaseStream: Int32Array;
   private readonly controllerStream: Int32Array;
 
-  constructor(context: Context, planes: ControlPlanes, labels: NodeLabels) {
+  constructor(context: MechanismContext, planes: ControlPlaneTracker, labels: NodeLabels) {
     this.context = context;
     this.labels = labels;
     const { model, engine } = context;

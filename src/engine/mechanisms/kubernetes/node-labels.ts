@@ -3,18 +3,18 @@
  * registers, and keeps that label when DRS or HA moves the VM. Only the hypervisor label follows the VM.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Topology } from "../../../model/kubernetes.ts";
-import type { Context } from "../context.ts";
+import type { TopologyLabel } from "../../../model/kubernetes.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class NodeLabels {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /**
    * The topology domain of each node, indexed by cluster, then by topology, then by the node's position in
    * the cluster.
    */
   private readonly places: readonly (readonly Int32Array[])[];
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     this.places = context.model.clusters.map(({ nodes, hosts }) =>
       (nodes?.topologies ?? []).map(() => context.engine.arrays.int32(hosts.length).fill(NONE)),
@@ -56,7 +56,7 @@ export class NodeLabels {
     return zone === NONE ? NONE : this.places[cluster][zone][state.positionOf(node)];
   }
 
-  private locate({ placeOfHost }: Topology, node: number): number {
+  private locate({ placeOfHost }: TopologyLabel, node: number): number {
     const { model, state } = this.context;
     let host = node;
     while (host !== NONE && placeOfHost[host] === NONE) {

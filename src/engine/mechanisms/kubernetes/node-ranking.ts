@@ -8,20 +8,20 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import {
-  NODE_TOPOLOGY,
   type NodeMonitoring,
   type NodeRefusal,
+  PER_NODE_TOPOLOGY_NAME,
   type PodConstraint,
-  type Topology,
+  type TopologyLabel,
   type Workload,
 } from "../../../model/kubernetes.ts";
 import { log } from "../../../statistics/numerics/elementary.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { NodeLabels } from "./node-labels.ts";
 import { NodeSearch, numberOfNodesToScore } from "./node-search.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 const MAX_SCORE = 100;
 /**
@@ -43,7 +43,7 @@ export class NodeRanking {
   count = 0;
   /** For each node, 1 while it has the taint node.kubernetes.io/out-of-service. */
   private readonly isOutOfService: Uint8Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly pods: PodTable;
   private readonly nodes: NodeController;
   private readonly labels: NodeLabels;
@@ -72,7 +72,7 @@ export class NodeRanking {
   private readonly raw: Float64Array;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     pods: PodTable,
     nodes: NodeController,
     labels: NodeLabels,
@@ -110,7 +110,7 @@ export class NodeRanking {
    */
   best(pod: number, among?: readonly number[]): number {
     const { model, state } = this.context;
-    const group = state.groupOf(replicaOf(pod));
+    const group = state.groupOf(replicaOfPod(pod));
     const { hosts } = model.clusters[group.cluster];
     const first = hosts[0];
     const limit = among === undefined ? numberOfNodesToScore(hosts.length) : hosts.length;
@@ -136,8 +136,8 @@ export class NodeRanking {
   }
 
   /**
-   * Returns a new `round` argument for `HostRanks.tieBreak`, so that each scheduling decision breaks ties in
-   * an independent random order.
+   * Returns a new `round` argument for `HostTieBreakOrder.tieBreak`, so that each scheduling decision breaks
+   * ties in an independent random order.
    */
   nextRound(): number {
     return ++this.decisions[0];
@@ -146,7 +146,7 @@ export class NodeRanking {
   /** Sets `candidates` to the nodes that could take `pod` if they had room for it. */
   filter(pod: number, among?: readonly number[]): void {
     const { model, state } = this.context;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const { cluster } = state.groupOf(replica);
     const {
       allowed,
@@ -185,7 +185,7 @@ export class NodeRanking {
    * nothing if the volume can move freely or is already tied.
    */
   podBound(pod: number): void {
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const { boundTo } = this.pods.workloadOf(replica);
     const node = this.pods.node[pod];
     if (boundTo !== undefined && this.home[replica] === NONE)
@@ -199,7 +199,7 @@ export class NodeRanking {
   refusals(pod: number): (NodeRefusal | undefined)[] {
     const { model, state } = this.context;
     const { pods, nodes } = this;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const { cluster, reservedCpu, reservedMemory } = state.groupOf(replica);
     const { allowed, boundTo, constraints, isDaemon, ignoresCordon = isDaemon } = pods.workloadOf(replica);
     const { hosts, placement } = model.clusters[cluster];
@@ -276,7 +276,7 @@ export class NodeRanking {
     this.count = kept;
   }
 
-  private topologyOf(first: number, { topology }: PodConstraint): Topology {
+  private topologyOf(first: number, { topology }: PodConstraint): TopologyLabel {
     const { hosts, clusters } = this.context.model;
     return (clusters[hosts[first].cluster].nodes as NodeMonitoring).topologies[topology];
   }
@@ -292,7 +292,7 @@ export class NodeRanking {
     const places = this.labels.of(this.context.model.hosts[first].cluster, constraint.topology);
     const isSpread = constraint.kind === "spread";
     let counts = isSpread ? pods.active : pods.existing;
-    const allowed = isSpread ? pods.workloadOf(replicaOf(pod)).allowed : undefined;
+    const allowed = isSpread ? pods.workloadOf(replicaOfPod(pod)).allowed : undefined;
     const { honorsTaints, tainted, among, isPerRevision } = constraint;
     let row = (among && pods.firstCountOfSet.get(among)) ?? pods.firstCount[pods.groupOf(pod)];
     if (isPerRevision) {
@@ -340,12 +340,12 @@ export class NodeRanking {
    */
   private scoreSpread(pod: number, first: number): void {
     const { raw, candidates, siblings, count } = this;
-    if (!this.beginPlugin(this.pods.workloadOf(replicaOf(pod)), "spread")) return;
-    for (const constraint of this.pods.workloadOf(replicaOf(pod)).constraints) {
+    if (!this.beginPlugin(this.pods.workloadOf(replicaOfPod(pod)), "spread")) return;
+    for (const constraint of this.pods.workloadOf(replicaOfPod(pod)).constraints) {
       if (constraint.isRequired || constraint.kind !== "spread") continue;
       const offset = constraint.maxSkew - 1;
       const isPlain = constraint.among === undefined && !constraint.isPerRevision;
-      if (isPlain && this.topologyOf(first, constraint).name === NODE_TOPOLOGY) {
+      if (isPlain && this.topologyOf(first, constraint).name === PER_NODE_TOPOLOGY_NAME) {
         // Every pod has a per-node spread constraint by default. Each node is then its own topology domain,
         // so its pod count can be used without summing.
         const { active, firstCount } = this.pods;
@@ -381,8 +381,8 @@ export class NodeRanking {
    */
   private scoreAntiAffinity(pod: number, first: number): void {
     const { raw, candidates, siblings, count } = this;
-    if (!this.beginPlugin(this.pods.workloadOf(replicaOf(pod)), "anti-affinity")) return;
-    for (const constraint of this.pods.workloadOf(replicaOf(pod)).constraints) {
+    if (!this.beginPlugin(this.pods.workloadOf(replicaOfPod(pod)), "anti-affinity")) return;
+    for (const constraint of this.pods.workloadOf(replicaOfPod(pod)).constraints) {
       if (constraint.isRequired || constraint.kind !== "anti-affinity") continue;
       const places = this.countSiblings(pod, constraint, first);
       for (let i = 0; i < count; i++)

@@ -6,15 +6,15 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { PodEvictions } from "./pod-evictions.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 interface NodeResponderDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
   readonly nodes: NodeController;
   readonly evictions: PodEvictions;
@@ -22,13 +22,13 @@ interface NodeResponderDeps {
 }
 
 export class ManualNodeRecovery {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: NodeResponderDeps;
   private readonly arrivalTimers: ControllerTimers;
   /** For each node, 1 while it has an out-of-service taint that responders added. */
   private readonly isTainted: Uint8Array;
 
-  constructor(context: Context, deps: NodeResponderDeps) {
+  constructor(context: MechanismContext, deps: NodeResponderDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
@@ -45,7 +45,7 @@ export class ManualNodeRecovery {
     const { pods, nodes, responders } = this.deps;
     const pod = pods.onNode.first[node];
     if (pod === NONE || !this.isManual(node)) return;
-    const team = responders.teamOfGroup[model.instances[replicaOf(pod)].group];
+    const team = responders.teamOfGroup[model.instances[replicaOfPod(pod)].group];
     const incident = nodes.incident[node];
     this.arrivalTimers.schedule(node, responders.workFrom(team, incident, nodes.silentSince[node]), incident);
   }

@@ -4,7 +4,7 @@
  * pkg/scheduler/schedule_one.go).
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 const MIN_NODES = 100;
 const MIN_PERCENTAGE = 5;
@@ -18,13 +18,13 @@ export function numberOfNodesToScore(nodes: number): number {
 export class NodeSearch {
   /** The nodes of each cluster in search order, listed twice so that a search never has to wrap around. */
   readonly order: Int32Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** For each node, its position in the search order of its cluster. */
   private readonly position: Int32Array;
   /** For each cluster, the position at which the next search starts, or -1 before the first search. */
   private readonly next: Int32Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     this.order = engine.arrays.int32(2 * model.hosts.length);

@@ -5,8 +5,8 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nestedHostByInstance } from "../../../model/structure/nesting.ts";
-import type { Context } from "../context.ts";
-import type { Drains } from "./drains.ts";
+import type { MechanismContext } from "../context.ts";
+import type { NodeDrainer } from "./drains.ts";
 
 /** The status of the drain that precedes planned work. */
 export type DrainOutcome = "waiting" | "drained" | "timed-out";
@@ -17,8 +17,8 @@ const DRAINING = 1;
 const VM_STOPPED = 2;
 
 export class PlannedDrains {
-  private readonly context: Context;
-  private readonly drains: Drains;
+  private readonly context: MechanismContext;
+  private readonly drains: NodeDrainer;
   private readonly timeoutTimer: number;
   /** For each instance, the Kubernetes node that runs as that VM, or -1. */
   private readonly nodeOfVm: Int32Array;
@@ -26,7 +26,7 @@ export class PlannedDrains {
   /** For each node, the time at which its current drain is given up, in seconds. */
   private readonly deadline: Float64Array;
 
-  constructor(context: Context, drains: Drains) {
+  constructor(context: MechanismContext, drains: NodeDrainer) {
     this.context = context;
     this.drains = drains;
     const { model, engine, events } = context;

@@ -5,11 +5,11 @@
  * as out of service, and by Longhorn if Longhorn's pod deletion policy covers it.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
-import { PODS_PER_REPLICA, type PodTable, replicaOf } from "./pod-table.ts";
-import type { Workloads } from "./workloads.ts";
+import { PODS_PER_REPLICA, type PodTable, replicaOfPod } from "./pod-table.ts";
+import type { WorkloadControllers } from "./workloads.ts";
 
 /** The interval at which the garbage collector runs (gcCheckPeriod), in seconds. */
 const COLLECTION_PERIOD = 20;
@@ -19,22 +19,22 @@ const QUARANTINE = 40;
 const GRACE_PERIOD = 30;
 
 interface EvictionDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
   readonly nodes: NodeController;
-  readonly workloads: Workloads;
+  readonly workloads: WorkloadControllers;
   readonly isOutOfService: Uint8Array;
 }
 
 export class PodEvictions {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: EvictionDeps;
   private readonly tolerationTimers: ControllerTimers;
   private readonly collectionTimers: ControllerTimers;
   private readonly releaseTimers: ControllerTimers;
   private readonly stream: Int32Array;
 
-  constructor(context: Context, deps: EvictionDeps) {
+  constructor(context: MechanismContext, deps: EvictionDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
@@ -98,7 +98,7 @@ export class PodEvictions {
    * Longhorn's pod deletion policy covers it.
    */
   podDeleted(pod: number): void {
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     if (this.deps.pods.workloadOf(replica).isReleased)
       this.releaseTimers.schedule(replica, this.context.engine.queue.now + GRACE_PERIOD);
   }
@@ -112,7 +112,7 @@ export class PodEvictions {
   private evictionTime(pod: number, node: number): number {
     const { pods, nodes } = this.deps;
     if (pods.isTerminating[pod] === 1) return Infinity;
-    return nodes.taintedAt[node] + pods.workloadOf(replicaOf(pod)).toleration;
+    return nodes.taintedAt[node] + pods.workloadOf(replicaOfPod(pod)).toleration;
   }
 
   private evictDue(node: number): void {

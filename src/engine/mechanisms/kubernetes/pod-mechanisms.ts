@@ -1,18 +1,18 @@
 /** Constructs the mechanisms of Kubernetes clusters, and places their pods at the start of a replication. */
 
 import { NODE_REFUSALS, type NodeRefusal } from "../../../model/kubernetes.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Failures } from "../failures/failures.ts";
-import type { Instances } from "../instances.ts";
-import type { Placement } from "../placement/placement.ts";
+import type { InstanceLifecycle } from "../instances.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Responders } from "../responders/responders.ts";
-import { BlockedPods } from "./blocked-pods.ts";
-import type { ControlPlanes } from "./controller-timers.ts";
-import { Drains } from "./drains.ts";
+import { PodDependencyBlocker } from "./blocked-pods.ts";
+import type { ControlPlaneTracker } from "./controller-timers.ts";
+import { NodeDrainer } from "./drains.ts";
 import { Kubectl } from "./kubectl.ts";
 import { Kubelets } from "./kubelets.ts";
-import { MachineHealth } from "./machine-health.ts";
+import { UnhealthyMachineReplacer } from "./machine-health.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { NodeLabels } from "./node-labels.ts";
 import { NodeRanking } from "./node-ranking.ts";
@@ -20,19 +20,19 @@ import { ManualNodeRecovery } from "./node-responders.ts";
 import { PlannedDrains } from "./planned-drains.ts";
 import { PodEvictions } from "./pod-evictions.ts";
 import { POD_PENDING, PodTable } from "./pod-table.ts";
-import { ReplicaStates } from "./replica-states.ts";
+import { PodReplicaSynchronizer } from "./replica-states.ts";
 import { RollingUpdates } from "./rolling-updates.ts";
-import { Scheduler } from "./scheduler.ts";
+import { PodScheduler } from "./scheduler.ts";
 import { VolumeAttachments } from "./volume-attachments.ts";
-import { Workloads } from "./workloads.ts";
+import { WorkloadControllers } from "./workloads.ts";
 
 /** The mechanisms that Kubernetes clusters share with other clusters. */
 interface KubernetesDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly labels: NodeLabels;
   readonly nodes: NodeController;
-  readonly instances: Instances;
-  readonly placement: Placement;
+  readonly instances: InstanceLifecycle;
+  readonly placement: HostSelector;
   readonly responders: Responders;
   readonly failures: Failures;
   readonly quorums: QuorumGroups;
@@ -41,40 +41,40 @@ interface KubernetesDeps {
 export class PodMechanisms implements Mechanism {
   readonly hasUnfinishedWork = false;
   readonly pods: PodTable;
-  readonly replicas: ReplicaStates;
+  readonly replicas: PodReplicaSynchronizer;
   readonly attachments: VolumeAttachments;
-  readonly scheduler: Scheduler;
+  readonly scheduler: PodScheduler;
   readonly ranking: NodeRanking;
   readonly kubelets: Kubelets;
-  readonly workloads: Workloads;
+  readonly workloads: WorkloadControllers;
   readonly updates: RollingUpdates;
   readonly evictions: PodEvictions;
-  readonly drains: Drains;
+  readonly drains: NodeDrainer;
   readonly plannedDrains: PlannedDrains;
   readonly nodeResponders: ManualNodeRecovery;
-  readonly machineHealth: MachineHealth;
+  readonly machineHealth: UnhealthyMachineReplacer;
   readonly kubectl: Kubectl;
-  readonly blocked: BlockedPods;
-  private readonly context: Context;
+  readonly blocked: PodDependencyBlocker;
+  private readonly context: MechanismContext;
   /** For each cluster, its replicas in the order in which they are placed at time 0. */
   private readonly placingOrder: readonly (readonly number[])[];
 
-  constructor(context: Context, shared: KubernetesDeps) {
+  constructor(context: MechanismContext, shared: KubernetesDeps) {
     this.context = context;
     const { model, engine, state } = context;
     const { planes, labels, nodes, instances } = shared;
     const isOutOfService = engine.arrays.uint8(model.hosts.length);
     const pods = new PodTable(context);
-    const replicas = new ReplicaStates(context, pods, instances);
+    const replicas = new PodReplicaSynchronizer(context, pods, instances);
     const base = { ...shared, pods, replicas, isOutOfService };
     const ranking = new NodeRanking(context, pods, nodes, labels, isOutOfService);
     const attachments = new VolumeAttachments(context, base);
-    const scheduler = new Scheduler(context, { ...base, ranking, attachments });
+    const scheduler = new PodScheduler(context, { ...base, ranking, attachments });
     const kubelets = new Kubelets(context, { ...base, attachments });
-    const workloads = new Workloads(context, { ...base, scheduler, kubelets, attachments });
+    const workloads = new WorkloadControllers(context, { ...base, scheduler, kubelets, attachments });
     const updates = new RollingUpdates(context, planes, pods, workloads);
     const evictions = new PodEvictions(context, { ...base, workloads });
-    const drains = new Drains(context, { ...base, workloads });
+    const drains = new NodeDrainer(context, { ...base, workloads });
     this.pods = pods;
     this.replicas = replicas;
     this.attachments = attachments;
@@ -87,9 +87,9 @@ export class PodMechanisms implements Mechanism {
     this.drains = drains;
     this.plannedDrains = new PlannedDrains(context, drains);
     this.nodeResponders = new ManualNodeRecovery(context, { ...base, evictions });
-    this.machineHealth = new MachineHealth(context, { ...base, drains });
+    this.machineHealth = new UnhealthyMachineReplacer(context, { ...base, drains });
     this.kubectl = new Kubectl(context, { ...base, workloads, evictions, updates });
-    this.blocked = new BlockedPods(context, base, shared.failures);
+    this.blocked = new PodDependencyBlocker(context, base, shared.failures);
     const follows = (replica: number): number =>
       Number(pods.workloadOf(replica).constraints.some(({ kind }) => kind === "affinity"));
     const choices = (replica: number): number =>

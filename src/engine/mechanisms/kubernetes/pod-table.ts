@@ -3,11 +3,11 @@
  * its current pod, a replica can have a surge pod during an update, and pods that are still terminating.
  * Each pod holds its requests on its node until it is gone.
  */
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import type { Workload, WorkloadSet } from "../../../model/kubernetes.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /** The number of pods that one replica can have at a time. Its pods have consecutive indices. */
 export const PODS_PER_REPLICA = 3;
@@ -22,7 +22,7 @@ export const POD_STARTING = 3;
 export const POD_RUNNING = 4;
 
 /** Returns the replica that `pod` belongs to, as an instance index. */
-export function replicaOf(pod: number): number {
+export function replicaOfPod(pod: number): number {
   return (pod / PODS_PER_REPLICA) | 0;
 }
 
@@ -80,12 +80,12 @@ export class PodTable {
    * row, and the row of each workload set that contains it.
    */
   private readonly rowsOf: readonly number[][];
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly isReady: Uint8Array;
-  private readonly counts: Journal;
+  private readonly counts: UndoJournal;
   private readonly orderStream: Int32Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const { arrays } = engine;
@@ -134,7 +134,7 @@ export class PodTable {
 
   /** Returns the workload of `pod`, as an index into `Model.groups`. */
   groupOf(pod: number): number {
-    return this.context.model.instances[replicaOf(pod)].group;
+    return this.context.model.instances[replicaOfPod(pod)].group;
   }
 
   workloadOf(replica: number): Workload {
@@ -143,7 +143,7 @@ export class PodTable {
 
   /** Returns the number of ready pods that count for the disruption budget of `pod`. */
   readyInBudget(pod: number): number {
-    const { among, replicas } = this.workloadOf(replicaOf(pod)).budget ?? {};
+    const { among, replicas } = this.workloadOf(replicaOfPod(pod)).budget ?? {};
     if (replicas) return replicas.filter((replica) => this.isReadyPod(this.current[replica])).length;
     return among?.reduce((ready, group) => ready + this.readyIn[group], 0) ?? this.readyIn[this.groupOf(pod)];
   }
@@ -238,14 +238,14 @@ export class PodTable {
    * Only the pods for which `counts` returns true are treated as using the node's resources.
    */
   lackingResource(pod: number, node: number, counts = (_other: number): boolean => true): string | undefined {
-    for (const [name, amount] of this.workloadOf(replicaOf(pod)).resources ?? []) {
+    for (const [name, amount] of this.workloadOf(replicaOfPod(pod)).resources ?? []) {
       let free = this.context.model.hosts[node].resources?.get(name) ?? 0;
       for (
         let other = this.onNode.first[node];
         other !== NONE && free >= amount;
         other = this.onNode.next[other]
       )
-        if (counts(other)) free -= this.workloadOf(replicaOf(other)).resources?.get(name) ?? 0;
+        if (counts(other)) free -= this.workloadOf(replicaOfPod(other)).resources?.get(name) ?? 0;
       if (free < amount) return name;
     }
     return undefined;
@@ -269,7 +269,7 @@ export class PodTable {
   }
 
   private request(pod: number, sign: 1 | -1): void {
-    const { reservedCpu, reservedMemory } = this.context.state.groupOf(replicaOf(pod));
+    const { reservedCpu, reservedMemory } = this.context.state.groupOf(replicaOfPod(pod));
     const node = this.node[pod];
     // An empty node is reset to exactly zero, so that rounding errors cannot accumulate.
     const isEmpty = this.onNode.lengthAt(node) === 0;

@@ -7,9 +7,9 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { WorkloadSet } from "../../../model/kubernetes.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { NodeRanking } from "./node-ranking.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 /** A node, and the pods that must leave it to make room. */
 export interface PreemptionCandidate {
@@ -21,13 +21,13 @@ export interface PreemptionCandidate {
 
 /** Returns the best way to make room for the pending `pod`, or undefined if there is none. */
 export function findPreemption(
-  context: Context,
+  context: MechanismContext,
   pods: PodTable,
   ranking: NodeRanking,
   pod: number,
 ): PreemptionCandidate | undefined {
   const { model, state } = context;
-  const first = model.clusters[state.clusterOf(replicaOf(pod))].hosts[0];
+  const first = model.clusters[state.clusterOf(replicaOfPod(pod))].hosts[0];
   const round = ranking.nextRound();
   ranking.filter(pod);
   let best: PreemptionCandidate | undefined;
@@ -44,13 +44,13 @@ function isCheaper(cost: readonly number[], other: readonly number[]): boolean {
 }
 
 function preemptionOn(
-  { model, state }: Context,
+  { model, state }: MechanismContext,
   pods: PodTable,
   pod: number,
   node: number,
   round: number,
 ): PreemptionCandidate | undefined {
-  const priorityOf = (other: number): number => pods.workloadOf(replicaOf(other)).priority;
+  const priorityOf = (other: number): number => pods.workloadOf(replicaOfPod(other)).priority;
   const { cores, memory, cluster } = model.hosts[node];
   const free = {
     cpu: cores - pods.cpu[node],
@@ -60,12 +60,12 @@ function preemptionOn(
   const released = new Set<number>();
   const release = (other: number, sign: 1 | -1): void => {
     released[sign === 1 ? "add" : "delete"](other);
-    const { reservedCpu, reservedMemory } = state.groupOf(replicaOf(other));
+    const { reservedCpu, reservedMemory } = state.groupOf(replicaOfPod(other));
     free.cpu += sign * reservedCpu;
     free.memory += sign * reservedMemory;
     free.pods += sign;
   };
-  const { reservedCpu, reservedMemory } = state.groupOf(replicaOf(pod));
+  const { reservedCpu, reservedMemory } = state.groupOf(replicaOfPod(pod));
   const fits = (): boolean =>
     free.pods > 0 &&
     fitsInto(free.cpu, reservedCpu) &&
@@ -104,7 +104,7 @@ function preemptionOn(
 function protectedAmong(pods: PodTable, candidates: readonly number[]): number[] {
   const evicted = new Map<number | WorkloadSet, number>();
   return candidates.filter((pod) => {
-    const { budget } = pods.workloadOf(replicaOf(pod));
+    const { budget } = pods.workloadOf(replicaOfPod(pod));
     const group = budget?.among ?? pods.groupOf(pod);
     const count = (evicted.get(group) ?? 0) + 1;
     evicted.set(group, count);

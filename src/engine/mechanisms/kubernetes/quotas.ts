@@ -5,23 +5,23 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { PodQuota } from "../../../model/kubernetes.ts";
-import type { Context } from "../context.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import type { MechanismContext } from "../context.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 /**
- * The values of `Quotas.charge`, which select how much a pod counts against its quotas. A pod that existed at
- * time 0 counts as `exported`, and a pod created afterward as `later` (see `PodQuota.users`).
+ * The values of `ResourceQuotaAdmission.charge`, which select how much a pod counts against its quotas. A pod
+ * that existed at time 0 counts as `exported`, and a pod created afterward as `later` (see `PodQuota.users`).
  */
 const NOTHING = 0;
 const EXPORTED = 1;
 const LATER = 2;
 
-export class Quotas {
+export class ResourceQuotaAdmission {
   private readonly quotas: readonly PodQuota[];
   private readonly pods: PodTable;
   private readonly charge: Uint8Array;
 
-  constructor({ engine }: Context, pods: PodTable, quotas: readonly PodQuota[]) {
+  constructor({ engine }: MechanismContext, pods: PodTable, quotas: readonly PodQuota[]) {
     this.quotas = quotas;
     this.pods = pods;
     this.charge = engine.arrays.uint8(pods.status.length);
@@ -46,7 +46,7 @@ export class Quotas {
   refusing(pod: number): number {
     if (this.charge[pod] !== NOTHING) return NONE;
     return this.quotas.findIndex((quota) => {
-      const needed = quota.users.get(replicaOf(pod))?.later ?? 0;
+      const needed = quota.users.get(replicaOfPod(pod))?.later ?? 0;
       return needed > 0 && this.usedOf(quota) + needed > quota.limit;
     });
   }

@@ -4,10 +4,10 @@
  * of the deletion, and the instance then tracks that pod until its successor runs.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { RUNNING, STARTING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { Instances } from "../instances.ts";
-import { NO_POD, POD_RUNNING, POD_STARTING, type PodTable, replicaOf } from "./pod-table.ts";
+import { INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
+import { NO_POD, POD_RUNNING, POD_STARTING, type PodTable, replicaOfPod } from "./pod-table.ts";
 
 /**
  * The value of `shown` for a pod that was removed from the API, but still runs because its kubelet is
@@ -16,17 +16,17 @@ import { NO_POD, POD_RUNNING, POD_STARTING, type PodTable, replicaOf } from "./p
 const ORPHAN = -2;
 
 /** Keeps the instance of each replica in step with the state of the replica's pods. */
-export class ReplicaStates {
-  private readonly context: Context;
+export class PodReplicaSynchronizer {
+  private readonly context: MechanismContext;
   private readonly pods: PodTable;
-  private readonly instances: Instances;
+  private readonly instances: InstanceLifecycle;
   /**
    * For each replica, the pod whose state its instance tracks. The value can also be `ORPHAN`, or -1 for no
    * pod.
    */
   private readonly shown: Int32Array;
 
-  constructor(context: Context, pods: PodTable, instances: Instances) {
+  constructor(context: MechanismContext, pods: PodTable, instances: InstanceLifecycle) {
     this.context = context;
     this.pods = pods;
     this.instances = instances;
@@ -50,7 +50,7 @@ export class ReplicaStates {
   removing(pod: number): void {
     const { status, node } = this.pods;
     const isUnheard = status[pod] === POD_RUNNING && !this.context.state.isConnected(node[pod]);
-    if (isUnheard && this.shown[replicaOf(pod)] === pod) this.shown[replicaOf(pod)] = ORPHAN;
+    if (isUnheard && this.shown[replicaOfPod(pod)] === pod) this.shown[replicaOfPod(pod)] = ORPHAN;
   }
 
   /** Stops the removed pods that still ran on `node`, which has reconnected or gone down. */
@@ -66,15 +66,15 @@ export class ReplicaStates {
    */
   isAwaited(pod: number): boolean {
     const { state, engine } = this.context;
-    const replica = replicaOf(pod);
-    if (this.shown[replica] !== pod || state.phase[replica] >= STARTING) return false;
+    const replica = replicaOfPod(pod);
+    if (this.shown[replica] !== pod || state.phase[replica] >= INSTANCE_STARTING) return false;
     engine.queue.incident = this.pods.incident[replica];
     return true;
   }
 
   /** Takes the instance of `replica` down without a graceful shutdown, after its containers have died. */
   crash(replica: number): void {
-    if (this.context.state.phase[replica] >= STARTING) this.instances.lose(replica);
+    if (this.context.state.phase[replica] >= INSTANCE_STARTING) this.instances.lose(replica);
     this.refresh(replica);
   }
 
@@ -90,14 +90,14 @@ export class ReplicaStates {
     const isOther = pod !== this.shown[replica];
     this.shown[replica] = pod;
     if (isOther) events.podChanged(replica);
-    if (status === POD_RUNNING && state.phase[replica] === RUNNING) {
+    if (status === POD_RUNNING && state.phase[replica] === INSTANCE_RUNNING) {
       if (!isOther) return;
       const source = state.hostOf[replica];
       this.moveTo(replica, pod);
       events.podReplaced(replica, source);
       return;
     }
-    if (state.phase[replica] >= STARTING && (isOther || status < POD_STARTING)) {
+    if (state.phase[replica] >= INSTANCE_STARTING && (isOther || status < POD_STARTING)) {
       events.instanceStopping(replica);
       this.instances.lose(replica);
       events.instanceWaiting(replica);
@@ -122,13 +122,13 @@ export class ReplicaStates {
     const { state, engine, events } = this.context;
     const { incident } = engine.queue;
     engine.queue.incident = this.pods.incident[replica];
-    if (state.phase[replica] < STARTING) {
+    if (state.phase[replica] < INSTANCE_STARTING) {
       this.moveTo(replica, pod);
-      state.setPhase(replica, STARTING);
+      state.setPhase(replica, INSTANCE_STARTING);
       events.instanceStarting(replica);
     }
     if (this.pods.status[pod] === POD_RUNNING) {
-      state.setPhase(replica, RUNNING);
+      state.setPhase(replica, INSTANCE_RUNNING);
       events.instanceRunning(replica);
     }
     engine.queue.incident = incident;

@@ -7,12 +7,12 @@
 import { NONE } from "../../../kernel/none.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
 import { POD_UNREADY, POD_UNSCHEDULABLE } from "../changes/obstacles.ts";
-import { RolloutWaits } from "../changes/rollout-waits.ts";
+import { RolloutWaitTracker } from "../changes/rollout-waits.ts";
 import type { StageRunner } from "../changes/rollouts.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
-import { POD_PENDING, type PodTable, replicaOf } from "./pod-table.ts";
-import type { Workloads } from "./workloads.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
+import { POD_PENDING, type PodTable, replicaOfPod } from "./pod-table.ts";
+import type { WorkloadControllers } from "./workloads.ts";
 
 /**
  * The time without progress after which an update is reported as stalled (progressDeadlineSeconds), in
@@ -21,12 +21,12 @@ import type { Workloads } from "./workloads.ts";
 const PROGRESS_DEADLINE = 600;
 
 export class RollingUpdates implements StageRunner {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly pods: PodTable;
-  private readonly workloads: Workloads;
+  private readonly workloads: WorkloadControllers;
   private readonly stepTimers: ControllerTimers;
   private readonly deadlineTimers: ControllerTimers;
-  private readonly waits: RolloutWaits;
+  private readonly waits: RolloutWaitTracker;
   /** For each workload, the incident of its update, or -1 while no update is in progress. */
   private readonly incident: Int32Array;
   /** For each workload, the number of its latest version, which rises with every update. */
@@ -38,14 +38,19 @@ export class RollingUpdates implements StageRunner {
   /** For each replica, the change that it has yet to receive, or -1. */
   private readonly change: Int32Array;
 
-  constructor(context: Context, planes: ControlPlanes, pods: PodTable, workloads: Workloads) {
+  constructor(
+    context: MechanismContext,
+    planes: ControlPlaneTracker,
+    pods: PodTable,
+    workloads: WorkloadControllers,
+  ) {
     this.context = context;
     this.pods = pods;
     this.workloads = workloads;
     const { model, engine } = context;
     this.stepTimers = planes.groupTimers((group) => this.step(group));
     this.deadlineTimers = planes.groupTimers((group) => this.reportStall(group));
-    this.waits = new RolloutWaits(context);
+    this.waits = new RolloutWaitTracker(context);
     this.incident = engine.arrays.int32(model.groups.length).fill(NONE);
     this.versions = engine.arrays.int32(model.groups.length);
     this.previous = engine.arrays.int32(model.instances.length);
@@ -258,7 +263,7 @@ export class RollingUpdates implements StageRunner {
     const all = replicas.flatMap((replica) => [pods.surge[replica], pods.current[replica]]);
     const blocker = all.find((pod) => pod !== NONE && !pods.isReadyPod(pod));
     const isPending = blocker !== undefined && pods.status[blocker] === POD_PENDING;
-    const part = parts.firstInstance + (blocker === undefined ? replicas[0] : replicaOf(blocker));
+    const part = parts.firstInstance + (blocker === undefined ? replicas[0] : replicaOfPod(blocker));
     this.groupOfChange.forEach((updated, change) => {
       if (updated === group)
         this.waits.begin(change, part, isPending ? POD_UNSCHEDULABLE : POD_UNREADY, part);

@@ -5,31 +5,31 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
-import { LOST } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { Instances } from "../instances.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import { INSTANCE_LOST } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeLabels } from "./node-labels.ts";
 import type { NodeRanking } from "./node-ranking.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
 import { findPreemption } from "./preemption.ts";
-import { Quotas } from "./quotas.ts";
-import type { ReplicaStates } from "./replica-states.ts";
+import { ResourceQuotaAdmission } from "./quotas.ts";
+import type { PodReplicaSynchronizer } from "./replica-states.ts";
 import type { VolumeAttachments } from "./volume-attachments.ts";
 
 interface SchedulerDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
-  readonly replicas: ReplicaStates;
+  readonly replicas: PodReplicaSynchronizer;
   readonly ranking: NodeRanking;
   readonly labels: NodeLabels;
   readonly attachments: VolumeAttachments;
-  readonly instances: Instances;
+  readonly instances: InstanceLifecycle;
 }
 
-export class Scheduler {
-  readonly quotas: Quotas | undefined;
-  private readonly context: Context;
+export class PodScheduler {
+  readonly quotas: ResourceQuotaAdmission | undefined;
+  private readonly context: MechanismContext;
   private readonly deps: SchedulerDeps;
   private readonly timers: ControllerTimers;
   /** The pending pods, with one queue for each priority of each cluster, from the highest priority down. */
@@ -51,12 +51,12 @@ export class Scheduler {
    */
   private isSharedSpreadUnmet = false;
 
-  constructor(context: Context, deps: SchedulerDeps) {
+  constructor(context: MechanismContext, deps: SchedulerDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
     const { clusters, groups, liveState } = model;
-    this.quotas = liveState && new Quotas(context, deps.pods, liveState.quotas);
+    this.quotas = liveState && new ResourceQuotaAdmission(context, deps.pods, liveState.quotas);
     this.firstQueue = new Int32Array(clusters.length + 1);
     const priorities = clusters.map(() => new Set<number>());
     for (const { cluster, workload } of groups) if (workload) priorities[cluster].add(workload.priority);
@@ -93,7 +93,7 @@ export class Scheduler {
     const specified = real ?? (beginsOn === undefined ? NONE : ranking.best(pod, beginsOn));
     const node = real ?? (specified === NONE ? ranking.best(pod) : specified);
     if (node === NONE) {
-      state.setPhase(replica, LOST);
+      state.setPhase(replica, INSTANCE_LOST);
       return NONE;
     }
     pods.bind(pod, node);
@@ -108,7 +108,7 @@ export class Scheduler {
   add(pod: number): void {
     const { state } = this.context;
     this.pending.add(pod, this.queueOfGroup[this.deps.pods.groupOf(pod)]);
-    this.timers.wake(state.clusterOf(replicaOf(pod)));
+    this.timers.wake(state.clusterOf(replicaOfPod(pod)));
   }
 
   /** Removes a deleted pod from the scheduling queue and from the usage of resource quotas. */
@@ -144,7 +144,7 @@ export class Scheduler {
   private schedule(pod: number, hasLowerPriorities: boolean): void {
     const { model, engine, events } = this.context;
     const { pods, ranking, replicas } = this.deps;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const { preempts, boundTo, constraints } = pods.workloadOf(replica);
     engine.queue.incident = pods.incident[replica];
     if (this.quotas?.admit(pod) === false) return;

@@ -5,8 +5,8 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { PodTable } from "./pod-table.ts";
 
@@ -23,13 +23,13 @@ const STOPPED = 2;
 const STARTING = 3;
 
 export interface ShareManagerDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
   readonly nodes: NodeController;
 }
 
-export class ShareManagers {
-  private readonly context: Context;
+export class LonghornShareManagers {
+  private readonly context: MechanismContext;
   private readonly deps: ShareManagerDeps;
   private readonly onChange: (replica: number) => void;
   /** The workloads that have a share manager. The arrays and timers below follow this order. */
@@ -46,7 +46,7 @@ export class ShareManagers {
   private readonly startTimer: number;
 
   /** `onChange` is called for each replica whose share manager has stopped or resumed. */
-  constructor(context: Context, deps: ShareManagerDeps, onChange: (replica: number) => void) {
+  constructor(context: MechanismContext, deps: ShareManagerDeps, onChange: (replica: number) => void) {
     this.context = context;
     this.deps = deps;
     this.onChange = onChange;

@@ -6,14 +6,14 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { StartNeed } from "../../../model/kubernetes.ts";
-import { circularStartNeeds } from "../../../model/structure/start-cycles.ts";
-import type { Context } from "../context.ts";
+import type { PodStartDependency } from "../../../model/kubernetes.ts";
+import { circularStartDependencies } from "../../../model/structure/start-cycles.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import { type PodTable, replicaOf } from "./pod-table.ts";
+import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
-export class PodStartDependencies {
-  private readonly context: Context;
+export class PodStartGate {
+  private readonly context: MechanismContext;
   private readonly pods: PodTable;
   private readonly responders: Responders;
   /** Maps each component that some pod needs to its position in `isMet`. */
@@ -25,14 +25,19 @@ export class PodStartDependencies {
    * to bypass that component.
    */
   private readonly caller: Int32Array;
-  private readonly circular: ReadonlySet<StartNeed>;
+  private readonly circular: ReadonlySet<PodStartDependency>;
   private readonly waiting: BitSet;
   private readonly retryTimer: number;
   private readonly bypassTimer: number;
   private readonly stream: number;
 
   /** `retry` is called for each waiting pod whenever a start dependency comes up or is bypassed. */
-  constructor(context: Context, pods: PodTable, responders: Responders, retry: (pod: number) => void) {
+  constructor(
+    context: MechanismContext,
+    pods: PodTable,
+    responders: Responders,
+    retry: (pod: number) => void,
+  ) {
     this.context = context;
     this.pods = pods;
     this.responders = responders;
@@ -42,7 +47,7 @@ export class PodStartDependencies {
       this.positions.set(part, this.positions.size);
     this.isMet = engine.arrays.uint8(this.positions.size);
     this.caller = engine.arrays.int32(this.positions.size);
-    this.circular = circularStartNeeds(model);
+    this.circular = circularStartDependencies(model);
     this.stream = this.circular.size === 0 ? NONE : engine.stream("start deadlocks");
     this.waiting = new BitSet(needed.length && pods.status.length, (length) => engine.arrays.int32(length));
     this.retryTimer = engine.timers.block(Math.min(1, needed.length), () => {
@@ -63,7 +68,7 @@ export class PodStartDependencies {
    * pod's volumes and network remain.
    */
   hold(pod: number, isSetUp: boolean): number {
-    const { startNeeds } = this.pods.workloadOf(replicaOf(pod));
+    const { startNeeds } = this.pods.workloadOf(replicaOfPod(pod));
     if (startNeeds === undefined) return NONE;
     const { parts, state } = this.context;
     for (const need of startNeeds) {
@@ -76,7 +81,7 @@ export class PodStartDependencies {
       const position = this.positions.get(parts.of(need)) as number;
       if (this.isMet[position] === 1) continue;
       this.waiting.set(pod, true);
-      if (this.circular.has(need)) this.callResponders(position, replicaOf(pod));
+      if (this.circular.has(need)) this.callResponders(position, replicaOfPod(pod));
       return parts.of(need);
     }
     return NONE;

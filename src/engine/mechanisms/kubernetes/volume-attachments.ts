@@ -6,11 +6,11 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { KubernetesSettings } from "../../../model/kubernetes.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { NodeController } from "./node-controller.ts";
 import { POD_BOUND, PODS_PER_REPLICA, type PodTable } from "./pod-table.ts";
-import type { ReplicaStates } from "./replica-states.ts";
+import type { PodReplicaSynchronizer } from "./replica-states.ts";
 
 /** The wait before a forced detach (ReconcilerMaxWaitForUnmountDuration), in seconds. */
 const FORCED_DETACH_AFTER = 360;
@@ -29,15 +29,15 @@ const ABANDONED = 3;
 const DETACHING = 4;
 
 interface AttachmentDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
-  readonly replicas: ReplicaStates;
+  readonly replicas: PodReplicaSynchronizer;
   readonly nodes: NodeController;
   readonly isOutOfService: Uint8Array;
 }
 
 export class VolumeAttachments {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: AttachmentDeps;
   private readonly checkTimers: ControllerTimers;
   /** For each replica, the timer that advances its volume to the next attachment state. */
@@ -47,7 +47,7 @@ export class VolumeAttachments {
   /** For each cluster, the replicas with a volume that only one node at a time can attach. */
   private readonly replicasIn: readonly (readonly number[])[];
 
-  constructor(context: Context, deps: AttachmentDeps) {
+  constructor(context: MechanismContext, deps: AttachmentDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine, state } = context;

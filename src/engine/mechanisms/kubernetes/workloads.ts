@@ -4,33 +4,33 @@
  * all replicas with lower ordinals are ready.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { ControllerTimers, ControlPlanes } from "./controller-timers.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.ts";
 import type { Kubelets } from "./kubelets.ts";
-import { NO_POD, PODS_PER_REPLICA, type PodTable, replicaOf } from "./pod-table.ts";
-import type { ReplicaStates } from "./replica-states.ts";
-import type { Scheduler } from "./scheduler.ts";
+import { NO_POD, PODS_PER_REPLICA, type PodTable, replicaOfPod } from "./pod-table.ts";
+import type { PodReplicaSynchronizer } from "./replica-states.ts";
+import type { PodScheduler } from "./scheduler.ts";
 import type { VolumeAttachments } from "./volume-attachments.ts";
 
 interface WorkloadDeps {
-  readonly planes: ControlPlanes;
+  readonly planes: ControlPlaneTracker;
   readonly pods: PodTable;
-  readonly replicas: ReplicaStates;
-  readonly scheduler: Scheduler;
+  readonly replicas: PodReplicaSynchronizer;
+  readonly scheduler: PodScheduler;
   readonly kubelets: Kubelets;
   readonly attachments: VolumeAttachments;
 }
 
-export class Workloads {
+export class WorkloadControllers {
   /** For each replica, the version that its pods should have. */
   readonly desired: Int32Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: WorkloadDeps;
   private readonly timers: ControllerTimers;
   /** For each workload, the number of replicas without a current pod. */
   private readonly missing: Int32Array;
 
-  constructor(context: Context, deps: WorkloadDeps) {
+  constructor(context: MechanismContext, deps: WorkloadDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
@@ -53,7 +53,7 @@ export class Workloads {
    */
   replace(pod: number, version: number | undefined): void {
     const { pods, replicas, scheduler, kubelets } = this.deps;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     if (pods.workloadOf(replica).isStatic) {
       pods.version[pod] = this.desired[replica];
       if (this.context.state.isConnected(pods.node[pod])) kubelets.restart(replica);
@@ -83,7 +83,7 @@ export class Workloads {
     const { pods, replicas, kubelets } = this.deps;
     if (pods.isTerminating[pod] === 0) this.delete(pod);
     if (pods.isTerminating[pod] === 0) return;
-    const replica = replicaOf(pod);
+    const replica = replicaOfPod(pod);
     const node = pods.node[pod];
     replicas.removing(pod);
     kubelets.forget(pod);

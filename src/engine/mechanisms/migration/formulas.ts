@@ -54,7 +54,10 @@ export function downtimeStepSeconds(group: InstanceGroup, policy: MigrationPolic
  * Returns the downtime limit after `step` increases, in seconds. With n steps, it starts at 1/n of the
  * target and rises evenly (downtime_steps in nova/virt/libvirt/migration.py).
  */
-export function downtimeLimit({ downtimeTarget, downtimeSteps = 0 }: MigrationPolicy, step: number): number {
+export function migrationDowntimeLimit(
+  { downtimeTarget, downtimeSteps = 0 }: MigrationPolicy,
+  step: number,
+): number {
   if (step >= downtimeSteps) return downtimeTarget;
   const first = downtimeTarget / downtimeSteps;
   return first + ((downtimeTarget - first) * step) / downtimeSteps;
@@ -66,7 +69,7 @@ export function downtimeLimit({ downtimeTarget, downtimeSteps = 0 }: MigrationPo
  * QEMU checks during a round, before the guest has dirtied everything again. The formula is fitted to
  * emulated guests.
  */
-export function leastRemainingBytes(workingSet: number, ratio: number): number {
+export function minUnsentMemoryBytes(workingSet: number, ratio: number): number {
   return (workingSet * ratio) / (1 + ratio);
 }
 

@@ -6,12 +6,12 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { SortedListSet } from "../../../kernel/short-lists.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 
-export class LostTargetPods implements Mechanism {
+export class StuckMigrationTargetTracker implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -23,7 +23,7 @@ export class LostTargetPods implements Mechanism {
    */
   private readonly blocked: SortedListSet;
 
-  constructor(context: Context, responders: Responders) {
+  constructor(context: MechanismContext, responders: Responders) {
     this.context = context;
     this.responders = responders;
     const { model, engine } = context;

@@ -10,26 +10,26 @@
  */
 
 import { mean, sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
 import { SortedListSet } from "../../../kernel/short-lists.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
-import { HOST_UP, RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
-import { DEFAULT_PLACEMENT } from "../placement/options.ts";
-import type { Placement } from "../placement/placement.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "../placement/options.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import {
-  COMPLETED,
   GUEST_LOST,
+  MIGRATION_COMPLETED,
   type MigrationOutcome,
   type MigrationReason,
-  SOURCE_LOST,
-  TARGET_LOST,
+  SOURCE_HOST_LOST,
+  TARGET_HOST_LOST,
 } from "./outcomes.ts";
 import { type MemoryCopyListener, PreCopy } from "./pre-copy.ts";
-import { Switchovers } from "./switchovers.ts";
+import { MigrationSwitchovers } from "./switchovers.ts";
 
 const IDLE = 0;
 const QUEUED = 1;
@@ -45,9 +45,9 @@ const NO_MEMBERS: readonly number[] = [];
 
 export class Migrations implements Mechanism, MemoryCopyListener {
   readonly hasUnfinishedWork = false;
-  readonly switchovers: Switchovers;
-  private readonly context: Context;
-  private readonly placement: Pick<Placement, "refusal">;
+  readonly switchovers: MigrationSwitchovers;
+  private readonly context: MechanismContext;
+  private readonly placement: Pick<HostSelector, "refusal">;
   private readonly preCopy: PreCopy;
   private readonly setUpTimer: number;
   /**
@@ -79,16 +79,16 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   private readonly active: Int32Array;
   private readonly queued: QueueSet;
   /** The undo log of the arrays that are indexed by instance. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor(context: Context, links: HostNetworkLinks, placement: Pick<Placement, "refusal">) {
+  constructor(context: MechanismContext, links: HostNetworkLinks, placement: Pick<HostSelector, "refusal">) {
     this.context = context;
     this.placement = placement;
     const { model, engine } = context;
     const { arrays } = engine;
     const instances = model.instances.length;
     const clusters = model.clusters.length;
-    this.switchovers = new Switchovers(context);
+    this.switchovers = new MigrationSwitchovers(context);
     this.preCopy = new PreCopy(context, links, this.switchovers, this);
     this.setUpTimer = engine.timers.block(instances, (instance) => this.copy(instance));
     this.stallTimer = engine.timers.block(model.hosts.length, (host) => this.abortAllAt(host));
@@ -119,7 +119,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
    * Returns whether `request` would accept this migration now. The instance must be running, migratable and
    * not already migrating, and its host must be connected. Its cluster must allow migration and have a
    * working management plane, and `target` must be accepting instances. The caller must check capacity and
-   * placement rules with `Placement`.
+   * placement rules with `HostSelector`.
    */
   isPossible(instance: number, target: number): boolean {
     const { state } = this.context;
@@ -136,7 +136,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     return (
       model.clusters[group.cluster].migration.enabled &&
       group.migratable &&
-      state.phase[instance] === RUNNING &&
+      state.phase[instance] === INSTANCE_RUNNING &&
       this.stage[instance] === IDLE &&
       state.isManaged(group.cluster) &&
       this.canMigrateFrom(state.hostOf[instance])
@@ -153,7 +153,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.add(instance, target, reason);
     for (const other of state.affinity?.membersOf(instance) ?? NO_MEMBERS) {
       if (state.groupOf(other).eviction === "restart" || !this.isPossible(other, target)) continue;
-      if (this.placement.refusal(other, target, DEFAULT_PLACEMENT) === undefined)
+      if (this.placement.refusal(other, target, DEFAULT_PLACEMENT_OPTIONS) === undefined)
         this.add(other, target, reason);
     }
     return true;
@@ -220,7 +220,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   instanceLost(instance: number): void {
     const stage = this.stage[instance];
     if (stage === FETCHING) this.stopFetching(instance);
-    else if (stage !== IDLE) this.fail(instance, SOURCE_LOST);
+    else if (stage !== IDLE) this.fail(instance, SOURCE_HOST_LOST);
     this.switchovers.abort(instance);
   }
 
@@ -281,7 +281,8 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.failAllTo(host, false);
     this.loseAllFetching(host);
     for (const instance of ascending(state.instancesOn(host))) {
-      if (this.stage[instance] !== IDLE && state.hostOf[instance] === host) this.fail(instance, TARGET_LOST);
+      if (this.stage[instance] !== IDLE && state.hostOf[instance] === host)
+        this.fail(instance, TARGET_HOST_LOST);
     }
   }
 
@@ -370,7 +371,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
    * Completes or fails the migration whose memory copy has ended. `pause` is the guest's pause in seconds.
    */
   copyEnded(instance: number, outcome: MigrationOutcome, pause: number): void {
-    if (outcome !== COMPLETED) this.fail(instance, outcome, pause);
+    if (outcome !== MIGRATION_COMPLETED) this.fail(instance, outcome, pause);
     else if (this.stage[instance] === FETCHING) this.finishPostCopy(instance, pause);
     else this.switchOver(instance, pause);
   }
@@ -393,7 +394,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   private finishPostCopy(instance: number, pause: number): void {
     const { state, events } = this.context;
     const cluster = state.clusterOf(instance);
-    this.reportEnd(instance, COMPLETED, pause);
+    this.reportEnd(instance, MIGRATION_COMPLETED, pause);
     this.unregister(instance);
     this.beginQueued(cluster);
     events.capacityFreed(cluster);
@@ -422,7 +423,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   private switchOver(instance: number, pause: number): void {
     const { state, events } = this.context;
     const source = this.source[instance];
-    this.reportEnd(instance, COMPLETED, pause);
+    this.reportEnd(instance, MIGRATION_COMPLETED, pause);
     this.unregister(instance);
     state.switchToTarget(instance);
     this.beginQueued(state.clusterOf(instance));
@@ -486,7 +487,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     for (const instance of state.arriving.toArray(host)) {
       const stage = this.stage[instance];
       if (stage === IDLE || state.targetOf[instance] !== host) continue;
-      if (stage === QUEUED || !queuedOnly) this.fail(instance, TARGET_LOST);
+      if (stage === QUEUED || !queuedOnly) this.fail(instance, TARGET_HOST_LOST);
     }
   }
 
@@ -507,7 +508,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
       if (!this.canMigrateFrom(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
         // Listeners notified of the failed migration may change the queue, so stop iterating. `fail` calls
         // this method again for the rest of the queue.
-        this.fail(instance, TARGET_LOST);
+        this.fail(instance, TARGET_HOST_LOST);
         return;
       }
       if (this.mayBegin(instance)) {

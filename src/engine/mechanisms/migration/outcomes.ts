@@ -26,10 +26,10 @@ export const MIGRATION_OUTCOMES = [
   "guest lost",
 ] as const;
 export type MigrationOutcome = 0 | 1 | 2 | 3 | 4 | 5 | 6;
-export const COMPLETED = 0;
+export const MIGRATION_COMPLETED = 0;
 export const NOT_CONVERGING = 1;
-export const TIMED_OUT = 2;
+export const MIGRATION_TIMED_OUT = 2;
 export const SWITCHOVER_TOO_LONG = 3;
-export const SOURCE_LOST = 4;
-export const TARGET_LOST = 5;
+export const SOURCE_HOST_LOST = 4;
+export const TARGET_HOST_LOST = 5;
 export const GUEST_LOST = 6;

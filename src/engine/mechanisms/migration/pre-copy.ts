@@ -9,34 +9,34 @@
  * At the timeout it aborts, pauses the guest to send the remainder, or switches to post-copy, in which the
  * guest runs on the target and fetches the remainder.
  */
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { StackSet } from "../../../kernel/stack-set.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { MigrationPolicy } from "../../../model/policies/migration.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import { type HostNetworkLinks, unlimitedIfZero } from "../links.ts";
 import {
-  downtimeLimit,
   downtimeStepSeconds,
-  leastRemainingBytes,
   localDiskBytes,
   maxDirtyBytes,
   maxDiskCopyRate,
+  migrationDowntimeLimit,
   migrationTimeoutSeconds,
+  minUnsentMemoryBytes,
   preCopySecondsAtRate,
   THROTTLED_DIRTY_RATIO,
   usedMemoryBytes,
 } from "./formulas.ts";
 import {
-  COMPLETED,
+  MIGRATION_COMPLETED,
+  MIGRATION_TIMED_OUT,
   type MigrationOutcome,
   NOT_CONVERGING,
   SWITCHOVER_TOO_LONG,
-  TIMED_OUT,
 } from "./outcomes.ts";
-import type { Switchovers } from "./switchovers.ts";
-import { Transfers } from "./transfers.ts";
+import type { MigrationSwitchovers } from "./switchovers.ts";
+import { MigrationTransfers } from "./transfers.ts";
 
 const IDLE = 0;
 const COPYING = 1;
@@ -85,10 +85,10 @@ export interface MemoryCopyListener {
 }
 
 export class PreCopy {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly listener: MemoryCopyListener;
-  private readonly switchovers: Switchovers;
-  private readonly transfers: Transfers;
+  private readonly switchovers: MigrationSwitchovers;
+  private readonly transfers: MigrationTransfers;
 
   /**
    * The pool of unused copy slots. Few copies run at once, so their state is stored per slot rather than per
@@ -143,14 +143,14 @@ export class PreCopy {
    */
   private readonly handOverPause: Float64Array;
   /** The undo log of the arrays that are indexed by memory copy. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   /** The undo log of `copyOf`. */
-  private readonly instanceJournal: Journal;
+  private readonly instanceJournal: UndoJournal;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     links: HostNetworkLinks,
-    switchovers: Switchovers,
+    switchovers: MigrationSwitchovers,
     listener: MemoryCopyListener,
   ) {
     this.switchovers = switchovers;
@@ -158,7 +158,9 @@ export class PreCopy {
     this.listener = listener;
     const { arrays } = context.engine;
     const copies = context.model.clusters.reduce((sum, cluster) => sum + maxConcurrent(cluster), 0);
-    this.transfers = new Transfers(context, links, copies, (copy, isSent) => this.advance(copy, isSent));
+    this.transfers = new MigrationTransfers(context, links, copies, (copy, isSent) =>
+      this.advance(copy, isSent),
+    );
     this.free = new StackSet(arrays, 1, copies);
     for (let copy = copies - 1; copy >= 0; copy--) this.free.push(0, copy);
     this.instanceJournal = arrays.journal(context.model.instances.length);
@@ -299,8 +301,8 @@ export class PreCopy {
   private advance(copy: number, isSent: boolean): void {
     const stage = this.stage[copy];
     if (stage === HANDING_OVER) this.runAtTarget(copy);
-    else if (stage === FETCHING) this.end(copy, COMPLETED);
-    else if (stage === PAUSED) this.end(copy, isSent ? COMPLETED : SWITCHOVER_TOO_LONG);
+    else if (stage === FETCHING) this.end(copy, MIGRATION_COMPLETED);
+    else if (stage === PAUSED) this.end(copy, isSent ? MIGRATION_COMPLETED : SWITCHOVER_TOO_LONG);
     else if (isSent && stage === MIRRORING) this.disksSent(copy);
     else if (isSent && stage === CLOSING) this.pause(copy, this.lastBytes[copy]);
     else if (isSent) this.roundSent(copy);
@@ -319,7 +321,7 @@ export class PreCopy {
     const { chunk, rate } = this.transfers;
     const sent = chunk[copy];
     const dirtied = this.dirtiedSoFar(copy);
-    const limit = downtimeLimit(policy, this.stepOf(copy));
+    const limit = migrationDowntimeLimit(policy, this.stepOf(copy));
     if (dirtied <= PAGE || dirtied / rate[copy] <= limit) {
       this.pause(copy, dirtied);
       return;
@@ -363,7 +365,7 @@ export class PreCopy {
   private convergesWithinRound(copy: number, bytes: number): boolean {
     const ratio = this.dirtyRateOf(copy) / this.transfers.rate[copy];
     if (!this.policyOf(copy).checksWithinRounds || ratio <= 1) return false;
-    return leastRemainingBytes(maxDirtyBytes(this.groupOf(copy)), ratio) <= bytes;
+    return minUnsentMemoryBytes(maxDirtyBytes(this.groupOf(copy)), ratio) <= bytes;
   }
 
   /**
@@ -414,7 +416,7 @@ export class PreCopy {
   /** Applies the policy's timeout action to a copy that has not converged in time. */
   private handleTimeout(copy: number): void {
     const { timeoutAction } = this.policyOf(copy);
-    if (timeoutAction === "abort") this.end(copy, TIMED_OUT);
+    if (timeoutAction === "abort") this.end(copy, MIGRATION_TIMED_OUT);
     else if (timeoutAction === "pause") this.pause(copy, this.bytesOutstanding(copy));
     else this.switchToTarget(copy);
   }
@@ -499,7 +501,7 @@ export class PreCopy {
 
   private end(copy: number, outcome: MigrationOutcome): void {
     const pause = this.pauseOf(this.instance[copy]);
-    this.stop(copy, outcome === COMPLETED);
+    this.stop(copy, outcome === MIGRATION_COMPLETED);
     this.listener.copyEnded(this.instance[copy], outcome, pause);
   }
 

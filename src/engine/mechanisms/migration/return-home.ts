@@ -7,12 +7,12 @@
  * When capacity becomes free, the return migrations are requested from a zero-delay timer. This lets restarts
  * of failed instances claim the capacity first.
  */
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { SortedListSet } from "../../../kernel/short-lists.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { Placement } from "../placement/placement.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { Migrations } from "./migration.ts";
 import {
   OVERLOAD_MIGRATION,
@@ -21,11 +21,11 @@ import {
   RETURN_HOME_MIGRATION,
 } from "./outcomes.ts";
 
-export class ReturnHome implements Mechanism {
+export class HomeHostMigrator implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly migrations: Migrations;
-  private readonly placement: Placement;
+  private readonly placement: HostSelector;
   private readonly checkTimer: number;
   private readonly home: Int32Array;
   /**
@@ -39,9 +39,9 @@ export class ReturnHome implements Mechanism {
    * the same incident.
    */
   private readonly incident: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor(context: Context, migrations: Migrations, placement: Placement) {
+  constructor(context: MechanismContext, migrations: Migrations, placement: HostSelector) {
     this.context = context;
     this.migrations = migrations;
     this.placement = placement;
@@ -136,7 +136,7 @@ export class ReturnHome implements Mechanism {
   private requestReturns(cluster: number): void {
     const { state, engine } = this.context;
     for (let instance = this.away.first(cluster); instance !== NONE; instance = this.away.next(instance)) {
-      if (state.phase[instance] !== RUNNING) continue;
+      if (state.phase[instance] !== INSTANCE_RUNNING) continue;
       const home = this.home[instance];
       if (!this.migrations.isPossible(instance, home) || !this.placement.fits(instance, home)) continue;
       if (!this.placement.obeysRules(instance, home, "must")) continue;

@@ -4,14 +4,14 @@
  */
 
 import { mean, sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isNoticeablePause } from "../../../model/effects.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
-export class Switchovers {
-  private readonly context: Context;
+export class MigrationSwitchovers {
+  private readonly context: MechanismContext;
   private readonly gapTimer: number;
   /** For each cluster, the random stream of its network gaps, or `NONE` if it has no gaps. */
   private readonly gapStream: Int32Array;
@@ -19,9 +19,9 @@ export class Switchovers {
   private readonly gap: JournaledTimes;
   /** For each instance, 1 if its current or most recent switchover has made it unavailable. */
   private readonly isCounted: Uint8Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const count = model.instances.length;

@@ -7,12 +7,12 @@
  * A guest that rewrites its memory as fast as it is copied makes every round the same size. `repeat`
  * simulates such rounds without an event for each.
  */
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import { type HostNetworkLinks, unlimitedIfZero } from "../links.ts";
 
-export class Transfers {
+export class MigrationTransfers {
   /**
    * The bytes that each transfer has sent. After a transfer ends, its total remains here until `begin` reuses
    * the index.
@@ -35,7 +35,7 @@ export class Transfers {
   /** The current rate of each transfer, in bytes per second. */
   readonly rate: Float64Array;
 
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly links: HostNetworkLinks;
   private readonly due: (transfer: number, isSent: boolean) => void;
   private readonly timer: number;
@@ -70,16 +70,16 @@ export class Transfers {
   private readonly first: Int32Array;
   private readonly next: Int32Array;
   /** The undo log of the arrays that are indexed by transfer. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   /** The undo log of `next`. */
-  private readonly linkJournal: Journal;
+  private readonly linkJournal: UndoJournal;
 
   /**
    * Allocates the state for `count` concurrent network transfers, numbered from 0. `due` is called when a
    * transfer has sent its current chunk of data, or has reached its deadline without doing so.
    */
   constructor(
-    context: Context,
+    context: MechanismContext,
     links: HostNetworkLinks,
     count: number,
     due: (transfer: number, isSent: boolean) => void,

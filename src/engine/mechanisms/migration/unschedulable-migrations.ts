@@ -4,12 +4,12 @@
  * (watch/migration/migration.go, `findRunningMigrations`).
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { Migrations } from "./migration.ts";
 
 export class UnschedulableMigrations implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly migrations: Pick<Migrations, "takeSlot" | "freeSlot">;
   private readonly timer: number;
   /**
@@ -17,7 +17,7 @@ export class UnschedulableMigrations implements Mechanism {
    */
   private readonly sourceOf: Int32Array;
 
-  constructor(context: Context, migrations: Pick<Migrations, "takeSlot" | "freeSlot">) {
+  constructor(context: MechanismContext, migrations: Pick<Migrations, "takeSlot" | "freeSlot">) {
     this.context = context;
     this.migrations = migrations;
     const { model, engine } = context;

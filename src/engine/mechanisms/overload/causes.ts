@@ -7,7 +7,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { HostResourceDemand } from "./host-claims.ts";
 
 /** The value of `closedBy` for a host that is in service. */
@@ -21,8 +21,8 @@ const CROWDED_MIN = 0.85;
  */
 const CROWDED_RATIO = 1.1;
 
-export class OverloadCauses {
-  private readonly context: Context;
+export class OverloadCauseFinder {
+  private readonly context: MechanismContext;
   private readonly claims: HostResourceDemand;
   /** For each cluster, the fraction of a host's capacity above which that host is crowded. */
   readonly crowdedAbove: Float64Array;
@@ -47,7 +47,7 @@ export class OverloadCauses {
   /** For each cluster, its ongoing incident with the cause "peak load", or -1. */
   private readonly peakIncident: Int32Array;
 
-  constructor(context: Context, claims: HostResourceDemand) {
+  constructor(context: MechanismContext, claims: HostResourceDemand) {
     this.context = context;
     this.claims = claims;
     const { hosts, clusters } = context.model;

@@ -3,30 +3,30 @@
  * degraded, that host and its instances are degraded too. A quorum group or service is degraded if it would
  * be down without its degraded members. Updates are skipped while no component has a shortage.
  */
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { NestedClusters } from "../nesting.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
-import type { Services } from "../services.ts";
+import type { ServiceEvaluator } from "../services.ts";
 
 interface DegradationDeps {
   readonly isUp: IsUp;
-  readonly services: Services;
+  readonly services: ServiceEvaluator;
   readonly quorums: QuorumGroups;
   readonly nesting: NestedClusters;
 }
 
-export class Degradation implements Mechanism {
+export class DegradationTracker implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: DegradationDeps;
   /** For each component, the quorum groups that it is a member of. */
   private readonly quorumsOf: PackedLists;
   /** The undo log of `own` and `shortage`, which have one row per component. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
   /**
    * For each instance, indexed by component, the shortage (see shortage.ts) that it suffers because its own
    * host is overloaded, or -1.
@@ -41,7 +41,7 @@ export class Degradation implements Mechanism {
   /** The number of entries of `own` and `shortage` that are not -1, in a one-element array. */
   private readonly count: Int32Array;
 
-  constructor(context: Context, deps: DegradationDeps) {
+  constructor(context: MechanismContext, deps: DegradationDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine, parts } = context;

@@ -11,7 +11,7 @@ const UNDECIDED = -1;
  * Holds each instance's demand, reservation and shares for one resource of one host, and divides that
  * resource among the instances. The arrays are reused from host to host.
  */
-export class ResourceClaims {
+export class HostResourceDivider {
   /** The amount that each instance asks for, which is not negative. */
   readonly demand: Float64Array;
   /** The amount that each instance is guaranteed if it asks for that much. */

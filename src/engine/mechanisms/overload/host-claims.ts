@@ -6,9 +6,9 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import { heldMemoryOf, peakCpuOf } from "../../../model/overload.ts";
-import { RUNNING } from "../../state/phases.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /** The relative tolerance for rounding errors when claims are compared with a capacity. */
 export const CAPACITY_CLAIM_TOLERANCE = 1e-9;
@@ -39,7 +39,7 @@ export class HostResourceDemand {
   /** For each cluster, the largest fraction of its configured memory that any instance occupies. */
   private readonly heldPerByte: Float64Array;
 
-  constructor({ model, state }: Context) {
+  constructor({ model, state }: MechanismContext) {
     this.model = model;
     this.state = state;
     this.peakCpu = Float64Array.from(model.groups, peakCpuOf);
@@ -120,7 +120,7 @@ export class HostResourceDemand {
     const { model, state } = this;
     let sum = 0;
     for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance]) {
-      if (state.phase[instance] === RUNNING) sum += amounts[model.instances[instance].group];
+      if (state.phase[instance] === INSTANCE_RUNNING) sum += amounts[model.instances[instance].group];
     }
     return sum;
   }

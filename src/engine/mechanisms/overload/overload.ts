@@ -7,14 +7,14 @@
 import { NONE } from "../../../kernel/none.ts";
 import { StackSet } from "../../../kernel/stack-set.ts";
 import type { OverloadLimits } from "../../../model/clusters.ts";
-import { selfManagingInstances } from "../../../model/overload.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
-import type { Demand } from "../demand/demand.ts";
-import type { Instances } from "../instances.ts";
-import { OverloadCauses } from "./causes.ts";
-import type { Degradation } from "./degradation.ts";
-import { ResourceClaims } from "./fair-shares.ts";
+import { instancesRunningOwnManagement } from "../../../model/overload.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
+import type { CpuDemandTracker } from "../demand/demand.ts";
+import type { InstanceLifecycle } from "../instances.ts";
+import { OverloadCauseFinder } from "./causes.ts";
+import type { DegradationTracker } from "./degradation.ts";
+import { HostResourceDivider } from "./fair-shares.ts";
 import { CAPACITY_CLAIM_TOLERANCE, type HostResourceDemand } from "./host-claims.ts";
 import { ManualRebalancing, type ManualRebalancingDeps } from "./relief.ts";
 import { CPU, encodeShortage, incidentOfShortage, MEMORY } from "./shortage.ts";
@@ -29,15 +29,15 @@ const UNANNOUNCED = 2;
 
 interface OverloadDeps extends ManualRebalancingDeps {
   readonly hostClaims: HostResourceDemand;
-  readonly demand: Demand;
-  readonly instances: Instances;
-  readonly degradation: Degradation;
+  readonly demand: CpuDemandTracker;
+  readonly instances: InstanceLifecycle;
+  readonly degradation: DegradationTracker;
 }
 
-export class Overload implements Mechanism {
-  private readonly context: Context;
+export class HostOverloadTracker implements Mechanism {
+  private readonly context: MechanismContext;
   private readonly deps: OverloadDeps;
-  private readonly causes: OverloadCauses;
+  private readonly causes: OverloadCauseFinder;
   private readonly relief: ManualRebalancing;
   private readonly timer: number;
   /** For each cluster, the hosts that must be assessed in this instant. */
@@ -49,23 +49,23 @@ export class Overload implements Mechanism {
   private readonly neverStarved: ReadonlySet<number>;
 
   // These scratch arrays have one entry for each instance that is being assessed.
-  private readonly claims: ResourceClaims;
+  private readonly claims: HostResourceDivider;
   private readonly assessed: Int32Array;
   private readonly lack: Float64Array;
   private readonly shortage: Int32Array;
 
-  constructor(context: Context, deps: OverloadDeps) {
+  constructor(context: MechanismContext, deps: OverloadDeps) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
-    this.causes = new OverloadCauses(context, deps.hostClaims);
+    this.causes = new OverloadCauseFinder(context, deps.hostClaims);
     this.relief = new ManualRebalancing(context, deps, this.causes, (cluster) => this.reassess(cluster));
     this.timer = engine.timers.block(model.clusters.length, (cluster) => this.assessDue(cluster));
     this.due = new StackSet(engine.arrays, model.clusters.length, model.hosts.length);
     this.isShort = engine.arrays.uint8(model.hosts.length);
     this.shortHosts = engine.arrays.int32(model.clusters.length);
-    this.neverStarved = selfManagingInstances(model);
-    this.claims = new ResourceClaims(model.instances.length);
+    this.neverStarved = instancesRunningOwnManagement(model);
+    this.claims = new HostResourceDivider(model.instances.length);
     this.assessed = new Int32Array(model.instances.length);
     this.lack = new Float64Array(model.instances.length);
     this.shortage = new Int32Array(model.instances.length);
@@ -80,7 +80,7 @@ export class Overload implements Mechanism {
   }
 
   /** Returns whether displaced instances still crowd a host, and operators have yet to move them. */
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     const { clusters } = this.context.model;
     for (let cluster = 0; cluster < clusters.length; cluster++) {
       if (!this.causes.isDisplaced(cluster) || !this.relief.isAwaited(cluster)) continue;
@@ -198,7 +198,7 @@ export class Overload implements Mechanism {
     const { state } = this.context;
     let end = first;
     for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance])
-      if (state.phase[instance] === RUNNING) this.assessed[end++] = instance;
+      if (state.phase[instance] === INSTANCE_RUNNING) this.assessed[end++] = instance;
     this.lack.fill(0, first, end);
     if (lacksCpu) this.divide(host, CPU, first, end);
     if (this.deps.hostClaims.lacksMemory(host)) this.divide(host, MEMORY, first, end);
@@ -267,7 +267,7 @@ export class Overload implements Mechanism {
     const instance = this.assessed[i];
     const shortage = this.shortage[i];
     // Starving another instance earlier in this instant may have caused this instance to stop.
-    if (state.phase[instance] !== RUNNING) return;
+    if (state.phase[instance] !== INSTANCE_RUNNING) return;
     if (shortage !== NONE) engine.queue.incident = incidentOfShortage(shortage);
     const before = state.starved[instance];
     state.conditionJournal.changing(instance);

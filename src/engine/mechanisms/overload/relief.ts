@@ -8,13 +8,13 @@ import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { type Cluster, isRebalanced } from "../../../model/clusters.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
 import { OVERLOAD_MIGRATION } from "../migration/outcomes.ts";
-import type { Placement } from "../placement/placement.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
-import type { OverloadCauses } from "./causes.ts";
+import type { OverloadCauseFinder } from "./causes.ts";
 import { CAPACITY_CLAIM_TOLERANCE, type HostResourceDemand } from "./host-claims.ts";
 
 /** The time after which operators look at a cluster again if their work is not done, in seconds. */
@@ -23,7 +23,7 @@ const FOLLOW_UP = 600;
 export interface ManualRebalancingDeps {
   readonly hostClaims: HostResourceDemand;
   readonly migrations: Migrations;
-  readonly placement: Placement;
+  readonly placement: HostSelector;
   readonly restart: Pick<RestartCoordinator, "recreate">;
 }
 
@@ -41,9 +41,9 @@ interface Move {
 }
 
 export class ManualRebalancing {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: ManualRebalancingDeps;
-  private readonly causes: OverloadCauses;
+  private readonly causes: OverloadCauseFinder;
   private readonly onEvenedOut: (cluster: number) => void;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -59,9 +59,9 @@ export class ManualRebalancing {
 
   /** `onEvenedOut` is called when operators find nothing more to move in a cluster. */
   constructor(
-    context: Context,
+    context: MechanismContext,
     deps: ManualRebalancingDeps,
-    causes: OverloadCauses,
+    causes: OverloadCauseFinder,
     onEvenedOut: (cluster: number) => void,
   ) {
     this.context = context;
@@ -164,7 +164,7 @@ export class ManualRebalancing {
     let lowest = this.loadOf(source) - CAPACITY_CLAIM_TOLERANCE;
     for (let instance = state.firstOn[source]; instance !== NONE; instance = state.nextOn[instance]) {
       const { migratable, restartsElsewhere } = state.groupOf(instance);
-      if (state.phase[instance] !== RUNNING || this.deps.migrations.isMigrating(instance)) continue;
+      if (state.phase[instance] !== INSTANCE_RUNNING || this.deps.migrations.isMigrating(instance)) continue;
       if (state.isInAffinityGroup(instance)) continue;
       if (isLive !== (migratable && canMigrate) || !(isLive || restartsElsewhere)) continue;
       for (const target of byLoad) {

@@ -2,21 +2,21 @@
  * Encodes why a component is degraded as one integer, called a shortage: the resource that is lacking and the
  * incident that is to blame. A component that is not degraded has the shortage -1.
  */
-import { RESOURCES } from "../../../model/overload.ts";
+import { OVERLOAD_RESOURCES } from "../../../model/overload.ts";
 
-/** The codes of the resources, which are indexes into `RESOURCES`. */
+/** The codes of the resources, which are indexes into `OVERLOAD_RESOURCES`. */
 export const CPU = 0;
 export const MEMORY = 1;
 
 /** Returns the integer that encodes an incident and the lacking resource (`CPU` or `MEMORY`). */
 export function encodeShortage(incident: number, resource: number): number {
-  return incident * RESOURCES.length + resource;
+  return incident * OVERLOAD_RESOURCES.length + resource;
 }
 
 export function incidentOfShortage(shortage: number): number {
-  return Math.floor(shortage / RESOURCES.length);
+  return Math.floor(shortage / OVERLOAD_RESOURCES.length);
 }
 
 export function resourceOfShortage(shortage: number): number {
-  return shortage % RESOURCES.length;
+  return shortage % OVERLOAD_RESOURCES.length;
 }

@@ -8,15 +8,15 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Host } from "../../../model/hosts.ts";
-import { HOST_UP, RUNNING, STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { HOST_UP, INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 
 /** The tolerance for rounding errors in sums of reservations, in cores, bytes or slots. */
 const ROUNDING = 1e-6;
 
 export class AdmissionControl implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /**
    * For each instance group, the cores that admission control counts per instance: its reservation, or the
    * policy's minimum if it has none. `memory` holds the corresponding bytes.
@@ -34,7 +34,7 @@ export class AdmissionControl implements Mechanism {
   /** For each cluster, one representative host per distinct host size. */
   private readonly hostPerSize: readonly (readonly number[])[];
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model } = context;
     const countedOr = (reserved: number, least: number) => (reserved > 0 ? reserved : least);
@@ -171,11 +171,11 @@ export class AdmissionControl implements Mechanism {
     const { model, state } = this.context;
     const { totals } = state;
     const claim = totals.claimOf[group];
-    const on = totals.ofClaim(claim, STARTING) + totals.ofClaim(claim, RUNNING);
+    const on = totals.ofClaim(claim, INSTANCE_STARTING) + totals.ofClaim(claim, INSTANCE_RUNNING);
     const isExtra =
       extra !== NONE &&
       totals.claimOf[model.instances[extra].group] === claim &&
-      state.phase[extra] < STARTING;
+      state.phase[extra] < INSTANCE_STARTING;
     return isExtra ? on + 1 : on;
   }
 

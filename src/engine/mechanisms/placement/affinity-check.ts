@@ -3,9 +3,9 @@
  * it. The policy `placement.affinity` sets the rules.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { migratesTogether } from "../../../model/policies/placement.ts";
-import type { Affinity } from "../../state/affinity.ts";
-import { RUNNING, STARTING } from "../../state/phases.ts";
+import { canMigrateAffinityGroup } from "../../../model/policies/placement.ts";
+import type { AffinityGroupTracker } from "../../state/affinity.ts";
+import { INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
 
 /**
@@ -18,20 +18,20 @@ export function affinityPeersToMove(
   host: number,
   isRestart: boolean,
 ): number[] | undefined {
-  const affinity = state.affinity as Affinity;
+  const affinity = state.affinity as AffinityGroupTracker;
   const { placement } = state.model.clusters[state.clusterOf(instance)];
   if (isRestart && placement.affinity === "ignored-on-restart") return [];
   const home = affinity.lastHostOf(instance);
   if (placement.affinity === "fixed-host" && home !== NONE) return home === host ? [] : undefined;
-  const isMigration = !isRestart && state.phase[instance] === RUNNING;
+  const isMigration = !isRestart && state.phase[instance] === INSTANCE_RUNNING;
   const companions: number[] = [];
   for (const other of affinity.membersOf(instance) ?? []) {
     if (other === instance) continue;
-    const bound = migratesTogether(placement)
+    const bound = canMigrateAffinityGroup(placement)
       ? lastingHostOf(state, other, isMigration)
       : presentHostOf(state, other);
     if (bound !== NONE && bound !== host) return undefined;
-    const mayMove = state.phase[other] >= STARTING || state.hostOf[other] === NONE;
+    const mayMove = state.phase[other] >= INSTANCE_STARTING || state.hostOf[other] === NONE;
     if (bound === NONE && mayMove && state.hostOf[other] !== host) companions.push(other);
   }
   // A restart needs no room for the other members, because no platform checks that they will fit too.
@@ -39,7 +39,7 @@ export function affinityPeersToMove(
 }
 
 function presentHostOf(state: ClusterState, member: number): number {
-  return state.phase[member] >= STARTING ? state.hostOf[member] : NONE;
+  return state.phase[member] >= INSTANCE_STARTING ? state.hostOf[member] : NONE;
 }
 
 /**
@@ -55,6 +55,8 @@ function lastingHostOf(state: ClusterState, member: number, isMigration: boolean
   const isDraining = state.draining[host] > 0;
   if (!isMigration) return isDraining ? NONE : host;
   const isEvicted = eviction === "restart" || (eviction === "migrate-if-possible" && !migratable);
-  const follows = isEvicted ? isDraining && restartsElsewhere : migratable && state.phase[member] === RUNNING;
+  const follows = isEvicted
+    ? isDraining && restartsElsewhere
+    : migratable && state.phase[member] === INSTANCE_RUNNING;
   return follows ? NONE : host;
 }

@@ -5,11 +5,11 @@
  * only if too few others exist.
  */
 import type { Model } from "../../../model/model.ts";
-import { workersOf } from "../../../model/structure/host-roles.ts";
-import type { Context } from "../context.ts";
+import { workerHostsOf } from "../../../model/structure/host-roles.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class FailoverHosts {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** 1 for each failover host, or undefined if no cluster has the dedicated policy. */
   private readonly flags: Uint8Array | undefined;
   /** The hosts that the scenario names as the only initial host of some instance. */
@@ -17,7 +17,7 @@ export class FailoverHosts {
   /** For each cluster with the dedicated policy, its initial hosts that may run instances. */
   private readonly candidates: readonly (readonly number[])[];
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const isUsed = model.clusters.some(({ admission }) => admission.policy === "dedicated");
@@ -25,7 +25,7 @@ export class FailoverHosts {
     this.named = isUsed ? namedHosts(model) : new Set();
     this.candidates = model.clusters.map((cluster) =>
       cluster.admission.policy === "dedicated"
-        ? workersOf(model, cluster).filter((host) => model.hosts[host].joins === undefined)
+        ? workerHostsOf(model, cluster).filter((host) => model.hosts[host].joins === undefined)
         : [],
     );
     this.choose();

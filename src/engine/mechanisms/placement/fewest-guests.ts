@@ -11,10 +11,10 @@ import { NONE } from "../../../kernel/none.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { HostFilter } from "../../state/capacity-index.ts";
 import type { RuleFilter } from "../../state/free-capacity.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import { affinityPeersToMove } from "./affinity-check.ts";
-import { type HostEligibilityCheck, IS_HARD_RULE } from "./host-check.ts";
+import { HARD_RULES_ONLY, type HostEligibilityCheck } from "./host-check.ts";
 import type { PlacementOptions } from "./options.ts";
 
 /** The priority of a node that a guest's node affinity does not list. */
@@ -36,10 +36,10 @@ const IS_KNOWN: RuleFilter = ({ must, isUnknownToHa }) => must && !isUnknownToHa
 const IS_SOFT: RuleFilter = ({ must }) => !must;
 
 export class FewestGuestsScheduler {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly check: HostEligibilityCheck;
 
-  constructor(context: Context, check: HostEligibilityCheck) {
+  constructor(context: MechanismContext, check: HostEligibilityCheck) {
     this.context = context;
     this.check = check;
   }
@@ -49,7 +49,7 @@ export class FewestGuestsScheduler {
    * migrations, but never to the first placement.
    */
   decides(instance: number, { isRestart }: PlacementOptions): boolean {
-    return this.manages(instance) && (isRestart || this.context.state.phase[instance] === RUNNING);
+    return this.manages(instance) && (isRestart || this.context.state.phase[instance] === INSTANCE_RUNNING);
   }
 
   /**
@@ -95,7 +95,7 @@ export class FewestGuestsScheduler {
   outcome(instance: number, ranking: readonly number[], options: PlacementOptions): number {
     let attempts = options.isRestart ? NODES_PER_RESTART : 1;
     for (const host of ranking) {
-      const refusal = this.check.refusal(instance, host, options, IS_HARD_RULE);
+      const refusal = this.check.refusal(instance, host, options, HARD_RULES_ONLY);
       if (refusal === undefined) return host;
       if (FAILURES.has(refusal) && --attempts === 0) break;
     }

@@ -10,16 +10,16 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
-import { STARTING } from "../../state/phases.ts";
+import { INSTANCE_STARTING } from "../../state/phases.ts";
 import { clusterHostsOfRule } from "../../state/rules.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { PlacementOptions } from "./options.ts";
-import { ANY_HOST, type Placement } from "./placement.ts";
+import { ANY_HOST, type HostSelector } from "./placement.ts";
 
 export class AntiAffinityRaces implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly placement: Placement;
+  private readonly context: MechanismContext;
+  private readonly placement: HostSelector;
   /** For each instance that can race, the members of each of its anti-affinity groups. */
   private readonly groupsOf = new Map<number, (readonly number[])[]>();
   /**
@@ -30,7 +30,7 @@ export class AntiAffinityRaces implements Mechanism {
   /** For each instance, the time at which its latest evacuation ends, in seconds. */
   private readonly evacuatedAt: JournaledTimes;
 
-  constructor(context: Context, placement: Placement) {
+  constructor(context: MechanismContext, placement: HostSelector) {
     this.context = context;
     this.placement = placement;
     const { model, engine } = context;
@@ -82,7 +82,7 @@ export class AntiAffinityRaces implements Mechanism {
    * the race fails its evacuation too.
    */
   failsToo(rival: number): boolean {
-    return this.context.state.phase[rival] === STARTING && this.isUnchecked(rival);
+    return this.context.state.phase[rival] === INSTANCE_STARTING && this.isUnchecked(rival);
   }
 
   /**
@@ -106,7 +106,7 @@ export class AntiAffinityRaces implements Mechanism {
   private targetOf(instance: number): number {
     const { state, engine } = this.context;
     const isEvacuated =
-      state.phase[instance] === STARTING && engine.queue.now < this.evacuatedAt.of(instance);
+      state.phase[instance] === INSTANCE_STARTING && engine.queue.now < this.evacuatedAt.of(instance);
     return isEvacuated ? state.hostOf[instance] : state.targetOf[instance];
   }
 

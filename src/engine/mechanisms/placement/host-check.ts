@@ -7,23 +7,23 @@ import { type HostSize, hostSizeRefusal } from "../../../model/host-size.ts";
 import type { Host } from "../../../model/hosts.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
-import type { Rule } from "../../../model/rules.ts";
+import type { PlacementRule } from "../../../model/rules.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
 import type { RuleFilter } from "../../state/free-capacity.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import { affinityPeersToMove } from "./affinity-check.ts";
 import type { FailoverHosts } from "./failover-hosts.ts";
 import type { PlacementOptions } from "./options.ts";
 
-const REFUSAL_OF_RULE: Readonly<Record<Rule["kind"], PlacementRefusal>> = {
+const REFUSAL_OF_RULE: Readonly<Record<PlacementRule["kind"], PlacementRefusal>> = {
   pin: "host affinity",
   separate: "anti-affinity rule",
   spread: "spread rule",
 };
 
-export const IS_HARD_RULE: RuleFilter = ({ must }) => must;
+export const HARD_RULES_ONLY: RuleFilter = ({ must }) => must;
 
 /** What one instance, or several together, need of a host's capacity. */
 type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">;
@@ -31,7 +31,7 @@ type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">
 const localDiskOf = ({ localDisk }: InstanceGroup): number | undefined => localDisk;
 const usedBytesOf = ({ memory, usedMemory = 1 }: InstanceGroup): number => memory * usedMemory;
 
-function ordinaryInstances({ model, state }: Context): Uint8Array {
+function ordinaryInstances({ model, state }: MechanismContext): Uint8Array {
   const isOrdinary = new Uint8Array(model.instances.length);
   if (model.liveState !== undefined || state.numa !== undefined) return isOrdinary;
   const weakest = model.clusters.map(({ hosts }) => weakestOf(hosts.map((host) => model.hosts[host])));
@@ -60,7 +60,7 @@ function weakestOf(hosts: readonly Host[]): HostSize & Pick<Host, "cpuClass"> {
 }
 
 export class HostEligibilityCheck {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failoverHosts: FailoverHosts;
   /**
    * 1 for each instance without special restrictions, such as a CPU generation or a size limit. Only failover
@@ -68,7 +68,7 @@ export class HostEligibilityCheck {
    */
   private readonly isOrdinary: Uint8Array;
 
-  constructor(context: Context, failoverHosts: FailoverHosts) {
+  constructor(context: MechanismContext, failoverHosts: FailoverHosts) {
     this.context = context;
     this.failoverHosts = failoverHosts;
     this.isOrdinary = ordinaryInstances(context);
@@ -109,7 +109,7 @@ export class HostEligibilityCheck {
     const { state } = this.context;
     const companions = affinityPeersToMove(state, instance, host, options.isRestart);
     if (companions === undefined) return false;
-    if (companions.some((other) => this.ownRefusal(other, host, options, IS_HARD_RULE) !== undefined))
+    if (companions.some((other) => this.ownRefusal(other, host, options, HARD_RULES_ONLY) !== undefined))
       return false;
     const groups = [instance, ...companions].map((member) => state.groupOf(member));
     const total = {
@@ -132,7 +132,7 @@ export class HostEligibilityCheck {
     if (!isRestart && this.failoverHosts.has(host)) return "failover host";
     const rule = isEnforced === undefined ? NONE : this.violatedRule(instance, host, isEnforced);
     if (rule !== NONE) return REFUSAL_OF_RULE[model.rules[rule].kind];
-    const isMigration = !isRestart && state.phase[instance] === RUNNING;
+    const isMigration = !isRestart && state.phase[instance] === INSTANCE_RUNNING;
     if (isMigration && this.isExcludedByOldPod(instance, host)) return "own pod";
     if (isMigration && model.liveState?.mayMigrate(instance, host) === false) return "incompatible";
     const group = state.groupOf(instance);

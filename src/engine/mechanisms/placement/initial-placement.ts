@@ -6,19 +6,19 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { outermostFirst } from "../../../model/structure/nesting.ts";
-import { HOST_DOWN, LOST, RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { Instances } from "../instances.ts";
+import { HOST_DOWN, INSTANCE_LOST, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { NodeControlMechanisms } from "../kubernetes/node-monitor.ts";
 import type { PodMechanisms } from "../kubernetes/pod-mechanisms.ts";
 import type { AdmissionControl } from "./admission.ts";
-import { DEFAULT_PLACEMENT } from "./options.ts";
-import { ANY_HOST, type Placement } from "./placement.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "./options.ts";
+import { ANY_HOST, type HostSelector } from "./placement.ts";
 
 /** The mechanisms that the initial placement uses. */
 export interface PlacementMechanisms {
-  readonly instances: Instances;
-  readonly placement: Placement;
+  readonly instances: InstanceLifecycle;
+  readonly placement: HostSelector;
   readonly admission: AdmissionControl;
   readonly monitor?: NodeControlMechanisms;
   readonly kubernetes?: PodMechanisms;
@@ -29,7 +29,7 @@ export interface PlacementMechanisms {
  * Each instance that is not on one of its specified hosts adds 1. Each instance without a host adds the total
  * number of instances, so that it outweighs all misplaced ones.
  */
-export function placeAll(context: Context, placers: PlacementMechanisms): number {
+export function placeAllInstances(context: MechanismContext, placers: PlacementMechanisms): number {
   const { model, state } = context;
   const { instances, placement, admission, monitor, kubernetes } = placers;
   let penalty = 0;
@@ -49,7 +49,7 @@ export function placeAll(context: Context, placers: PlacementMechanisms): number
       const real = model.liveState && model.instances[instance].beginsOn?.[0];
       const host = real ?? (admission.admits(instance) ? firstHost(context, placement, instance) : NONE);
       if (host >= 0) instances.beginOn(instance, host);
-      else state.setPhase(instance, LOST);
+      else state.setPhase(instance, INSTANCE_LOST);
       placed(instance, host);
     }
   }
@@ -61,26 +61,26 @@ export function placeAll(context: Context, placers: PlacementMechanisms): number
  * instances with the fewest specified initial hosts come first, so that less constrained instances cannot use
  * up those hosts.
  */
-function placingOrder({ model, state }: Context, cluster: number): readonly number[] {
+function placingOrder({ model, state }: MechanismContext, cluster: number): readonly number[] {
   const { instances } = model.clusters[cluster];
   const free = model.hosts.length + 1;
   const choices = (instance: number) => model.instances[instance].beginsOn?.length ?? free;
   return state.ranks.isRandom ? instances.toSorted((a, b) => choices(a) - choices(b)) : instances;
 }
 
-function firstHost({ model }: Context, placement: Placement, instance: number): number {
+function firstHost({ model }: MechanismContext, placement: HostSelector, instance: number): number {
   const { beginsOn } = model.instances[instance];
   const specified = beginsOn === undefined ? NONE : bestOf(placement, instance, beginsOn);
-  return specified >= 0 ? specified : placement.choose(instance, DEFAULT_PLACEMENT, ANY_HOST);
+  return specified >= 0 ? specified : placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, ANY_HOST);
 }
 
 /**
  * Returns the best of `hosts` that can take `instance`, or -1. Imported scenarios name a single host for each
  * instance, so that case skips the search.
  */
-function bestOf(placement: Placement, instance: number, hosts: readonly number[]): number {
+function bestOf(placement: HostSelector, instance: number, hosts: readonly number[]): number {
   if (hosts.length !== 1)
-    return placement.choose(instance, DEFAULT_PLACEMENT, (host) => hosts.includes(host));
+    return placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, (host) => hosts.includes(host));
   return placement.fits(instance, hosts[0]) && placement.obeysRules(instance, hosts[0], "must")
     ? hosts[0]
     : NONE;
@@ -90,10 +90,10 @@ function bestOf(placement: Placement, instance: number, hosts: readonly number[]
  * Marks a host of `cluster` as down if it is itself a VM (such as a Kubernetes node) and the initial
  * placement found no room for that VM.
  */
-function markUnplacedHostsDown({ model, state }: Context, cluster: number): void {
+function markUnplacedHostsDown({ model, state }: MechanismContext, cluster: number): void {
   for (const host of model.clusters[cluster].hosts) {
     const { nestedIn } = model.hosts[host];
-    if (nestedIn === undefined || state.phase[nestedIn] === RUNNING) continue;
+    if (nestedIn === undefined || state.phase[nestedIn] === INSTANCE_RUNNING) continue;
     state.setHostPhase(host, HOST_DOWN);
   }
 }

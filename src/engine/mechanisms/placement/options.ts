@@ -17,11 +17,11 @@ export interface PlacementOptions {
  * The placement options for everything except restarts after a failure: all rules apply, and failover hosts
  * stay empty.
  */
-export const DEFAULT_PLACEMENT: PlacementOptions = { ignoreSeparation: false, isRestart: false };
+export const DEFAULT_PLACEMENT_OPTIONS: PlacementOptions = { ignoreSeparation: false, isRestart: false };
 
 const RESTART: PlacementOptions = { ignoreSeparation: false, isRestart: true };
 const RESTART_WITHOUT_SEPARATION: PlacementOptions = { ignoreSeparation: true, isRestart: true };
 
-export function restartOptionsOf({ recovery }: Cluster): PlacementOptions {
+export function restartPlacementOptions({ recovery }: Cluster): PlacementOptions {
   return recovery.respectSeparation ? RESTART : RESTART_WITHOUT_SEPARATION;
 }

@@ -4,11 +4,11 @@
  * An administrator would have resolved that before going into production, so such a draw is rejected and
  * repeated.
  */
-import type { Snapshot } from "../../../kernel/arrays.ts";
+import type { StateArraysSnapshot } from "../../../kernel/arrays.ts";
 import type { Model } from "../../../model/model.ts";
 import { type HostOrderKey, hostOrderKey } from "../../state/host-ranks.ts";
-import type { Context } from "../context.ts";
-import { type PlacementMechanisms, placeAll } from "./initial-placement.ts";
+import type { MechanismContext } from "../context.ts";
+import { type PlacementMechanisms, placeAllInstances } from "./initial-placement.ts";
 
 /**
  * The maximum number of random placements that a replication tries before it uses the best known placement.
@@ -21,16 +21,16 @@ const ATTEMPTS = 16;
 const SEARCH_ATTEMPTS = 32;
 
 interface SavedPlacement {
-  readonly arrays: Snapshot;
-  /** The result of `placeAll`, which is 0 if every instance is where the scenario wants it. */
+  readonly arrays: StateArraysSnapshot;
+  /** The result of `placeAllInstances`, which is 0 if every instance is where the scenario wants it. */
   readonly penalty: number;
 }
 
 export class InitialPlacementSampler {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly placers: PlacementMechanisms;
   /** The state before any instance is placed, or undefined if every replication has the same placement. */
-  private readonly empty: Snapshot | undefined;
+  private readonly empty: StateArraysSnapshot | undefined;
   private readonly listed: SavedPlacement;
   private fallback: SavedPlacement | undefined;
 
@@ -38,12 +38,12 @@ export class InitialPlacementSampler {
    * Places the instances, breaking ties in favor of the host that the scenario lists first. `Engine.seal`
    * must have been called already.
    */
-  constructor(context: Context, placers: PlacementMechanisms) {
+  constructor(context: MechanismContext, placers: PlacementMechanisms) {
     this.context = context;
     this.placers = placers;
     const { arrays } = context.engine;
     const empty = context.model.instances.length > 0 ? arrays.snapshot() : undefined;
-    const penalty = placeAll(context, placers);
+    const penalty = placeAllInstances(context, placers);
     this.listed = { penalty, arrays: arrays.snapshot() };
     this.empty = penalty === 0 && isFixed(context.model) ? undefined : empty;
   }
@@ -84,7 +84,7 @@ export class InitialPlacementSampler {
    * found, and otherwise the lower quartile of the random placements' penalties. Requiring the lowest penalty
    * would give most replications the same placement.
    */
-  private findFallback(empty: Snapshot): SavedPlacement {
+  private findFallback(empty: StateArraysSnapshot): SavedPlacement {
     let best = this.listed;
     const penalties: number[] = [];
     for (let attempt = 0; attempt < SEARCH_ATTEMPTS && best.penalty > 0; attempt++) {
@@ -97,10 +97,10 @@ export class InitialPlacementSampler {
   }
 
   /** Places all instances with the host order `ranks`, and returns the penalty. */
-  private place(empty: Snapshot, ranks: HostOrderKey): number {
+  private place(empty: StateArraysSnapshot, ranks: HostOrderKey): number {
     this.context.engine.arrays.restore(empty);
     this.context.state.rankHosts(ranks);
-    return placeAll(this.context, this.placers);
+    return placeAllInstances(this.context, this.placers);
   }
 }
 

@@ -10,14 +10,14 @@ import { hostSizeRefusal } from "../../../model/host-size.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { PLACEMENT_REFUSALS, type PlacementRefusal } from "../../../model/placement-refusals.ts";
 import { type HostFilter, HostSearch } from "../../state/capacity-index.ts";
-import type { DisjointIndexes, RuleFilter } from "../../state/free-capacity.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { DisjointCapacityIndexes, RuleFilter } from "../../state/free-capacity.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
 import { FewestGuestsScheduler } from "./fewest-guests.ts";
-import { HostEligibilityCheck, IS_HARD_RULE } from "./host-check.ts";
-import { DEFAULT_PLACEMENT, type PlacementOptions } from "./options.ts";
-import { Weighers } from "./weighers.ts";
+import { HARD_RULES_ONLY, HostEligibilityCheck } from "./host-check.ts";
+import { DEFAULT_PLACEMENT_OPTIONS, type PlacementOptions } from "./options.ts";
+import { NovaHostScorer } from "./weighers.ts";
 
 /** Why a host cannot take an instance. */
 export interface RefusedPlacement {
@@ -29,14 +29,14 @@ export interface RefusedPlacement {
 export const ANY_HOST: HostFilter = () => true;
 
 const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", RuleFilter>> = {
-  must: IS_HARD_RULE,
+  must: HARD_RULES_ONLY,
   should: ({ must }) => !must,
 };
 const IS_HARD_PIN: RuleFilter = ({ kind, must }) => must && kind === "pin";
 
-export class Placement implements Mechanism {
+export class HostSelector implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** 1 for each instance that is subject to a soft ("should") placement rule. */
   private readonly hasSoftRule: Uint8Array;
   /**
@@ -46,7 +46,7 @@ export class Placement implements Mechanism {
   private readonly hasOwnChoice: Uint8Array;
   readonly failoverHosts: FailoverHosts;
   private readonly check: HostEligibilityCheck;
-  private readonly weighers: Weighers;
+  private readonly weighers: NovaHostScorer;
   private readonly fewestGuests: FewestGuestsScheduler;
   private readonly search = new HostSearch();
   private readonly accepts: HostFilter = (host) =>
@@ -63,10 +63,10 @@ export class Placement implements Mechanism {
   // These fields hold the arguments of the current host search.
   private instance = NONE;
   private enforceSoftRules = true;
-  private options = DEFAULT_PLACEMENT;
+  private options = DEFAULT_PLACEMENT_OPTIONS;
   private admits = ANY_HOST;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model } = context;
     this.hasSoftRule = new Uint8Array(model.instances.length);
@@ -75,7 +75,7 @@ export class Placement implements Mechanism {
     }
     this.failoverHosts = new FailoverHosts(context);
     this.check = new HostEligibilityCheck(context, this.failoverHosts);
-    this.weighers = new Weighers(context);
+    this.weighers = new NovaHostScorer(context);
     this.fewestGuests = new FewestGuestsScheduler(context, this.check);
     this.hasOwnChoice = Uint8Array.from(model.instances, (_, instance) =>
       Number(context.state.isInAffinityGroup(instance) || this.fewestGuests.manages(instance)),
@@ -127,7 +127,7 @@ export class Placement implements Mechanism {
   refusalsOf(instance: number, options: PlacementOptions): PlacementRefusal[] {
     const { model, state } = this.context;
     const { hosts, controllers = [] } = model.clusters[state.clusterOf(instance)];
-    const source = state.phase[instance] === RUNNING ? state.hostOf[instance] : NONE;
+    const source = state.phase[instance] === INSTANCE_RUNNING ? state.hostOf[instance] : NONE;
     const others = hosts.filter((host) => host !== source);
     const reasons = new Set(others.map((host) => this.refusal(instance, host, options)?.reason));
     if (reasons.has(undefined))
@@ -162,7 +162,8 @@ export class Placement implements Mechanism {
    */
   fits(instance: number, host: number): boolean {
     return (
-      this.context.state.isOpen(host) && this.check.refusal(instance, host, DEFAULT_PLACEMENT) === undefined
+      this.context.state.isOpen(host) &&
+      this.check.refusal(instance, host, DEFAULT_PLACEMENT_OPTIONS) === undefined
     );
   }
 
@@ -260,7 +261,7 @@ export class Placement implements Mechanism {
    * Returns the sets of hosts to search for the instance being placed, each indexed by free capacity. They
    * cover the whole cluster, unless a placement rule confines the instance to fewer hosts.
    */
-  private indexesFor({ cluster }: InstanceGroup): DisjointIndexes {
+  private indexesFor({ cluster }: InstanceGroup): DisjointCapacityIndexes {
     const { freeCapacity } = this.context.state;
     return freeCapacity.confining(this.instance, this.isEnforced) ?? freeCapacity.whole[cluster];
   }

@@ -5,12 +5,12 @@
  * victims have the lowest priority wins, and ties go to the host with the fewest victims.
  * kubernetes/preemption.ts does the same for pods, which also have disruption budgets.
  */
-import { isShortage } from "../../../model/placement-refusals.ts";
+import { isCapacityShortage } from "../../../model/placement-refusals.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
-import { STARTING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { INSTANCE_STARTING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import type { PlacementOptions } from "./options.ts";
-import type { Placement } from "./placement.ts";
+import type { HostSelector } from "./placement.ts";
 
 /** A host, and the VMs that must leave it to make room, in descending order of priority. */
 export interface VmPreemption {
@@ -19,12 +19,12 @@ export interface VmPreemption {
 }
 
 export class VmPreemptionPlanner {
-  private readonly context: Context;
-  private readonly placement: Placement;
+  private readonly context: MechanismContext;
+  private readonly placement: HostSelector;
   /** For each cluster, the `priority` of its least important VM, or -1 if its platform does not preempt. */
   private readonly lowest: readonly number[];
 
-  constructor(context: Context, placement: Placement) {
+  constructor(context: MechanismContext, placement: HostSelector) {
     this.context = context;
     this.placement = placement;
     const { model, state } = context;
@@ -42,7 +42,7 @@ export class VmPreemptionPlanner {
     let best: VmPreemption | undefined;
     for (const host of model.clusters[cluster].hosts) {
       const reason = this.placement.refusal(instance, host, options)?.reason;
-      if (reason === undefined || !(isShortage(reason) || reason === "instance limit")) continue;
+      if (reason === undefined || !(isCapacityShortage(reason) || reason === "instance limit")) continue;
       const found = { host, victims: this.victimsOn(host, instance) };
       if (found.victims.length > 0 && (best === undefined || this.isCheaper(found, best))) best = found;
     }
@@ -71,7 +71,7 @@ export class VmPreemptionPlanner {
     // free nothing.
     const lower = state
       .instancesOn(host)
-      .filter((vm) => state.phase[vm] >= STARTING && state.groupOf(vm).restartsElsewhere)
+      .filter((vm) => state.phase[vm] >= INSTANCE_STARTING && state.groupOf(vm).restartsElsewhere)
       .filter((vm) => state.groupOf(vm).priority > priority)
       .sort((a, b) => state.groupOf(a).priority - state.groupOf(b).priority || a - b);
     for (const vm of lower) release(vm, 1);

@@ -20,14 +20,14 @@ import { NONE } from "../../../kernel/none.ts";
 import {
   type CapacityIndex,
   type CapacityScorer,
-  EXCLUDED_FROM_SEARCH,
+  EXCLUDED_HOST_CAPACITY,
   fitsInto,
   type HostFilter,
   HostSearch,
 } from "../../state/capacity-index.ts";
-import type { DisjointIndexes } from "../../state/free-capacity.ts";
+import type { DisjointCapacityIndexes } from "../../state/free-capacity.ts";
 import { clusterHostsOfRule } from "../../state/rules.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /**
  * Free CPU is compared in whole millionths of a core. Two hosts with the same free CPU then get the same
@@ -41,13 +41,13 @@ const ROUNDING = 1e-12;
  * weighers are omitted, because they are equal for all simulated hosts. Its I/O weigher is not modeled
  * either.
  */
-export class Weighers {
-  private readonly context: Context;
+export class NovaHostScorer {
+  private readonly context: MechanismContext;
   private readonly search: HostSearch;
   // These fields describe the current search: its instance, its candidate hosts, and their maximum free
   // capacity.
   private instance = NONE;
-  private indexes: DisjointIndexes = [];
+  private indexes: DisjointCapacityIndexes = [];
   private accepts: HostFilter = () => true;
   private mostMemory = 0;
   private mostCpu = 0;
@@ -56,7 +56,7 @@ export class Weighers {
     scaled(countedMemory(memory), 0, this.mostMemory) + scaled(countedCpu(cpu), 0, this.mostCpu);
   private readonly isAlone: HostFilter = (host) => this.byRules(host) === 0 && this.accepts(host);
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     this.search = new HostSearch(context.state.ranks);
   }
@@ -66,7 +66,7 @@ export class Weighers {
    * candidates are the hosts in the search trees `indexes` that have enough free capacity and pass the filter
    * `accepts`.
    */
-  best(instance: number, indexes: DisjointIndexes, accepts: HostFilter): number {
+  best(instance: number, indexes: DisjointCapacityIndexes, accepts: HostFilter): number {
     const { rules } = this.context.state;
     this.instance = instance;
     this.indexes = indexes;
@@ -96,7 +96,7 @@ export class Weighers {
     weigh: CapacityScorer,
     accepts = this.accepts,
     indexes = this.indexes,
-    least = EXCLUDED_FROM_SEARCH,
+    least = EXCLUDED_HOST_CAPACITY,
   ): number {
     const { reservedCpu, reservedMemory } = this.context.state.groupOf(this.instance);
     return this.search.best(indexes, reservedCpu, reservedMemory, accepts, weigh, least);
@@ -154,7 +154,7 @@ export class Weighers {
       const first = hosts.at(1);
       const least =
         first === undefined
-          ? EXCLUDED_FROM_SEARCH
+          ? EXCLUDED_HOST_CAPACITY
           : this.capacityWeight(first) + scaled(others, rules.othersAt(position, first), most) - ROUNDING;
       const host = this.find(
         this.byCapacity,

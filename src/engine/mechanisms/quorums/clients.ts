@@ -6,20 +6,22 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { UNNOTICED_PAUSE_MAX } from "../../../model/effects.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { QuorumMembers } from "./members.ts";
 
-/** The values of `QuorumClients.status`. `NOT_BLOCKING` means that no client waits for the member. */
+/**
+ * The values of `SilentMemberClientTracker.status`. `NOT_BLOCKING` means that no client waits for the member.
+ */
 const NOT_BLOCKING = 0;
 /** The member hangs, but not yet for long enough to fail a request. */
 const HANGING = 1;
 const BLOCKING = 2;
 
 /**
- * The callbacks through which `QuorumClients` queries and notifies the quorum groups. Each takes the index of
- * a member.
+ * The callbacks through which `SilentMemberClientTracker` queries and notifies the quorum groups. Each takes
+ * the index of a member.
  */
-export interface ClientListener {
+export interface QuorumClientCallbacks {
   canVote(member: number): boolean;
   /** Returns whether the member is still running, and is paused or waiting for its disk. */
   isSilent(member: number): boolean;
@@ -30,12 +32,12 @@ export interface ClientListener {
   blockingChanged(member: number): void;
 }
 
-export class QuorumClients {
+export class SilentMemberClientTracker {
   /** For each member, the incident in which it last became silent. */
   readonly incident: Int32Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly members: QuorumMembers;
-  private readonly listener: ClientListener;
+  private readonly listener: QuorumClientCallbacks;
   /** The first of the timers, one per member, that end the status `HANGING` or `BLOCKING`. */
   private readonly timer: number;
   private readonly stream: Int32Array;
@@ -43,7 +45,7 @@ export class QuorumClients {
   /** For each member, the number of defragmentations in progress. */
   private readonly defragmentations: Int32Array;
 
-  constructor(context: Context, members: QuorumMembers, listener: ClientListener) {
+  constructor(context: MechanismContext, members: QuorumMembers, listener: QuorumClientCallbacks) {
     this.context = context;
     this.members = members;
     this.listener = listener;

@@ -1,5 +1,5 @@
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { QuorumMembers } from "./members.ts";
 
 /**
@@ -18,11 +18,11 @@ export class Elections {
   readonly stream: Int32Array;
   /** The shortest follower timeout in the first round of the latest call of `draw`, in seconds. */
   private firstTimeout = 0;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly members: QuorumMembers;
   private readonly canVote: (member: number) => boolean;
 
-  constructor(context: Context, members: QuorumMembers, canVote: (member: number) => boolean) {
+  constructor(context: MechanismContext, members: QuorumMembers, canVote: (member: number) => boolean) {
     this.context = context;
     this.members = members;
     this.canVote = canVote;

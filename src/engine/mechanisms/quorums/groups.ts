@@ -13,25 +13,25 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { isNoticeablePause } from "../../../model/effects.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import { QuorumClients } from "./clients.ts";
+import { SilentMemberClientTracker } from "./clients.ts";
 import { Elections } from "./elections.ts";
 import { CUT_OFF_AND_DOWN, CUT_OFF_AND_UP, QuorumMembers } from "./members.ts";
-import { MissedWrites } from "./missed-writes.ts";
+import { QuorumMemberLagTracker } from "./missed-writes.ts";
 import { QuorumRebuilds } from "./rebuilds.ts";
 import { QuorumMemberReplacements } from "./replacements.ts";
-import { MemberStalls } from "./stalls.ts";
+import { QuorumDiskStallTracker } from "./stalls.ts";
 
 export class QuorumGroups implements Mechanism {
   readonly members: QuorumMembers;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly rebuilds: QuorumRebuilds;
   private readonly elections: Elections;
   private readonly replacements: QuorumMemberReplacements;
-  private readonly stalls: MemberStalls;
-  private readonly clients: QuorumClients;
-  private readonly missedWrites: MissedWrites;
+  private readonly stalls: QuorumDiskStallTracker;
+  private readonly clients: SilentMemberClientTracker;
+  private readonly missedWrites: QuorumMemberLagTracker;
   private readonly electedTimer: number;
 
   /** For each quorum group, such as an etcd cluster, the member that is its leader, or -1 if it has none. */
@@ -58,7 +58,7 @@ export class QuorumGroups implements Mechanism {
   /** For each member, the time in seconds at which it last announced a graceful shutdown. */
   private readonly leftAt: Float64Array;
 
-  constructor(context: Context, responders: Responders) {
+  constructor(context: MechanismContext, responders: Responders) {
     this.context = context;
     const { model, engine } = context;
     const { quorums } = model;
@@ -71,13 +71,13 @@ export class QuorumGroups implements Mechanism {
       loseData: (group) => this.loseData(group),
       reform: (group, isRestored) => this.reform(group, isRestored),
     });
-    this.stalls = new MemberStalls(context, count, (...change) => this.stallChanged(...change));
-    this.clients = new QuorumClients(context, this.members, {
+    this.stalls = new QuorumDiskStallTracker(context, count, (...change) => this.stallChanged(...change));
+    this.clients = new SilentMemberClientTracker(context, this.members, {
       canVote: (member) => this.canVote(member),
       isSilent: (member) => this.isSilent(member),
       blockingChanged: (member) => this.publish(this.members.groupOf[member]),
     });
-    this.missedWrites = new MissedWrites(context, this.members);
+    this.missedWrites = new QuorumMemberLagTracker(context, this.members);
     this.elections = new Elections(context, this.members, (member) => this.canVote(member));
     this.replacements = new QuorumMemberReplacements(context, this.members, responders, {
       isLed: (group) => this.leader[group] !== NONE,
@@ -231,7 +231,7 @@ export class QuorumGroups implements Mechanism {
    * Returns whether any member that passes `isIncluded` has a stalled disk or awaits replacement. A member
    * needs replacement after its removal from the group or the loss of its disk.
    */
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     const { hasDisk, isEnrolled, memberPart } = this.members;
     for (let member = 0; member < memberPart.length; member++) {
       const isWhole = hasDisk[member] === 1 && isEnrolled[member] === 1 && !this.stalls.isStalled(member);

@@ -1,9 +1,9 @@
 /** The members of all quorum groups, and whether each is enrolled, is up and has its disk. */
 import { NONE } from "../../../kernel/none.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
-import { majority } from "../../../model/structure/terms.ts";
-import { HOST_UP, RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { majoritySize } from "../../../model/structure/terms.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 
 /**
  * The nonzero values of `QuorumMembers.severed`. They record whether a member that a partition has cut off is
@@ -55,9 +55,9 @@ export class QuorumMembers {
    * its group, until the member is replaced.
    */
   readonly hasDisk: Uint8Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine, state, parts } = context;
     const { quorums } = model;
@@ -153,7 +153,7 @@ export class QuorumMembers {
       return this.silenceOf(parts.firstInstance + nestedIn);
     }
     const instance = part - parts.firstInstance;
-    if (state.phase[instance] !== RUNNING) return undefined;
+    if (state.phase[instance] !== INSTANCE_RUNNING) return undefined;
     const host = state.hostOf[instance];
     if (state.isCutOff(host)) return this.silenceOf(host);
     if (state.paused[instance] === 1 || state.stuns[instance] > 0) return "pause";
@@ -183,7 +183,7 @@ export class QuorumMembers {
   }
 
   majority(group: number): number {
-    return majority(this.memberCount(group));
+    return majoritySize(this.memberCount(group));
   }
 
   /** Returns whether `member` still runs and has its disk, even if it is paused, stalled or unreachable. */
@@ -193,7 +193,7 @@ export class QuorumMembers {
     if (this.hasDisk[member] === 0) return false;
     if (part >= parts.firstDomain) return true;
     return (
-      (part < parts.firstInstance || state.phase[part - parts.firstInstance] === RUNNING) &&
+      (part < parts.firstInstance || state.phase[part - parts.firstInstance] === INSTANCE_RUNNING) &&
       this.isRecoverable(part)
     );
   }

@@ -2,18 +2,18 @@
  * Tracks how far each quorum member's disk is behind its group. This determines how many writes are lost if
  * the group is rebuilt from that disk.
  */
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { QuorumMembers } from "./members.ts";
 
-export class MissedWrites {
-  private readonly context: Context;
+export class QuorumMemberLagTracker {
+  private readonly context: MechanismContext;
   private readonly members: QuorumMembers;
   /** For each member, the time in seconds from which it has received no writes, or Infinity. */
   private readonly missingSince: Float64Array;
   /** For each group, the time at which it last lost its leader, in seconds. */
   private readonly lastWrite: Float64Array;
 
-  constructor(context: Context, members: QuorumMembers) {
+  constructor(context: MechanismContext, members: QuorumMembers) {
     this.context = context;
     this.members = members;
     const { arrays } = context.engine;

@@ -11,16 +11,16 @@
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import { tryRestore } from "../storage/backups.ts";
+import { canRestoreElseReschedule } from "../storage/backups.ts";
 import type { QuorumMembers } from "./members.ts";
 
 /**
  * The callbacks through which `QuorumRebuilds` queries and changes the quorum groups. Each takes the index of
  * a group.
  */
-export interface RebuildListener {
+export interface QuorumRebuildCallbacks {
   /** Returns the number of members that can vote. */
   voters(group: number): number;
   /** Returns whether all members have been down at once since the group was last available. */
@@ -32,9 +32,9 @@ export interface RebuildListener {
 }
 
 export class QuorumRebuilds {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly members: QuorumMembers;
-  private readonly groups: RebuildListener;
+  private readonly groups: QuorumRebuildCallbacks;
   private readonly responders: Responders;
   private readonly giveUpTimer: number;
   /**
@@ -61,7 +61,12 @@ export class QuorumRebuilds {
   /** For each group, 1 while a responder is busy with it. */
   private readonly hasResponder: Uint8Array;
 
-  constructor(context: Context, responders: Responders, members: QuorumMembers, groups: RebuildListener) {
+  constructor(
+    context: MechanismContext,
+    responders: Responders,
+    members: QuorumMembers,
+    groups: QuorumRebuildCallbacks,
+  ) {
     this.context = context;
     this.members = members;
     this.responders = responders;
@@ -73,7 +78,7 @@ export class QuorumRebuilds {
     this.restoredTimer = engine.timers.block(count, (group) => {
       this.freeResponder(group);
       // A rebuild uses the data of the surviving members, so only a restore needs a working backup.
-      if (this.isRebuilding[group] === 1 || tryRestore(context, this.restoredTimer + group))
+      if (this.isRebuilding[group] === 1 || canRestoreElseReschedule(context, this.restoredTimer + group))
         this.restored(group);
     });
     this.streams = Int32Array.from(model.quorums, ({ name }) => engine.stream(`${name}|rebuild`));

@@ -7,22 +7,22 @@
 import { sample } from "../../../kernel/distributions.ts";
 import type { Model } from "../../../model/model.ts";
 import { nestedHostByInstance } from "../../../model/structure/nesting.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import type { QuorumMembers } from "./members.ts";
 
 /** The callbacks through which `QuorumMemberReplacements` queries and changes the quorum groups. */
-export interface ReplacementListener {
+export interface MemberReplacementCallbacks {
   isLed(group: number): boolean;
   /** Called when the replacement of a member is complete. */
   join(member: number): void;
 }
 
 export class QuorumMemberReplacements {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly members: QuorumMembers;
   private readonly responders: Responders;
-  private readonly groups: ReplacementListener;
+  private readonly groups: MemberReplacementCallbacks;
   /**
    * The first of the timers, one per member. A member's timer marks the end of its replacement if
    * `isUnderWay` is 1, and otherwise the arrival of responders.
@@ -36,7 +36,12 @@ export class QuorumMemberReplacements {
   /** For each member, the time at which it last left its group, in seconds. */
   private readonly leftAt: Float64Array;
 
-  constructor(context: Context, members: QuorumMembers, responders: Responders, groups: ReplacementListener) {
+  constructor(
+    context: MechanismContext,
+    members: QuorumMembers,
+    responders: Responders,
+    groups: MemberReplacementCallbacks,
+  ) {
     this.context = context;
     this.members = members;
     this.responders = responders;

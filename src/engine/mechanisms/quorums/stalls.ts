@@ -3,24 +3,24 @@
  * and syncs the log (server/etcdserver/raft.go), so a member that is blocked in fsync sends neither
  * heartbeats nor votes, although its host is up.
  */
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /**
  * A callback for a member whose disk has stalled or resumed. `isTimed` is true if a stall of a known length
  * has begun.
  */
-export type StallListener = (member: number, isStalled: boolean, isTimed: boolean) => void;
+export type MemberDiskStallListener = (member: number, isStalled: boolean, isTimed: boolean) => void;
 
-export class MemberStalls {
-  private readonly context: Context;
-  private readonly listener: StallListener;
+export class QuorumDiskStallTracker {
+  private readonly context: MechanismContext;
+  private readonly listener: MemberDiskStallListener;
   private readonly endTimer: number;
   /** For each member, the number of causes that currently stall its disk. */
   private readonly causes: Int32Array;
   /** For each member, the time in seconds at which its latest stall of a known length ends. */
   private readonly endsAt: Float64Array;
 
-  constructor(context: Context, members: number, listener: StallListener) {
+  constructor(context: MechanismContext, members: number, listener: MemberDiskStallListener) {
     this.context = context;
     this.listener = listener;
     const { timers, arrays } = context.engine;

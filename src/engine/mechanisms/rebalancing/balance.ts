@@ -7,12 +7,12 @@ import { NONE } from "../../../kernel/none.ts";
 import { type RebalancingPolicy, repairsSoftRules } from "../../../model/policies/rebalancing.ts";
 import { usableHosts } from "../../../model/structure/usable-hosts.ts";
 import { indexedHostCount, type RuleFilter } from "../../state/free-capacity.ts";
-import { RUNNING } from "../../state/phases.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
-import type { Context } from "../context.ts";
-import type { Demand } from "../demand/demand.ts";
+import type { MechanismContext } from "../context.ts";
+import type { CpuDemandTracker } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
-import type { Placement } from "../placement/placement.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { DeschedulerEvictions } from "./evictions.ts";
 import { EXCLUDED_HOST_LOAD, HostLoads } from "./loads.ts";
 
@@ -52,17 +52,17 @@ export interface MoveFinder {
 }
 
 /** The mechanisms that rebalancing depends on. */
-export interface BalanceDependencies {
+export interface RebalancingDependencies {
   readonly migrations: Migrations;
-  readonly demand: Demand;
-  readonly placement: Placement;
+  readonly demand: CpuDemandTracker;
+  readonly placement: HostSelector;
   readonly evictions: DeschedulerEvictions;
 }
 
 /** The host loads and possible moves of one cluster, which all rebalancing strategies share. */
 export class ClusterLoadView {
   readonly state: ClusterState;
-  readonly uses: BalanceDependencies;
+  readonly uses: RebalancingDependencies;
   readonly cluster: number;
   readonly policy: RebalancingPolicy;
   /** The hosts of the cluster. A host's position is its index in this array. */
@@ -92,7 +92,7 @@ export class ClusterLoadView {
   private readonly step: Int32Array;
   private readonly isEnforced: RuleFilter = ({ must }) => must || repairsSoftRules(this.policy);
 
-  constructor({ model, engine, state }: Context, uses: BalanceDependencies, cluster: number) {
+  constructor({ model, engine, state }: MechanismContext, uses: RebalancingDependencies, cluster: number) {
     const { hosts, rebalancing } = model.clusters[cluster];
     this.state = state;
     this.uses = uses;
@@ -254,7 +254,7 @@ export class ClusterLoadView {
   isMovable(instance: number): boolean {
     const { state } = this;
     return (
-      state.phase[instance] === RUNNING &&
+      state.phase[instance] === INSTANCE_RUNNING &&
       state.groupOf(instance).migratable &&
       !state.isInAffinityGroup(instance) &&
       !this.uses.migrations.isMigrating(instance)

@@ -9,7 +9,7 @@
  * another host.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { DEFAULT_PLACEMENT } from "../placement/options.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "../placement/options.ts";
 import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 
 /** The tolerance for rounding errors in sums of reservations, as a share of a host's capacity. */
@@ -18,7 +18,7 @@ const ROUNDING = 1e-9;
 /** The number of resources that the descheduler counts, which are CPU, memory and pods in this order. */
 const RESOURCES = 3;
 
-export class DeschedulerMoves implements MoveFinder {
+export class DeschedulerMoveFinder implements MoveFinder {
   private readonly balance: ClusterLoadView;
   private readonly isAboveMean: boolean;
 
@@ -141,7 +141,9 @@ export class DeschedulerMoves implements MoveFinder {
    */
   private scheduledHost(instance: number): number {
     const { placement } = this.balance.uses;
-    const host = this.isAboveMean ? placement.choose(instance, DEFAULT_PLACEMENT, this.isUntainted) : NONE;
-    return host === NONE ? placement.choose(instance, DEFAULT_PLACEMENT, this.isOther) : host;
+    const host = this.isAboveMean
+      ? placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, this.isUntainted)
+      : NONE;
+    return host === NONE ? placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, this.isOther) : host;
   }
 }

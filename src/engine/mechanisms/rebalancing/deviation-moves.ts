@@ -14,7 +14,7 @@ import { EXCLUDED_HOST_LOAD, LOAD_TOLERANCE } from "./loads.ts";
 /** The margin by which the standard deviation must exceed the policy's limit, to absorb rounding errors. */
 const TOLERANCE = 1e-9;
 
-export class DeviationMoves implements MoveFinder {
+export class DeviationMoveFinder implements MoveFinder {
   private readonly balance: ClusterLoadView;
   private best = 0;
   instance = NONE;

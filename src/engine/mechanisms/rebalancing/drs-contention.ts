@@ -1,21 +1,21 @@
 /**
  * The part of the VMware DRS model that handles hosts without enough CPU or memory. An instance moves off
  * such a host even if the cluster is balanced overall, provided that a target's usage of the scarce resource
- * is lower by more than `toleratedPairGap`. A host's contention is the sum of the squared fractions by which
- * its CPU and memory exceed capacity. No move may raise the total contention, so moves for CPU and moves for
- * memory never undo each other.
+ * is lower by more than `toleratedHostUsageDifference`. A host's contention is the sum of the squared
+ * fractions by which its CPU and memory exceed capacity. No move may raise the total contention, so moves for
+ * CPU and moves for memory never undo each other.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { heldMemoryOf } from "../../../model/overload.ts";
-import { RUNNING } from "../../state/phases.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ClusterLoadView, MoveFinder } from "./balance.ts";
-import { toleratedPairGap } from "./imbalance.ts";
+import { toleratedHostUsageDifference } from "./imbalance.ts";
 import { LOAD_TOLERANCE } from "./loads.ts";
 
 /** The usage above which a host lacks a resource, with a tolerance for rounding errors. */
 const FULL = 1 + 1e-9;
 
-export class DrsContention implements MoveFinder {
+export class DrsContentionMoveFinder implements MoveFinder {
   private readonly balance: ClusterLoadView;
   /**
    * For each instance group, the bytes of memory that one instance occupies. The value is 0 for groups of
@@ -58,7 +58,7 @@ export class DrsContention implements MoveFinder {
    */
   find(): boolean {
     const { loads, policy } = this.balance;
-    const gap = toleratedPairGap(policy.threshold);
+    const gap = toleratedHostUsageDifference(policy.threshold);
     if (gap === Infinity || !this.isAnyOverloaded()) return false;
     const order = loads.order();
     const { memoryUsage } = this;
@@ -154,7 +154,7 @@ export class DrsContention implements MoveFinder {
       instance !== NONE;
       instance = state.nextOn[instance]
     ) {
-      if (state.phase[instance] === RUNNING && state.targetOf[instance] === NONE)
+      if (state.phase[instance] === INSTANCE_RUNNING && state.targetOf[instance] === NONE)
         bytes += this.heldBy(instance);
     }
     for (

@@ -13,7 +13,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { ClusterLoadView, MoveFinder } from "./balance.ts";
-import { DrsContention } from "./drs-contention.ts";
+import { DrsContentionMoveFinder } from "./drs-contention.ts";
 import {
   contentionGainOfMove,
   DRS_FORMULA_MAX_HOSTS,
@@ -22,9 +22,9 @@ import {
 } from "./imbalance.ts";
 import { LOAD_TOLERANCE } from "./loads.ts";
 
-export class DrsMoves implements MoveFinder {
+export class DrsMoveFinder implements MoveFinder {
   private readonly balance: ClusterLoadView;
-  private readonly contention: DrsContention;
+  private readonly contention: DrsContentionMoveFinder;
   /**
    * The cost of the cheapest possible migration in the cluster, in cores. A migration's CPU time is averaged
    * over the period for which the move is assumed to help (the policy's `stability`). For example, 30
@@ -43,7 +43,7 @@ export class DrsMoves implements MoveFinder {
 
   constructor(balance: ClusterLoadView) {
     this.balance = balance;
-    this.contention = new DrsContention(balance);
+    this.contention = new DrsContentionMoveFinder(balance);
     const { uses, policy, cluster, loads } = balance;
     const cost = uses.migrations.leastSeconds(cluster) * policy.migrationCpu;
     this.minCost = cost > 0 ? cost / policy.stability : 0;

@@ -8,15 +8,15 @@
  */
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { isDeschedulerStrategy } from "../../../model/policies/rebalancing.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
 
 /** An eviction is part of a loop if the instance was last evicted at most this many seconds before. */
 const LOOP_WINDOW = 3600;
 
 export class DeschedulerEvictions {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly migrations: Migrations;
   /** For each instance, the time of its last eviction in seconds, or Infinity once it is exempt. */
   private readonly evictedAt: JournaledTimes;
@@ -28,7 +28,7 @@ export class DeschedulerEvictions {
   /** For each cluster, the time of the last descheduler run that repeated an eviction, in seconds. */
   private readonly loopedAt: Float64Array;
 
-  constructor(context: Context, migrations: Migrations) {
+  constructor(context: MechanismContext, migrations: Migrations) {
     const { model, engine } = context;
     this.context = context;
     this.migrations = migrations;
@@ -53,7 +53,7 @@ export class DeschedulerEvictions {
   isPossible(instance: number): boolean {
     const { state } = this.context;
     return (
-      state.phase[instance] === RUNNING &&
+      state.phase[instance] === INSTANCE_RUNNING &&
       this.evictedAt.of(instance) !== Infinity &&
       !this.migrations.isMigrating(instance) &&
       state.isConnected(state.hostOf[instance]) &&

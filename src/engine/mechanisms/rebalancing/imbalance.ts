@@ -45,7 +45,7 @@ export function toleratedDistanceFromMean(threshold: number): number {
 const PAIR_GAPS = [Infinity, 0.3, 0.2, 0.1, 0.05];
 
 /** Returns the difference in CPU or memory usage between two hosts that DRS tolerates since vSphere 6.5. */
-export function toleratedPairGap(threshold: number): number {
+export function toleratedHostUsageDifference(threshold: number): number {
   return PAIR_GAPS[threshold - 1] + ROUNDING;
 }
 

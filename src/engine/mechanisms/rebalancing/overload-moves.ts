@@ -11,7 +11,7 @@ import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 /** The tolerance within which CPU demands or loads count as equal. */
 const TOLERANCE = 1e-9;
 
-export class OverloadMoves implements MoveFinder {
+export class OverloadMoveFinder implements MoveFinder {
   private readonly balance: ClusterLoadView;
   instance = NONE;
   host = NONE;

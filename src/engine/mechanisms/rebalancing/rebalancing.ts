@@ -12,33 +12,33 @@ import {
   type RebalancingPolicy,
   repairsSoftRules,
 } from "../../../model/policies/rebalancing.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { Demand } from "../demand/demand.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { CpuDemandTracker } from "../demand/demand.ts";
 import type { Migrations } from "../migration/migration.ts";
 import {
   type MigrationReason,
   PLACEMENT_RULE_MIGRATION,
   REBALANCING_MIGRATION,
 } from "../migration/outcomes.ts";
-import type { Placement } from "../placement/placement.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
 import { ClusterLoadView, type MoveFinder } from "./balance.ts";
-import { DeschedulerMoves } from "./descheduler-moves.ts";
-import { DeviationMoves } from "./deviation-moves.ts";
-import { DrsMoves } from "./drs-moves.ts";
+import { DeschedulerMoveFinder } from "./descheduler-moves.ts";
+import { DeviationMoveFinder } from "./deviation-moves.ts";
+import { DrsMoveFinder } from "./drs-moves.ts";
 import { DeschedulerEvictions } from "./evictions.ts";
-import { OverloadMoves } from "./overload-moves.ts";
-import { RelativeDeviationMoves } from "./relative-deviation-moves.ts";
-import { RuleRepair } from "./rule-repair.ts";
+import { OverloadMoveFinder } from "./overload-moves.ts";
+import { RelativeDeviationMoveFinder } from "./relative-deviation-moves.ts";
+import { RuleRepairPlanner } from "./rule-repair.ts";
 
 const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: ClusterLoadView) => MoveFinder> = {
-  drs: DrsMoves,
-  deviation: DeviationMoves,
-  overload: OverloadMoves,
-  "low-utilization": DeschedulerMoves,
-  "above-mean": DeschedulerMoves,
-  "relative-deviation": RelativeDeviationMoves,
+  drs: DrsMoveFinder,
+  deviation: DeviationMoveFinder,
+  overload: OverloadMoveFinder,
+  "low-utilization": DeschedulerMoveFinder,
+  "above-mean": DeschedulerMoveFinder,
+  "relative-deviation": RelativeDeviationMoveFinder,
 };
 
 interface Controller {
@@ -52,11 +52,11 @@ interface Controller {
  */
 export class Rebalancing implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly migrations: Migrations;
   private readonly restart: Pick<RestartCoordinator, "evict">;
   private readonly evictions: DeschedulerEvictions;
-  private readonly rules: RuleRepair;
+  private readonly rules: RuleRepairPlanner;
   /** The rebalancing controller of each cluster, or undefined for a cluster without rebalancing. */
   private readonly controllers: readonly (Controller | undefined)[];
   private readonly cause: number;
@@ -69,10 +69,10 @@ export class Rebalancing implements Mechanism {
   private isIncidentOpen = false;
 
   constructor(
-    context: Context,
+    context: MechanismContext,
     migrations: Migrations,
-    demand: Demand,
-    placement: Placement,
+    demand: CpuDemandTracker,
+    placement: HostSelector,
     restart: Pick<RestartCoordinator, "evict">,
   ) {
     this.context = context;
@@ -81,7 +81,7 @@ export class Rebalancing implements Mechanism {
     const { model, engine } = context;
     const evictions = new DeschedulerEvictions(context, migrations);
     this.evictions = evictions;
-    this.rules = new RuleRepair(context, placement);
+    this.rules = new RuleRepairPlanner(context, placement);
     this.controllers = model.clusters.map((cluster, index) => {
       if (!isRebalanced(cluster)) return undefined;
       const balance = new ClusterLoadView(context, { migrations, demand, placement, evictions }, index);
@@ -175,7 +175,7 @@ export class Rebalancing implements Mechanism {
     for (const { instances } of split)
       for (const instance of instances) {
         if (this.movesLeft <= 0 || !this.rules.isSplit(instances)) break;
-        const host = state.phase[instance] === RUNNING ? this.rules.hostJoining(instance) : NONE;
+        const host = state.phase[instance] === INSTANCE_RUNNING ? this.rules.hostJoining(instance) : NONE;
         if (host !== NONE) this.request(cluster, instance, host, PLACEMENT_RULE_MIGRATION);
       }
     return split.length === 0;
@@ -190,7 +190,7 @@ export class Rebalancing implements Mechanism {
       if (host >= 0) this.request(cluster, instance, host, PLACEMENT_RULE_MIGRATION);
       // If the move restarted the instance, it has no host yet. Only the next rebalancing run can tell
       // whether the rule is still violated.
-      if (state.phase[instance] !== RUNNING) return;
+      if (state.phase[instance] !== INSTANCE_RUNNING) return;
     }
   }
 

@@ -10,7 +10,7 @@ import type { ClusterLoadView, MoveFinder } from "./balance.ts";
 /** The tolerance within which imbalances count as equal. */
 const TOLERANCE = 1e-9;
 
-export class RelativeDeviationMoves implements MoveFinder {
+export class RelativeDeviationMoveFinder implements MoveFinder {
   private readonly balance: ClusterLoadView;
   /** Whether all hosts have the same size, so that the least loaded eligible host is the best target. */
   private readonly isUniform: boolean;

@@ -3,22 +3,22 @@
  * counts at its target, so only one of two instances that must be kept apart is moved.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import { DEFAULT_PLACEMENT, type PlacementOptions } from "../placement/options.ts";
-import type { Placement } from "../placement/placement.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import { DEFAULT_PLACEMENT_OPTIONS, type PlacementOptions } from "../placement/options.ts";
+import type { HostSelector } from "../placement/placement.ts";
 
-const STRICT_PLACEMENT: PlacementOptions = { ...DEFAULT_PLACEMENT, requireSoftRules: true };
+const STRICT_PLACEMENT: PlacementOptions = { ...DEFAULT_PLACEMENT_OPTIONS, requireSoftRules: true };
 
-export class RuleRepair {
-  private readonly context: Context;
-  private readonly placement: Placement;
+export class RuleRepairPlanner {
+  private readonly context: MechanismContext;
+  private readonly placement: HostSelector;
 
   // The instance for which `hostObeying` is currently searching a host.
   private instance = NONE;
   private readonly isOther = (host: number) => host !== this.context.state.hostOf[this.instance];
 
-  constructor(context: Context, placement: Placement) {
+  constructor(context: MechanismContext, placement: HostSelector) {
     this.context = context;
     this.placement = placement;
   }
@@ -26,7 +26,9 @@ export class RuleRepair {
   /** Returns whether `instance`, which must not be migrating, runs on a host where it violates `rule`. */
   isBroken(rule: number, instance: number): boolean {
     const { state } = this.context;
-    return state.phase[instance] === RUNNING && state.rules.willBeTooManyAt(rule, state.hostOf[instance]);
+    return (
+      state.phase[instance] === INSTANCE_RUNNING && state.rules.willBeTooManyAt(rule, state.hostOf[instance])
+    );
   }
 
   /**
@@ -35,14 +37,14 @@ export class RuleRepair {
    */
   isSplit(members: readonly number[]): boolean {
     const { phase, hostOf, targetOf } = this.context.state;
-    const running = members.filter((member) => phase[member] === RUNNING);
+    const running = members.filter((member) => phase[member] === INSTANCE_RUNNING);
     return new Set(running.map((member) => (targetOf[member] === NONE ? hostOf : targetOf)[member])).size > 1;
   }
 
   /** Returns another host for `instance` and the rest of its affinity group, or -1 if there is none. */
   hostJoining(instance: number): number {
     this.instance = instance;
-    return this.placement.choose(instance, DEFAULT_PLACEMENT, this.isOther);
+    return this.placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, this.isOther);
   }
 
   /** Returns another host on which `instance` would satisfy `rule`, or -1 if there is none. */
@@ -50,7 +52,7 @@ export class RuleRepair {
     this.instance = instance;
     return this.placement.choose(
       instance,
-      this.context.model.rules[rule].must ? DEFAULT_PLACEMENT : STRICT_PLACEMENT,
+      this.context.model.rules[rule].must ? DEFAULT_PLACEMENT_OPTIONS : STRICT_PLACEMENT,
       this.isOther,
     );
   }

@@ -1,6 +1,6 @@
 /** The times at which a platform retries a start that has failed for lack of storage. */
 import { sample } from "../../../kernel/distributions.ts";
-import type { Streams } from "../../../kernel/streams.ts";
+import type { RandomStreams } from "../../../kernel/streams.ts";
 import type { RecoveryPolicy } from "../../../model/policies/recovery.ts";
 
 /**
@@ -19,7 +19,7 @@ export function drawRetryTime(
   { attempts, retryEvery, handling, backOff = 0 }: RecoveryPolicy,
   failures: number,
   { now, first }: { readonly now: number; readonly first: number },
-  streams: Streams,
+  streams: RandomStreams,
   stream: number,
 ): number {
   if (backOff === 0 && failures <= attempts.length) return first + attempts[failures - 1];

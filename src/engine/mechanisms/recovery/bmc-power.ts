@@ -4,9 +4,9 @@
  * supply. A nested host is fenced through the host that runs its VM.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Dependent } from "../../../model/structure/dependents.ts";
-import type { Context } from "../context.ts";
-import type { DomainDependencies } from "../failures/dependencies.ts";
+import type { RequirementWithDependent } from "../../../model/structure/dependents.ts";
+import type { MechanismContext } from "../context.ts";
+import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 
 /**
  * The kinds of failure domain, besides locations, whose loss cuts the power. Others, such as cooling or a bad
@@ -15,15 +15,15 @@ import type { DomainDependencies } from "../failures/dependencies.ts";
 const POWER_KINDS: readonly string[] = ["feed", "power-supply", "battery", "generator"];
 
 export class BmcPower {
-  private readonly context: Context;
-  private readonly dependencies: DomainDependencies;
+  private readonly context: MechanismContext;
+  private readonly dependencies: DomainFailurePropagator;
   /**
    * For each host, the failure-domain requirements that supply its power. The array is empty if no cluster
    * fences hosts through their BMC.
    */
-  private readonly supplies: readonly (readonly Dependent[])[];
+  private readonly supplies: readonly (readonly RequirementWithDependent[])[];
 
-  constructor(context: Context, dependencies: DomainDependencies) {
+  constructor(context: MechanismContext, dependencies: DomainFailurePropagator) {
     this.context = context;
     this.dependencies = dependencies;
     const { hosts, domains, clusters } = context.model;
@@ -32,7 +32,14 @@ export class BmcPower {
     const isUsed = clusters.some(({ recovery }) => recovery.fencingNeedsPower);
     this.supplies = (isUsed ? hosts : []).map(({ requirements }, subject) =>
       requirements
-        .map((requirement, position): Dependent => ({ owner: "host", subject, position, requirement }))
+        .map(
+          (requirement, position): RequirementWithDependent => ({
+            owner: "host",
+            subject,
+            position,
+            requirement,
+          }),
+        )
         .filter(({ requirement }) => requirement.effect === "down" && requirement.domains.some(isPower)),
     );
   }

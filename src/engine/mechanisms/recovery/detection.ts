@@ -16,27 +16,27 @@
 
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { HostHealth } from "./host-health.ts";
-import type { Remediation } from "./remediation.ts";
-import { hasIdleWatchdog } from "./self-fencing.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { HealthyHostGate } from "./host-health.ts";
+import type { HostRemediation } from "./remediation.ts";
+import { hasUnarmedWatchdog } from "./self-fencing.ts";
 import { SharedRecoveryDelays } from "./shared-delays.ts";
 
 /**
- * The round number passed to `HostRanks.tieBreak` for elections. A separate round makes the election order
- * independent of the placement order.
+ * The round number passed to `HostTieBreakOrder.tieBreak` for elections. A separate round makes the election
+ * order independent of the placement order.
  */
 const ELECTION_ROUND = -1;
 
 export class HostFailureDetection implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly health: HostHealth;
-  private readonly remediation: Remediation;
+  private readonly context: MechanismContext;
+  private readonly health: HealthyHostGate;
+  private readonly remediation: HostRemediation;
   private readonly sharedDelays: SharedRecoveryDelays;
   private readonly fenceTimer: number;
   private readonly verdictTimer: number;
@@ -80,9 +80,9 @@ export class HostFailureDetection implements Mechanism {
    */
   private readonly afterTaint: Float64Array;
   /** The undo log of the times and incidents that are indexed by host. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
-  constructor(context: Context, health: HostHealth, remediation: Remediation) {
+  constructor(context: MechanismContext, health: HealthyHostGate, remediation: HostRemediation) {
     this.context = context;
     this.health = health;
     this.remediation = remediation;
@@ -435,7 +435,7 @@ export class HostFailureDetection implements Mechanism {
   private fence(host: number): void {
     const { state, events } = this.context;
     const isSilent = state.hostPhase[host] === HOST_UP && !state.isConnected(host);
-    if (!isSilent || hasIdleWatchdog(this.context, host)) return;
+    if (!isSilent || hasUnarmedWatchdog(this.context, host)) return;
     if (this.health.areEnoughHealthy(host)) events.hostFenced(host);
   }
 

@@ -6,11 +6,11 @@
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 
 export class DisabledHosts implements Mechanism {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -21,7 +21,7 @@ export class DisabledHosts implements Mechanism {
   /** For each disabled host, the incident in which it was disabled. */
   private readonly incident: Int32Array;
 
-  constructor(context: Context, responders: Responders) {
+  constructor(context: MechanismContext, responders: Responders) {
     this.context = context;
     this.responders = responders;
     const { model, engine } = context;
@@ -34,7 +34,7 @@ export class DisabledHosts implements Mechanism {
     this.incident = engine.arrays.int32(hosts.length);
   }
 
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     return this.ready.count > 0 && this.ready.between(0, this.begins.length).some(isIncluded);
   }
 

@@ -5,19 +5,19 @@
  * they shut down and restarted.
  */
 import { sample } from "../../../kernel/distributions.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { RestartCoordinator } from "./restart.ts";
 
 export class HostEviction implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly restart: RestartCoordinator;
   private readonly streams: Int32Array;
   /** For each host, 1 from its eviction until the host fails, or reconnects and learns of the eviction. */
   private readonly isEvicted: Uint8Array;
 
-  constructor(context: Context, restart: RestartCoordinator) {
+  constructor(context: MechanismContext, restart: RestartCoordinator) {
     this.context = context;
     this.restart = restart;
     const { model, engine } = context;
@@ -59,7 +59,7 @@ export class HostEviction implements Mechanism {
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      if (state.phase[instance] === RUNNING && !this.isReplaceable(instance)) this.stop(instance);
+      if (state.phase[instance] === INSTANCE_RUNNING && !this.isReplaceable(instance)) this.stop(instance);
       instance = next;
     }
   }

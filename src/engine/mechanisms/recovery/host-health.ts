@@ -3,26 +3,26 @@
  * the fault probably lies elsewhere. A medik8s node health check counts workers and dedicated control-plane
  * hosts separately. Other platforms count all hosts of the cluster.
  */
-import { workersOf } from "../../../model/structure/host-roles.ts";
-import type { Context } from "../context.ts";
+import { workerHostsOf } from "../../../model/structure/host-roles.ts";
+import type { MechanismContext } from "../context.ts";
 
 /** The tolerance for rounding errors when a fraction of a cluster's hosts is compared with a host count. */
 const ROUNDING = 1e-9;
 
-export class HostHealth {
-  private readonly context: Context;
+export class HealthyHostGate {
+  private readonly context: MechanismContext;
   /** 1 for each worker of a cluster whose recovery distinguishes workers from other hosts. */
   readonly isWorker: Uint8Array;
   /** For each cluster, the hosts that are not workers. It is empty if recovery makes no distinction. */
   private readonly others: readonly (readonly number[])[];
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model } = context;
     this.isWorker = new Uint8Array(model.hosts.length);
     this.others = model.clusters.map((cluster) => {
       if (cluster.recovery.remediation === "none") return [];
-      for (const host of workersOf(model, cluster)) this.isWorker[host] = 1;
+      for (const host of workerHostsOf(model, cluster)) this.isWorker[host] = 1;
       return cluster.hosts.filter((host) => this.isWorker[host] === 0);
     });
   }

@@ -7,15 +7,15 @@
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { Instances } from "../instances.ts";
+import { INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { HostFailureDetection } from "./detection.ts";
 
 export class HostIsolationResponse implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly instances: Instances;
+  private readonly context: MechanismContext;
+  private readonly instances: InstanceLifecycle;
   private readonly detection: HostFailureDetection;
   private readonly responseTimer: number;
   private readonly powerOffTimer: number;
@@ -26,7 +26,7 @@ export class HostIsolationResponse implements Mechanism {
    */
   private readonly deferredIncident: Int32Array;
 
-  constructor(context: Context, instances: Instances, detection: HostFailureDetection) {
+  constructor(context: MechanismContext, instances: InstanceLifecycle, detection: HostFailureDetection) {
     this.context = context;
     this.instances = instances;
     this.detection = detection;
@@ -108,7 +108,7 @@ export class HostIsolationResponse implements Mechanism {
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
       const { restartsElsewhere, recovery } = state.groupOf(instance);
       const isRestarted = restartsElsewhere && recovery === undefined;
-      if (isRestarted && state.phase[instance] >= STARTING) this.instances.lose(instance);
+      if (isRestarted && state.phase[instance] >= INSTANCE_STARTING) this.instances.lose(instance);
     }
     this.detection.awaitPreparation(host);
   }

@@ -7,22 +7,22 @@
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
-import { HOST_UP, STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import { restartOptionsOf } from "../placement/options.ts";
-import type { Placement } from "../placement/placement.ts";
+import { HOST_UP, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import { restartPlacementOptions } from "../placement/options.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { HostFailureDetection } from "./detection.ts";
 import type { RestartCoordinator } from "./restart.ts";
 
 export interface LockTakeoverDependencies {
   readonly detection: HostFailureDetection;
-  readonly placement: Placement;
+  readonly placement: HostSelector;
   readonly restart: RestartCoordinator;
 }
 
 export class LockTakeover implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: LockTakeoverDependencies;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -38,7 +38,7 @@ export class LockTakeover implements Mechanism {
   /** The silent hosts that have been declared dead. */
   private readonly declared: BitSet;
 
-  constructor(context: Context, deps: LockTakeoverDependencies) {
+  constructor(context: MechanismContext, deps: LockTakeoverDependencies) {
     this.context = context;
     this.deps = deps;
     const { hosts, clusters, domains } = context.model;
@@ -110,7 +110,7 @@ export class LockTakeover implements Mechanism {
 
   private canMove(instance: number, host: number): boolean {
     const { state } = this.context;
-    const options = restartOptionsOf(state.model.clusters[state.clusterOf(instance)]);
+    const options = restartPlacementOptions(state.model.clusters[state.clusterOf(instance)]);
     return (
       state.hostOf[instance] === host &&
       this.hasLostDisks(instance, host) &&
@@ -123,7 +123,7 @@ export class LockTakeover implements Mechanism {
   private hasLostDisks(instance: number, host: number): boolean {
     const { model, state } = this.context;
     const { hangsWithHost, store, storage, recovery } = state.groupOf(instance);
-    const isOn = state.phase[instance] >= STARTING || this.deps.restart.isHung(instance);
+    const isOn = state.phase[instance] >= INSTANCE_STARTING || this.deps.restart.isHung(instance);
     if (!isOn || recovery !== undefined || !hangsWithHost) return false;
     const needsNetwork =
       storage === "shared" ? this.hasNetworkArray[host] : model.stores[store].kind === "replicated";

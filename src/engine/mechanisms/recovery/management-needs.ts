@@ -5,14 +5,14 @@
  */
 
 import type { Model } from "../../../model/model.ts";
-import type { Part } from "../../../model/services.ts";
-import { partsOfTerms } from "../../../model/structure/terms.ts";
+import type { ComponentRef } from "../../../model/services.ts";
+import { directlyNeededComponents } from "../../../model/structure/terms.ts";
 
 /**
  * Returns, for each instance, 1 if it is among the direct or indirect dependencies of its own cluster's
  * management plane.
  */
-export function neededByClusterManagement(model: Model): Uint8Array {
+export function managementDependencyFlags(model: Model): Uint8Array {
   const isNeeded = new Uint8Array(model.instances.length);
   model.clusters.forEach(({ management, instances }) => {
     if (management < 0) return;
@@ -26,7 +26,7 @@ export function neededByClusterManagement(model: Model): Uint8Array {
 function instancesUnder(model: Model, service: number): Set<number> {
   const found = new Set<number>();
   const seen = new Set<string>();
-  const open: Part[] = [{ kind: "service", index: service }];
+  const open: ComponentRef[] = [{ kind: "service", index: service }];
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     const key = `${next.kind} ${next.index}`;
     if (seen.has(key)) continue;
@@ -42,11 +42,11 @@ function instancesUnder(model: Model, service: number): Set<number> {
  * quorum group, or the VM that backs a nested host. An instance of a nested cluster depends on the VMs that
  * back the cluster's hosts, and on the cluster's management plane.
  */
-function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
+function neededBy(model: Model, { kind, index }: ComponentRef): readonly ComponentRef[] {
   switch (kind) {
     case "service":
     case "quorum":
-      return partsOfTerms(model, { kind, index });
+      return directlyNeededComponents(model, { kind, index });
     case "host":
       return instanceOf(model, index);
     case "instance": {
@@ -62,11 +62,11 @@ function neededBy(model: Model, { kind, index }: Part): readonly Part[] {
 }
 
 /** Returns the VM that backs a nested host as a one-element list, or an empty list for a physical host. */
-function instanceOf(model: Model, host: number): Part[] {
+function instanceOf(model: Model, host: number): ComponentRef[] {
   const { nestedIn } = model.hosts[host];
   return nestedIn === undefined ? [] : [{ kind: "instance", index: nestedIn }];
 }
 
-function serviceOf(management: number): Part[] {
+function serviceOf(management: number): ComponentRef[] {
   return management < 0 ? [] : [{ kind: "service", index: management }];
 }

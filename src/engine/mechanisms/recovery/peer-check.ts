@@ -8,8 +8,8 @@
 import { isNever, sample } from "../../../kernel/distributions.ts";
 import { PLATFORM_AGENT_FLAG } from "../../state/host-state.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { HostHealth } from "./host-health.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { HealthyHostGate } from "./host-health.ts";
 
 /** The size of the first batch of peers, and the smallest size of later batches. */
 const LEAST_BATCH = 3;
@@ -34,9 +34,9 @@ export function peerCheckBatchCount(peers: number): number {
   return 1 + Math.ceil(rest / Math.max(LEAST_BATCH, Math.floor(rest / LATER_BATCHES)));
 }
 
-export class PeerCheck implements Mechanism {
+export class SelfRemediationPeerCheck implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly isWorker: Uint8Array;
   /** For each cluster, whether its hosts run the check. */
   private readonly isChecked: readonly boolean[];
@@ -52,7 +52,7 @@ export class PeerCheck implements Mechanism {
   private readonly hostsIn = new Int32Array(NO_NETWORK + 1);
   private readonly workersIn = new Int32Array(NO_NETWORK + 1);
 
-  constructor(context: Context, { isWorker }: HostHealth) {
+  constructor(context: MechanismContext, { isWorker }: HealthyHostGate) {
     this.context = context;
     this.isWorker = isWorker;
     const { model, engine, state } = context;

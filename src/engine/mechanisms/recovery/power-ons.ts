@@ -5,12 +5,12 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class RestartLimiter {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly timer: number;
   private readonly stream: Int32Array;
   /**
@@ -30,13 +30,13 @@ export class RestartLimiter {
    */
   private readonly countFrom: Int32Array;
   /** The undo log of `to` and `from`. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /**
    * Creates the limiter of concurrent restarts. It calls `done` whenever the preparation of a restart ends,
    * so that another restart can begin.
    */
-  constructor(context: Context, done: (cluster: number) => void) {
+  constructor(context: MechanismContext, done: (cluster: number) => void) {
     this.context = context;
     const { model, engine, state } = context;
     const instances = model.instances.length;

@@ -12,9 +12,9 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import type { NotDeclaredDeadReason, RecoveryPolicy } from "../../../model/policies/recovery.ts";
 import { HOST_UP } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { BmcPower } from "./bmc-power.ts";
-import type { HostHealth } from "./host-health.ts";
+import type { HealthyHostGate } from "./host-health.ts";
 import { peerCheckBatchCount } from "./peer-check.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 import { SharedRecoveryDelays } from "./shared-delays.ts";
@@ -36,10 +36,10 @@ const UPGRADE_POLL = 60;
  */
 const LEAST_PEER_TIME = 30;
 
-export class Remediation implements Mechanism {
+export class HostRemediation implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly health: HostHealth;
+  private readonly context: MechanismContext;
+  private readonly health: HealthyHostGate;
   private readonly power: BmcPower;
   private readonly reservedHosts: ReservedHosts;
   private readonly sharedDelays: SharedRecoveryDelays;
@@ -57,8 +57,8 @@ export class Remediation implements Mechanism {
   private readonly incident: Int32Array;
 
   constructor(
-    context: Context,
-    health: HostHealth,
+    context: MechanismContext,
+    health: HealthyHostGate,
     power: BmcPower,
     reservedHosts: ReservedHosts,
     isUpgrading: (cluster: number) => boolean,

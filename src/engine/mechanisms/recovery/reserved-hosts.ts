@@ -5,18 +5,18 @@
  * host.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { FailoverHosts } from "../placement/failover-hosts.ts";
 
 export class ReservedHosts implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failoverHosts: FailoverHosts;
   private readonly isUsedIn: readonly boolean[];
   /** For each failed host, the reserved host that was assigned to receive its instances, or -1. */
   private readonly taken: Int32Array | undefined;
 
-  constructor(context: Context, failoverHosts: FailoverHosts) {
+  constructor(context: MechanismContext, failoverHosts: FailoverHosts) {
     this.context = context;
     this.failoverHosts = failoverHosts;
     const { model, engine } = context;

@@ -13,34 +13,38 @@
 
 import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
-import { LOST, OFF, RUNNING, STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { Instances } from "../instances.ts";
+import { INSTANCE_LOST, INSTANCE_OFF, INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { VmPreemption } from "../placement/preemption.ts";
-import { ManualStarts } from "../responders/people.ts";
+import { ManualStartTracker } from "../responders/people.ts";
 import type { Responders } from "../responders/responders.ts";
-import { InstanceStarts, type InstanceStartsDeps } from "./starts.ts";
+import { LostInstanceStarter, type LostInstanceStarterDeps } from "./starts.ts";
 
 export class RestartCoordinator implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly instances: Instances;
-  private readonly people: ManualStarts;
-  private readonly starts: InstanceStarts;
+  private readonly context: MechanismContext;
+  private readonly instances: InstanceLifecycle;
+  private readonly people: ManualStartTracker;
+  private readonly starts: LostInstanceStarter;
   /** For each instance, the time at which it was last lost, in seconds. */
   private readonly lostAt: JournaledTimes;
 
-  constructor(context: Context, responders: Responders, deps: Omit<InstanceStartsDeps, "people">) {
+  constructor(
+    context: MechanismContext,
+    responders: Responders,
+    deps: Omit<LostInstanceStarterDeps, "people">,
+  ) {
     this.context = context;
     this.instances = deps.instances;
-    const people = new ManualStarts(
+    const people = new ManualStartTracker(
       context,
       responders,
       (instance) => this.respondersArrived(instance),
       (instance) => this.starts.enqueueForPeople(instance),
     );
     this.people = people;
-    this.starts = new InstanceStarts(context, { ...deps, people }, (instance) =>
+    this.starts = new LostInstanceStarter(context, { ...deps, people }, (instance) =>
       this.starts.notifyResponders(instance, context.engine.queue.now),
     );
     this.lostAt = context.engine.arrays.times(context.model.instances.length);
@@ -73,7 +77,7 @@ export class RestartCoordinator implements Mechanism {
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      if (state.phase[instance] === LOST) {
+      if (state.phase[instance] === INSTANCE_LOST) {
         const { by } = state.recoveryOf(instance);
         if (this.starts.isLeftOff(instance)) this.starts.notifyResponders(instance, this.lostAt.of(instance));
         else if (state.failsOver(instance)) this.starts.request(instance);
@@ -90,7 +94,7 @@ export class RestartCoordinator implements Mechanism {
   verdictWithheld(host: number): void {
     const { state, engine } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      if (state.phase[instance] !== LOST || !this.starts.mayStartElsewhere(instance)) continue;
+      if (state.phase[instance] !== INSTANCE_LOST || !this.starts.mayStartElsewhere(instance)) continue;
       this.starts.notifyResponders(instance, engine.queue.now, state.recoveryOf(instance).restartOnReturn);
       this.context.events.operatorAwaited(instance);
     }
@@ -117,9 +121,9 @@ export class RestartCoordinator implements Mechanism {
     while (instance >= 0) {
       const next = state.nextOn[instance];
       if (this.starts.hasDisks(instance, host)) {
-        if (state.phase[instance] === LOST) this.starts.hostReturnedFor(instance);
-        if (state.phase[instance] === OFF) this.starts.startOn(instance, host, 0);
-        else if (state.phase[instance] !== LOST || this.starts.isHung(instance)) {
+        if (state.phase[instance] === INSTANCE_LOST) this.starts.hostReturnedFor(instance);
+        if (state.phase[instance] === INSTANCE_OFF) this.starts.startOn(instance, host, 0);
+        else if (state.phase[instance] !== INSTANCE_LOST || this.starts.isHung(instance)) {
           // Intentionally empty: an instance that is running, starting, or hung and awaiting a reset needs no
           // restart when its host returns.
         } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
@@ -139,7 +143,7 @@ export class RestartCoordinator implements Mechanism {
   kill(instance: number): void {
     if (this.isPod(instance)) return;
     const { state, engine } = this.context;
-    if (state.phase[instance] !== LOST) this.instances.lose(instance);
+    if (state.phase[instance] !== INSTANCE_LOST) this.instances.lose(instance);
     this.starts.markOff(instance);
     if (state.groupOf(instance).recovery !== undefined)
       this.starts.notifyResponders(instance, engine.queue.now);
@@ -179,7 +183,7 @@ export class RestartCoordinator implements Mechanism {
    */
   guestCrashed(instance: number, resetBy: "platform" | "people"): void {
     const { state, engine } = this.context;
-    if (state.phase[instance] !== RUNNING || this.isPod(instance)) return;
+    if (state.phase[instance] !== INSTANCE_RUNNING || this.isPod(instance)) return;
     this.markHung(instance);
     if (resetBy === "platform") this.starts.startOn(instance, state.hostOf[instance], 0);
     else this.starts.notifyResponders(instance, engine.queue.now);
@@ -211,7 +215,7 @@ export class RestartCoordinator implements Mechanism {
 
   /** Deletes `instance`, and powers on a new VM in its place at `host` after `delay` seconds. */
   recreate(instance: number, host: number, delay: number): void {
-    if (this.context.state.phase[instance] >= STARTING) this.instances.lose(instance);
+    if (this.context.state.phase[instance] >= INSTANCE_STARTING) this.instances.lose(instance);
     this.starts.markOff(instance);
     this.starts.setTimedOut(instance, false);
     this.starts.startOn(instance, host, delay);
@@ -220,7 +224,7 @@ export class RestartCoordinator implements Mechanism {
   /** Removes `instance` from its platform, which does not start it until `recreate` is called. */
   delete(instance: number): void {
     const { state, events } = this.context;
-    if (state.phase[instance] !== LOST) this.instances.lose(instance);
+    if (state.phase[instance] !== INSTANCE_LOST) this.instances.lose(instance);
     state.detach(instance);
     this.starts.markDeleted(instance);
     events.instanceStranded(instance);

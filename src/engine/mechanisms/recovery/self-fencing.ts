@@ -4,15 +4,15 @@
  * restarted elsewhere. The host therefore resets itself after a timeout if it runs any restartable instance.
  */
 
-import { HOST_UP, STARTING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { HOST_UP, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 
 export class SelfFencing implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly timer: number;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { timers } = context.engine;
     this.timer = timers.block(context.model.hosts.length, (host) => this.reset(host));
@@ -61,14 +61,15 @@ export class SelfFencing implements Mechanism {
  * is not reset. A Proxmox VE node arms its watchdog only when it has quorum and HA guests (pve-ha-manager,
  * LRM.pm), so a node that has booted without quorum is not reset again.
  */
-export function hasIdleWatchdog({ model, state }: Context, host: number): boolean {
+export function hasUnarmedWatchdog({ model, state }: MechanismContext, host: number): boolean {
   const { selfFenceAfter } = model.clusters[model.hosts[host].cluster].recovery;
   return selfFenceAfter !== Number.POSITIVE_INFINITY && !runsRestartable(state, host);
 }
 
-function runsRestartable(state: Context["state"], host: number): boolean {
+function runsRestartable(state: MechanismContext["state"], host: number): boolean {
   for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-    if (state.phase[instance] >= STARTING && state.groupOf(instance).recovery === undefined) return true;
+    if (state.phase[instance] >= INSTANCE_STARTING && state.groupOf(instance).recovery === undefined)
+      return true;
   }
   return false;
 }

@@ -2,10 +2,10 @@
  * Gives the same delay to all hosts of a cluster that fail together. Masakari's monitor finds them in one
  * poll, so their evacuations overlap (masakarimonitors/hostmonitor/host_handler/handle_host.py).
  */
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class SharedRecoveryDelays {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /**
    * For each cluster, the time at which its latest shared delay began, in seconds. `delay` holds the length
    * of that delay.
@@ -13,7 +13,7 @@ export class SharedRecoveryDelays {
   private readonly beganAt: Float64Array;
   private readonly delay: Float64Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     this.beganAt = engine.arrays.float64(model.clusters.length).fill(-1);

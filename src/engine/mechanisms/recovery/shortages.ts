@@ -7,7 +7,7 @@
  * them finds no host, neither would the others.
  */
 import { denseIds } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 /**
  * The wait reason of an instance in the restart queue when neither `WAITS_FOR_HOST` nor `WAITS_FOR_CAPACITY`
@@ -28,7 +28,7 @@ export const WAITS_FOR_HOST = 2;
 export const WAITS_FOR_CAPACITY = WAITS_FOR_HOST | 4;
 
 export class RestartWaitCache {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly kindOf: Int32Array;
   /**
    * For each cluster, the wait reason that all instances in its restart queue shared at the last scan. It is
@@ -71,7 +71,7 @@ export class RestartWaitCache {
   private readonly failedAfter: Float64Array;
   private readonly found: Uint8Array;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine, state } = context;
     const { start, items } = state.rules.ofInstance;
@@ -137,7 +137,8 @@ export class RestartWaitCache {
 
   /**
    * Records that `instance` stays in the restart queue. `shortage` tells what it is waiting for: any host
-   * (`WAITS_FOR_HOST`), free capacity on a host (`WAITS_FOR_CAPACITY`) or something else (`WAIT_REASON_UNKNOWN`).
+   * (`WAITS_FOR_HOST`), free capacity on a host (`WAITS_FOR_CAPACITY`) or something else
+   * (`WAIT_REASON_UNKNOWN`).
    */
   stays(instance: number, shortage: number): void {
     const kind = this.kindOf[instance];

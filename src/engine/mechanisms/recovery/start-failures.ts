@@ -5,17 +5,17 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { stuckStartChance } from "../../../model/instances.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
-export class StartFailures {
-  private readonly context: Context;
+export class StuckStartSampler {
+  private readonly context: MechanismContext;
   /**
    * The random streams of each instance: `streams[0]` for the failure modes that follow any crash, and
    * `streams[1]` for those that follow a disk timeout.
    */
   private readonly streams: readonly Int32Array[];
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     this.streams = ["stuck", "damaged"].map((purpose) =>

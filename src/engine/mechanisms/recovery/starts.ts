@@ -8,45 +8,49 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import type { EvacuationFailure } from "../../../model/policies/recovery.ts";
-import { HOST_UP, LOST, RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { Instances } from "../instances.ts";
+import { HOST_UP, INSTANCE_LOST, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { AdmissionControl } from "../placement/admission.ts";
 import type { AntiAffinityRaces } from "../placement/group-races.ts";
-import { DEFAULT_PLACEMENT, type PlacementOptions, restartOptionsOf } from "../placement/options.ts";
-import { ANY_HOST, type Placement } from "../placement/placement.ts";
+import {
+  DEFAULT_PLACEMENT_OPTIONS,
+  type PlacementOptions,
+  restartPlacementOptions,
+} from "../placement/options.ts";
+import { ANY_HOST, type HostSelector } from "../placement/placement.ts";
 import type { VmPreemption, VmPreemptionPlanner } from "../placement/preemption.ts";
 import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responders/guest-work.ts";
-import type { ManualStarts } from "../responders/people.ts";
+import type { ManualStartTracker } from "../responders/people.ts";
 import { drawRetryTime, hasRetrySchedule } from "./back-off.ts";
 import type { HostFailureDetection } from "./detection.ts";
-import { neededByClusterManagement } from "./management-needs.ts";
+import { managementDependencyFlags } from "./management-needs.ts";
 import { RestartLimiter } from "./power-ons.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 import { RestartWaitCache, WAIT_REASON_UNKNOWN, WAITS_FOR_CAPACITY, WAITS_FOR_HOST } from "./shortages.ts";
-import { StartFailures } from "./start-failures.ts";
+import { StuckStartSampler } from "./start-failures.ts";
 import { RestartQueues } from "./waiting-list.ts";
 
-/** The mechanisms that `InstanceStarts` uses to restart lost instances. */
-export interface InstanceStartsDeps {
-  readonly instances: Instances;
-  readonly placement: Placement;
+/** The mechanisms that `LostInstanceStarter` uses to restart lost instances. */
+export interface LostInstanceStarterDeps {
+  readonly instances: InstanceLifecycle;
+  readonly placement: HostSelector;
   readonly admission: AdmissionControl;
   readonly detection: HostFailureDetection;
-  readonly people: ManualStarts;
+  readonly people: ManualStartTracker;
   readonly races: AntiAffinityRaces;
   readonly preemptions: VmPreemptionPlanner;
   readonly reservedHosts: ReservedHosts;
 }
 
-export class InstanceStarts {
-  private readonly context: Context;
-  private readonly deps: InstanceStartsDeps;
-  private readonly people: ManualStarts;
+export class LostInstanceStarter {
+  private readonly context: MechanismContext;
+  private readonly deps: LostInstanceStarterDeps;
+  private readonly people: ManualStartTracker;
   private readonly giveUp: (instance: number) => void;
   private readonly powerOns: RestartLimiter;
   private readonly waiting: RestartQueues;
@@ -55,7 +59,7 @@ export class InstanceStarts {
   private readonly retryTimer: number;
   private readonly dispatchTimer: number;
   private readonly retryStream: Int32Array;
-  private readonly startFailures: StartFailures;
+  private readonly startFailures: StuckStartSampler;
   /**
    * For each instance, 1 if its cluster's management plane depends on it and restarts in that cluster need
    * the management plane, which is a circular dependency.
@@ -121,12 +125,12 @@ export class InstanceStarts {
   /** For each instance, the time of the first start attempt that failed for lack of storage, in seconds. */
   private readonly firstAttempt: JournaledTimes;
   /** The undo log of the arrays that are indexed by instance. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /**
    * Creates the mechanism, which calls `giveUp` for each instance that the platform stops trying to start.
    */
-  constructor(context: Context, deps: InstanceStartsDeps, giveUp: (instance: number) => void) {
+  constructor(context: MechanismContext, deps: LostInstanceStarterDeps, giveUp: (instance: number) => void) {
     this.context = context;
     this.deps = deps;
     this.people = deps.people;
@@ -140,12 +144,12 @@ export class InstanceStarts {
     const count = model.instances.length;
     this.powerOns = new RestartLimiter(context, (cluster) => this.capacityFreed(cluster));
     this.waiting = new RestartQueues(arrays, model.clusters.length, count);
-    this.restartOptions = model.clusters.map(restartOptionsOf);
+    this.restartOptions = model.clusters.map(restartPlacementOptions);
     this.retryTimer = timers.block(count, (instance) => this.enqueue(instance));
     this.dispatchTimer = timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
     this.retryStream = Int32Array.from(model.instances, ({ name }) => engine.stream(`${name}|retry`));
-    this.startFailures = new StartFailures(context);
-    this.backsManagement = neededByClusterManagement(model).map((isNeeded, instance) => {
+    this.startFailures = new StuckStartSampler(context);
+    this.backsManagement = managementDependencyFlags(model).map((isNeeded, instance) => {
       const { detection, needsManagement } = model.clusters[state.clusterOf(instance)].recovery;
       return isNeeded === 1 && (needsManagement || detection === "management") ? 1 : 0;
     });
@@ -186,7 +190,7 @@ export class InstanceStarts {
   hostShuttingDown(host: number): void {
     const { state } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance])
-      if (state.phase[instance] === RUNNING && this.hung[instance] === 0) {
+      if (state.phase[instance] === INSTANCE_RUNNING && this.hung[instance] === 0) {
         this.journal.changing(instance);
         this.wasShutDown[instance] = 1;
       }
@@ -316,7 +320,7 @@ export class InstanceStarts {
 
   /** Queues a start of `instance` by the platform. */
   enqueue(instance: number): void {
-    if (this.context.state.phase[instance] === LOST) {
+    if (this.context.state.phase[instance] === INSTANCE_LOST) {
       this.journal.changing(instance);
       this.isRequested[instance] = 1;
     }
@@ -328,7 +332,7 @@ export class InstanceStarts {
     this.capacityFreed(this.context.state.clusterOf(instance));
     this.shortages.changed(instance);
     const { state, events } = this.context;
-    if (state.phase[instance] !== LOST || this.waiting.has(instance)) return;
+    if (state.phase[instance] !== INSTANCE_LOST || this.waiting.has(instance)) return;
     const { cluster, priority } = state.groupOf(instance);
     this.waiting.add(instance, cluster, priority);
     // Report that the instance is now waiting in the restart queue. Skip this if operators are on their way,
@@ -395,7 +399,7 @@ export class InstanceStarts {
    */
   private attempt(instance: number, cluster: number): boolean {
     const { state, engine } = this.context;
-    if (state.phase[instance] !== LOST || this.isDeleted[instance] === 1) return true;
+    if (state.phase[instance] !== INSTANCE_LOST || this.isDeleted[instance] === 1) return true;
     if (!this.isAllowed && !this.mayPeopleStart(instance, cluster)) return false;
     engine.queue.incident = this.incident[instance];
     const { restartsElsewhere } = state.groupOf(instance);
@@ -477,7 +481,7 @@ export class InstanceStarts {
     if (shortage === WAIT_REASON_UNKNOWN) {
       // An instance that has never run gets an ordinary placement, which breaks no rules and uses no failover
       // hosts.
-      const options = isNew ? DEFAULT_PLACEMENT : this.restartOptions[cluster];
+      const options = isNew ? DEFAULT_PLACEMENT_OPTIONS : this.restartOptions[cluster];
       const rival =
         isNew || this.hasLostRace[instance] === 1 ? NONE : this.deps.races.rivalOf(instance, options);
       if (rival !== NONE) return this.loseRace(instance, rival);
@@ -695,7 +699,7 @@ export class InstanceStarts {
    */
   private drawStartFailure(instance: number): number {
     const { state } = this.context;
-    if (state.phase[instance] !== LOST || this.stuckBy[instance] !== NONE) return NONE;
+    if (state.phase[instance] !== INSTANCE_LOST || this.stuckBy[instance] !== NONE) return NONE;
     if (this.isNew[instance] === 1 || this.wasShutDown[instance] === 1) return NONE;
     return this.startFailures.draw(instance, this.hasTimedOut[instance] === 1);
   }

@@ -7,15 +7,15 @@
 import { NONE } from "../../../kernel/none.ts";
 import { hostSizeRefusal } from "../../../model/host-size.ts";
 import type { StoppedVm } from "../../../model/hosts.ts";
-import { workersOf } from "../../../model/structure/host-roles.ts";
+import { workerHostsOf } from "../../../model/structure/host-roles.ts";
 import { HostSearch } from "../../state/capacity-index.ts";
-import type { Context, Mechanism } from "../context.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import type { FailoverHosts } from "../placement/failover-hosts.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 
 export class StoppedVmEvacuation implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly failoverHosts: FailoverHosts;
   private readonly reservedHosts: ReservedHosts;
   private readonly search = new HostSearch();
@@ -24,7 +24,7 @@ export class StoppedVmEvacuation implements Mechanism {
   private readonly hostOf: Int32Array;
   private readonly workers: ReadonlySet<number>;
 
-  constructor(context: Context, failoverHosts: FailoverHosts, reservedHosts: ReservedHosts) {
+  constructor(context: MechanismContext, failoverHosts: FailoverHosts, reservedHosts: ReservedHosts) {
     this.context = context;
     this.failoverHosts = failoverHosts;
     this.reservedHosts = reservedHosts;
@@ -38,7 +38,7 @@ export class StoppedVmEvacuation implements Mechanism {
     this.vms = placed.map(({ vm }) => vm);
     this.hostOf = engine.arrays.int32(placed.length);
     this.hostOf.set(placed.map(({ host }) => host));
-    this.workers = new Set(clusters.flatMap((cluster) => workersOf(model, cluster)));
+    this.workers = new Set(clusters.flatMap((cluster) => workerHostsOf(model, cluster)));
   }
 
   hostDeclaredDead(host: number): void {

@@ -6,21 +6,21 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
-import { restartOptionsOf } from "../placement/options.ts";
-import type { Placement } from "../placement/placement.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import { restartPlacementOptions } from "../placement/options.ts";
+import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "./restart.ts";
 
 export class StorageLossResponse implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
-  private readonly placement: Placement;
+  private readonly context: MechanismContext;
+  private readonly placement: HostSelector;
   private readonly restart: RestartCoordinator;
   private readonly timer: number;
   private readonly streams: Int32Array;
 
-  constructor(context: Context, placement: Placement, restart: RestartCoordinator) {
+  constructor(context: MechanismContext, placement: HostSelector, restart: RestartCoordinator) {
     this.context = context;
     this.placement = placement;
     this.restart = restart;
@@ -48,11 +48,11 @@ export class StorageLossResponse implements Mechanism {
 
   private restartElsewhere(host: number): void {
     const { model, state } = this.context;
-    const options = restartOptionsOf(model.clusters[model.hosts[host].cluster]);
+    const options = restartPlacementOptions(model.clusters[model.hosts[host].cluster]);
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      const isStopped = state.phase[instance] !== RUNNING && !this.restart.isHung(instance);
+      const isStopped = state.phase[instance] !== INSTANCE_RUNNING && !this.restart.isHung(instance);
       const { storage, store } = state.groupOf(instance);
       const isOnMirror = model.stores[store]?.kind === "mirrored" && state.groupOf(instance).hangsWithHost;
       const hangs = !isStopped && (storage === "shared" || isOnMirror);

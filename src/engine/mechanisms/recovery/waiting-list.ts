@@ -5,13 +5,13 @@
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
-import { RESTART_PRIORITIES } from "../../state/phases.ts";
+import { RESTART_PRIORITY_COUNT } from "../../state/phases.ts";
 
 export class RestartQueues {
   private readonly queues: QueueSet;
 
   constructor(arrays: StateArrays, clusters: number, instances: number) {
-    this.queues = new QueueSet(arrays, clusters * RESTART_PRIORITIES, instances);
+    this.queues = new QueueSet(arrays, clusters * RESTART_PRIORITY_COUNT, instances);
   }
 
   has(instance: number): boolean {
@@ -19,12 +19,17 @@ export class RestartQueues {
   }
 
   isEmpty(cluster: number): boolean {
-    return this.queues.owners.next(cluster * RESTART_PRIORITIES, (cluster + 1) * RESTART_PRIORITIES) === NONE;
+    return (
+      this.queues.owners.next(cluster * RESTART_PRIORITY_COUNT, (cluster + 1) * RESTART_PRIORITY_COUNT) ===
+      NONE
+    );
   }
 
-  /** Appends `instance`, which must not be queued already. `priority` must be below `RESTART_PRIORITIES`. */
+  /**
+   * Appends `instance`, which must not be queued already. `priority` must be below `RESTART_PRIORITY_COUNT`.
+   */
   add(instance: number, cluster: number, priority: number): void {
-    this.queues.add(instance, cluster * RESTART_PRIORITIES + priority);
+    this.queues.add(instance, cluster * RESTART_PRIORITY_COUNT + priority);
   }
 
   /**
@@ -32,7 +37,7 @@ export class RestartQueues {
    * it returns true. Stops early once `isDone` returns true.
    */
   visit(cluster: number, leaves: (instance: number) => boolean, isDone?: () => boolean): void {
-    for (let list = cluster * RESTART_PRIORITIES; list < (cluster + 1) * RESTART_PRIORITIES; list++) {
+    for (let list = cluster * RESTART_PRIORITY_COUNT; list < (cluster + 1) * RESTART_PRIORITY_COUNT; list++) {
       for (let instance = this.queues.first[list]; instance !== NONE; ) {
         if (isDone?.()) return;
         const next = this.queues.next[instance];

@@ -5,10 +5,10 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { RESTART_PRIORITIES } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import { RESTART_PRIORITY_COUNT } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "./responders.ts";
 
 /**
@@ -32,10 +32,10 @@ const NO_WORK = 0;
  * The number of queues per team. Each restart priority has one queue for bulk actions and one for stuck
  * guests.
  */
-const QUEUES = 2 * RESTART_PRIORITIES;
+const QUEUES = 2 * RESTART_PRIORITY_COUNT;
 
 export class GuestTaskQueues {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
   private readonly taken: (instance: number, until: number) => void;
   private readonly dispatchTimer: number;
@@ -55,13 +55,17 @@ export class GuestTaskQueues {
   private readonly lengths: Int32Array;
   /** For each responder, the stuck guest that the responder is repairing, or `NONE`. */
   private readonly fixing: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /**
    * `taken` is called when a responder begins work on an instance. Its argument `until` is the time from
    * which the instance may start, in seconds.
    */
-  constructor(context: Context, responders: Responders, taken: (instance: number, until: number) => void) {
+  constructor(
+    context: MechanismContext,
+    responders: Responders,
+    taken: (instance: number, until: number) => void,
+  ) {
     this.context = context;
     this.responders = responders;
     this.taken = taken;
@@ -157,7 +161,7 @@ export class GuestTaskQueues {
     const end = now + sample(takes, engine.streams, this.durationStream[leader]);
     if (cause >= 0) this.fixing[responder] = leader;
     let room = cause < 0 ? batchSize : 1;
-    for (let queue = first; room > 0 && (queue === first || queue < RESTART_PRIORITIES); queue++) {
+    for (let queue = first; room > 0 && (queue === first || queue < RESTART_PRIORITY_COUNT); queue++) {
       for (let i = 0; i < count && room > 0 && this.lengths[team * QUEUES + queue] > 0; i++) {
         const instance = instances[(at + i) % count];
         if (!this.isIn(instance, queue) || state.clusterOf(instance) !== cluster) continue;
@@ -187,6 +191,6 @@ export class GuestTaskQueues {
 
   private queueOf(instance: number): number {
     const { priority } = this.context.state.groupOf(instance);
-    return this.work[instance] >= FIX_GUEST_TASK ? RESTART_PRIORITIES + priority : priority;
+    return this.work[instance] >= FIX_GUEST_TASK ? RESTART_PRIORITY_COUNT + priority : priority;
   }
 }

@@ -2,7 +2,7 @@
 import type { StateArrays } from "../../../kernel/arrays.ts";
 import { NONE } from "../../../kernel/none.ts";
 
-export class IncidentTimes {
+export class TimeByIncident {
   /** The incident in each slot, or `NONE` if the slot is empty. */
   readonly incidents: Int32Array;
   /** The time in each slot, in seconds. */

@@ -5,8 +5,8 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
-import type { Context } from "../context.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
+import type { MechanismContext } from "../context.ts";
 import { GuestTaskQueues, START_GUEST_TASK } from "./guest-work.ts";
 import type { Responders } from "./responders.ts";
 
@@ -19,8 +19,8 @@ const QUEUED = 4;
 const IN_PROGRESS = 5;
 const DONE = 6;
 
-export class ManualStarts {
-  private readonly context: Context;
+export class ManualStartTracker {
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
   private readonly work: GuestTaskQueues;
   private readonly arrived: (instance: number) => void;
@@ -41,14 +41,14 @@ export class ManualStarts {
   /** For each team, the end of its latest check of returned hosts, in seconds. */
   private readonly checkEnd: Float64Array;
   /** The undo log of the arrays that are indexed by instance. */
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /**
    * `arrived` is called when responders arrive to handle an instance, and `done` when their work on it is
    * complete, so that it can start.
    */
   constructor(
-    context: Context,
+    context: MechanismContext,
     responders: Responders,
     arrived: (instance: number) => void,
     done: (instance: number) => void,

@@ -4,7 +4,7 @@
  */
 
 import type { Engine } from "../../../kernel/engine.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 
@@ -14,7 +14,7 @@ export class RepairCrews {
   private readonly first: Int32Array;
   private readonly last: Int32Array;
   private readonly next: Int32Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   constructor(model: Model, { arrays }: Engine) {
     this.model = model;

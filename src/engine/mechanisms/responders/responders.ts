@@ -8,8 +8,8 @@
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { addWorkingTime, nextTimeWithinHours } from "../../../model/hours.ts";
-import type { Context, Mechanism } from "../context.ts";
-import { IncidentTimes } from "./incident-times.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import { TimeByIncident } from "./incident-times.ts";
 import { assignTeams, type ResponderTeam } from "./teams.ts";
 
 /**
@@ -31,7 +31,7 @@ export class Responders implements Mechanism {
   /** For each instance group, the index of the team that starts and resets its instances. */
   readonly teamOfGroup: Int32Array;
   private readonly teamOfCluster: Int32Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responseStream: Int32Array;
   private readonly noticeStream: Int32Array;
   private readonly listeners: (() => void)[] = [];
@@ -42,11 +42,11 @@ export class Responders implements Mechanism {
   /** For each crew, the end of the latest outage of its monitoring service, or Infinity while it lasts. */
   private readonly alarmsBack: Float64Array;
   /** For each crew that depends on monitoring, the times at which it learns of incidents. */
-  private readonly alerts: readonly IncidentTimes[];
+  private readonly alerts: readonly TimeByIncident[];
   /** For each team with a response time, the times at which it starts work on incidents. */
-  private readonly arrivals: readonly IncidentTimes[];
+  private readonly arrivals: readonly TimeByIncident[];
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine, parts } = context;
     const { arrays } = engine;
@@ -67,8 +67,8 @@ export class Responders implements Mechanism {
       if (alarms?.service === NONE) this.alarmsBack[crew] = Infinity;
     });
     const slots = Math.min(INCIDENTS_MAX, INCIDENTS_MIN + model.hosts.length);
-    this.alerts = model.crews.map(({ alarms }) => new IncidentTimes(arrays, alarms ? slots : 0));
-    this.arrivals = teams.map(({ response }) => new IncidentTimes(arrays, response ? slots : 0));
+    this.alerts = model.crews.map(({ alarms }) => new TimeByIncident(arrays, alarms ? slots : 0));
+    this.arrivals = teams.map(({ response }) => new TimeByIncident(arrays, response ? slots : 0));
   }
 
   /**

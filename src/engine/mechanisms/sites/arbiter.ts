@@ -6,13 +6,13 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { type Arbitration, partOfSide } from "../../../model/arbitration.ts";
-import { majority } from "../../../model/structure/terms.ts";
-import type { Context } from "../context.ts";
-import { ALL_SITES_MASK, type SiteMap } from "./site-map.ts";
+import { componentOfStorageSide, type DatastoreArbitration } from "../../../model/arbitration.ts";
+import { majoritySize } from "../../../model/structure/terms.ts";
+import type { MechanismContext } from "../context.ts";
+import { ALL_SITES_MASK, type SiteReachability } from "./site-map.ts";
 
-/** The copies of a datastore's data. A `side` is a position in `Arbitration.sides`. */
-export interface StoredCopies {
+/** The copies of a datastore's data. A `side` is a position in `DatastoreArbitration.sides`. */
+export interface DatastoreCopies {
   /** Returns the hosts or the array that hold the copy of `side`, as component indices. */
   holdersOf(side: number): readonly number[];
   /**
@@ -61,7 +61,7 @@ export interface ArbiterState {
  * alone for long enough to become the owner of its data.
  */
 export function createArbiterState(
-  { model, engine }: Context,
+  { model, engine }: MechanismContext,
   votesMoved: (store: number) => void,
 ): ArbiterState {
   const { length } = model.stores;
@@ -75,21 +75,21 @@ export function createArbiterState(
 
 export class DatastoreArbiter {
   readonly store: number;
-  readonly rules: Arbitration;
-  readonly copies: StoredCopies;
-  private readonly context: Context;
-  private readonly map: SiteMap;
+  readonly rules: DatastoreArbitration;
+  readonly copies: DatastoreCopies;
+  private readonly context: MechanismContext;
+  private readonly map: SiteReachability;
   private readonly state: ArbiterState;
   private readonly witness: number;
   private readonly stream: number;
 
   constructor(
-    context: Context,
-    map: SiteMap,
+    context: MechanismContext,
+    map: SiteReachability,
     state: ArbiterState,
     store: number,
-    rules: Arbitration,
-    copies: StoredCopies,
+    rules: DatastoreArbitration,
+    copies: DatastoreCopies,
   ) {
     this.context = context;
     this.map = map;
@@ -155,7 +155,10 @@ export class DatastoreArbiter {
     const side = this.state.announced[this.store];
     this.setOwner(side);
     if (this.rules.ownerHasMajority)
-      this.context.events.votesMoved(this.store, this.context.parts.of(partOfSide(this.rules.sides[side])));
+      this.context.events.votesMoved(
+        this.store,
+        this.context.parts.of(componentOfStorageSide(this.rules.sides[side])),
+      );
   }
 
   /** Makes `side` the owner of the data, as responders do when they force it into service. */
@@ -173,7 +176,7 @@ export class DatastoreArbiter {
       const reachable = monitors.filter((monitor) =>
         this.map.isReachableOn(within, this.context.parts.of(monitor)),
       );
-      return reachable.length >= majority(monitors.length);
+      return reachable.length >= majoritySize(monitors.length);
     }
     const owner = this.state.owner[this.store];
     if (owner !== NONE && (sides & (1 << owner)) === 0) return false;
@@ -226,7 +229,7 @@ export class DatastoreArbiter {
     else
       context.events.storageContinues(
         store,
-        status === ALL_SIDES ? NONE : context.parts.of(partOfSide(this.rules.sides[status])),
+        status === ALL_SIDES ? NONE : context.parts.of(componentOfStorageSide(this.rules.sides[status])),
       );
   }
 }

@@ -7,25 +7,25 @@
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { stopsPartitionedInstances } from "../../../model/policies/recovery.ts";
-import { HOST_UP, STARTING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { Instances } from "../instances.ts";
+import { HOST_UP, INSTANCE_STARTING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import type { InstanceLifecycle } from "../instances.ts";
 import type { HostFailureDetection } from "../recovery/detection.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
 import type { Responders } from "../responders/responders.ts";
 import type { DatastoreArbiter } from "./arbiter.ts";
-import type { SiteMap } from "./site-map.ts";
+import type { SiteReachability } from "./site-map.ts";
 
 export interface GhostDependencies {
-  readonly instances: Instances;
+  readonly instances: InstanceLifecycle;
   readonly detection: HostFailureDetection;
   readonly restart: RestartCoordinator;
   readonly responders: Responders;
 }
 
-export class GhostVms {
-  private readonly context: Context;
-  private readonly map: SiteMap;
+export class GhostVmStopper {
+  private readonly context: MechanismContext;
+  private readonly map: SiteReachability;
   private readonly arbiters: ReadonlyMap<number, DatastoreArbiter>;
   private readonly timer: number;
   private readonly streams: Int32Array;
@@ -35,8 +35,8 @@ export class GhostVms {
 
   /** Creates the mechanism. `arbiters` holds the arbiter of each datastore that has one. */
   constructor(
-    context: Context,
-    map: SiteMap,
+    context: MechanismContext,
+    map: SiteReachability,
     arbiters: ReadonlyMap<number, DatastoreArbiter>,
     deps: GhostDependencies,
   ) {
@@ -107,7 +107,7 @@ export class GhostVms {
     const isSevered = this.map.isSevered[host] === 1;
     return state.instancesOn(host).filter((instance) => {
       const { storage, store, restartsElsewhere } = state.groupOf(instance);
-      if (state.phase[instance] < STARTING || !restartsElsewhere) return false;
+      if (state.phase[instance] < INSTANCE_STARTING || !restartsElsewhere) return false;
       if (storage === "shared") return isSevered;
       const arbiter = this.arbiters.get(store);
       if (arbiter === undefined) return isSevered && this.isServedElsewhere(instance);

@@ -1,9 +1,9 @@
 /**
- * Implements `StoredCopies` for a datastore whose replicas are on hosts, so that its arbiter can inspect the
- * replicas and apply vote results to them.
+ * Implements `DatastoreCopies` for a datastore whose replicas are on hosts, so that its arbiter can inspect
+ * the replicas and apply vote results to them.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Arbitration } from "../../../model/arbitration.ts";
+import type { DatastoreArbitration } from "../../../model/arbitration.ts";
 import {
   AVAILABLE_BY_REPLICA_COUNT,
   AVAILABLE_WITH_ANY_COPY,
@@ -13,21 +13,21 @@ import {
   UNAVAILABLE_WITHOUT_MAJORITY,
 } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
-import type { StoredCopies, VoteResult } from "./arbiter.ts";
-import type { SiteMap } from "./site-map.ts";
+import type { DatastoreCopies, VoteResult } from "./arbiter.ts";
+import type { SiteReachability } from "./site-map.ts";
 
-export class HostBackedCopies implements StoredCopies {
+export class HostBackedCopies implements DatastoreCopies {
   private readonly volumes: Volumes;
-  private readonly map: SiteMap;
+  private readonly map: SiteReachability;
   private readonly store: number;
-  private readonly rules: Arbitration;
+  private readonly rules: DatastoreArbitration;
   /**
    * The index of the datastore's first data set (unit of replication), or -1 if the datastore holds no
    * volume.
    */
   private readonly firstSet: number;
 
-  constructor(volumes: Volumes, map: SiteMap, store: number, rules: Arbitration) {
+  constructor(volumes: Volumes, map: SiteReachability, store: number, rules: DatastoreArbitration) {
     this.volumes = volumes;
     this.map = map;
     this.store = store;

@@ -9,10 +9,10 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { MirroredDatastore } from "../../../model/datastores.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import { tryRestore } from "../storage/backups.ts";
-import type { StoredCopies, VoteResult } from "./arbiter.ts";
+import { canRestoreElseReschedule } from "../storage/backups.ts";
+import type { DatastoreCopies, VoteResult } from "./arbiter.ts";
 
 export interface MirrorListener {
   /** The data of a mirror has changed, so its votes must be counted again. */
@@ -29,7 +29,7 @@ const RESTORE = 3;
 const TIMERS = 4;
 
 export class MirroredArrays {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
   private readonly listener: MirrorListener;
   private readonly stores: readonly number[];
@@ -45,7 +45,7 @@ export class MirroredArrays {
   /** The instances whose writes wait for a slow link. */
   private readonly held: BitSet;
 
-  constructor(context: Context, responders: Responders, listener: MirrorListener) {
+  constructor(context: MechanismContext, responders: Responders, listener: MirrorListener) {
     this.context = context;
     this.responders = responders;
     this.listener = listener;
@@ -73,7 +73,7 @@ export class MirroredArrays {
     return this.stores.some((store) => this.current[store] !== this.allSidesOf(store));
   }
 
-  copiesOf(store: number): StoredCopies {
+  copiesOf(store: number): DatastoreCopies {
     const holders = this.mirror(store).arrays.map((array) => [this.context.parts.firstDomain + array]);
     const isCurrent = (side: number): boolean => (this.current[store] & (1 << side)) !== 0;
     return {
@@ -164,7 +164,7 @@ export class MirroredArrays {
   private expired(store: number, kind: number): void {
     const reachable = this.reachable[store];
     const usable = reachable & this.current[store];
-    if (kind === RESTORE && !tryRestore(this.context, this.timerOf(store, kind))) return;
+    if (kind === RESTORE && !canRestoreElseReschedule(this.context, this.timerOf(store, kind))) return;
     if (kind === RESUME) this.current[store] = usable;
     else if (kind === TAKEOVER) this.listener.forced(store, (usable & 1) === 1 ? 0 : 1);
     else this.current[store] |= reachable;

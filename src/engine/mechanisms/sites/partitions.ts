@@ -5,48 +5,48 @@
  * without delay, after the other events of the same instant.
  */
 import { outermostFirst } from "../../../model/structure/nesting.ts";
-import type { Context, Mechanism } from "../context.ts";
-import type { DomainDependencies } from "../failures/dependencies.ts";
-import type { Impairments } from "../failures/impairments.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
+import type { DomainFailurePropagator } from "../failures/dependencies.ts";
+import type { DomainImpairments } from "../failures/impairments.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import { createArbiterState, DatastoreArbiter } from "./arbiter.ts";
-import { type GhostDependencies, GhostVms } from "./ghosts.ts";
+import { type GhostDependencies, GhostVmStopper } from "./ghosts.ts";
 import { HostBackedCopies } from "./host-copies.ts";
 import { MirroredArrays } from "./mirrors.ts";
-import { SideRanking } from "./side-ranking.ts";
-import { ALL_SITES_MASK, SiteMap } from "./site-map.ts";
+import { PartitionSideChooser } from "./side-ranking.ts";
+import { ALL_SITES_MASK, SiteReachability } from "./site-map.ts";
 import { SlowLinks } from "./slow-links.ts";
 
 export interface PartitionDependencies extends GhostDependencies {
-  readonly dependencies: DomainDependencies;
-  readonly impairments: Impairments;
+  readonly dependencies: DomainFailurePropagator;
+  readonly impairments: DomainImpairments;
   readonly quorums: QuorumGroups;
   readonly volumes: Volumes;
 }
 
 export class Partitions implements Mechanism {
-  readonly map: SiteMap;
+  readonly map: SiteReachability;
   readonly mirrors: MirroredArrays;
-  readonly ghosts: GhostVms;
+  readonly ghosts: GhostVmStopper;
   /** For each quorum group, the side on which it continues. */
   readonly sideOfQuorum: Int32Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly deps: PartitionDependencies;
   private readonly slowLinks: SlowLinks;
-  private readonly ranking: SideRanking;
+  private readonly ranking: PartitionSideChooser;
   private readonly arbiters = new Map<number, DatastoreArbiter>();
   private readonly arbitersOf: readonly (readonly DatastoreArbiter[])[];
   private readonly clusters: readonly number[];
   private readonly sideOfCluster: Int32Array;
   private readonly timer: number;
 
-  constructor(context: Context, deps: PartitionDependencies) {
+  constructor(context: MechanismContext, deps: PartitionDependencies) {
     this.context = context;
     this.deps = deps;
     const { model, engine } = context;
     const { arbiters } = this;
-    const map = new SiteMap(context, deps.dependencies, deps.impairments);
+    const map = new SiteReachability(context, deps.dependencies, deps.impairments);
     this.map = map;
     this.timer = engine.timers.block(1, () => this.resolve());
     this.mirrors = new MirroredArrays(context, deps.responders, {
@@ -70,8 +70,8 @@ export class Partitions implements Mechanism {
       [...arbiters.values()].filter(({ store }) => model.stores[store].cluster === cluster),
     );
     this.slowLinks = new SlowLinks(context, map, deps, this.mirrors);
-    this.ranking = new SideRanking(context, map, deps.quorums);
-    this.ghosts = new GhostVms(context, map, arbiters, deps);
+    this.ranking = new PartitionSideChooser(context, map, deps.quorums);
+    this.ghosts = new GhostVmStopper(context, map, arbiters, deps);
     this.clusters = outermostFirst(model);
     this.sideOfCluster = engine.arrays.int32(model.clusters.length).fill(ALL_SITES_MASK);
     this.sideOfQuorum = engine.arrays.int32(model.quorums.length).fill(ALL_SITES_MASK);

@@ -1,10 +1,10 @@
 /** Chooses the side of a partition on which a cluster or a quorum group continues. */
 import { NONE } from "../../../kernel/none.ts";
-import { majority } from "../../../model/structure/terms.ts";
-import type { Context } from "../context.ts";
+import { majoritySize } from "../../../model/structure/terms.ts";
+import type { MechanismContext } from "../context.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { DatastoreArbiter } from "./arbiter.ts";
-import type { SiteMap } from "./site-map.ts";
+import type { SiteReachability } from "./site-map.ts";
 
 /**
  * The scores by which the sides of a partition are compared, from the most to the least important. Higher is
@@ -12,14 +12,14 @@ import type { SiteMap } from "./site-map.ts";
  */
 type Merits = readonly (number | boolean)[];
 
-export class SideRanking {
-  private readonly context: Context;
-  private readonly map: SiteMap;
+export class PartitionSideChooser {
+  private readonly context: MechanismContext;
+  private readonly map: SiteReachability;
   private readonly quorums: QuorumGroups;
   /** For each quorum group, the component indices of its members. */
   private readonly members: readonly (readonly number[])[];
 
-  constructor(context: Context, map: SiteMap, quorums: QuorumGroups) {
+  constructor(context: MechanismContext, map: SiteReachability, quorums: QuorumGroups) {
     this.context = context;
     this.map = map;
     this.quorums = quorums;
@@ -118,7 +118,9 @@ export class SideRanking {
 
   private hasMajority(group: number, side: number): boolean {
     const members = this.members[group];
-    return members.filter((part) => this.map.isReachableOn(side, part)).length >= majority(members.length);
+    return (
+      members.filter((part) => this.map.isReachableOn(side, part)).length >= majoritySize(members.length)
+    );
   }
 
   /** Returns whether `part` is a host of `cluster`, or runs on one at any depth of nesting. */

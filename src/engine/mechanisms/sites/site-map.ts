@@ -5,10 +5,10 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { enclosingSite, linkedSites, siteOfDomain } from "../../../model/sites.ts";
-import { HOST_UP, RUNNING } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
-import type { DomainDependencies } from "../failures/dependencies.ts";
-import type { Impairments } from "../failures/impairments.ts";
+import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { MechanismContext } from "../context.ts";
+import type { DomainFailurePropagator } from "../failures/dependencies.ts";
+import type { DomainImpairments } from "../failures/impairments.ts";
 
 /** The bit mask of all sites. It is the only side while there is no partition. */
 export const ALL_SITES_MASK = -1;
@@ -21,12 +21,12 @@ interface SlowPair {
   readonly speed: number;
 }
 
-export class SiteMap {
+export class SiteReachability {
   /** For each host, 1 while a partition separates it from the side on which its cluster continues. */
   readonly isSevered: Uint8Array;
-  private readonly context: Context;
-  private readonly dependencies: DomainDependencies;
-  private readonly impairments: Impairments;
+  private readonly context: MechanismContext;
+  private readonly dependencies: DomainFailurePropagator;
+  private readonly impairments: DomainImpairments;
   private readonly ofHost: Int32Array;
   private readonly ofDomain: Int32Array;
   /**
@@ -37,7 +37,11 @@ export class SiteMap {
   /** For each site, the bit mask of the sites from which it is cut off. */
   private readonly cutFrom: Int32Array;
 
-  constructor(context: Context, dependencies: DomainDependencies, impairments: Impairments) {
+  constructor(
+    context: MechanismContext,
+    dependencies: DomainFailurePropagator,
+    impairments: DomainImpairments,
+  ) {
     this.impairments = impairments;
     this.context = context;
     this.dependencies = dependencies;
@@ -147,7 +151,7 @@ export class SiteMap {
     if (part >= parts.firstDomain) return this.dependencies.isUp(part - parts.firstDomain);
     if (part >= parts.firstInstance) {
       const instance = part - parts.firstInstance;
-      const works = state.phase[instance] === RUNNING && state.faults[instance] === 0;
+      const works = state.phase[instance] === INSTANCE_RUNNING && state.faults[instance] === 0;
       return works && this.isReachable(state.hostOf[instance]);
     }
     if (state.hostPhase[part] !== HOST_UP) return false;

@@ -6,13 +6,13 @@
 
 import { fixed } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { DomainDependencies } from "../failures/dependencies.ts";
+import type { MechanismContext } from "../context.ts";
+import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 import { slowHostStallPeriod } from "../storage/gray-hosts.ts";
 import { REPLICA_CURRENT, REPLICA_STALE } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import type { MirroredArrays } from "./mirrors.ts";
-import type { SiteMap } from "./site-map.ts";
+import type { SiteReachability } from "./site-map.ts";
 
 /**
  * The default fraction of a link's bandwidth that writes need, for a datastore without its own `writeLoad`.
@@ -21,10 +21,10 @@ import type { SiteMap } from "./site-map.ts";
 const WRITE_LOAD = 0.05;
 
 export class SlowLinks {
-  private readonly context: Context;
-  private readonly map: SiteMap;
+  private readonly context: MechanismContext;
+  private readonly map: SiteReachability;
   private readonly volumes: Volumes;
-  private readonly dependencies: DomainDependencies;
+  private readonly dependencies: DomainFailurePropagator;
   private readonly mirrors: MirroredArrays;
   /**
    * The index of the first in a block of timers, one per datastore. Each begins or ends its datastore's next
@@ -40,9 +40,9 @@ export class SlowLinks {
   private readonly isStalled: Uint8Array;
 
   constructor(
-    context: Context,
-    map: SiteMap,
-    { volumes, dependencies }: { volumes: Volumes; dependencies: DomainDependencies },
+    context: MechanismContext,
+    map: SiteReachability,
+    { volumes, dependencies }: { volumes: Volumes; dependencies: DomainFailurePropagator },
     mirrors: MirroredArrays,
   ) {
     this.context = context;

@@ -11,10 +11,10 @@
 import { type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { ReplicaPlacement, type ReplicaTieBreaker, tieBreakerFor } from "./replica-placement.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { ReplicaPlacement, type ReplicaTieBreaker, replicaTieBreakerFor } from "./replica-placement.ts";
 
-export interface DataSets {
+export interface ReplicatedDataSets {
   readonly count: number;
   /**
    * The datastore of each data set (a volume, or all volumes of a striped datastore). `storeIndex` holds the
@@ -95,7 +95,7 @@ interface DataSet {
  * placed one at a time on the hosts with the fewest bytes. A replica that none of the initial hosts can take
  * waits for the first suitable host to join.
  */
-export function dataSetsOf(model: Model): DataSets {
+export function dataSetsOf(model: Model): ReplicatedDataSets {
   const sets: DataSet[] = [];
   const placement = new ReplicaPlacement(model);
   model.stores.forEach((store, storeIndex) => {
@@ -105,14 +105,14 @@ export function dataSetsOf(model: Model): DataSets {
     );
     const disk = (instance: number) => model.groups[model.instances[instance].group].disk;
     if (store.layout === "volumes") {
-      const volumes = grouped(instances, (instance) => {
+      const volumes = groupByKey(instances, (instance) => {
         const { group } = model.instances[instance];
         return model.groups[group].workload?.hasShareManager ? `group ${group}` : instance;
       });
       for (const [, clients] of volumes) {
         const [instance] = clients;
         const { name } = model.instances[instance];
-        const hosts = placement.place(store, disk(instance), tieBreakerFor(name));
+        const hosts = placement.place(store, disk(instance), replicaTieBreakerFor(name));
         sets.push({ name, storeIndex, store, bytes: disk(instance), instances: clients, hosts });
       }
     } else if (instances.length > 0) {
@@ -137,7 +137,7 @@ function hostsByPlace({ placeOfHost }: ReplicatedDatastore): number[] {
     .sort((a, b) => placeOfHost[a] - placeOfHost[b] || a - b);
 }
 
-function columnsOf(sets: readonly DataSet[]): DataSets {
+function columnsOf(sets: readonly DataSet[]): ReplicatedDataSets {
   const replicas = sets.flatMap(({ hosts }, set) => hosts.map((host, n) => ({ host, n, set })));
   const firstReplica = packLists(sets.map(({ hosts }) => hosts)).start;
   const isStriped = ({ store }: DataSet) => store.layout === "spread";
@@ -162,6 +162,6 @@ function columnsOf(sets: readonly DataSet[]): DataSets {
     ),
     copiesPerSlot: Int32Array.from(sets, ({ store }) => store.copiesPerPlace ?? 1),
     initialHostOf: Int32Array.from(replicas, ({ host }) => host),
-    tieBreaker: sets.map(({ name }) => tieBreakerFor(name)),
+    tieBreaker: sets.map(({ name }) => replicaTieBreakerFor(name)),
   };
 }

@@ -13,13 +13,13 @@ import {
   sample,
   UNIFORM,
 } from "../../../kernel/distributions.ts";
-import type { Journal } from "../../../kernel/journal.ts";
+import type { UndoJournal } from "../../../kernel/journal.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class DiskTimeouts {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** For each instance, the time at which its disk I/O stalled, in seconds. */
   private readonly since: JournaledTimes;
   private readonly timeoutTimer: number;
@@ -35,10 +35,10 @@ export class DiskTimeouts {
   private readonly deferred: Int32Array;
   /** For each group, the time in seconds at which its deferred instances (see `isDeferred`) stalled. */
   private readonly deferredAt: Float64Array;
-  private readonly journal: Journal;
+  private readonly journal: UndoJournal;
 
   /** Creates the timeouts. The caller records in `since` when each instance stalled. */
-  constructor(context: Context, since: JournaledTimes) {
+  constructor(context: MechanismContext, since: JournaledTimes) {
     this.context = context;
     this.since = since;
     const { model, engine, events } = context;

@@ -1,13 +1,13 @@
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import type { DataSets } from "./data-sets.ts";
-import type { Replicas } from "./replicas.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ReplicatedDataSets } from "./data-sets.ts";
+import type { StorageReplicaTracker } from "./replicas.ts";
 
 /** Decides whether the state of replicated storage allows a host to be drained for maintenance. */
-export class DrainGate {
-  private readonly context: Context;
-  private readonly sets: DataSets;
-  private readonly replicas: Replicas;
+export class StorageDrainGate {
+  private readonly context: MechanismContext;
+  private readonly sets: ReplicatedDataSets;
+  private readonly replicas: StorageReplicaTracker;
   /**
    * For each cluster, the index of the first replica that can delay maintenance. Some datastores require
    * their replicas to be healthy before a host is drained. Those replicas lie in the index range
@@ -16,7 +16,7 @@ export class DrainGate {
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;
 
-  constructor(context: Context, sets: DataSets, replicas: Replicas) {
+  constructor(context: MechanismContext, sets: ReplicatedDataSets, replicas: StorageReplicaTracker) {
     this.context = context;
     this.sets = sets;
     this.replicas = replicas;

@@ -9,7 +9,7 @@ import {
   type HostFilter,
   HostSearch,
 } from "../../state/capacity-index.ts";
-import type { HostRanks } from "../../state/host-ranks.ts";
+import type { HostTieBreakOrder } from "../../state/host-ranks.ts";
 import { LINEAR_SCAN_HOSTS_MAX } from "../../state/rules.ts";
 
 /**
@@ -28,12 +28,12 @@ const MIB = 0x100000;
 
 export class EmptiestHostIndex {
   private readonly model: Model;
-  private readonly ranks: HostRanks;
+  private readonly ranks: HostTieBreakOrder;
   private readonly search = new HostSearch();
   private readonly indexes: CapacityIndexes;
   private readonly ofStore: readonly (readonly CapacityIndex[])[];
 
-  constructor(model: Model, arrays: StateArrays, ranks: HostRanks) {
+  constructor(model: Model, arrays: StateArrays, ranks: HostTieBreakOrder) {
     this.ranks = ranks;
     this.model = model;
     this.indexes = new CapacityIndexes(arrays, model.hosts.length);

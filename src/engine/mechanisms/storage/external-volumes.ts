@@ -2,14 +2,14 @@
  * Tracks volumes on external datastores, such as arrays, which are down while their backing domain is down.
  */
 import { type PackedLists, packLists } from "../../../model/lists.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 
 export class ExternalVolumes {
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   /** For each failure domain, the instances whose volumes it stores. */
   private readonly instances: PackedLists;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model } = context;
     const instances: number[][] = model.domains.map(() => []);

@@ -12,9 +12,9 @@ import { NONE } from "../../../kernel/none.ts";
 import type { ReplicatedDatastore } from "../../../model/datastores.ts";
 import { hasSiteLinksOrVoters } from "../../../model/sites.ts";
 import { HOST_IN_MAINTENANCE } from "../../state/phases.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import { REPLICA_ABSENT, REPLICA_CURRENT, REPLICA_STALE, type Replicas } from "./replicas.ts";
+import { REPLICA_ABSENT, REPLICA_CURRENT, REPLICA_STALE, type StorageReplicaTracker } from "./replicas.ts";
 
 /** A host counts as flapping after this many closely spaced connection losses (an assumption). */
 const FLAPPING_LOSSES = 3;
@@ -24,7 +24,7 @@ const RETRY_DELAY = 600;
 const MIN_PERIOD = 5;
 
 /** The callbacks through which gray failures take effect on volumes. */
-export interface GrayHostEffects {
+export interface GrayFailureCallbacks {
   /**
    * Called when a gray failure or slow link begins or ceases to stall the I/O of the data set `set` (a volume
    * or a striped datastore).
@@ -34,15 +34,15 @@ export interface GrayHostEffects {
   readonly membershipChanged: (host: number) => void;
 }
 
-export class GrayHosts {
+export class StorageGrayFailures {
   /** For each data set, 1 while a flapping or slow host, or a slow link, stalls its I/O. */
   readonly isHeld: Uint8Array;
   /** For each host, 1 while it is removed from its datastore. */
   readonly isRemoved: Uint8Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
-  private readonly replicas: Replicas;
-  private readonly effects: GrayHostEffects;
+  private readonly replicas: StorageReplicaTracker;
+  private readonly effects: GrayFailureCallbacks;
   /** For each host, the datastore whose policies apply, or undefined if gray failures are not modeled. */
   private readonly storeOf: readonly (ReplicatedDatastore | undefined)[];
   private readonly holdTimer: number;
@@ -62,7 +62,12 @@ export class GrayHosts {
   /** The number of hosts that are removed from their datastores, in a one-element array. */
   private readonly removed: Int32Array;
 
-  constructor(context: Context, responders: Responders, replicas: Replicas, effects: GrayHostEffects) {
+  constructor(
+    context: MechanismContext,
+    responders: Responders,
+    replicas: StorageReplicaTracker,
+    effects: GrayFailureCallbacks,
+  ) {
     this.context = context;
     this.responders = responders;
     this.replicas = replicas;

@@ -4,20 +4,20 @@
  * guest's file systems are read-only and its processes have died, so only a reset recovers it.
  */
 import type { JournaledTimes } from "../../../kernel/times.ts";
-import { RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism } from "../context.ts";
+import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { Mechanism, MechanismContext } from "../context.ts";
 import { DiskTimeouts } from "./disk-timeouts.ts";
 
 export class HangingGuests implements Mechanism {
   readonly hasUnfinishedWork = false;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly timeouts: DiskTimeouts;
   private readonly resumeTimer: number;
   private readonly resumeStream: Int32Array;
   /** For each instance, the simulated time at which its disk I/O stalled, in seconds. */
   private readonly since: JournaledTimes;
 
-  constructor(context: Context) {
+  constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
     const count = model.instances.length;
@@ -40,7 +40,7 @@ export class HangingGuests implements Mechanism {
       return;
     }
     this.timeouts.cancel(instance);
-    if (state.phase[instance] !== RUNNING) return;
+    if (state.phase[instance] !== INSTANCE_RUNNING) return;
     const { resumedWithin } = model.clusters[state.clusterOf(instance)].recovery;
     if (resumedWithin === 0) return;
     // The longer a guest has been stalled, the less often the platform checks whether it can resume, so the

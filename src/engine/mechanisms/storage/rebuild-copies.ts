@@ -4,11 +4,11 @@
  * links, and with the number of rebuilds that share each host's rebuild bandwidth.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
-import type { DataSets } from "./data-sets.ts";
+import type { ReplicatedDataSets } from "./data-sets.ts";
 
-export class RebuildCopies {
+export class RebuildCopyOperations {
   /** The number of active rebuild copies that involve each host. */
   readonly countAt: Int32Array;
   /**
@@ -20,9 +20,9 @@ export class RebuildCopies {
   /** For each endpoint (one host's end of a rebuild copy), the data set that is being copied. */
   readonly setOfEnd: Int32Array;
 
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly links: HostNetworkLinks;
-  private readonly sets: DataSets;
+  private readonly sets: ReplicatedDataSets;
   private readonly timer: number;
   /**
    * For each data set (unit of replication), where its entries start in `hostOfEnd`, the flat list of hosts
@@ -49,7 +49,12 @@ export class RebuildCopies {
    * Creates the copy tracker, which calls `ended` when the rebuild copy of a data set completes, but not when
    * the copy is stopped.
    */
-  constructor(context: Context, links: HostNetworkLinks, sets: DataSets, ended: (set: number) => void) {
+  constructor(
+    context: MechanismContext,
+    links: HostNetworkLinks,
+    sets: ReplicatedDataSets,
+    ended: (set: number) => void,
+  ) {
     this.context = context;
     this.links = links;
     this.sets = sets;

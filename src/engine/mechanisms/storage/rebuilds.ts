@@ -10,17 +10,17 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
-import type { DataSets } from "./data-sets.ts";
-import { RebuildCopies } from "./rebuild-copies.ts";
-import { REPLICA_ABSENT, REPLICA_CURRENT, type Replicas } from "./replicas.ts";
+import type { ReplicatedDataSets } from "./data-sets.ts";
+import { RebuildCopyOperations } from "./rebuild-copies.ts";
+import { REPLICA_ABSENT, REPLICA_CURRENT, type StorageReplicaTracker } from "./replicas.ts";
 
-export class Rebuilds {
-  private readonly context: Context;
-  private readonly sets: DataSets;
-  private readonly replicas: Replicas;
-  private readonly copies: RebuildCopies;
+export class StorageReplicaRebuilds {
+  private readonly context: MechanismContext;
+  private readonly sets: ReplicatedDataSets;
+  private readonly replicas: StorageReplicaTracker;
+  private readonly copies: RebuildCopyOperations;
   private readonly queues: QueueSet;
   private readonly rebuilt: (set: number) => void;
   /** For each replica, the incident in which it was lost. */
@@ -46,9 +46,9 @@ export class Rebuilds {
    * volume or striped datastore.
    */
   constructor(
-    context: Context,
+    context: MechanismContext,
     links: HostNetworkLinks,
-    replicas: Replicas,
+    replicas: StorageReplicaTracker,
     incident: Int32Array,
     rebuilt: (set: number) => void,
   ) {
@@ -60,7 +60,7 @@ export class Rebuilds {
     this.sets = sets;
     const { model, engine } = context;
     const { arrays } = engine;
-    this.copies = new RebuildCopies(context, links, sets, (set) => this.copied(set));
+    this.copies = new RebuildCopyOperations(context, links, sets, (set) => this.copied(set));
     this.queues = new QueueSet(arrays, model.hosts.length, sets.count);
     this.due = new BitSet(sets.setOf.length, (length) => arrays.int32(length));
     this.replica = arrays.int32(sets.count).fill(NONE);
@@ -145,7 +145,7 @@ export class Rebuilds {
 
   /**
    * Starts as many queued rebuilds as the per-host limits allow. It serves the source hosts one after
-   * another, in the order that `HostRanks` gives.
+   * another, in the order that `HostTieBreakOrder` gives.
    */
   beginQueued(): void {
     const { first, owners } = this.queues;
@@ -236,7 +236,8 @@ export class Rebuilds {
 
   /**
    * Selects the next replica of data set `set` to rebuild. Returns false if no replica both needs a rebuild
-   * and has a target host. A striped datastore takes its replicas in the host order that `HostRanks` gives.
+   * and has a target host. A striped datastore takes its replicas in the host order that `HostTieBreakOrder`
+   * gives.
    */
   private chooseReplica(set: number): boolean {
     const { firstReplica, firstWitness, isStriped } = this.sets;

@@ -1,9 +1,9 @@
 /** Chooses the initial hosts of each volume's replicas and witnesses. */
 import { NONE } from "../../../kernel/none.ts";
-import { streamKey } from "../../../kernel/streams.ts";
+import { randomStreamKey } from "../../../kernel/streams.ts";
 import { type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
 import type { Model } from "../../../model/model.ts";
-import type { HostRanks } from "../../state/host-ranks.ts";
+import type { HostTieBreakOrder } from "../../state/host-ranks.ts";
 
 /**
  * In a cluster with more hosts than this, a volume's replicas are placed among a random sample of this many
@@ -18,8 +18,8 @@ const SAMPLED_HOSTS = 256;
 export type ReplicaTieBreaker = (key: number) => number;
 
 /** Returns the hash function that breaks ties in the replica placement of the volume called `name`. */
-export function tieBreakerFor(name: string): ReplicaTieBreaker {
-  const [seed] = streamKey(`${name}|places`);
+export function replicaTieBreakerFor(name: string): ReplicaTieBreaker {
+  const [seed] = randomStreamKey(`${name}|places`);
   return (key) => {
     const mixed = Math.imul(seed ^ (key + 1), 0x9e3779b1);
     const remixed = Math.imul(mixed ^ (mixed >>> 15), 0x85ebca6b);
@@ -31,8 +31,8 @@ export function tieBreakerFor(name: string): ReplicaTieBreaker {
 export class ReplicaPlacement {
   private readonly hostCount: number;
   /**
-   * For each cluster, its hosts in the order that `HostRanks` gives, or in scenario order if there are no
-   * ranks.
+   * For each cluster, its hosts in the order that `HostTieBreakOrder` gives, or in scenario order if there
+   * are no ranks.
    */
   private readonly members: readonly (readonly number[])[];
   private readonly keys: Int32Array;
@@ -45,7 +45,7 @@ export class ReplicaPlacement {
    * Creates a placement that breaks ties by the host order `ranks`, or by the scenario's host order if
    * `ranks` is omitted.
    */
-  constructor({ hosts, clusters }: Model, ranks?: HostRanks) {
+  constructor({ hosts, clusters }: Model, ranks?: HostTieBreakOrder) {
     this.hostCount = hosts.length;
     this.members = clusters.map((cluster) => (ranks ? cluster.hosts.toSorted(ranks.compare) : cluster.hosts));
     this.keys = new Int32Array(hosts.length).map((_, host) => ranks?.key(host) ?? host);

@@ -7,8 +7,8 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { ClusterState } from "../../state/state.ts";
-import type { Context } from "../context.ts";
-import type { DataSets } from "./data-sets.ts";
+import type { MechanismContext } from "../context.ts";
+import type { ReplicatedDataSets } from "./data-sets.ts";
 import { EmptiestHostIndex } from "./emptiest-host-index.ts";
 import { ReplicaPlacement } from "./replica-placement.ts";
 
@@ -43,8 +43,8 @@ export const UNAVAILABLE_WITHOUT_MAJORITY = 3;
 type ReplicaFilter = (replica: number) => boolean;
 const ANY: ReplicaFilter = () => true;
 
-export class Replicas {
-  readonly sets: DataSets;
+export class StorageReplicaTracker {
+  readonly sets: ReplicatedDataSets;
   /**
    * The state of each replica or witness: `REPLICA_CURRENT`, `REPLICA_STALE`, `REPLICA_EMPTY` or
    * `REPLICA_ABSENT`.
@@ -87,7 +87,7 @@ export class Replicas {
     !this.serves(replica) && !this.peered.has(replica);
   private readonly isBehind: ReplicaFilter = (replica) => this.state[replica] !== REPLICA_CURRENT;
 
-  constructor({ model, state, engine: { arrays } }: Context, sets: DataSets) {
+  constructor({ model, state, engine: { arrays } }: MechanismContext, sets: ReplicatedDataSets) {
     this.model = model;
     this.sets = sets;
     this.cluster = state;

@@ -2,27 +2,30 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Context } from "../context.ts";
-import { tryRestore } from "./backups.ts";
-import type { DataSets } from "./data-sets.ts";
-import type { Rebuilds } from "./rebuilds.ts";
-import { REPLICA_ABSENT, REPLICA_CURRENT, REPLICA_EMPTY, type Replicas } from "./replicas.ts";
+import type { MechanismContext } from "../context.ts";
+import { canRestoreElseReschedule } from "./backups.ts";
+import type { ReplicatedDataSets } from "./data-sets.ts";
+import type { StorageReplicaRebuilds } from "./rebuilds.ts";
+import { REPLICA_ABSENT, REPLICA_CURRENT, REPLICA_EMPTY, type StorageReplicaTracker } from "./replicas.ts";
 
-export class Restores {
+export class BackupRestores {
   /** The data sets (units of storage replication) whose data is lost and has not been restored yet. */
   readonly lost: BitSet;
-  private readonly context: Context;
-  private readonly sets: DataSets;
-  private readonly replicas: Replicas;
-  private readonly rebuilds: Rebuilds;
+  private readonly context: MechanismContext;
+  private readonly sets: ReplicatedDataSets;
+  private readonly replicas: StorageReplicaTracker;
+  private readonly rebuilds: StorageReplicaRebuilds;
   private readonly restored: (set: number) => void;
   private readonly timer: number;
   private readonly stream: Int32Array;
 
   constructor(
-    context: Context,
-    sets: DataSets,
-    { replicas, rebuilds }: { readonly replicas: Replicas; readonly rebuilds: Rebuilds },
+    context: MechanismContext,
+    sets: ReplicatedDataSets,
+    {
+      replicas,
+      rebuilds,
+    }: { readonly replicas: StorageReplicaTracker; readonly rebuilds: StorageReplicaRebuilds },
     restored: (set: number) => void,
   ) {
     this.context = context;
@@ -34,7 +37,7 @@ export class Restores {
     this.lost = new BitSet(sets.count, (length) => engine.arrays.int32(length));
     this.stream = Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume restore`));
     this.timer = engine.timers.block(sets.count, (set) => {
-      if (tryRestore(context, this.timer + set)) this.restore(set);
+      if (canRestoreElseReschedule(context, this.timer + set)) this.restore(set);
     });
   }
 

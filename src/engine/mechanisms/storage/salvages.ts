@@ -3,19 +3,19 @@
  * the same time. Such a volume stays unavailable after its replicas return, until responders repair it.
  */
 import { mean, sample } from "../../../kernel/distributions.ts";
-import type { Context } from "../context.ts";
+import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
-import type { DataSets } from "./data-sets.ts";
+import type { ReplicatedDataSets } from "./data-sets.ts";
 
 /** The value of `lostAt` for a data set that has a reachable replica. */
 const NEVER = -1;
 
-export class Salvages {
+export class VolumeSalvageTracker {
   /** For each data set (a volume or a striped datastore), 1 while it waits for its salvage. */
   readonly isAwaited: Uint8Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly responders: Responders;
-  private readonly sets: DataSets;
+  private readonly sets: ReplicatedDataSets;
   private readonly timer: number;
   /** For each datastore, the random stream of its salvages. */
   private readonly stream: Int32Array;
@@ -29,7 +29,12 @@ export class Salvages {
   private readonly count: Int32Array;
 
   /** Creates the tracker, which calls `salvaged` with each data set that responders have repaired. */
-  constructor(context: Context, responders: Responders, sets: DataSets, salvaged: (set: number) => void) {
+  constructor(
+    context: MechanismContext,
+    responders: Responders,
+    sets: ReplicatedDataSets,
+    salvaged: (set: number) => void,
+  ) {
     this.context = context;
     this.responders = responders;
     this.sets = sets;

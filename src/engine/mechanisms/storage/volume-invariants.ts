@@ -1,10 +1,10 @@
 /** Consistency checks of replicated volumes that must hold after every event. Only tests run them. */
-import type { Context } from "../context.ts";
-import { REPLICA_CURRENT, type Replicas } from "./replicas.ts";
+import type { MechanismContext } from "../context.ts";
+import { REPLICA_CURRENT, type StorageReplicaTracker } from "./replicas.ts";
 import type { Volumes } from "./volumes.ts";
 
 /** Checks all replicated volumes, and throws an Error that describes the first violated invariant. */
-export function checkVolumes(context: Context, volumes: Volumes): void {
+export function checkVolumeInvariants(context: MechanismContext, volumes: Volumes): void {
   const { replicas, rebuilds, salvages } = volumes;
   const { model, state, engine } = context;
   const { sets } = replicas;
@@ -47,7 +47,7 @@ export function checkVolumes(context: Context, volumes: Volumes): void {
   }
 }
 
-function checkPlaces({ sets, hostOf }: Replicas, set: number): void {
+function checkPlaces({ sets, hostOf }: StorageReplicaTracker, set: number): void {
   if (sets.isStriped[set] === 1) return;
   const { placeOfHost, witnessAt } = sets.store[set];
   const taken = new Set<number>();
@@ -59,7 +59,7 @@ function checkPlaces({ sets, hostOf }: Replicas, set: number): void {
   }
 }
 
-function checkLists({ hostOf, firstOn, nextOn }: Replicas): void {
+function checkLists({ hostOf, firstOn, nextOn }: StorageReplicaTracker): void {
   let listed = 0;
   for (let host = 0; host < firstOn.length; host++) {
     for (let replica = firstOn[host]; replica >= 0; replica = nextOn[replica]) {

@@ -9,18 +9,24 @@
 
 import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import { HOST_IN_MAINTENANCE, HOST_UP, RUNNING } from "../../state/phases.ts";
-import type { Context, Mechanism, PartFilter } from "../context.ts";
+import { HOST_IN_MAINTENANCE, HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
+import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
 import type { Responders } from "../responders/responders.ts";
-import { type DataSets, dataSetsOf } from "./data-sets.ts";
-import { DrainGate } from "./drain-gate.ts";
+import { dataSetsOf, type ReplicatedDataSets } from "./data-sets.ts";
+import { StorageDrainGate } from "./drain-gate.ts";
 import { ExternalVolumes } from "./external-volumes.ts";
-import { GrayHosts } from "./gray-hosts.ts";
-import { Rebuilds } from "./rebuilds.ts";
-import { REPLICA_ABSENT, REPLICA_CURRENT, REPLICA_EMPTY, REPLICA_STALE, Replicas } from "./replicas.ts";
-import { Restores } from "./restores.ts";
-import { Salvages } from "./salvages.ts";
+import { StorageGrayFailures } from "./gray-hosts.ts";
+import { StorageReplicaRebuilds } from "./rebuilds.ts";
+import {
+  REPLICA_ABSENT,
+  REPLICA_CURRENT,
+  REPLICA_EMPTY,
+  REPLICA_STALE,
+  StorageReplicaTracker,
+} from "./replicas.ts";
+import { BackupRestores } from "./restores.ts";
+import { VolumeSalvageTracker } from "./salvages.ts";
 
 /**
  * The time after which a datastore retries a rebuild that it refused because too few of its hosts were "in"
@@ -29,21 +35,21 @@ import { Salvages } from "./salvages.ts";
 const MARK_OUT_RETRY = 600;
 
 export class Volumes implements Mechanism {
-  readonly replicas: Replicas;
-  readonly rebuilds: Rebuilds;
-  readonly grayHosts: GrayHosts;
-  readonly salvages: Salvages;
-  readonly drainGate: DrainGate;
-  private readonly restores: Restores;
+  readonly replicas: StorageReplicaTracker;
+  readonly rebuilds: StorageReplicaRebuilds;
+  readonly grayHosts: StorageGrayFailures;
+  readonly salvages: VolumeSalvageTracker;
+  readonly drainGate: StorageDrainGate;
+  private readonly restores: BackupRestores;
 
   /**
    * For each volume or striped datastore, 1 while its I/O is briefly paused after the loss of a replica,
    * although enough replicas remain.
    */
   private readonly isPaused: Uint8Array;
-  private readonly context: Context;
+  private readonly context: MechanismContext;
   private readonly external: ExternalVolumes;
-  private readonly sets: DataSets;
+  private readonly sets: ReplicatedDataSets;
   private readonly setOfInstance: Int32Array;
   /**
    * The index of the first in a block of timers, one per replica. Each timer requests a rebuild when its
@@ -79,7 +85,7 @@ export class Volumes implements Mechanism {
    */
   private readonly resumesAt: Float64Array;
 
-  constructor(context: Context, links: HostNetworkLinks, responders: Responders) {
+  constructor(context: MechanismContext, links: HostNetworkLinks, responders: Responders) {
     this.context = context;
     this.external = new ExternalVolumes(context);
     const { model, engine } = context;
@@ -93,23 +99,23 @@ export class Volumes implements Mechanism {
       for (let i = start[set]; i < start[set + 1]; i++) this.setOfInstance[items[i]] = set;
     }
     this.incident = arrays.int32(replicaCount);
-    this.replicas = new Replicas(context, sets);
-    this.rebuilds = new Rebuilds(context, links, this.replicas, this.incident, (set) =>
+    this.replicas = new StorageReplicaTracker(context, sets);
+    this.rebuilds = new StorageReplicaRebuilds(context, links, this.replicas, this.incident, (set) =>
       this.replicasChanged(set),
     );
-    this.grayHosts = new GrayHosts(context, responders, this.replicas, {
+    this.grayHosts = new StorageGrayFailures(context, responders, this.replicas, {
       holdChanged: (set) => this.reportChanges(set),
       membershipChanged: (host) => this.reachabilityChanged(host),
     });
-    this.salvages = new Salvages(context, responders, sets, (set) => this.replicasChanged(set));
+    this.salvages = new VolumeSalvageTracker(context, responders, sets, (set) => this.replicasChanged(set));
     this.rebuildTimer = timers.block(replicaCount, (replica) => this.rebuildDelayExpired(replica));
     this.resyncTimer = timers.block(replicaCount, (replica) => this.resynced(replica));
     this.peeringTimer = timers.block(sets.store.some(peers) ? replicaCount : 0, (replica) =>
       this.peered(replica),
     );
     this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
-    this.restores = new Restores(context, sets, this, (set) => this.replicasChanged(set));
-    this.drainGate = new DrainGate(context, sets, this.replicas);
+    this.restores = new BackupRestores(context, sets, this, (set) => this.replicasChanged(set));
+    this.drainGate = new StorageDrainGate(context, sets, this.replicas);
     const streams = (purpose: string) =>
       Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume ${purpose}`));
     this.pauseStream = streams("pause");
@@ -165,7 +171,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Sets the availability rule, such as `UNAVAILABLE_WITHOUT_MAJORITY`, of the datastore `store`, and reevaluates its volumes.
+   * Sets the availability rule, such as `UNAVAILABLE_WITHOUT_MAJORITY`, of the datastore `store`, and
+   * reevaluates its volumes.
    */
   setRule(store: number, rule: number): void {
     if (this.replicas.rule[store] === rule) return;
@@ -196,7 +203,7 @@ export class Volumes implements Mechanism {
    * Returns whether storage is still recovering in the components that `isIncluded` selects: a replica or
    * witness is stale or empty, a host is removed from its datastore, or a data set awaits a salvage.
    */
-  hasUnfinishedWork(isIncluded: PartFilter): boolean {
+  hasUnfinishedWork(isIncluded: ComponentFilter): boolean {
     const { grayHosts, salvages, sets } = this;
     const includesSet = (set: number): boolean =>
       isIncluded(this.context.parts.firstCluster + sets.store[set].cluster);
@@ -502,7 +509,11 @@ export class Volumes implements Mechanism {
     if (this.isUp[set] === 1) return this.isWriting(set) && this.grayHosts.isHeld[set] === 0;
     const { phase, hostOf, hostPhase } = this.context.state;
     const host = hostOf[instance];
-    return phase[instance] === RUNNING && hostPhase[host] === HOST_UP && this.replicas.isEnoughOn(host, set);
+    return (
+      phase[instance] === INSTANCE_RUNNING &&
+      hostPhase[host] === HOST_UP &&
+      this.replicas.isEnoughOn(host, set)
+    );
   }
 
   /**

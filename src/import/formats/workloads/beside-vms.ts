@@ -5,24 +5,28 @@
 
 import { refusalForState } from "../../../catalog/checks/refusal.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../../inventory.ts";
-import { addVmRestriction, limitHosts, recordMissingCheckInputs } from "../../restrictions.ts";
-import { type KubevirtCheckContext, launcherNeedsFromPod, limitByLauncher } from "../kubevirt-launchers.ts";
-import { checkLauncherLimits, type LauncherPodsByVm } from "./launcher-limits.ts";
+import { addVmRestriction, recordMissingCheckInputs, restrictVmHosts } from "../../restrictions.ts";
+import {
+  type KubevirtCheckContext,
+  launcherNeedsFromPod,
+  restrictHostsByLauncherNeeds,
+} from "../kubevirt-launchers.ts";
+import { type LauncherPodsByVm, recordVmQuotaAndBudgetObstacles } from "./launcher-limits.ts";
 import { replicaHostLossLimits, replicaHostsByVolume } from "./longhorn.ts";
 import type { Manifests } from "./manifests.ts";
-import { namespacedKeyOf, namespaceOf, type WorkloadNotes } from "./objects.ts";
+import { namespacedKeyOf, namespaceOf, type WorkloadNoteRecorder } from "./objects.ts";
 import { controllerOf, hasFinished, isPodOfVm } from "./pods.ts";
 import { resolvePriority } from "./priorities.ts";
-import { podRequest } from "./requests.ts";
+import { podResourceRequest } from "./requests.ts";
 import type { ObjectIdentity, PodManifest } from "./schemas.ts";
-import { type ClaimFacts, ClusterVolumes } from "./volumes.ts";
+import { type ClaimFacts, WorkloadStorageResolver } from "./volumes.ts";
 
-export function addKubevirtCompanions(
+export function restrictVmsByPodsAndVolumes(
   cluster: InventoryCluster,
   manifests: Manifests,
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): void {
   const launchers = addRequests(cluster, manifests.pods);
   for (const vm of cluster.vms) {
@@ -34,7 +38,7 @@ export function addKubevirtCompanions(
     );
     if (name !== undefined || priority.value) vm.priorityClass = { name, ...priority };
   }
-  const volumes = new ClusterVolumes(manifests, cluster.nodes ?? [], notes);
+  const volumes = new WorkloadStorageResolver(manifests, cluster.nodes ?? [], notes);
   const claims = new Set(manifests.claims.map(({ metadata }) => namespacedKeyOf(metadata)));
   const holdersOf = replicaHostsByVolume(cluster.hosts, manifests);
   // The KubeVirt reader has marked these two inputs as missing, because it does not see claims and replicas.
@@ -53,7 +57,7 @@ export function addKubevirtCompanions(
     }
   // Quotas and budgets are checked last, because their effect depends on which VMs can migrate, which the
   // claims decide.
-  if (notes.keepsLiveState) checkLauncherLimits(cluster, manifests, launchers);
+  if (notes.keepsLiveState) recordVmQuotaAndBudgetObstacles(cluster, manifests, launchers);
 }
 
 function identityOf({ name, namespace }: Vm): ObjectIdentity {
@@ -73,7 +77,7 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): L
   if (bound.length === 0) return launchers;
   facts.missingInputs.delete("pods");
   const requestsOf = (some: readonly PodManifest[], resource: string): number =>
-    sumBy(some, ({ spec }) => spec && podRequest(spec, resource));
+    sumBy(some, ({ spec }) => spec && podResourceRequest(spec, resource));
   const vmOf = new Map(vms.map((vm) => [`${namespacedKeyOf(identityOf(vm))} ${vm.host?.name}`, vm]));
   const others: PodManifest[] = [];
   for (const pod of bound) {
@@ -84,11 +88,11 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): L
       continue;
     }
     launchers.set(vm, pod);
-    limitByLauncher(checked, vm, launcherNeedsFromPod(pod, pod.spec));
+    restrictHostsByLauncherNeeds(checked, vm, launcherNeedsFromPod(pod, pod.spec));
     if (requestsOf([pod], "memory") > 0)
       vm.requests = { cpu: requestsOf([pod], "cpu"), memory: requestsOf([pod], "memory"), hasOverhead: true };
   }
-  const podsOn = new Map(grouped(others, ({ spec }) => spec?.nodeName));
+  const podsOn = new Map(groupByKey(others, ({ spec }) => spec?.nodeName));
   for (const host of hosts) {
     const own = podsOn.get(host.name) ?? [];
     host.podRequests = { cpu: requestsOf(own, "cpu"), memory: requestsOf(own, "memory") };
@@ -109,7 +113,7 @@ function checkReach(cluster: InventoryCluster, vm: Vm, name: string, claim: Clai
   const nodes = claim.nodes?.length ? claim.nodes.map((node) => node.name) : undefined;
   const names = new Set(nodes ?? (claim.scope === "node" && vm.host ? [vm.host.name] : []));
   if (names.size === 0) return;
-  limitHosts(cluster, vm, {
+  restrictVmHosts(cluster, vm, {
     check: "disks",
     refusal: refusalForState("out of the reach of its volume"),
     key: String([...names]),

@@ -1,9 +1,9 @@
 /** Assigns the PodDisruptionBudgets of a cluster to its workloads. */
 
 import { sumBy } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryDisruptionBudget } from "../../applications.ts";
-import { addNoteOnObjects, displayNameOf, replicasOf, type WorkloadNotes } from "./objects.ts";
+import { addNoteOnObjects, displayNameOf, replicaCountOf, type WorkloadNoteRecorder } from "./objects.ts";
 import type { BudgetManifest } from "./schemas.ts";
 import type { WorkloadIndex } from "./workload-index.ts";
 
@@ -24,10 +24,10 @@ export function podCountOrPercentOf(
 /**
  * Returns the disruption budget of each workload that has one, keyed by the workload's position in `index`.
  */
-export function budgetsByWorkload(
+export function disruptionBudgetsByWorkload(
   budgets: readonly BudgetManifest[],
   index: WorkloadIndex,
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Map<number, InventoryDisruptionBudget> {
   const { workloads } = index;
   const pairs = budgets.flatMap((manifest) => {
@@ -42,13 +42,13 @@ export function budgetsByWorkload(
     const budget = {
       ...budgetOf(
         manifest,
-        sumBy(covered, (id) => replicasOf(workloads[id])),
+        sumBy(covered, (id) => replicaCountOf(workloads[id])),
       ),
       among: covered,
     };
     return covered.map((id) => ({ id, budget }));
   });
-  const listed = grouped(pairs, ({ id }) => id);
+  const listed = groupByKey(pairs, ({ id }) => id);
   addNoteOnObjects(
     notes,
     "overlapping-budgets",
@@ -65,7 +65,7 @@ export function budgetsByWorkload(
           {
             ...budgetOf(
               { spec },
-              sumBy(among, (each) => replicasOf(workloads[each])),
+              sumBy(among, (each) => replicaCountOf(workloads[each])),
             ),
             among,
           },

@@ -6,9 +6,15 @@ import {
   exactLabelRequirements,
   HOSTNAME_LABEL,
   type LabelRequirement,
-  requirementsOf,
+  labelRequirementsOf,
 } from "../kubernetes-selectors.ts";
-import { addNoteOnObjects, displayNameOf, namespaceOf, podLabelsOf, type WorkloadNotes } from "./objects.ts";
+import {
+  addNoteOnObjects,
+  displayNameOf,
+  namespaceOf,
+  podLabelsOf,
+  type WorkloadNoteRecorder,
+} from "./objects.ts";
 import type { PodTemplateSpec, WorkloadManifest } from "./schemas.ts";
 import { ALL_NAMESPACES, NO_NAMESPACE, type WorkloadIndex } from "./workload-index.ts";
 
@@ -27,7 +33,7 @@ export function podConstraintsOf(
   id: number,
   index: WorkloadIndex,
   nodes: readonly KubernetesNode[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Pick<InventoryWorkload, "apart" | "near" | "preferApart" | "spread"> {
   const workload = index.workloads[id];
   if (workload.kind === "DaemonSet") return { apart: [], near: [], preferApart: [], spread: [] };
@@ -81,7 +87,7 @@ function selectedBy(
   if (labelSelector === undefined || mismatchLabelKeys.some((key) => REVISION_LABEL.test(key))) return [];
   const own = exactLabelRequirements(podLabelsOf(workload));
   const requirements = [
-    ...requirementsOf(labelSelector),
+    ...labelRequirementsOf(labelSelector),
     ...own.filter(({ key }) => matchLabelKeys.includes(key)),
     ...own.flatMap((label): LabelRequirement[] =>
       mismatchLabelKeys.includes(label.key) ? [{ ...label, operator: "NotIn" }] : [],

@@ -3,22 +3,22 @@
  * their running pods reveal.
  */
 
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { isLongRunningController } from "./kinds.ts";
 import type { Manifests } from "./manifests.ts";
 import {
   addNoteOnObjects,
+  createObjectFinder,
   displayNameOf,
-  finderByName,
   type NamedObject,
   namespacedKeyOf,
   type ObjectReader,
   podLabelsOf,
-  replicasOf,
-  type WorkloadNotes,
-  withReplicas,
+  replicaCountOf,
+  type WorkloadNoteRecorder,
+  withReplicaCount,
 } from "./objects.ts";
-import { controllerOf, isLive, isPodOfVm, podsByWorkload } from "./pods.ts";
+import { controllerOf, isLivePod, isPodOfVm, podsByWorkload } from "./pods.ts";
 import { AUTOSCALER, type PodManifest, WORKLOAD, type WorkloadManifest } from "./schemas.ts";
 
 export interface RunningWorkload {
@@ -29,7 +29,7 @@ export interface RunningWorkload {
 }
 
 /** Returns the workloads of a cluster that have at least one replica, each with its pods. */
-export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): RunningWorkload[] {
+export function runningWorkloads(manifests: Manifests, notes: WorkloadNoteRecorder): RunningWorkload[] {
   const transient = notes.keepsLiveState ? transientWorkloads(manifests.pods) : [];
   const taken = new Set(transient.flatMap(({ pods }) => pods));
   const podsOf = podsByWorkload({ ...manifests, pods: manifests.pods.filter((pod) => !taken.has(pod)) });
@@ -37,7 +37,7 @@ export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): Ru
     ...manifests.workloads.map((workload) => ({ workload, pods: podsOf.get(workload) ?? [] })),
     ...ofOtherControllers(podsOf.get(undefined) ?? [], notes),
   ];
-  const operatedNamed = finderByName(manifests.operated);
+  const operatedNamed = createObjectFinder(manifests.operated);
   const unseen = new Set(manifests.operated);
   const joined = found.map(({ workload, pods }) => {
     const { metadata, kind, isDerived } = workload;
@@ -49,7 +49,7 @@ export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): Ru
     );
     if (resource === undefined) return { workload, pods };
     unseen.delete(resource);
-    const replicas = isDerived ? Math.max(pods.length, replicasOf(resource)) : replicasOf(workload);
+    const replicas = isDerived ? Math.max(pods.length, replicaCountOf(resource)) : replicaCountOf(workload);
     const template = {
       ...workload.spec.template,
       metadata: { labels: { ...podLabelsOf(resource), ...podLabelsOf(workload) } },
@@ -68,16 +68,16 @@ export function runningWorkloads(manifests: Manifests, notes: WorkloadNotes): Ru
   return (
     notes.keepsLiveState ? [...all.map(withSurgePods), ...transient] : autoscaled(all, manifests.read, notes)
   ).filter(({ workload }) => {
-    if (replicasOf(workload) === 0) notes.unused("zero-replica workload", displayNameOf(workload));
-    return replicasOf(workload) > 0;
+    if (replicaCountOf(workload) === 0) notes.unused("zero-replica workload", displayNameOf(workload));
+    return replicaCountOf(workload) > 0;
   });
 }
 
 /** Raises a Deployment's replica count to the number of its live pods, which is higher during a rollout. */
 function withSurgePods({ workload, pods }: RunningWorkload): RunningWorkload {
   const hasSurge =
-    workload.kind === "Deployment" && replicasOf(workload) > 0 && pods.length > replicasOf(workload);
-  return { workload: hasSurge ? withReplicas(workload, pods.length) : workload, pods };
+    workload.kind === "Deployment" && replicaCountOf(workload) > 0 && pods.length > replicaCountOf(workload);
+  return { workload: hasSurge ? withReplicaCount(workload, pods.length) : workload, pods };
 }
 
 /**
@@ -87,9 +87,9 @@ function withSurgePods({ workload, pods }: RunningWorkload): RunningWorkload {
 function autoscaled(
   all: readonly RunningWorkload[],
   read: ObjectReader,
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): RunningWorkload[] {
-  const named = finderByName(all.map(({ workload }) => workload));
+  const named = createObjectFinder(all.map(({ workload }) => workload));
   const least = new Map<WorkloadManifest, number>();
   for (const scaler of ["HorizontalPodAutoscaler", "ScaledObject"].flatMap((kind) =>
     read(kind, AUTOSCALER),
@@ -103,17 +103,17 @@ function autoscaled(
       (each) => each.kind === kind || each.isDerived,
     );
     if (target === undefined) notes.unused("unmatched autoscaler", displayNameOf(scaler));
-    else if (replicasOf(target) > 0)
-      least.set(target, Math.max(least.get(target) ?? replicasOf(target), minReplicas));
+    else if (replicaCountOf(target) > 0)
+      least.set(target, Math.max(least.get(target) ?? replicaCountOf(target), minReplicas));
   }
   addNoteOnObjects(notes, "autoscalers", [...least.keys()]);
   return all.map(({ workload, pods }) => ({
-    workload: withReplicas(workload, least.get(workload) ?? replicasOf(workload)),
+    workload: withReplicaCount(workload, least.get(workload) ?? replicaCountOf(workload)),
     pods,
   }));
 }
 
-function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNotes): RunningWorkload[] {
+function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNoteRecorder): RunningWorkload[] {
   const owned = pods.flatMap((pod) => {
     const owner = controllerOf(pod);
     if (owner === undefined || !isLongRunningController(owner)) {
@@ -137,7 +137,7 @@ function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNotes):
       metadata: { name, namespace: pod.metadata.namespace },
     };
   });
-  return grouped(owned, ({ kind, metadata }) => `${kind} ${namespacedKeyOf(metadata)}`).map(([, same]) => {
+  return groupByKey(owned, ({ kind, metadata }) => `${kind} ${namespacedKeyOf(metadata)}`).map(([, same]) => {
     const members = same.map(({ pod }) => pod);
     return { workload: workloadOfPods(same[0], members), pods: members };
   });
@@ -198,7 +198,7 @@ function transientWorkloads(pods: readonly PodManifest[]): RunningWorkload[] {
   return pods.flatMap((pod) => {
     const owner = controllerOf(pod);
     if (
-      !isLive(pod) ||
+      !isLivePod(pod) ||
       isPodOfVm(pod) ||
       !pod.spec?.nodeName ||
       (owner && (owner.kind === "Node" || isLongRunningController(owner)))

@@ -1,15 +1,15 @@
 /** Converts the objects of one cluster to the workloads and services of the inventory. */
 
-import { MODEL_LIMITS } from "../../../scenario/compile/limits.ts";
+import { MODEL_SIZE_LIMITS } from "../../../scenario/compile/limits.ts";
 import type { RawMap } from "../../../scenario/paths.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { pluralize } from "../../../text/format/format.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { UsageError } from "../../../usage-error.ts";
 import type { InventoryApplications, InventoryWorkload, ObservedCall } from "../../applications.ts";
 import { maxOf } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { addNote } from "../../notes/add.ts";
-import { budgetsByWorkload, podCountOrPercentOf } from "./budgets.ts";
+import { disruptionBudgetsByWorkload, podCountOrPercentOf } from "./budgets.ts";
 import { podConstraintsOf } from "./constraints.ts";
 import { type RunningWorkload, runningWorkloads } from "./controllers.ts";
 import { eligibleNodes, tolerationSecondsOf } from "./eligible-nodes.ts";
@@ -18,19 +18,19 @@ import {
   addNoteOnObjects,
   displayNameOf,
   namespaceOf,
-  replicasOf,
-  type WorkloadNotes,
-  withReplicas,
+  replicaCountOf,
+  type WorkloadNoteRecorder,
+  withReplicaCount,
 } from "./objects.ts";
-import { spreadOverRacks } from "./operators/racks.ts";
+import { assignReplicaNodesAcrossRacks } from "./operators/racks.ts";
 import { buildRequestPaths } from "./paths/request-paths.ts";
 import { podsOfReplicas } from "./pods.ts";
 import { resolvePriority } from "./priorities.ts";
-import { realWorkloadDescriber } from "./real-workloads.ts";
-import { otherRequests, replicaRequestOf } from "./requests.ts";
+import { workloadFactsLookup } from "./real-workloads.ts";
+import { replicaRequestOf, requestsBesidesCpuAndMemory } from "./requests.ts";
 import type { PodTemplateSpec, PriorityClassManifest, WorkloadManifest } from "./schemas.ts";
-import { keepsDataOnHost, servicesByWorkload, softwareOf, storeGuessOf } from "./software.ts";
-import { ClusterVolumes, type WorkloadStorage } from "./volumes.ts";
+import { keepsDataOnHost, servicesByWorkload, softwareKindOf, unconfirmedDataStoreHint } from "./software.ts";
+import { type WorkloadStorage, WorkloadStorageResolver } from "./volumes.ts";
 import { WorkloadIndex } from "./workload-index.ts";
 
 /** The scenario's defaults for a pod's start time and for its toleration of a lost node, in seconds. */
@@ -56,7 +56,7 @@ export function applicationsOf(
   manifests: Manifests,
   nodes: readonly KubernetesNode[],
   observed: readonly ObservedCall[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): InventoryApplications | LiveApplications {
   const all = runningWorkloads(manifests, notes);
   checkSize(all.map(({ workload }) => workload));
@@ -64,7 +64,7 @@ export function applicationsOf(
     const places = eligibleNodes(workload, pods.find(({ spec }) => spec)?.spec, nodes, notes);
     if (workload.kind !== "DaemonSet") return { workload, pods, places };
     if (places.eligible.length > 0)
-      return { workload: withReplicas(workload, places.eligible.length), pods, places };
+      return { workload: withReplicaCount(workload, places.eligible.length), pods, places };
     addNoteOnObjects(notes, "daemonsets-without-nodes", [workload]);
     return [];
   });
@@ -73,10 +73,10 @@ export function applicationsOf(
     manifests.read,
   );
   checkSize(index.workloads);
-  const budgets = budgetsByWorkload(manifests.budgets, index, notes);
-  const realOf = realWorkloadDescriber(manifests, index);
+  const budgets = disruptionBudgetsByWorkload(manifests.budgets, index, notes);
+  const realOf = workloadFactsLookup(manifests, index);
   const servicesOf = servicesByWorkload(manifests.services, index);
-  const volumes = new ClusterVolumes(manifests, nodes, notes);
+  const volumes = new WorkloadStorageResolver(manifests, nodes, notes);
   const nodesByName = new Map<string | undefined, KubernetesNode>(nodes.map((node) => [node.name, node]));
   const workloads = running.map(({ workload, pods, places }, id): InventoryWorkload => {
     const template = workload.spec.template.spec;
@@ -98,7 +98,7 @@ export function applicationsOf(
       namespace: namespaceOf(workload.metadata),
       label: displayNameOf(workload),
       kind: workload.kind,
-      count: replicasOf(workload),
+      count: replicaCountOf(workload),
       cpu: replicaRequestOf(template, specs, "cpu"),
       memory: replicaRequestOf(template, specs, "memory"),
       resources: countedResources(
@@ -119,11 +119,11 @@ export function applicationsOf(
       volume: storage?.volume,
       budget: budgets.get(id),
       real: realOf(workload),
-      storeGuess: notes.keepsLiveState ? storeGuessOf(workload, servicesOf[id]) : undefined,
+      storeGuess: notes.keepsLiveState ? unconfirmedDataStoreHint(workload, servicesOf[id]) : undefined,
       settings: {
         ...timesOf(template, specs[0]),
         ...updateSettingsOf(workload, notes),
-        runs: workload.kind === "DaemonSet" ? undefined : softwareOf(workload, servicesOf[id]),
+        runs: workload.kind === "DaemonSet" ? undefined : softwareKindOf(workload, servicesOf[id]),
       },
     };
   });
@@ -135,7 +135,7 @@ export function applicationsOf(
   };
 }
 
-function noteUnusedSettings(workload: WorkloadManifest, notes: WorkloadNotes): void {
+function noteUnusedSettings(workload: WorkloadManifest, notes: WorkloadNoteRecorder): void {
   const template = workload.spec.template.spec;
   if ((template.schedulerName ?? "default-scheduler") !== "default-scheduler")
     notes.unused("custom scheduler setting", displayNameOf(workload));
@@ -153,14 +153,14 @@ function noteUnusedSettings(workload: WorkloadManifest, notes: WorkloadNotes): v
 function placeInRacks(
   running: readonly RunningWorkload[],
   workloads: InventoryWorkload[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): RunningWorkload[] {
   return running.map((each, id) => {
     const key = each.workload.operated?.rack?.key;
     if (key === undefined) return each;
     const { count, placement: known, eligible } = workloads[id];
     const current = Array.from({ length: count }, (_, replica) => known[replica]);
-    const placement = spreadOverRacks(key, current, eligible);
+    const placement = assignReplicaNodesAcrossRacks(key, current, eligible);
     workloads[id] = { ...workloads[id], placement };
     addNoteOnObjects(notes, "even-racks", current.includes(undefined) ? [each.workload] : []);
     return { ...each, racks: placement.map((node) => node?.labels[key]) };
@@ -179,12 +179,12 @@ function stopsSlowly({
 function checkSize(workloads: readonly WorkloadManifest[]): void {
   const sizes = [
     [workloads.length, WORKLOADS_MAX, "workload"],
-    [sumBy(workloads, replicasOf), MODEL_LIMITS.instances, "replica"],
+    [sumBy(workloads, replicaCountOf), MODEL_SIZE_LIMITS.instances, "replica"],
   ] as const;
   for (const [count, limit, word] of sizes)
     if (count > limit)
       throw new UsageError(
-        `the files list ${pluralize(count, word)} in one cluster, but the limit is ${limit.toLocaleString("en-US")}; export only the namespaces that matter`,
+        `the files list ${formatCountWithNoun(count, word)} in one cluster, but the limit is ${limit.toLocaleString("en-US")}; export only the namespaces that matter`,
       );
 }
 
@@ -227,7 +227,7 @@ function priorityOf(
   workload: WorkloadManifest,
   pod: PodTemplateSpec | undefined,
   classes: readonly PriorityClassManifest[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Pick<InventoryWorkload, "priority" | "preempts"> {
   const template = workload.spec.template.spec;
   const { value: priority, preempts } = resolvePriority(template, pod, classes);
@@ -264,7 +264,7 @@ function timesOf(template: PodTemplateSpec, pod: PodTemplateSpec | undefined): R
   };
 }
 
-function updateSettingsOf(workload: WorkloadManifest, notes: WorkloadNotes): RawMap {
+function updateSettingsOf(workload: WorkloadManifest, notes: WorkloadNoteRecorder): RawMap {
   const { strategy, updateStrategy, podManagementPolicy } = workload.spec;
   if (workload.kind === "DaemonSet") return { tolerationSeconds: undefined };
   if (workload.kind === "StatefulSet") {
@@ -275,7 +275,7 @@ function updateSettingsOf(workload: WorkloadManifest, notes: WorkloadNotes): Raw
   }
   if (strategy?.type === "Recreate") return { strategy: "Recreate" };
   const [maxSurge, maxUnavailable] = (["maxSurge", "maxUnavailable"] as const)
-    .map((key) => podCountOrPercentOf(strategy?.rollingUpdate?.[key], replicasOf(workload)))
+    .map((key) => podCountOrPercentOf(strategy?.rollingUpdate?.[key], replicaCountOf(workload)))
     .map((amount) => (amount === "25%" ? undefined : amount));
   // If both limits are zero, the Deployment controller allows one unavailable replica.
   return { maxSurge, maxUnavailable: maxSurge === 0 && maxUnavailable === 0 ? 1 : maxUnavailable };
@@ -284,9 +284,9 @@ function updateSettingsOf(workload: WorkloadManifest, notes: WorkloadNotes): Raw
 function countedResources(
   pod: PodTemplateSpec,
   nodes: readonly KubernetesNode[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Map<string, number> {
-  const requests = otherRequests(pod);
+  const requests = requestsBesidesCpuAndMemory(pod);
   requests.delete("ephemeral-storage");
   for (const name of requests.keys()) {
     if (nodes.some(({ allocatable }) => allocatable[name])) continue;

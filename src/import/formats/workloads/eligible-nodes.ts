@@ -7,10 +7,10 @@ import {
   HOSTNAME_LABEL,
   type LabelRequirement,
   matchesAnyTerm,
-  meetsAll,
+  meetsLabelRequirements,
 } from "../kubernetes-selectors.ts";
-import { isStateTaint, type Toleration, tolerates } from "../kubernetes-taints.ts";
-import { displayNameOf, type WorkloadNotes } from "./objects.ts";
+import { isTemporaryStateTaint, type Toleration, tolerates } from "../kubernetes-taints.ts";
+import { displayNameOf, type WorkloadNoteRecorder } from "./objects.ts";
 import type { PodTemplateSpec, WorkloadManifest } from "./schemas.ts";
 
 const UNREACHABLE = "node.kubernetes.io/unreachable";
@@ -38,7 +38,7 @@ export function eligibleNodes(
   workload: WorkloadManifest,
   pod: PodTemplateSpec | undefined,
   nodes: readonly KubernetesNode[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Record<"eligible" | "tainted", readonly KubernetesNode[]> {
   const { nodeName, nodeSelector, affinity, tolerations: own } = workload.spec.template.spec;
   const tolerations = [...own, ...(pod?.tolerations ?? [])];
@@ -49,7 +49,7 @@ export function eligibleNodes(
     node.taints.filter(
       (taint) =>
         effect.test(taint.effect) &&
-        !isStateTaint(taint) &&
+        !isTemporaryStateTaint(taint) &&
         !tolerations.some((each) => tolerates(each, taint)),
     );
   const tolerated = nodes.filter((node) => untolerated(node, /^No(Schedule|Execute)$/).length === 0);
@@ -68,7 +68,7 @@ export function eligibleNodes(
       );
     return among.filter(
       (node) =>
-        meetsAll(selector, labelsOfNode(node)) &&
+        meetsLabelRequirements(selector, labelsOfNode(node)) &&
         (isOpen || matchesAnyTerm(kept, node.name, labelsOfNode(node))),
     );
   };
@@ -79,7 +79,7 @@ export function eligibleNodes(
   if (workload.kind === "DaemonSet") return { eligible, tainted: [] };
   if (eligible.length === 0) {
     const isMet = (requirement: LabelRequirement): boolean =>
-      nodes.some((node) => meetsAll([requirement], labelsOfNode(node)));
+      nodes.some((node) => meetsLabelRequirements([requirement], labelsOfNode(node)));
     eligible =
       [selected(tolerated, isMet), selected(nodes, isMet), tolerated].find(({ length }) => length > 0) ??
       nodes;
@@ -122,13 +122,13 @@ export function isNodePermitted(
     const terms =
       affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
     return (
-      meetsAll(exactLabelRequirements(nodeSelector), labels) &&
+      meetsLabelRequirements(exactLabelRequirements(nodeSelector), labels) &&
       (terms.length === 0 || matchesAnyTerm(terms, node.name, labels))
     );
   };
   const isTolerated = (taint: NodeTaint): boolean =>
     !taint.effect.startsWith("No") ||
-    isStateTaint(taint) ||
+    isTemporaryStateTaint(taint) ||
     tolerations.some((each) => tolerates(each, taint));
   return specs.every(isSelected) && node.taints.every(isTolerated);
 }

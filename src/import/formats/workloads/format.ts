@@ -6,28 +6,28 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { nameList } from "../../../text/format/name-list.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import { UsageError } from "../../../usage-error.ts";
-import type { Listing } from "../../files/listing.ts";
-import { forDisplay } from "../../files/table.ts";
-import type { Inventory, InventoryCluster, InventoryKubernetes, Note } from "../../inventory.ts";
+import type { ObjectListing } from "../../files/listing.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
+import type { ImportNote, Inventory, InventoryCluster, InventoryKubernetesCluster } from "../../inventory.ts";
 import { addNote, createNote } from "../../notes/add.ts";
 import { NOTE_CATALOG } from "../../notes/catalog.ts";
-import { printedText } from "../../notes/wording.ts";
+import { noteProblemAndRemedy } from "../../notes/wording.ts";
 import { folderOf, nearestInFolderTree } from "../file-names.ts";
-import type { Format, IrrelevantParts } from "../format.ts";
+import type { IgnorableInput, ImportFormat } from "../format.ts";
 import { isKubevirtObject } from "../kubernetes.ts";
 import { isListedCluster, type ListedCluster } from "../kubernetes-nodes.ts";
 import { narrowCandidates } from "../narrowed.ts";
-import { addKubevirtCompanions } from "./beside-vms.ts";
+import { restrictVmsByPodsAndVolumes } from "./beside-vms.ts";
 import { applicationsOf } from "./convert.ts";
-import { isBoundPod, isReadWithWorkloads, isWorkload, RELEASE_KINDS } from "./kinds.ts";
+import { GITOPS_RELEASE_KINDS, isBoundPod, isReadWithWorkloads, isWorkload } from "./kinds.ts";
 import { type Manifests, manifestsIn } from "./manifests.ts";
 import { displayNameOf } from "./objects.ts";
 import { METADATA } from "./schemas.ts";
 
-const IRRELEVANT: readonly IrrelevantParts[] = [
+const IRRELEVANT: readonly IgnorableInput[] = [
   {
     reason:
       "Secrets are never read. Access control, endpoints and monitoring rules do not affect where pods run.",
@@ -57,7 +57,7 @@ const IRRELEVANT: readonly IrrelevantParts[] = [
   { reason: "All preferred anti-affinity terms have the same weight.", fields: [/Execution\.weight$/] },
 ];
 
-export const kubernetesWorkloads: Format = {
+export const kubernetesWorkloads: ImportFormat = {
   title: "Kubernetes workloads",
   unusedNote: "not-used-kubernetes-workloads",
   knowsListing: (listing) => listing.items.some((item) => isWorkload(item, listing)),
@@ -70,7 +70,7 @@ export const kubernetesWorkloads: Format = {
       const manifests = manifestsIn(files, notes);
       const releases = releasesIn(manifests);
       inventory.notes.push(...releases);
-      if (owner !== undefined && "platform" in owner) addKubevirtCompanions(owner, manifests, notes);
+      if (owner !== undefined && "platform" in owner) restrictVmsByPodsAndVolumes(owner, manifests, notes);
       const cluster = owner && simulatedCluster(owner, inventory);
       if (cluster !== undefined) {
         const found = applicationsOf(manifests, cluster.nodes, inventory.observedCalls ?? [], notes);
@@ -93,7 +93,7 @@ export const kubernetesWorkloads: Format = {
 };
 
 /** The workload format for `whatif`, which also treats a bare pod or the pod of a Job as a workload. */
-export const liveKubernetesWorkloads: Format = {
+export const liveKubernetesWorkloads: ImportFormat = {
   ...kubernetesWorkloads,
   knowsListing: (listing) =>
     listing.items.some((item) => isWorkload(item, listing) || isBoundPod(item, listing)),
@@ -106,7 +106,7 @@ export const liveKubernetesWorkloads: Format = {
 function simulatedCluster(
   owner: ListedCluster | InventoryCluster,
   { keepsLiveState }: Inventory,
-): InventoryKubernetes | undefined {
+): InventoryKubernetesCluster | undefined {
   if (!("platform" in owner)) return owner;
   return keepsLiveState && owner.nodes?.length
     ? { name: owner.name, nodes: owner.nodes, hypervisors: owner }
@@ -117,18 +117,23 @@ function simulatedCluster(
  * Returns a note that lists the Flux and Argo CD releases whose manifests were not rendered. No note is
  * needed if the files contain pods from a running cluster.
  */
-function releasesIn({ read, pods }: Manifests): Note[] {
-  const releases = Object.keys(RELEASE_KINDS).flatMap((kind) => read(kind, z.object({ metadata: METADATA })));
+function releasesIn({ read, pods }: Manifests): ImportNote[] {
+  const releases = Object.keys(GITOPS_RELEASE_KINDS).flatMap((kind) =>
+    read(kind, z.object({ metadata: METADATA })),
+  );
   if (releases.length === 0 || pods.some(({ spec }) => spec?.nodeName)) return [];
   return [{ ...createNote("unrendered-releases"), names: releases.map(displayNameOf) }];
 }
 
 /** Explains why files without any node cannot be imported. */
-function noNodesProblem([releases]: readonly Note[]): string {
+function noNodesProblem([releases]: readonly ImportNote[]): string {
   if (releases === undefined)
     return 'the files list workloads but no nodes; add the output of "kubectl get nodes -o json"';
-  const names = nameList(releases.names.map(forDisplay), NOTE_CATALOG["unrendered-releases"].namesMax);
-  return printedText(releases, `these releases (${names})`);
+  const names = formatAbridgedNameList(
+    releases.names.map(sanitizeForDisplay),
+    NOTE_CATALOG["unrendered-releases"].namesMax,
+  );
+  return noteProblemAndRemedy(releases, `these releases (${names})`);
 }
 
 /**
@@ -136,16 +141,16 @@ function noNodesProblem([releases]: readonly Note[]): string {
  * undefined.
  */
 function filesByCluster(
-  listings: readonly Listing[],
+  listings: readonly ObjectListing[],
   inventory: Inventory,
-): [ListedCluster | InventoryCluster | undefined, Listing[]][] {
+): [ListedCluster | InventoryCluster | undefined, ObjectListing[]][] {
   const clusters = inventory.kubernetes.filter(isListedCluster);
   const hypervisors = new Set(inventory.clusters.flatMap(({ hosts }) => hosts.map(({ name }) => name)));
   const kubevirtFolders = inventory.clusters.flatMap((cluster) =>
     (cluster.files ?? []).map((file) => ({ cluster, folder: folderOf({ file }) })),
   );
   const guessed: { name: string }[] = [];
-  const clusterOf = (listing: Listing): ListedCluster | InventoryCluster | undefined => {
+  const clusterOf = (listing: ObjectListing): ListedCluster | InventoryCluster | undefined => {
     const withSameFile = inventory.clusters.find(({ files }) => files?.includes(listing.file));
     if (withSameFile !== undefined) return withSameFile;
     const nodeNames = new Set(
@@ -177,7 +182,7 @@ function filesByCluster(
     if (best.length > 1) guessed.push({ name: basename(listing.file) });
     return best[0];
   };
-  const groups = grouped(listings, clusterOf);
+  const groups = groupByKey(listings, clusterOf);
   addNote(inventory, "ambiguous-workload-files", guessed);
   return groups;
 }

@@ -1,21 +1,21 @@
 /** Recognizes workloads and the Kubernetes objects that accompany them, with or without a `kind`. */
 import { isMap, type RawMap, valueAt } from "../../../scenario/paths.ts";
-import { fieldsOf, itemsOf } from "../../../text/json/values.ts";
-import type { Listing } from "../../files/listing.ts";
+import { arrayOrEmpty, objectOrEmpty } from "../../../text/json/values.ts";
+import type { ObjectListing } from "../../files/listing.ts";
 import { isCephCluster } from "../ceph.ts";
-import { isKubevirtObject, isOfKind } from "../kubernetes.ts";
-import { OPERATORS } from "./operators/index.ts";
+import { isKubevirtObject, kubernetesKindPredicate } from "../kubernetes.ts";
+import { OPERATOR_READERS } from "./operators/index.ts";
 
 const OPERATOR_KINDS: Readonly<Record<string, RegExp>> = Object.assign(
   {},
-  ...OPERATORS.map(({ kinds }) => kinds),
+  ...OPERATOR_READERS.map(({ kinds }) => kinds),
 );
 
 /**
  * The kinds of Flux and Argo CD objects that install manifests defined elsewhere, each with a pattern for its
  * API group.
  */
-export const RELEASE_KINDS = {
+export const GITOPS_RELEASE_KINDS = {
   HelmRelease: /fluxcd\.io\//,
   Kustomization: /fluxcd\.io\//,
   Application: /^argoproj\.io\//,
@@ -29,7 +29,7 @@ const ISTIO = /^networking\.istio\.io\//;
 /** The API groups of the kinds that are read. Operators reuse some of these kinds in their own groups. */
 const API_GROUPS: Readonly<Record<string, RegExp>> = {
   ...OPERATOR_KINDS,
-  ...RELEASE_KINDS,
+  ...GITOPS_RELEASE_KINDS,
   Deployment: /^(apps|extensions)\//,
   StatefulSet: /^apps\//,
   DaemonSet: /^(apps|extensions)\//,
@@ -67,10 +67,10 @@ const API_GROUPS: Readonly<Record<string, RegExp>> = {
   Replica: /^longhorn\.io\//,
 };
 
-const isNode = isOfKind("Node");
+const isNode = kubernetesKindPredicate("Node");
 
 /** Returns the kind of `item`, or undefined if the workload importer does not read that kind or API group. */
-export function manifestKindOf(item: RawMap, { envelope }: Listing): string | undefined {
+export function manifestKindOf(item: RawMap, { envelope }: ObjectListing): string | undefined {
   const kind = String(item.kind || (/^(.+)List$/.exec(String(envelope.kind))?.[1] ?? kindFromFields(item)));
   if (!Object.hasOwn(API_GROUPS, kind)) return undefined;
   const version =
@@ -106,20 +106,20 @@ function kindFromFields(item: RawMap): string | undefined {
  * Returns true for a Deployment, StatefulSet or DaemonSet, an operator's resource, a Flux or Argo CD release,
  * or a pod with a long-running controller.
  */
-export function isWorkload(item: RawMap, listing: Listing): boolean {
+export function isWorkload(item: RawMap, listing: ObjectListing): boolean {
   const kind = manifestKindOf(item, listing) ?? "";
   // A large YAML file is first classified without being parsed. Its listing then has no pages, and its items
   // have only their kinds.
   const isOutline = listing.pages.length === 0;
   if (kind === "Pod") {
-    const owners = itemsOf(valueAt(item, ["metadata", "ownerReferences"]));
-    return isOutline || owners.some((owner) => isLongRunningController(fieldsOf(owner)));
+    const owners = arrayOrEmpty(valueAt(item, ["metadata", "ownerReferences"]));
+    return isOutline || owners.some((owner) => isLongRunningController(objectOrEmpty(owner)));
   }
-  const isCustom = Object.hasOwn(OPERATOR_KINDS, kind) || Object.hasOwn(RELEASE_KINDS, kind);
+  const isCustom = Object.hasOwn(OPERATOR_KINDS, kind) || Object.hasOwn(GITOPS_RELEASE_KINDS, kind);
   return isCustom ? isOutline || isMap(item.spec) : /^(Deployment|StatefulSet|DaemonSet)$/.test(kind);
 }
 
-export function isBoundPod(item: RawMap, listing: Listing): boolean {
+export function isBoundPod(item: RawMap, listing: ObjectListing): boolean {
   return manifestKindOf(item, listing) === "Pod" && Boolean(valueAt(item, ["spec", "nodeName"]));
 }
 
@@ -135,7 +135,7 @@ export function isLongRunningController({ kind, controller }: RawMap): boolean {
 }
 
 /** Returns true for every Kubernetes object except those that other formats read, such as nodes. */
-export function isReadWithWorkloads(item: RawMap, listing: Listing): boolean {
+export function isReadWithWorkloads(item: RawMap, listing: ObjectListing): boolean {
   if (isNode(item, listing) || isKubevirtObject(item, listing) || isCephCluster(item, listing)) return false;
   const hasKind = typeof (item.kind ?? listing.envelope.kind) === "string";
   return manifestKindOf(item, listing) !== undefined || (hasKind && isMap(item.metadata));

@@ -4,14 +4,14 @@
  * restarts instead of migrating (pod-eviction-admitter.go).
  */
 import { valueAt } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../../inventory.ts";
 import { addVmRestriction, findVmRestriction } from "../../restrictions.ts";
-import { meetsAll, requirementsOf } from "../kubernetes-selectors.ts";
+import { labelRequirementsOf, meetsLabelRequirements } from "../kubernetes-selectors.ts";
 import { drainMethodOf } from "../kubevirt-checks.ts";
 import type { Manifests } from "./manifests.ts";
 import { namespacedKeyOf, namespaceOf } from "./objects.ts";
-import { isLive, isReady } from "./pods.ts";
+import { isLivePod, isReady } from "./pods.ts";
 import {
   isInQuotaScope,
   podQuotaUsage,
@@ -29,7 +29,7 @@ export type LauncherPodsByVm = ReadonlyMap<Vm, PodManifest>;
  */
 const OF_EVERY_POD = /^(count\/)?pods$|^((requests|limits)\.)?(cpu|memory)$/;
 
-export function checkLauncherLimits(
+export function recordVmQuotaAndBudgetObstacles(
   cluster: InventoryCluster,
   manifests: Manifests,
   launchers: LauncherPodsByVm,
@@ -77,7 +77,7 @@ function checkQuota(
     status?.used[resource] ??
     pods.reduce(
       (sum, each) =>
-        sum + (each.spec && isLive(each) && counts(each) ? podQuotaUsage(each.spec, resource) : 0),
+        sum + (each.spec && isLivePod(each) && counts(each) ? podQuotaUsage(each.spec, resource) : 0),
       0,
     );
   const exceeded = Object.keys(spec.hard).find((resource) => {
@@ -122,7 +122,7 @@ function checkBudgets(
     const withoutPod = cluster.vms.filter((vm) => !launchers.has(vm) && selects(budget, vm));
     const allowed = disruptionsAllowedBy(budget, manifests, withoutPod.length);
     const refused = `must restart, and the budget ${budget.metadata.name}`;
-    for (const [, together] of grouped(selected, ({ host }) => host)) {
+    for (const [, together] of groupByKey(selected, ({ host }) => host)) {
       // A VM that the drain shuts down never becomes ready again, so it permanently uses one of the
       // disruptions that the budget allows.
       const stayingOff = together.filter((vm) => findVmRestriction(vm, "stops")).length;
@@ -148,7 +148,7 @@ function selectsLabels(
   return (
     spec.selector !== undefined &&
     namespaceOf(metadata) === namespace &&
-    meetsAll(requirementsOf(spec.selector), labels)
+    meetsLabelRequirements(labelRequirementsOf(spec.selector), labels)
   );
 }
 

@@ -4,7 +4,7 @@
  */
 import { z } from "zod";
 import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { KubernetesNode } from "../../node.ts";
 import type { Manifests } from "./manifests.ts";
 import { IDENTITY_FIELDS, missingOrNull, optionalText } from "./schemas.ts";
@@ -27,7 +27,7 @@ export function replicaHostsByVolume<Host extends { readonly name: string }>(
   const hostNamed = new Map<string | undefined, Host>(hosts.map((host) => [host.name, host]));
   const replicas = read("Replica", REPLICA).filter(({ spec }) => spec.volumeName !== undefined);
   return new Map(
-    grouped(replicas, ({ spec }) => spec.volumeName).map(([volume, same]) => {
+    groupByKey(replicas, ({ spec }) => spec.volumeName).map(([volume, same]) => {
       // A replica that is still being built has an empty `healthyAt`.
       const healthy = same.filter(
         ({ metadata, spec }) => !metadata.deletionTimestamp && !spec.failedAt && spec.healthyAt !== "",

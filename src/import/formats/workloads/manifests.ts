@@ -2,20 +2,20 @@
 
 import type { z } from "zod";
 import { type RawMap, valueAt } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { fieldsOf, textOf } from "../../../text/json/values.ts";
-import { type Listing, parseMatchingItems } from "../../files/listing.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { objectOrEmpty, trimmedTextOrEmpty } from "../../../text/json/values.ts";
+import { type ObjectListing, parseMatchingItems } from "../../files/listing.ts";
 import { addNote } from "../../notes/add.ts";
 import { manifestKindOf } from "./kinds.ts";
 import { INGRESS, type IngressManifest, SERVICE, type ServiceManifest } from "./network-schemas.ts";
 import {
-  finderByName,
+  createObjectFinder,
   type NamedObject,
   namespacedKeyOf,
   type ObjectReader,
-  type WorkloadNotes,
+  type WorkloadNoteRecorder,
 } from "./objects.ts";
-import { OPERATORS } from "./operators/index.ts";
+import { OPERATOR_READERS } from "./operators/index.ts";
 import { ingressesOf, servicesOf, statefulSetOf } from "./operators/operator.ts";
 import { noteUnreadSettings } from "./operators/unread-settings.ts";
 import {
@@ -52,7 +52,7 @@ export interface Manifests {
   /** Returns the unparsed objects of one kind, by namespace and name. */
   readonly rawOf: (kind: string) => ReadonlyMap<string, RawMap>;
   /** The input files, which also contain the kinds that the import does not use. */
-  readonly listings: readonly Listing[];
+  readonly listings: readonly ObjectListing[];
 }
 
 /**
@@ -65,19 +65,19 @@ const ESSENTIAL = /^(Deployment|StatefulSet|Pod\w*|PersistentVolume\w*|StorageCl
  * Parses the objects in `listings` and sorts each kind by namespace and name. If an object occurs several
  * times, the last occurrence is used.
  */
-export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes): Manifests {
+export function manifestsIn(listings: readonly ObjectListing[], notes: WorkloadNoteRecorder): Manifests {
   const ofKind = listings.map(
-    (listing) => new Map(grouped(listing.items, (item) => manifestKindOf(item, listing))),
+    (listing) => new Map(groupByKey(listing.items, (item) => manifestKindOf(item, listing))),
   );
   const read = <T extends NamedObject>(kind: string, schema: z.ZodType<T>): T[] => {
     const isReadable = (item: RawMap): boolean => {
       if (ESSENTIAL.test(kind) || schema.safeParse(item).success) return true;
-      const name = `${kind} ${textOf(valueAt(item, ["metadata", "name"]))}`;
+      const name = `${kind} ${trimmedTextOrEmpty(valueAt(item, ["metadata", "name"]))}`;
       addNote(notes, "invalid-objects", [{ name }]);
       return false;
     };
     const parts = listings.map((listing, i) => ({ ...listing, items: ofKind[i].get(kind) ?? [] }));
-    const all = grouped(parseMatchingItems(parts, isReadable, schema), ({ metadata }) =>
+    const all = groupByKey(parseMatchingItems(parts, isReadable, schema), ({ metadata }) =>
       namespacedKeyOf(metadata),
     );
     const differing = all.filter(
@@ -90,7 +90,7 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
     );
     return all.sort(([a], [b]) => (a < b ? -1 : 1)).map(([, same]) => same[same.length - 1]);
   };
-  const created = OPERATORS.flatMap((operator) =>
+  const created = OPERATOR_READERS.flatMap((operator) =>
     operator.read((kind, schema) => {
       for (const item of ofKind.flatMap((items) => items.get(kind) ?? []))
         noteUnreadSettings(operator, item, schema, notes);
@@ -98,7 +98,7 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
     }),
   );
   const withCreated = <T extends NamedObject>(listed: T[], others: T[]): T[] => {
-    const named = finderByName(listed);
+    const named = createObjectFinder(listed);
     return [
       ...listed,
       ...others.filter(({ metadata }) => named(metadata.name, metadata.namespace).length === 0),
@@ -131,6 +131,6 @@ export function manifestsIn(listings: readonly Listing[], notes: WorkloadNotes):
 }
 
 function rawKeyOf(item: RawMap): string {
-  const { name, namespace } = fieldsOf(item.metadata);
-  return namespacedKeyOf({ name: textOf(name), namespace: textOf(namespace) });
+  const { name, namespace } = objectOrEmpty(item.metadata);
+  return namespacedKeyOf({ name: trimmedTextOrEmpty(name), namespace: trimmedTextOrEmpty(namespace) });
 }

@@ -1,7 +1,7 @@
 /** Defines how Kubernetes objects are named, and how they refer to each other. */
 
 import type { z } from "zod";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { Inventory } from "../../inventory.ts";
 import { addNote, type NoteArguments } from "../../notes/add.ts";
 import type { NoteCode } from "../../notes/catalog.ts";
@@ -12,7 +12,7 @@ export interface NamedObject {
 }
 
 /** Records what the import tells the user about the workloads of a cluster. */
-export interface WorkloadNotes extends Pick<Inventory, "notes" | "keepsLiveState"> {
+export interface WorkloadNoteRecorder extends Pick<Inventory, "notes" | "keepsLiveState"> {
   /**
    * Records `name` as input that the import does not model. `noun` describes it in the singular, such as
    * "shared claim".
@@ -25,7 +25,7 @@ export type ObjectReader = <T extends NamedObject>(kind: string, schema: z.ZodTy
 
 /** Adds a note about Kubernetes objects, if there are any. */
 export function addNoteOnObjects<Code extends NoteCode>(
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
   code: Code,
   objects: readonly NamedObject[],
   ...options: NoteArguments<Code>
@@ -56,13 +56,13 @@ export function displayNameOf({ metadata }: NamedObject): string {
  * omitted namespace on either side matches any namespace, because `helm template` omits the release's
  * namespace.
  */
-export function finderByName<T extends NamedObject>(
+export function createObjectFinder<T extends NamedObject>(
   objects: readonly T[],
 ): (name: string | undefined, namespace?: string) => T[] {
-  const exact = new Map(grouped(objects, ({ metadata }) => namespacedKeyOf(metadata)));
-  const anywhere = new Map(grouped(objects, ({ metadata }) => metadata.name));
+  const exact = new Map(groupByKey(objects, ({ metadata }) => namespacedKeyOf(metadata)));
+  const anywhere = new Map(groupByKey(objects, ({ metadata }) => metadata.name));
   const unplaced = new Map(
-    grouped(
+    groupByKey(
       objects.filter(({ metadata }) => !metadata.namespace),
       ({ metadata }) => metadata.name,
     ),
@@ -71,11 +71,11 @@ export function finderByName<T extends NamedObject>(
     exact.get(namespacedKeyOf({ name, namespace })) ?? (namespace ? unplaced : anywhere).get(name) ?? [];
 }
 
-export function replicasOf({ spec }: WorkloadManifest): number {
+export function replicaCountOf({ spec }: WorkloadManifest): number {
   return spec.replicas ?? 1;
 }
 
-export function withReplicas(workload: WorkloadManifest, replicas: number): WorkloadManifest {
+export function withReplicaCount(workload: WorkloadManifest, replicas: number): WorkloadManifest {
   return { ...workload, spec: { ...workload.spec, replicas } };
 }
 

@@ -1,9 +1,9 @@
 /** Matches the pods of a cluster to their workloads, and to the replicas within a workload. */
 
-import { grouped } from "../../../text/format/grouped.ts";
-import { meetsAll, requirementsOf } from "../kubernetes-selectors.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { labelRequirementsOf, meetsLabelRequirements } from "../kubernetes-selectors.ts";
 import type { Manifests } from "./manifests.ts";
-import { finderByName, replicasOf } from "./objects.ts";
+import { createObjectFinder, replicaCountOf } from "./objects.ts";
 import type { PodManifest, WorkloadManifest } from "./schemas.ts";
 
 /**
@@ -14,11 +14,11 @@ export function podsByWorkload({
   workloads,
   pods,
 }: Manifests): Map<WorkloadManifest | undefined, PodManifest[]> {
-  const named = finderByName(workloads);
+  const named = createObjectFinder(workloads);
   const selectors = new Map(
-    workloads.map((each) => [each, each.spec.selector ? requirementsOf(each.spec.selector) : []]),
+    workloads.map((each) => [each, each.spec.selector ? labelRequirementsOf(each.spec.selector) : []]),
   );
-  const inNamespace = new Map(grouped(workloads, ({ metadata }) => metadata.namespace || ""));
+  const inNamespace = new Map(groupByKey(workloads, ({ metadata }) => metadata.namespace || ""));
   const ownerOf = (pod: PodManifest): WorkloadManifest | undefined => {
     const { name, namespace, labels } = pod.metadata;
     const owner = controllerOf(pod);
@@ -37,7 +37,9 @@ export function podsByWorkload({
     const hasLabels = Object.keys(labels).length > 0;
     const matching = near.filter(isOfKind).filter((workload) => {
       const selector = selectors.get(workload) ?? [];
-      return hasLabels ? selector.length > 0 && meetsAll(selector, labels) : !owner && isNamesake(workload);
+      return hasLabels
+        ? selector.length > 0 && meetsLabelRequirements(selector, labels)
+        : !owner && isNamesake(workload);
     });
     // Selectors can overlap, as those of `web` and `web-canary` often do. The longest matching name wins.
     return (
@@ -45,7 +47,7 @@ export function podsByWorkload({
       matching[0]
     );
   };
-  return new Map(grouped(pods.filter(isLive), ownerOf));
+  return new Map(groupByKey(pods.filter(isLivePod), ownerOf));
 }
 
 /**
@@ -72,13 +74,13 @@ export function podsOfReplicas(
   if (workload.kind !== "StatefulSet" || ordinals.some(Number.isNaN)) {
     // During a rolling update there are more pods than replicas, so pending pods are dropped first.
     const isPending = ({ status }: PodManifest): number => Number(status?.phase === "Pending");
-    const kept = bound.sort((a, b) => isPending(a) - isPending(b)).slice(0, replicasOf(workload));
+    const kept = bound.sort((a, b) => isPending(a) - isPending(b)).slice(0, replicaCountOf(workload));
     return kept.sort((a, b) => (String(a.spec?.nodeName) < String(b.spec?.nodeName) ? -1 : 1));
   }
   const ordered: (PodManifest | undefined)[] = [];
   bound.forEach((pod, i) => {
     const replica = ordinals[i] - (workload.spec.ordinals?.start ?? 0);
-    if (replica >= 0 && replica < replicasOf(workload)) ordered[replica] = pod;
+    if (replica >= 0 && replica < replicaCountOf(workload)) ordered[replica] = pod;
   });
   return Array.from(ordered);
 }
@@ -98,7 +100,7 @@ export function hasFinished({ status }: PodManifest): boolean {
 }
 
 /** Returns true if the pod is neither terminating nor finished. A pending pod counts as live. */
-export function isLive(pod: PodManifest): boolean {
+export function isLivePod(pod: PodManifest): boolean {
   return !pod.metadata.deletionTimestamp && !hasFinished(pod);
 }
 
@@ -114,7 +116,7 @@ export function readinessOf({ status }: PodManifest): boolean | undefined {
  */
 export function isReady(pod: PodManifest): boolean {
   return (
-    isLive(pod) &&
+    isLivePod(pod) &&
     Boolean(pod.spec?.nodeName) &&
     pod.status?.phase !== "Pending" &&
     (readinessOf(pod) ?? true)

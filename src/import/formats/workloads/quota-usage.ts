@@ -4,8 +4,8 @@
 import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
 import { optionalList, RESOURCE_QUANTITY } from "../kubernetes.ts";
-import { meetsAll } from "../kubernetes-selectors.ts";
-import { podLimit, podRequest } from "./requests.ts";
+import { meetsLabelRequirements } from "../kubernetes-selectors.ts";
+import { podLimit, podResourceRequest } from "./requests.ts";
 import { METADATA, missingOrNull, type PodTemplateSpec } from "./schemas.ts";
 
 /** The schema of a map from resource names to quantities. A missing map becomes an empty one. */
@@ -38,7 +38,7 @@ export const QUOTA_TOLERANCE_FACTOR = 1 + 1e-9;
 export function podQuotaUsage(pod: PodTemplateSpec, resource: string): number {
   if (resource === "pods" || resource === "count/pods") return 1;
   const name = resource.replace(/^(requests|limits)\./, "");
-  return resource.startsWith("limits.") ? podLimit(pod, name) : podRequest(pod, name);
+  return resource.startsWith("limits.") ? podLimit(pod, name) : podResourceRequest(pod, name);
 }
 
 /** Returns whether `quota` counts a pod. `raw` is the unparsed pod or template. */
@@ -46,7 +46,7 @@ export function isInQuotaScope(
   { spec }: QuotaManifest,
   { spec: pod, raw }: { readonly spec: PodTemplateSpec; readonly raw: unknown },
 ): boolean {
-  const isBestEffort = ["cpu", "memory"].every((name) => podRequest(pod, name) === 0);
+  const isBestEffort = ["cpu", "memory"].every((name) => podResourceRequest(pod, name) === 0);
   const hasDeadline = valueAt(raw, ["spec", "activeDeadlineSeconds"]) !== undefined;
   const crossesNamespaces = [pod.affinity?.podAffinity, pod.affinity?.podAntiAffinity]
     .flatMap((affinity) => [
@@ -70,5 +70,5 @@ export function isInQuotaScope(
       ...others,
     })),
   ];
-  return meetsAll(requirements, scopes);
+  return meetsLabelRequirements(requirements, scopes);
 }

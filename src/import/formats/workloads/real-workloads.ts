@@ -4,7 +4,7 @@
  */
 
 import type { RealWorkload } from "../../../scenario/real-names.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { Manifests } from "./manifests.ts";
 import { namespacedKeyOf, podLabelsOf } from "./objects.ts";
 import type { WorkloadManifest } from "./schemas.ts";
@@ -15,7 +15,7 @@ import type { WorkloadIndex } from "./workload-index.ts";
  * Returns a function that gives the facts that `advise` needs about a workload in `index`, such as its
  * disruption budget and managing tool.
  */
-export function realWorkloadDescriber(
+export function workloadFactsLookup(
   { budgets, rawOf }: Manifests,
   index: WorkloadIndex,
 ): (workload: WorkloadManifest) => RealWorkload {
@@ -27,7 +27,7 @@ export function realWorkloadDescriber(
       isShared: covered.length > 1,
     }));
   });
-  const budgetsOf = new Map(grouped(pairs, ({ workload }) => workload));
+  const budgetsOf = new Map(groupByKey(pairs, ({ workload }) => workload));
   const taken = new Set(budgets.map(({ metadata }) => namespacedKeyOf(metadata)));
   const budgetOf = (workload: WorkloadManifest): RealWorkload["budget"] => {
     const { metadata, spec } = workload;

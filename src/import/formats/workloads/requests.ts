@@ -12,11 +12,11 @@ export function replicaRequestOf(
   pods: readonly PodTemplateSpec[],
   resource: string,
 ): number {
-  const live = pods.map((pod) => podRequest(pod, resource)).sort((a, b) => a - b);
-  return live[Math.floor(live.length / 2)] || podRequest(template, resource);
+  const live = pods.map((pod) => podResourceRequest(pod, resource)).sort((a, b) => a - b);
+  return live[Math.floor(live.length / 2)] || podResourceRequest(template, resource);
 }
 
-export function podRequest(pod: PodTemplateSpec, resource: string): number {
+export function podResourceRequest(pod: PodTemplateSpec, resource: string): number {
   // If a container has a limit but no request, the API server uses the limit as the request.
   const of = ({ resources }: Pick<PodTemplateSpec, "resources">): number =>
     resources?.requests?.[resource] ?? resources?.limits?.[resource] ?? 0;
@@ -49,10 +49,10 @@ function peakOf(pod: PodTemplateSpec, of: (container: Pick<PodTemplateSpec, "res
 }
 
 /** Returns what `pod` requests of each resource other than CPU and memory. */
-export function otherRequests(pod: PodTemplateSpec): Map<string, number> {
+export function requestsBesidesCpuAndMemory(pod: PodTemplateSpec): Map<string, number> {
   const names = [...pod.containers, ...pod.initContainers].flatMap(({ resources }) =>
     Object.keys({ ...resources?.limits, ...resources?.requests }),
   );
-  const requests = names.sort().map((name) => [name, podRequest(pod, name)] as const);
+  const requests = names.sort().map((name) => [name, podResourceRequest(pod, name)] as const);
   return new Map(requests.filter(([name, amount]) => amount > 0 && name !== "cpu" && name !== "memory"));
 }

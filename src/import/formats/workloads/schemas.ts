@@ -38,7 +38,7 @@ const SIZE = missingOrNull(
     .object({ cpu: missingOrNull(RESOURCE_QUANTITY), memory: missingOrNull(RESOURCE_QUANTITY) })
     .catchall(missingOrNull(RESOURCE_QUANTITY).catch(undefined)),
 );
-export const RESOURCES = missingOrNull(z.object({ requests: SIZE, limits: SIZE }));
+export const CONTAINER_RESOURCES = missingOrNull(z.object({ requests: SIZE, limits: SIZE }));
 const PROBE = missingOrNull(z.object({ initialDelaySeconds: seconds }));
 
 /** The schema of a string that never fails: any other value becomes the empty string. */
@@ -75,7 +75,7 @@ const CONTAINER = z.object({
   args: optionalList(textOrEmpty).catch([]),
   env: optionalList(VARIABLE.catch(VARIABLE.parse({}))).catch([]),
   envFrom: optionalList(z.object({ configMapRef: REFERENCE, secretRef: REFERENCE })).catch([]),
-  resources: RESOURCES,
+  resources: CONTAINER_RESOURCES,
   restartPolicy: optionalText,
   readinessProbe: PROBE,
   startupProbe: PROBE,
@@ -94,7 +94,7 @@ const CONTAINER = z.object({
 });
 
 /** The kinds of volume, other than claims and host paths, whose data outlives a pod. */
-export const PERSISTENT_SOURCES = [
+export const PERSISTENT_VOLUME_SOURCE_KINDS = [
   "nfs",
   "csi",
   "iscsi",
@@ -112,10 +112,9 @@ export const PERSISTENT_SOURCES = [
   "gcePersistentDisk",
 ] as const;
 const VOLUME_SOURCE = missingOrNull(z.object({ readOnly: READ_ONLY }).catch({ readOnly: false }));
-const INLINE_VOLUMES = Object.fromEntries(PERSISTENT_SOURCES.map((key) => [key, VOLUME_SOURCE])) as Record<
-  (typeof PERSISTENT_SOURCES)[number],
-  typeof VOLUME_SOURCE
->;
+const INLINE_VOLUMES = Object.fromEntries(
+  PERSISTENT_VOLUME_SOURCE_KINDS.map((key) => [key, VOLUME_SOURCE]),
+) as Record<(typeof PERSISTENT_VOLUME_SOURCE_KINDS)[number], typeof VOLUME_SOURCE>;
 
 const NODE_SELECTOR = missingOrNull(z.object({ nodeSelectorTerms: optionalList(NODE_SELECTOR_TERM) }));
 
@@ -145,7 +144,7 @@ export const NODE_AFFINITY = missingOrNull(
 export const POD_SPEC = z.object({
   containers: optionalList(CONTAINER),
   initContainers: optionalList(CONTAINER),
-  resources: RESOURCES,
+  resources: CONTAINER_RESOURCES,
   overhead: SIZE,
   priority: missingOrNull(z.int32()),
   preemptionPolicy: optionalText,

@@ -2,15 +2,15 @@
 
 import { anyProductPattern } from "../../../catalog/products.ts";
 import {
-  isProxy,
-  isStorePort,
+  isProxyImage,
+  isStatefulSoftwarePort,
   type SoftwareKind,
   softwareKindByName,
 } from "../../../catalog/stateful-software.ts";
 import { narrowCandidates } from "../narrowed.ts";
 import type { ServiceManifest } from "./network-schemas.ts";
-import { replicasOf } from "./objects.ts";
-import { PERSISTENT_SOURCES, type PodTemplateSpec, type WorkloadManifest } from "./schemas.ts";
+import { replicaCountOf } from "./objects.ts";
+import { PERSISTENT_VOLUME_SOURCE_KINDS, type PodTemplateSpec, type WorkloadManifest } from "./schemas.ts";
 import type { WorkloadIndex } from "./workload-index.ts";
 
 type PodContainer = PodTemplateSpec["containers"][number];
@@ -44,7 +44,10 @@ export function servicesByWorkload(
 }
 
 /** Classifies the software that `workload` runs. `services` are the Services that select its pods. */
-export function softwareOf(workload: WorkloadManifest, services: readonly ServiceManifest[]): SoftwareKind {
+export function softwareKindOf(
+  workload: WorkloadManifest,
+  services: readonly ServiceManifest[],
+): SoftwareKind {
   const running = runningContainersOf(workload);
   const named = softwareKindByName(workload.metadata.name);
   const stores = running.filter((container) => startsStore(container) || storePortOf(container));
@@ -60,7 +63,7 @@ export function softwareOf(workload: WorkloadManifest, services: readonly Servic
   if (named === "singleton" || running.some(runsScheduler)) return "singleton";
   if (hasWritableVolume(workload)) return "writer";
   if (!services.some(carriesRequests)) return "worker";
-  return replicasOf(workload) === 1 && isAddressed(workload, services) ? "addressed" : "server";
+  return replicaCountOf(workload) === 1 && isAddressed(workload, services) ? "addressed" : "server";
 }
 
 /**
@@ -92,7 +95,7 @@ function runningContainersOf({ spec }: WorkloadManifest): PodContainer[] {
  * Returns the hint by which a workload would be taken for a store: a port, or else "its name". Returns
  * undefined if an image, command or setting confirms that it is a store.
  */
-export function storeGuessOf(
+export function unconfirmedDataStoreHint(
   workload: WorkloadManifest,
   services: readonly ServiceManifest[],
 ): string | undefined {
@@ -105,13 +108,13 @@ export function storeGuessOf(
 function isForwarder(container: PodContainer): boolean {
   // The container's name is also checked, because an image that is given only by its digest can be named
   // after a whole release.
-  return isProxy(imageNameOf(container)) || isProxy(container.name);
+  return isProxyImage(imageNameOf(container)) || isProxyImage(container.name);
 }
 
 function storePortOf(container: PodContainer): number | undefined {
   return isForwarder(container)
     ? undefined
-    : container.ports.map(({ containerPort }) => containerPort).find(isStorePort);
+    : container.ports.map(({ containerPort }) => containerPort).find(isStatefulSoftwarePort);
 }
 
 /**
@@ -130,7 +133,7 @@ function servedStorePortOf(
     .flatMap((service) => service.spec?.ports ?? [])
     .filter(({ port, targetPort }) => !forwarded.includes(targetPort || port))
     .flatMap(({ port, targetPort }) => [port, Number(targetPort)])
-    .find(isStorePort);
+    .find(isStatefulSoftwarePort);
 }
 
 /**
@@ -205,7 +208,7 @@ function runsScheduler(container: PodContainer): boolean {
  */
 function persistentVolumesOf({ spec }: WorkloadManifest): string[] {
   const inline = spec.template.spec.volumes.filter((volume) =>
-    [volume.persistentVolumeClaim, ...PERSISTENT_SOURCES.map((key) => volume[key])].some(
+    [volume.persistentVolumeClaim, ...PERSISTENT_VOLUME_SOURCE_KINDS.map((key) => volume[key])].some(
       (source) => source && !source.readOnly,
     ),
   );
@@ -258,7 +261,7 @@ export function keepsDataOnHost(workload: WorkloadManifest, services: readonly S
     );
   const isForData = ({ mountPath }: (typeof mounts)[number]): boolean => DATA_PATH.test(mountPath);
   // Software that is not recognized as a store qualifies only if the mount path suggests data, such as /data.
-  const forData = softwareOf(workload, services).endsWith("store")
+  const forData = softwareKindOf(workload, services).endsWith("store")
     ? narrowCandidates(mounts, [isForData])
     : mounts.filter(isForData);
   return forData.some(({ name }) => onHost.includes(name));

@@ -1,6 +1,6 @@
 /** Recognizes the tools that install a workload, and that would undo a change made with kubectl. */
-import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
-import { forDisplay } from "../../files/table.ts";
+import { arrayOrEmpty, objectOrEmpty, trimmedTextOrEmpty } from "../../../text/json/values.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
 import type { PodLabels } from "./schemas.ts";
 
 /**
@@ -18,19 +18,22 @@ const TOOLS: readonly (readonly [tool: string, noun: string, keys: readonly stri
 
 /** Returns what manages the unparsed workload `raw`, such as "Helm (release shop)". */
 export function managingToolOf(raw: unknown, podLabels: PodLabels): string | undefined {
-  const { labels, annotations, ownerReferences } = fieldsOf(fieldsOf(raw).metadata);
-  const [owner] = itemsOf(ownerReferences).map(fieldsOf);
-  if (owner !== undefined) return forDisplay(`an operator (${textOf(owner.kind)} ${textOf(owner.name)})`);
-  const marks = { ...podLabels, ...fieldsOf(labels), ...fieldsOf(annotations) };
+  const { labels, annotations, ownerReferences } = objectOrEmpty(objectOrEmpty(raw).metadata);
+  const [owner] = arrayOrEmpty(ownerReferences).map(objectOrEmpty);
+  if (owner !== undefined)
+    return sanitizeForDisplay(
+      `an operator (${trimmedTextOrEmpty(owner.kind)} ${trimmedTextOrEmpty(owner.name)})`,
+    );
+  const marks = { ...podLabels, ...objectOrEmpty(labels), ...objectOrEmpty(annotations) };
   for (const [tool, noun, keys] of TOOLS) {
     // The tracking ID of Argo CD begins with the name of the application.
     const [name] =
       keys
-        .map((key) => textOf(marks[key]))
+        .map((key) => trimmedTextOrEmpty(marks[key]))
         .find(Boolean)
         ?.split(":") ?? [];
-    if (name) return forDisplay(`${tool} (${noun} ${name})`);
+    if (name) return sanitizeForDisplay(`${tool} (${noun} ${name})`);
   }
-  const manager = textOf(marks["app.kubernetes.io/managed-by"] ?? marks.heritage);
-  return manager === "" || /^(kubectl|kustomize)/i.test(manager) ? undefined : forDisplay(manager);
+  const manager = trimmedTextOrEmpty(marks["app.kubernetes.io/managed-by"] ?? marks.heritage);
+  return manager === "" || /^(kubectl|kustomize)/i.test(manager) ? undefined : sanitizeForDisplay(manager);
 }

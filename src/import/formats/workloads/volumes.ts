@@ -1,7 +1,7 @@
 /** Derives the storage of a workload from its claims, their PersistentVolumes and their StorageClasses. */
 
 import { sumBy } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryVolume } from "../../applications.ts";
 import { maxOf } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
@@ -10,12 +10,12 @@ import { HOSTNAME_LABEL, matchesAnyTerm } from "../kubernetes-selectors.ts";
 import { labelsOfNode } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
 import {
+  createObjectFinder,
   displayNameOf,
-  finderByName,
   type NamedObject,
   namespaceOf,
-  replicasOf,
-  type WorkloadNotes,
+  replicaCountOf,
+  type WorkloadNoteRecorder,
 } from "./objects.ts";
 import {
   type ClaimManifest,
@@ -73,10 +73,10 @@ export interface WorkloadStorage {
   readonly nodes: readonly (readonly KubernetesNode[] | undefined)[];
 }
 
-export class ClusterVolumes {
+export class WorkloadStorageResolver {
   readonly #manifests: Manifests;
   readonly #nodes: readonly KubernetesNode[];
-  readonly #notes: WorkloadNotes;
+  readonly #notes: WorkloadNoteRecorder;
   readonly #claims: (name: string, namespace?: string) => ClaimManifest[];
   readonly #volumes: (name: string | undefined) => VolumeManifest[];
   readonly #volumesByClaim: Map<string | undefined, VolumeManifest[]>;
@@ -85,13 +85,13 @@ export class ClusterVolumes {
    */
   readonly #mounted = new Set<string>();
 
-  constructor(manifests: Manifests, nodes: readonly KubernetesNode[], notes: WorkloadNotes) {
+  constructor(manifests: Manifests, nodes: readonly KubernetesNode[], notes: WorkloadNoteRecorder) {
     this.#manifests = manifests;
     this.#nodes = nodes;
     this.#notes = notes;
-    this.#claims = finderByName(manifests.claims);
-    this.#volumes = finderByName(manifests.volumes);
-    this.#volumesByClaim = new Map(grouped(manifests.volumes, ({ spec }) => spec.claimRef?.name));
+    this.#claims = createObjectFinder(manifests.claims);
+    this.#volumes = createObjectFinder(manifests.volumes);
+    this.#volumesByClaim = new Map(groupByKey(manifests.volumes, ({ spec }) => spec.claimRef?.name));
   }
 
   /** Returns the storage of `workload`, with all its claims combined into one volume per replica. */
@@ -105,11 +105,11 @@ export class ClusterVolumes {
       return undefined;
     const common = mounted.map((name) => {
       const key = `${namespaceOf(workload.metadata)}/${name}`;
-      if (replicasOf(workload) > 1 || this.#mounted.has(key)) this.#notes.unused("shared claim", name);
+      if (replicaCountOf(workload) > 1 || this.#mounted.has(key)) this.#notes.unused("shared claim", name);
       this.#mounted.add(key);
       return this.factsOf(workload, name);
     });
-    const replicas = Array.from({ length: replicasOf(workload) }, (_, i) => [
+    const replicas = Array.from({ length: replicaCountOf(workload) }, (_, i) => [
       ...common,
       ...(isOnHost ? [HOST_PATH] : []),
       ...(claimsOfReplicas[i] ?? []).map((name) => this.factsOf(workload, name)),

@@ -4,8 +4,8 @@ import { sumBy } from "../../../statistics/sum.ts";
 import {
   type LABEL_SELECTOR,
   type LabelRequirement,
-  meetsAll,
-  requirementsOf,
+  labelRequirementsOf,
+  meetsLabelRequirements,
 } from "../kubernetes-selectors.ts";
 import { type NamedObject, namespaceOf, type ObjectReader, podLabelsOf } from "./objects.ts";
 import { LABELED_METADATA, type PodLabels, type WorkloadManifest } from "./schemas.ts";
@@ -68,13 +68,16 @@ export class WorkloadIndex {
         scopes.flatMap((scope) => labels.map((label) => this.#entries.get(`${scope} ${label}`) ?? [])),
       )
       .sort((a, b) => sumBy(a, ({ length }) => length) - sumBy(b, ({ length }) => length));
-    const ofNamespace = namespaces === undefined ? [] : requirementsOf(namespaces);
+    const ofNamespace = namespaces === undefined ? [] : labelRequirementsOf(namespaces);
     const answer = [...new Set(shortest.flat())]
       .sort((a, b) => a - b)
       .filter((id) => {
         const name = namespaceOf(this.workloads[id].metadata);
         const labels = { "kubernetes.io/metadata.name": name, ...this.#namespaces.get(name) };
-        return meetsAll(requirements, podLabelsOf(this.workloads[id])) && meetsAll(ofNamespace, labels);
+        return (
+          meetsLabelRequirements(requirements, podLabelsOf(this.workloads[id])) &&
+          meetsLabelRequirements(ofNamespace, labels)
+        );
       });
     this.#answers.set(question, answer);
     return answer;
@@ -82,11 +85,11 @@ export class WorkloadIndex {
 
   /**
    * Returns the positions of the workloads that an object's `selector` matches. Namespaces match as in
-   * `finderByName`.
+   * `createObjectFinder`.
    */
   selectedBy({ metadata }: NamedObject, selector: PodSelector | undefined): readonly number[] {
     if (selector === undefined) return [];
-    const requirements = requirementsOf(selector);
+    const requirements = labelRequirementsOf(selector);
     const same = this.matching(requirements, [namespaceOf(metadata)]);
     return same.length > 0
       ? same

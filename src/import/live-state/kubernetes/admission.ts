@@ -3,8 +3,8 @@
  * selector of its namespace.
  */
 import { valueAt } from "../../../scenario/paths.ts";
-import { textOf } from "../../../text/json/values.ts";
-import { forDisplay } from "../../files/table.ts";
+import { trimmedTextOrEmpty } from "../../../text/json/values.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /** Matches the built-in priority classes. Every cluster has them, so an export without them is incomplete. */
@@ -38,12 +38,12 @@ export function checkNamespaceSelectors(cluster: LiveCluster): void {
     const { namespace, label } = live.imported;
     const own = Object.entries(live.successor.spec.nodeSelector).map(([key, value]) => `${key}=${value}`);
     const added = NAMESPACE_SELECTORS.flatMap((key) =>
-      textOf(valueAt(cluster.namespaceNamed(namespace), ["metadata", "annotations", key]))
+      trimmedTextOrEmpty(valueAt(cluster.namespaceNamed(namespace), ["metadata", "annotations", key]))
         .replaceAll(" ", "")
         .split(","),
     ).find((term) => term !== "" && !own.includes(term));
     if (added === undefined) continue;
-    const text = `New pods of ${label} may get the node selector ${forDisplay(added)} from their namespace, which is not simulated.`;
+    const text = `New pods of ${label} may get the node selector ${sanitizeForDisplay(added)} from their namespace, which is not simulated.`;
     cluster.doubt([live], "scheduling", text);
   }
 }

@@ -1,6 +1,6 @@
 /** Finds the newest time that the objects of a cluster record. The export was made no earlier. */
 import { valueAt } from "../../../scenario/paths.ts";
-import { fieldsOf, itemsOf } from "../../../text/json/values.ts";
+import { arrayOrEmpty, objectOrEmpty } from "../../../text/json/values.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
@@ -13,7 +13,7 @@ const TIMES_OF_CONDITIONS = ["lastHeartbeatTime", "lastTransitionTime", "lastUpd
  * Returns the newest timestamp of any object in the cluster, in milliseconds since 1970, or undefined if no
  * object has one.
  */
-export function newestTimeOf({ nodes, manifests }: LiveCluster): number | undefined {
+export function newestObjectTimestamp({ nodes, manifests }: LiveCluster): number | undefined {
   const objects = [
     ...[...nodes.keys()].map(({ raw }) => raw),
     ...manifests.listings.flatMap(({ items }) => items),
@@ -26,7 +26,7 @@ export function newestTimeOf({ nodes, manifests }: LiveCluster): number | undefi
 }
 
 function timesOf(object: unknown): number[] {
-  const conditions = itemsOf(valueAt(object, ["status", "conditions"])).map(fieldsOf);
+  const conditions = arrayOrEmpty(valueAt(object, ["status", "conditions"])).map(objectOrEmpty);
   const written = [
     valueAt(object, ["metadata", "creationTimestamp"]),
     ...conditions.flatMap((condition) => TIMES_OF_CONDITIONS.map((key) => condition[key])),

@@ -12,7 +12,7 @@ import type { LiveCluster } from "./live-cluster.ts";
  * Treats NotReady nodes whose control plane pods are ready as running, if the API would otherwise start down.
  * `api` is the index of the API's service, and `podsOn` has the control plane's static pods by node.
  */
-export function assumeApiStartsUp(
+export function assumeApiIsInitiallyUp(
   cluster: LiveCluster,
   api: number,
   podsOn: ReadonlyMap<string | undefined, readonly PodManifest[]>,

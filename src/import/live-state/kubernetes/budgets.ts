@@ -6,14 +6,24 @@ import type { SiteDisruptionBudget } from "../../../analysis/whatif/site.ts";
 import type { DisruptionBudget } from "../../../model/kubernetes.ts";
 import { valueAt } from "../../../scenario/paths.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { fieldsOf, itemsOf, type JsonFields, textOf } from "../../../text/json/values.ts";
-import { forDisplay } from "../../files/table.ts";
-import { meetsAll, requirementsOf } from "../../formats/kubernetes-selectors.ts";
-import { namespacedKeyOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import {
+  arrayOrEmpty,
+  type JsonFields,
+  objectOrEmpty,
+  trimmedTextOrEmpty,
+} from "../../../text/json/values.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
+import { labelRequirementsOf, meetsLabelRequirements } from "../../formats/kubernetes-selectors.ts";
+import { namespacedKeyOf, namespaceOf, replicaCountOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, isReady } from "../../formats/workloads/pods.ts";
 import type { BudgetManifest, PodManifest } from "../../formats/workloads/schemas.ts";
-import { type LiveBudget, type LiveCluster, type LivePod, withVariants } from "./live-cluster.ts";
+import {
+  type LiveCluster,
+  type LiveDisruptionBudget,
+  type LivePod,
+  withReplicaOverrides,
+} from "./live-cluster.ts";
 import { addOsdBudget, isOsdBudget } from "./rook.ts";
 
 /** A budget that allows no eviction at all. */
@@ -23,15 +33,16 @@ export const NO_EVICTION_BUDGET: DisruptionBudget = { minAvailable: Infinity, al
  * Applies the cluster's PodDisruptionBudgets to the pods that they select. Returns each budget with those
  * pods and the number of them that must stay ready.
  */
-export function addBudgets(cluster: LiveCluster): LiveBudget[] {
+export function applyDisruptionBudgets(cluster: LiveCluster): LiveDisruptionBudget[] {
   cluster.requireKind("budgets", "PodDisruptionBudget");
   const { budgets, pods } = cluster.manifests;
-  const podsIn = new Map(grouped(pods, ({ metadata }) => namespaceOf(metadata)));
+  const podsIn = new Map(groupByKey(pods, ({ metadata }) => namespaceOf(metadata)));
   const liveOf = new Map(cluster.pods.map((live) => [live.pod, live]));
   const selections = budgets.map((manifest) => {
-    const requirements = manifest.spec.selector && requirementsOf(manifest.spec.selector);
+    const requirements = manifest.spec.selector && labelRequirementsOf(manifest.spec.selector);
     const selected = (podsIn.get(namespaceOf(manifest.metadata)) ?? []).filter(
-      (pod) => requirements && meetsAll(requirements, liveOf.get(pod)?.labels ?? pod.metadata.labels),
+      (pod) =>
+        requirements && meetsLabelRequirements(requirements, liveOf.get(pod)?.labels ?? pod.metadata.labels),
     );
     return {
       manifest,
@@ -40,7 +51,7 @@ export function addBudgets(cluster: LiveCluster): LiveBudget[] {
     };
   });
   const counts = new Map(
-    grouped(
+    groupByKey(
       selections.flatMap((each) => each.pods),
       (live) => live,
     ),
@@ -60,7 +71,7 @@ export function addBudgets(cluster: LiveCluster): LiveBudget[] {
   return selections.map((selection) => addBudget(cluster, selection, selection.pods.filter(isGoverned)));
 }
 
-interface BudgetSelection extends Pick<LiveBudget, "manifest" | "pods"> {
+interface BudgetSelection extends Pick<LiveDisruptionBudget, "manifest" | "pods"> {
   /** The selected pods that the model omits, such as finished ones. */
   readonly others: readonly PodManifest[];
 }
@@ -73,10 +84,10 @@ function addBudget(
   cluster: LiveCluster,
   selection: BudgetSelection,
   governed: readonly LivePod[],
-): LiveBudget {
+): LiveDisruptionBudget {
   const { manifest, pods, others } = selection;
   const raw = cluster.rawOf("PodDisruptionBudget", manifest);
-  const status = fieldsOf(raw?.status);
+  const status = objectOrEmpty(raw?.status);
   const isCurrent = !(Number(status.observedGeneration) < Number(valueAt(raw, ["metadata", "generation"])));
   const failure = syncFailureOf(selection, status);
   const stated = isCurrent && Number(status.expectedPods) > 0 ? Number(status.desiredHealthy) : Number.NaN;
@@ -123,7 +134,7 @@ function assume(
     cluster.draft.assumptions.push({
       check: "budgets",
       unless,
-      lift: (site) => withVariants(site, variants),
+      lift: (site) => withReplicaOverrides(site, variants),
     });
 }
 
@@ -135,7 +146,7 @@ function followsRole({ pods }: BudgetSelection, raw: unknown, all: readonly Live
   const [first] = pods;
   if (first === undefined || !all.some((live) => live.workload === first.workload && !pods.includes(live)))
     return false;
-  const hasOwner = itemsOf(valueAt(raw, ["metadata", "ownerReferences"])).length > 0;
+  const hasOwner = arrayOrEmpty(valueAt(raw, ["metadata", "ownerReferences"])).length > 0;
   return hasOwner || first.workload.isDerived === true || "spilo-role" in first.labels;
 }
 
@@ -145,9 +156,9 @@ function needsScale({ minAvailable }: BudgetManifest["spec"]): boolean {
 
 /** Returns why the disruption controller cannot evaluate a budget, which then allows no eviction. */
 function syncFailureOf({ manifest, pods, others }: BudgetSelection, status: JsonFields): string | undefined {
-  const conditions = itemsOf(status.conditions).map(fieldsOf);
+  const conditions = arrayOrEmpty(status.conditions).map(objectOrEmpty);
   const failed = conditions.find(({ reason }) => reason === "SyncFailed");
-  if (failed) return `its status is SyncFailed (${forDisplay(textOf(failed.message))})`;
+  if (failed) return `its status is SyncFailed (${sanitizeForDisplay(trimmedTextOrEmpty(failed.message))})`;
   if (manifest.spec.minAvailable === undefined && manifest.spec.maxUnavailable === undefined)
     return "it states no limit";
   if (status.disruptionsAllowed || !needsScale(manifest.spec)) return undefined;
@@ -164,7 +175,7 @@ function desiredOf(cluster: LiveCluster, { manifest: { spec }, pods }: BudgetSel
   if (!needsScale(spec)) return Number(spec.minAvailable);
   const controllers = new Set(pods.map(({ workload }) => workload).filter(({ transient }) => !transient));
   const expected = sumBy([...controllers], (workload) =>
-    Number(valueAt(cluster.rawOf(workload.kind, workload), ["spec", "replicas"]) ?? replicasOf(workload)),
+    Number(valueAt(cluster.rawOf(workload.kind, workload), ["spec", "replicas"]) ?? replicaCountOf(workload)),
   );
   const countOf = (amount: number | string = 0): number =>
     String(amount).endsWith("%")

@@ -1,7 +1,7 @@
 /** Checks the claims of pods: whether they are being deleted, and whether other nodes can attach them. */
 import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
-import { nameList } from "../../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { METADATA, missingOrNull, optionalCount } from "../../formats/workloads/schemas.ts";
@@ -75,7 +75,7 @@ export function checkLostVolumes(cluster: LiveCluster): void {
  * Finds the nodes that lack the CSI driver of a pod's volume. The scheduler does not check this, so the pod
  * can get stuck there.
  */
-export function checkAttachments(cluster: LiveCluster): void {
+export function checkCsiDriversOnNodes(cluster: LiveCluster): void {
   const drivers = attachLimitsOf(cluster.manifests);
   for (const live of cluster.movablePods)
     for (const { csiDriver } of cluster.claimsOf(live.pod).values()) {
@@ -84,7 +84,7 @@ export function checkAttachments(cluster: LiveCluster): void {
       const names = [...cluster.nodes].flatMap(([{ name }, host]) => (allowed?.[host] ? name : []));
       if (names.some((name) => !drivers.has(name))) cluster.missingInputs.add("attach-limits");
       const lacking = names.filter((name) => drivers.get(name)?.has(csiDriver) === false);
-      const text = `A pod of ${live.imported.label} may go to ${nameList(lacking, NAMES_MAX, " or ")}, where the CSI driver ${csiDriver} is not registered.`;
+      const text = `A pod of ${live.imported.label} may go to ${formatAbridgedNameList(lacking, NAMES_MAX, " or ")}, where the CSI driver ${csiDriver} is not registered.`;
       if (lacking.length > 0) cluster.doubt([live], "attach-limits", text);
       const own = live.pod.spec?.nodeName ?? "";
       if (drivers.get(own)?.has(csiDriver) && names.every((name) => name === own || lacking.includes(name)))

@@ -1,9 +1,9 @@
 /** Detects an export that lacks pods, usually because kubectl was run without `-A`. */
 import { valueAt } from "../../../scenario/paths.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { arrayOrEmpty, objectOrEmpty, trimmedTextOrEmpty } from "../../../text/json/values.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 const NAMES_MAX = 3;
@@ -12,7 +12,7 @@ const NAMES_MAX = 3;
 const UNATTACHED = ["configMap", "secret", "projected", "downwardAPI", "emptyDir", "hostPath"];
 const REMEDY = "Export again with -A.";
 
-export function checkCompleteness(cluster: LiveCluster): void {
+export function detectMissingPods(cluster: LiveCluster): void {
   checkNamespaces(cluster);
   checkVolumesInUse(cluster);
 }
@@ -23,19 +23,21 @@ export function checkCompleteness(cluster: LiveCluster): void {
  */
 function checkVolumesInUse(cluster: LiveCluster): void {
   const { draft, manifests, nodes } = cluster;
-  const podsOn = new Map(grouped(manifests.pods, ({ spec }) => spec?.nodeName));
+  const podsOn = new Map(groupByKey(manifests.pods, ({ spec }) => spec?.nodeName));
   const bare: string[] = [];
   for (const [{ name, raw, isNotReady }, host] of nodes) {
-    const inUse = itemsOf(valueAt(raw, ["status", "volumesInUse"])).length;
+    const inUse = arrayOrEmpty(valueAt(raw, ["status", "volumesInUse"])).length;
     if (inUse === 0 || isNotReady) continue;
     const pods = podsOn.get(name) ?? [];
     const attachable = pods
-      .flatMap((pod) => itemsOf(valueAt(cluster.rawOf("Pod", pod), ["spec", "volumes"])).map(fieldsOf))
+      .flatMap((pod) =>
+        arrayOrEmpty(valueAt(cluster.rawOf("Pod", pod), ["spec", "volumes"])).map(objectOrEmpty),
+      )
       .filter((volume) => !UNATTACHED.some((source) => source in volume));
     if (pods.length === 0) bare.push(name);
     else if (attachable.length < inUse)
       draft.gaps.push({
-        text: `${name} has ${pluralize(inUse, "volume")} in use, but its exported pods have only ${attachable.length}. ${REMEDY}`,
+        text: `${name} has ${formatCountWithNoun(inUse, "volume")} in use, but its exported pods have only ${attachable.length}. ${REMEDY}`,
         hosts: [host],
         hasRemedy: true,
       });
@@ -44,7 +46,7 @@ function checkVolumesInUse(cluster: LiveCluster): void {
   // the others too.
   if (bare.length > 0)
     draft.gaps.push({
-      text: `Volumes are in use on ${nameList(bare, NAMES_MAX, " and ")}, where the exports have no pods. ${REMEDY}`,
+      text: `Volumes are in use on ${formatAbridgedNameList(bare, NAMES_MAX, " and ")}, where the exports have no pods. ${REMEDY}`,
       hosts: [...nodes.values()],
       hasRemedy: true,
     });
@@ -55,16 +57,16 @@ function checkNamespaces({ draft, manifests, nodes, pods }: LiveCluster): void {
   const used = new Set([
     ...pods.map(({ imported }) => imported.namespace),
     ...manifests.listings.flatMap(({ items }) =>
-      items.flatMap((item) => textOf(valueAt(item, ["metadata", "namespace"])) || []),
+      items.flatMap((item) => trimmedTextOrEmpty(valueAt(item, ["metadata", "namespace"])) || []),
     ),
   ]);
   const listed = [...manifests.rawOf("Namespace").values()].map((item) =>
-    textOf(valueAt(item, ["metadata", "name"])),
+    trimmedTextOrEmpty(valueAt(item, ["metadata", "name"])),
   );
   const empty = listed.filter((name) => !used.has(name));
   if (used.size !== 1 || empty.length === 0) return;
   draft.gaps.push({
-    text: `The exports have objects only in the namespace ${[...used]}, and none in ${nameList(empty, NAMES_MAX, " or ")}. ${REMEDY}`,
+    text: `The exports have objects only in the namespace ${[...used]}, and none in ${formatAbridgedNameList(empty, NAMES_MAX, " or ")}. ${REMEDY}`,
     hosts: [...nodes.values()],
     hasRemedy: true,
   });

@@ -3,16 +3,17 @@
  * recorded as an assumption, so that an outage that depends on them is reported as unknown.
  */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
-import { copiesOnHostsPredicate, withNeverFailingStorage } from "../storage.ts";
+import { hostReplicatedDataPredicate, withNeverFailingStorage } from "../storage.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
  * Records the simulated locations of data replicas as an assumption, if a pod uses Ceph or the exports omit
  * Longhorn's replicas. Otherwise moves the groups on replicated storage to storage that never fails, because
- * `checkLonghorn` covers them. Call this after `checkLonghorn`, which detects missing replicas.
+ * `recordLonghornLastReplicaRisks` covers them. Call this after `recordLonghornLastReplicaRisks`, which
+ * detects missing replicas.
  */
 export function addDataReplicaAssumption({ draft, index, pods, missingInputs }: LiveCluster): void {
-  const isOnNodes = copiesOnHostsPredicate(draft.model, index);
+  const isOnNodes = hostReplicatedDataPredicate(draft.model, index);
   if (!draft.model.groups.some(isOnNodes)) return;
   const lift = (site: LiveSite): LiveSite => withNeverFailingStorage(site, isOnNodes);
   const hasCeph = pods.some(({ imported }) => imported.volume?.onNodes?.software === "ceph");

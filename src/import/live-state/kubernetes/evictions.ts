@@ -1,8 +1,12 @@
 /** Finds what holds up an eviction besides a budget: an admission webhook that is down, or a finalizer. */
 import { valueAt } from "../../../scenario/paths.ts";
-import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
-import { forDisplay } from "../../files/table.ts";
-import { exactLabelRequirements, meetsAll, requirementsOf } from "../../formats/kubernetes-selectors.ts";
+import { arrayOrEmpty, objectOrEmpty, trimmedTextOrEmpty } from "../../../text/json/values.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
+import {
+  exactLabelRequirements,
+  labelRequirementsOf,
+  meetsLabelRequirements,
+} from "../../formats/kubernetes-selectors.ts";
 import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
 import { type RequiredWebhook, requiredWebhooks } from "../../formats/workloads/paths/webhooks.ts";
 import { hasFinished, isReady } from "../../formats/workloads/pods.ts";
@@ -15,10 +19,10 @@ const JOB_FINALIZER = "batch.kubernetes.io/job-tracking";
 const MAY_BLOCK = { mayBlock: true, step: "drain" } as const;
 
 /**
- * Marks the pods that a webhook or a finalizer keeps from being evicted. Call it after `addBudgets`, whose
- * budgets it can override.
+ * Marks the pods that a webhook or a finalizer keeps from being evicted. Call it after
+ * `applyDisruptionBudgets`, whose budgets it can override.
  */
-export function checkEvictions(cluster: LiveCluster): void {
+export function markUnevictablePods(cluster: LiveCluster): void {
   cluster.requireKind("evictions", "ValidatingWebhookConfiguration");
   for (const webhook of requiredWebhooks(cluster.manifests.read, "evictions")) checkWebhook(cluster, webhook);
   const liveOf = new Map(cluster.movablePods.map((live) => [live.pod, live]));
@@ -30,14 +34,14 @@ export function checkEvictions(cluster: LiveCluster): void {
  * which the model omits but whose deletion kubectl also waits for.
  */
 function checkFinalizers(cluster: LiveCluster, pod: PodManifest, live: LivePod | undefined): void {
-  const finalizers = itemsOf(valueAt(cluster.rawOf("Pod", pod), ["metadata", "finalizers"]));
+  const finalizers = arrayOrEmpty(valueAt(cluster.rawOf("Pod", pod), ["metadata", "finalizers"]));
   const finalizer = finalizers.find((name) => name !== JOB_FINALIZER);
   const host = cluster.hostOf(pod.spec?.nodeName);
   if (finalizer === undefined || host === undefined) return;
   const subject = live
     ? `A pod of ${live.imported.label}`
     : `The finished pod ${namespacedKeyOf(pod.metadata)}`;
-  const text = `${subject} has the finalizer ${forDisplay(textOf(finalizer))}, and the drain waits until a controller removes it.`;
+  const text = `${subject} has the finalizer ${sanitizeForDisplay(trimmedTextOrEmpty(finalizer))}, and the drain waits until a controller removes it.`;
   if (live) cluster.doubt([live], "evictions", text, MAY_BLOCK);
   else if (hasFinished(pod))
     cluster.draft.gaps.push({ text, check: "evictions", hosts: [host], ...MAY_BLOCK });
@@ -81,11 +85,13 @@ function outlastsDrains({ draft }: LiveCluster, { workload, replica }: LivePod):
  * Eviction object, and kubectl sends no such labels.
  */
 function guardedBy(cluster: LiveCluster, { objectSelector, namespaceSelector }: RequiredWebhook): LivePod[] {
-  if (objectSelector && !meetsAll(requirementsOf(objectSelector), {})) return [];
-  const requirements = namespaceSelector ? requirementsOf(namespaceSelector) : [];
+  if (objectSelector && !meetsLabelRequirements(labelRequirementsOf(objectSelector), {})) return [];
+  const requirements = namespaceSelector ? labelRequirementsOf(namespaceSelector) : [];
   return cluster.movablePods.filter(({ imported: { namespace } }) => {
-    const labels = fieldsOf(valueAt(cluster.namespaceNamed(namespace), ["metadata", "labels"])) as PodLabels;
-    return meetsAll(requirements, { "kubernetes.io/metadata.name": namespace, ...labels });
+    const labels = objectOrEmpty(
+      valueAt(cluster.namespaceNamed(namespace), ["metadata", "labels"]),
+    ) as PodLabels;
+    return meetsLabelRequirements(requirements, { "kubernetes.io/metadata.name": namespace, ...labels });
   });
 }
 
@@ -96,6 +102,7 @@ function serversOf({ manifests, pods }: LiveCluster, identity: ObjectIdentity): 
   const selector = exactLabelRequirements(service?.spec?.selector ?? {});
   if (selector.length === 0) return [];
   return pods.filter(
-    ({ imported, labels }) => imported.namespace === namespaceOf(identity) && meetsAll(selector, labels),
+    ({ imported, labels }) =>
+      imported.namespace === namespaceOf(identity) && meetsLabelRequirements(selector, labels),
   );
 }

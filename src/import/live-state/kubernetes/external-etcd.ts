@@ -1,9 +1,9 @@
 /** Recognizes a control plane whose etcd may run on machines that the exports do not list. */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
-import type { Part } from "../../../model/services.ts";
+import type { ComponentRef } from "../../../model/services.ts";
 import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import { valueAt } from "../../../scenario/paths.ts";
-import { itemsOf } from "../../../text/json/values.ts";
+import { arrayOrEmpty } from "../../../text/json/values.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { commandsOf } from "../../formats/workloads/software.ts";
 import type { LiveCluster } from "./live-cluster.ts";
@@ -22,7 +22,7 @@ export function assumeStackedEtcd(
 ): void {
   const ofNodes = [...nodes.keys()].flatMap(({ name, raw }) => [
     name,
-    ...itemsOf(valueAt(raw, ["status", "addresses"])).map((each) => valueAt(each, ["address"])),
+    ...arrayOrEmpty(valueAt(raw, ["status", "addresses"])).map((each) => valueAt(each, ["address"])),
   ]);
   const members = apiServers
     .flatMap(({ spec }) => spec?.containers.flatMap(commandsOf).flat() ?? [])
@@ -41,7 +41,7 @@ function withExternalEtcd(site: LiveSite, api: number): LiveSite {
   const domains = [...site.model.domains];
   const quorums = [...site.model.quorums];
   const services = [...site.model.services];
-  const addMember = (): Part => {
+  const addMember = (): ComponentRef => {
     const index = domains.length;
     domains.push({ name: `etcd member ${index}`, level: "software", effect: "down", requirements: [] });
     return { kind: "domain", index };

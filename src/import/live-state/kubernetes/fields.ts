@@ -4,9 +4,9 @@
  */
 
 import { valueAt } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { fieldsOf } from "../../../text/json/values.ts";
-import { forDisplay } from "../../files/table.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { objectOrEmpty } from "../../../text/json/values.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
 import { CLASSIFIED_KINDS, KUBERNETES_FIELDS, splitFieldList } from "./field-classes.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
@@ -36,7 +36,7 @@ function isSet(value: unknown): boolean {
 
 function* fieldsToReport(object: unknown, type: string, prefix: string): Iterable<FoundField> {
   const { nested = {}, undecided = {} } = KUBERNETES_FIELDS[type];
-  for (const owner of [object].flat().map(fieldsOf))
+  for (const owner of [object].flat().map(objectOrEmpty))
     for (const [name, value] of Object.entries(owner)) {
       if (SETTLED.get(type)?.has(name) || !isSet(value)) continue;
       const path = `${prefix}.${name}`;
@@ -55,7 +55,7 @@ function fieldsOfSpec(kind: string, object: unknown): FoundField[] {
  * Records a gap for each field that is set in the exports and that either can affect a drain without being
  * simulated, or is unknown to quorate.
  */
-export function checkFields(cluster: LiveCluster): void {
+export function recordUnsimulatedFieldGaps(cluster: LiveCluster): void {
   const unknown: { name: string; live?: LivePod }[] = [];
   for (const live of cluster.movablePods) {
     const { pod, workload, imported, successor } = live;
@@ -81,7 +81,7 @@ export function checkFields(cluster: LiveCluster): void {
       ? [...cluster.nodes.keys()].map(({ raw }) => raw)
       : cluster.manifests.rawOf(kind).values())
       for (const { path } of fieldsOfSpec(kind, object)) unknown.push({ name: `${path} of a ${kind}` });
-  for (const [name, same] of grouped(unknown, (field) => forDisplay(field.name))) {
+  for (const [name, same] of groupByKey(unknown, (field) => sanitizeForDisplay(field.name))) {
     const pods = same.flatMap(({ live }) => live?.replica ?? []);
     cluster.missingInputs.add("fields");
     cluster.draft.gaps.push({

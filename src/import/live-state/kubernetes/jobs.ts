@@ -5,7 +5,7 @@ import { z } from "zod";
 import type { SiteWorkload } from "../../../analysis/whatif/site.ts";
 import { valueAt } from "../../../scenario/paths.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
-import { finderByName } from "../../formats/workloads/objects.ts";
+import { createObjectFinder } from "../../formats/workloads/objects.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
 import { METADATA, missingOrNull, optionalCount, optionalText } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
@@ -32,8 +32,8 @@ type JobManifest = z.infer<typeof JOB>;
 /** The exit codes of a container that SIGTERM or SIGKILL has ended. */
 const EVICTION_CODES = [143, 137];
 
-export function checkJobs(cluster: LiveCluster): void {
-  const jobsNamed = finderByName(cluster.manifests.read("Job", JOB));
+export function recordJobFailureAllowances(cluster: LiveCluster): void {
+  const jobsNamed = createObjectFinder(cluster.manifests.read("Job", JOB));
   for (const live of cluster.pods.filter(({ workload }) => workload.transient === "Job")) {
     const { kind, name } = controllerOf(live.pod) ?? {};
     if (kind !== "Job") {

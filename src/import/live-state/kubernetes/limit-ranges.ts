@@ -1,11 +1,11 @@
 /** Applies the LimitRanges of a namespace to new pods, as the admission plugin LimitRanger does. */
 import { z } from "zod";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { optionalList } from "../../formats/kubernetes.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
 import { RESOURCE_AMOUNTS } from "../../formats/workloads/quota-usage.ts";
-import { podLimit, podRequest } from "../../formats/workloads/requests.ts";
+import { podLimit, podResourceRequest } from "../../formats/workloads/requests.ts";
 import { METADATA, optionalText, type PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -24,14 +24,14 @@ export type LimitRangesByNamespace = ReadonlyMap<string, readonly LimitRangeMani
 export type ContainerSize = Record<"requests" | "limits", Partial<Record<string, number>>>;
 
 export function limitRangesOf({ read }: Manifests): LimitRangesByNamespace {
-  return new Map(grouped(read("LimitRange", LIMIT_RANGE), ({ metadata }) => namespaceOf(metadata)));
+  return new Map(groupByKey(read("LimitRange", LIMIT_RANGE), ({ metadata }) => namespaceOf(metadata)));
 }
 
 /**
  * Returns the default requests and limits for a container that states none. As in the API server, a missing
  * default limit falls back to `max`, and a missing default request to the default limit and then to `min`.
  */
-export function defaultSizeOf(ranges: readonly LimitRangeManifest[]): ContainerSize {
+export function defaultContainerResources(ranges: readonly LimitRangeManifest[]): ContainerSize {
   const items = ranges.flatMap(({ spec }) => spec.limits).filter(({ type }) => type === "Container");
   return {
     limits: Object.assign({}, ...items.map((item) => ({ ...item.max, ...item.default }))),
@@ -64,7 +64,7 @@ function violationOf(pod: PodTemplateSpec, limit: LimitItem): string | undefined
     limit.type === "Pod"
       ? names.map((name) => ({
           name,
-          request: podRequest(pod, name) || undefined,
+          request: podResourceRequest(pod, name) || undefined,
           ceiling: podLimit(pod, name) || undefined,
         }))
       : (limit.type === "Container" ? [...pod.containers, ...pod.initContainers] : []).flatMap(

@@ -1,7 +1,7 @@
 /** A Kubernetes cluster whose nodes and pods are being given their live state. */
 import type { InstanceCheckFinding, LiveSite, SiteGap, SiteInstance } from "../../../analysis/whatif/site.ts";
-import type { CheckName } from "../../../catalog/checks/index.ts";
-import type { Instance, ReplicaVariant } from "../../../model/instances.ts";
+import type { PlatformCheckName } from "../../../catalog/checks/index.ts";
+import type { Instance, ReplicaOverrides } from "../../../model/instances.ts";
 import type { RawMap } from "../../../scenario/paths.ts";
 import type { InventoryWorkload } from "../../applications.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
@@ -13,9 +13,9 @@ import type {
   PodTemplateSpec,
   WorkloadManifest,
 } from "../../formats/workloads/schemas.ts";
-import { type ClaimFacts, ClusterVolumes } from "../../formats/workloads/volumes.ts";
+import { type ClaimFacts, WorkloadStorageResolver } from "../../formats/workloads/volumes.ts";
 import type { KubernetesNode } from "../../node.ts";
-import type { SiteDraft } from "../draft.ts";
+import type { LiveSiteDraft } from "../draft.ts";
 
 /** The pod that a controller would create in the place of a live one, after admission has changed it. */
 export interface SuccessorPod {
@@ -44,7 +44,7 @@ export interface LivePod {
 }
 
 /** An exported budget with the pods that it selects. */
-export interface LiveBudget {
+export interface LiveDisruptionBudget {
   readonly manifest: BudgetManifest;
   readonly pods: readonly LivePod[];
   /** The number of `pods` that must stay ready to satisfy the budget. */
@@ -53,19 +53,19 @@ export interface LiveBudget {
 
 /** One Kubernetes cluster of a live site, on which the checks record their findings. */
 export class LiveCluster {
-  readonly draft: SiteDraft;
+  readonly draft: LiveSiteDraft;
   /** The index of the cluster in the model. */
   readonly index: number;
   readonly manifests: Manifests;
   /** Maps each node to the index of its host in the model. */
   readonly nodes: ReadonlyMap<KubernetesNode, number>;
   readonly pods: LivePod[] = [];
-  readonly missingInputs = new Set<CheckName>();
+  readonly missingInputs = new Set<PlatformCheckName>();
   readonly #hostByName: ReadonlyMap<string | undefined, number>;
-  readonly #volumes: ClusterVolumes;
+  readonly #volumes: WorkloadStorageResolver;
 
   constructor(
-    draft: SiteDraft,
+    draft: LiveSiteDraft,
     index: number,
     manifests: Manifests,
     nodes: ReadonlyMap<KubernetesNode, number>,
@@ -76,7 +76,10 @@ export class LiveCluster {
     this.nodes = nodes;
     this.#hostByName = new Map([...nodes].map(([{ name }, host]) => [name, host]));
     // The notes on volumes are discarded here, because the import has already recorded them.
-    this.#volumes = new ClusterVolumes(manifests, [...nodes.keys()], { notes: [], unused: () => {} });
+    this.#volumes = new WorkloadStorageResolver(manifests, [...nodes.keys()], {
+      notes: [],
+      unused: () => {},
+    });
   }
 
   /** The pods that a drain can evict. */
@@ -113,7 +116,7 @@ export class LiveCluster {
    * Every cluster has CSINodes, and only the full export command requests them. If they are present, the
    * cluster therefore really has no object of `kind`.
    */
-  requireKind(check: CheckName, kind: string): void {
+  requireKind(check: PlatformCheckName, kind: string): void {
     const { rawOf } = this.manifests;
     if (rawOf(kind).size + rawOf("CSINode").size === 0) this.missingInputs.add(check);
   }
@@ -123,7 +126,7 @@ export class LiveCluster {
     instances[replica] = { ...(instances[replica] as SiteInstance), ...facts };
   }
 
-  vary({ replica }: LivePod, variant: ReplicaVariant): void {
+  vary({ replica }: LivePod, variant: ReplicaOverrides): void {
     const { instances } = this.draft.model;
     instances[replica] = varied(instances[replica], variant);
   }
@@ -139,12 +142,17 @@ export class LiveCluster {
   }
 
   /** Records a gap that applies only if a drain or failure affects one of `pods`. */
-  doubt(pods: readonly LivePod[], check: CheckName, text: string, others: Partial<SiteGap> = {}): void {
+  doubt(
+    pods: readonly LivePod[],
+    check: PlatformCheckName,
+    text: string,
+    others: Partial<SiteGap> = {},
+  ): void {
     this.draft.gaps.push({ text, check, instances: pods.map(({ replica }) => replica), ...others });
   }
 }
 
-function varied(instance: Instance, variant: ReplicaVariant): Instance {
+function varied(instance: Instance, variant: ReplicaOverrides): Instance {
   const workload = { ...instance.variant?.workload, ...variant.workload };
   return { ...instance, variant: { ...instance.variant, ...variant, workload } };
 }
@@ -153,7 +161,10 @@ function varied(instance: Instance, variant: ReplicaVariant): Instance {
  * Returns a copy of `site` with the given changes to individual replicas. `whatif` uses it to try the
  * optimistic alternative to an assumption about pods.
  */
-export function withVariants(site: LiveSite, variants: ReadonlyMap<number, ReplicaVariant>): LiveSite {
+export function withReplicaOverrides(
+  site: LiveSite,
+  variants: ReadonlyMap<number, ReplicaOverrides>,
+): LiveSite {
   const instances = site.model.instances.map((instance, replica) => {
     const variant = variants.get(replica);
     return variant === undefined ? instance : varied(instance, variant);

@@ -17,7 +17,7 @@ const DEFAULT_COPIES = 3;
  * Records which drains and failures would remove the last replica of a Longhorn volume. If `hasVms` is true,
  * the claims that no pod uses are left to the KubeVirt checks.
  */
-export function checkLonghorn(cluster: LiveCluster, hasVms: boolean): void {
+export function recordLonghornLastReplicaRisks(cluster: LiveCluster, hasVms: boolean): void {
   const { draft, manifests } = cluster;
   const nodes = [...cluster.nodes.keys()];
   const holdersOf = replicaHostsByVolume(nodes, manifests);

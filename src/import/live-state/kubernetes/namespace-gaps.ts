@@ -1,9 +1,9 @@
 /** Finds the gaps that arise from Services, claims and ConfigMaps when a pod is replaced. */
 
 import type { SiteGap } from "../../../analysis/whatif/site.ts";
-import type { CheckName } from "../../../catalog/checks/index.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { exactLabelRequirements, meetsAll } from "../../formats/kubernetes-selectors.ts";
+import type { PlatformCheckName } from "../../../catalog/checks/index.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { exactLabelRequirements, meetsLabelRequirements } from "../../formats/kubernetes-selectors.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { CONFIG_MAP } from "../../formats/workloads/network-schemas.ts";
 import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
@@ -12,14 +12,14 @@ import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 type PodsByNamespace = ReadonlyMap<unknown, readonly LivePod[]>;
 
-export function checkNamespaceObjects({ draft, manifests, movablePods }: LiveCluster): void {
+export function recordPodReplacementGaps({ draft, manifests, movablePods }: LiveCluster): void {
   const bound = movablePods.filter(({ node }) => node !== undefined);
-  const podsIn = new Map(grouped(bound, ({ pod }) => namespaceOf(pod.metadata)));
+  const podsIn = new Map(groupByKey(bound, ({ pod }) => namespaceOf(pod.metadata)));
   for (const find of [narrowServices, sharedClaims, missingConfigMaps])
     for (const gap of find(manifests, podsIn)) draft.gaps.push(gap);
 }
 
-function gapOn(pods: readonly LivePod[], check: CheckName, text: string): SiteGap {
+function gapOn(pods: readonly LivePod[], check: PlatformCheckName, text: string): SiteGap {
   return { text, check, instances: pods.map(({ replica }) => replica) };
 }
 
@@ -31,7 +31,7 @@ function narrowServices({ services }: Manifests, podsIn: PodsByNamespace): SiteG
   return services.flatMap(({ metadata, spec }) => {
     const selector = exactLabelRequirements(spec?.selector ?? {});
     const pods = podsIn.get(namespaceOf(metadata)) ?? [];
-    const selected = pods.filter(({ pod }) => meetsAll(selector, pod.metadata.labels));
+    const selected = pods.filter(({ pod }) => meetsLabelRequirements(selector, pod.metadata.labels));
     const workload = selected[0]?.workload;
     const isNarrow = pods.some((each) => each.workload === workload && !selected.includes(each));
     if (!isNarrow || workload.operated) return [];
@@ -61,7 +61,7 @@ function sharedClaims({ claims }: Manifests, podsIn: PodsByNamespace): SiteGap[]
  * least one ConfigMap, so a namespace without any was exported without them, and is skipped.
  */
 function missingConfigMaps({ read }: Manifests, podsIn: PodsByNamespace): SiteGap[] {
-  return grouped(read("ConfigMap", CONFIG_MAP), ({ metadata }) => namespaceOf(metadata)).flatMap(
+  return groupByKey(read("ConfigMap", CONFIG_MAP), ({ metadata }) => namespaceOf(metadata)).flatMap(
     ([namespace, maps]) => {
       const names = new Set(maps.map(({ metadata }) => metadata.name));
       return (podsIn.get(namespace) ?? []).flatMap((each) =>

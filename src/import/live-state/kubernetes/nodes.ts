@@ -2,7 +2,7 @@
 
 import { POD_SLOT_RESOURCE } from "../../../analysis/whatif/site.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 import { labelsOfNode } from "../../formats/workloads/eligible-nodes.ts";
 import { mainImageOf, namespacedKeyOf } from "../../formats/workloads/objects.ts";
@@ -12,32 +12,32 @@ import type { KubernetesNode } from "../../node.ts";
 import { attachLimitsOf } from "./claims.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 import {
-  ATTACHMENT_PREFIX,
   HOST_PORT_PREFIX,
   type PodRequests,
-  requestsOf,
   requestsOfReplicaSize,
+  resourcesOccupiedByPod,
+  VOLUME_ATTACHMENT_PREFIX,
 } from "./requests.ts";
 
 /** Matches the taints by which the kubelet or an autoscaler keeps new pods off a node. */
 const CLOSING_TAINT =
   /^node\.(cloudprovider\.)?kubernetes\.io\/(?!not-ready|unreachable)|^ToBeDeletedByClusterAutoscaler$/;
 
-export function addNodes(cluster: LiveCluster): void {
+export function addNodeLiveState(cluster: LiveCluster): void {
   const { draft, manifests, pods } = cluster;
   const modeled = new Map(
     pods.map(({ pod, replica }) => [pod, requestsOfReplicaSize(draft.model.instances[replica].variant)]),
   );
   const resources = new Set([...modeled.values()].flatMap((requests) => [...requests.keys()]));
   const unfinished = manifests.pods.filter((pod) => !hasFinished(pod));
-  const podsOn = new Map(grouped(unfinished, ({ spec }) => spec?.nodeName));
+  const podsOn = new Map(groupByKey(unfinished, ({ spec }) => spec?.nodeName));
   const attachLimits = attachLimitsOf(manifests);
   for (const [node, host] of cluster.nodes) {
     const own = podsOn.get(node.name) ?? [];
     const offered = offersOf(cluster, node, attachLimits.get(node.name));
-    const real = own.map((pod) => pod.spec && requestsOf(cluster, pod.spec, pod));
+    const real = own.map((pod) => pod.spec && resourcesOccupiedByPod(cluster, pod.spec, pod));
     const usedOf = (resource: string): number =>
-      resource.startsWith(ATTACHMENT_PREFIX)
+      resource.startsWith(VOLUME_ATTACHMENT_PREFIX)
         ? attachedOf(cluster, own, resource)
         : sumBy(real, (requests) => requests?.get(resource));
     // The model omits some pods and gives others the size of their successors. Adjusting the capacity by the
@@ -75,8 +75,8 @@ function offersOf(
     [POD_SLOT_RESOURCE, draft.model.clusters[index].placement.maxPerHost],
   ]);
   return (resource) =>
-    resource.startsWith(ATTACHMENT_PREFIX)
-      ? (attachLimits?.get(resource.slice(ATTACHMENT_PREFIX.length)) ?? Infinity)
+    resource.startsWith(VOLUME_ATTACHMENT_PREFIX)
+      ? (attachLimits?.get(resource.slice(VOLUME_ATTACHMENT_PREFIX.length)) ?? Infinity)
       : (node.allocatable[resource] ??
         unstated.get(resource) ??
         Number(resource.startsWith(HOST_PORT_PREFIX)));
@@ -90,7 +90,7 @@ function attachedOf(cluster: LiveCluster, pods: readonly PodManifest[], resource
   const claims = pods.flatMap((pod) => [...cluster.claimsOf(pod).values()]);
   return new Set(
     claims
-      .filter(({ csiDriver }) => ATTACHMENT_PREFIX + csiDriver === resource)
+      .filter(({ csiDriver }) => VOLUME_ATTACHMENT_PREFIX + csiDriver === resource)
       .map(({ volumeName }) => volumeName),
   ).size;
 }

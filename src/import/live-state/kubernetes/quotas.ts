@@ -1,7 +1,7 @@
 /** Finds the pods whose replacements a ResourceQuota would reject (pkg/quota/v1/evaluator/core/pods.go). */
 import { sumBy } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { displayNameOf, namespaceOf, replicasOf } from "../../formats/workloads/objects.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { displayNameOf, namespaceOf, replicaCountOf } from "../../formats/workloads/objects.ts";
 import {
   isInQuotaScope,
   podQuotaUsage,
@@ -14,8 +14,8 @@ import type { LiveCluster, LivePod, SuccessorPod } from "./live-cluster.ts";
 
 export function checkQuotas(cluster: LiveCluster): void {
   cluster.requireKind("quotas", "ResourceQuota");
-  const podsIn = new Map(grouped(cluster.pods, ({ imported }) => imported.namespace));
-  const waitingIn = new Map(grouped(missingPodsOf(cluster), ({ namespace }) => namespace));
+  const podsIn = new Map(groupByKey(cluster.pods, ({ imported }) => imported.namespace));
+  const waitingIn = new Map(groupByKey(missingPodsOf(cluster), ({ namespace }) => namespace));
   for (const quota of cluster.manifests.read("ResourceQuota", QUOTA)) {
     const pods = (podsIn.get(namespaceOf(quota.metadata)) ?? []).filter((live) =>
       isInQuotaScope(quota, live.successor),
@@ -37,11 +37,11 @@ interface MissingPod extends Pick<SuccessorPod, "spec" | "raw"> {
 }
 
 function missingPodsOf({ manifests, pods }: LiveCluster): MissingPod[] {
-  const podsOf = new Map(grouped(pods, ({ imported }) => imported.label));
+  const podsOf = new Map(groupByKey(pods, ({ imported }) => imported.label));
   return manifests.workloads.flatMap((workload) => {
     const label = displayNameOf(workload);
     const own = podsOf.get(label) ?? [];
-    if (workload.kind === "DaemonSet" || own.length >= replicasOf(workload)) return [];
+    if (workload.kind === "DaemonSet" || own.length >= replicaCountOf(workload)) return [];
     const { spec = workload.spec.template.spec, raw } = own.at(0)?.successor ?? {};
     return { label, namespace: namespaceOf(workload.metadata), spec, raw };
   });

@@ -3,8 +3,8 @@
  * attached volumes.
  */
 import { POD_SLOT_RESOURCE } from "../../../analysis/whatif/site.ts";
-import type { ReplicaVariant } from "../../../model/instances.ts";
-import { otherRequests, podRequest } from "../../formats/workloads/requests.ts";
+import type { ReplicaOverrides } from "../../../model/instances.ts";
+import { podResourceRequest, requestsBesidesCpuAndMemory } from "../../formats/workloads/requests.ts";
 import type { PodManifest, PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -19,23 +19,30 @@ export const HOST_PORT_PREFIX = "free host port ";
  * The prefix of the resource names that stand for the number of volumes that a node can attach. The name of
  * the CSI driver follows the prefix.
  */
-export const ATTACHMENT_PREFIX = "a free attachment for ";
+export const VOLUME_ATTACHMENT_PREFIX = "a free attachment for ";
 
 /**
  * Returns all resources that a pod occupies on its node. `spec` is the spec of either `pod` or its successor,
  * which has the same claims.
  */
-export function requestsOf(cluster: LiveCluster, spec: PodTemplateSpec, pod: PodManifest): PodRequests {
+export function resourcesOccupiedByPod(
+  cluster: LiveCluster,
+  spec: PodTemplateSpec,
+  pod: PodManifest,
+): PodRequests {
   const requests = new Map([
-    ...["cpu", "memory"].map((name) => [name, podRequest(spec, name)] as const),
-    ...otherRequests(spec),
+    ...["cpu", "memory"].map((name) => [name, podResourceRequest(spec, name)] as const),
+    ...requestsBesidesCpuAndMemory(spec),
     ...hostPortsOf(spec).map((port) => [HOST_PORT_PREFIX + port, 1] as const),
     [POD_SLOT_RESOURCE, 1],
   ]);
   if (cluster.manifests.rawOf("CSINode").size > 0)
     for (const { csiDriver } of cluster.claimsOf(pod).values())
       if (csiDriver)
-        requests.set(ATTACHMENT_PREFIX + csiDriver, 1 + (requests.get(ATTACHMENT_PREFIX + csiDriver) ?? 0));
+        requests.set(
+          VOLUME_ATTACHMENT_PREFIX + csiDriver,
+          1 + (requests.get(VOLUME_ATTACHMENT_PREFIX + csiDriver) ?? 0),
+        );
   return requests;
 }
 
@@ -49,7 +56,7 @@ function hostPortsOf({ containers, initContainers, hostNetwork }: PodTemplateSpe
 }
 
 /** Converts a pod's requests to the size of a replica in the model. */
-export function replicaSizeOfRequests(requests: PodRequests): ReplicaVariant {
+export function replicaSizeOfRequests(requests: PodRequests): ReplicaOverrides {
   const { cpu, memory, ...others } = Object.fromEntries(requests);
   return {
     reservedCpu: cpu,
@@ -63,6 +70,6 @@ export function requestsOfReplicaSize({
   reservedCpu = 0,
   reservedMemory = 0,
   workload,
-}: ReplicaVariant = {}): PodRequests {
+}: ReplicaOverrides = {}): PodRequests {
   return new Map([["cpu", reservedCpu], ["memory", reservedMemory], ...(workload?.resources ?? [])]);
 }

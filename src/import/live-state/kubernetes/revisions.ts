@@ -2,9 +2,9 @@
  * Finds the revision from which a controller would create the replacement of a pod, and checks that it can.
  */
 import { valueAt } from "../../../scenario/paths.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
-import { forDisplay } from "../../files/table.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { arrayOrEmpty, objectOrEmpty, trimmedTextOrEmpty } from "../../../text/json/values.ts";
+import { sanitizeForDisplay } from "../../files/table.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import { isReady } from "../../formats/workloads/pods.ts";
@@ -36,14 +36,14 @@ export function nextRevisionOf(
 ): NextRevision {
   if (workload.isDerived) return { example: pod, isOfTemplate: false };
   const raw = cluster.rawOf(workload.kind, workload);
-  const status = fieldsOf(raw?.status);
+  const status = objectOrEmpty(raw?.status);
   if (workload.kind !== "StatefulSet") {
     // A ReplicaSet replaces a pod with one of the same revision. The Deployment's template is trusted to
     // describe that revision only if all pods share it and no update is waiting.
     const hash = pod.metadata.labels[DEPLOYMENT_REVISION];
     const isAlone = pods.every(({ metadata }) => metadata.labels[DEPLOYMENT_REVISION] === hash);
     const isPaused = valueAt(raw, ["spec", "paused"]) === true;
-    const isOutdated = (isPaused || itemsOf(status.conditions).length > 0) && !status.updatedReplicas;
+    const isOutdated = (isPaused || arrayOrEmpty(status.conditions).length > 0) && !status.updatedReplicas;
     return { example: pod, isOfTemplate: isAlone && !isOutdated };
   }
   // A StatefulSet recreates a pod from the current revision if its ordinal is below the partition, and
@@ -54,16 +54,16 @@ export function nextRevisionOf(
     ? (updateStrategy.rollingUpdate.partition ?? 0)
     : Number(status.currentReplicas);
   const isKept = updateStrategy?.type !== "OnDelete" && ordinal < kept;
-  const name = textOf(isKept ? status.currentRevision : status.updateRevision);
+  const name = trimmedTextOrEmpty(isKept ? status.currentRevision : status.updateRevision);
   const own = pod.metadata.labels[STATEFUL_REVISION];
-  const isOfTemplate = !name || name === textOf(status.updateRevision);
+  const isOfTemplate = !name || name === trimmedTextOrEmpty(status.updateRevision);
   if (!name || own === undefined || own === name) return { example: pod, isOfTemplate };
   const same = pods.filter(({ metadata }) => metadata.labels[STATEFUL_REVISION] === name);
   return { example: same.at(0), isOfTemplate, change: { name, pods: same } };
 }
 
 export function checkRevisions(cluster: LiveCluster): void {
-  for (const [workload, same] of grouped(cluster.movablePods, ({ workload }) => workload)) {
+  for (const [workload, same] of groupByKey(cluster.movablePods, ({ workload }) => workload)) {
     checkController(cluster, same);
     const running = { workload, pods: same.map(({ pod }) => pod) };
     for (const live of same.filter(({ pod }) => isReady(pod))) {
@@ -89,9 +89,9 @@ export function checkRevisions(cluster: LiveCluster): void {
 }
 
 function waitingReasonOf(cluster: LiveCluster, pod: PodManifest): string {
-  const { initContainerStatuses, containerStatuses } = fieldsOf(cluster.rawOf("Pod", pod)?.status);
-  const reasons = [...itemsOf(initContainerStatuses), ...itemsOf(containerStatuses)].map((container) =>
-    textOf(valueAt(container, ["state", "waiting", "reason"])),
+  const { initContainerStatuses, containerStatuses } = objectOrEmpty(cluster.rawOf("Pod", pod)?.status);
+  const reasons = [...arrayOrEmpty(initContainerStatuses), ...arrayOrEmpty(containerStatuses)].map(
+    (container) => trimmedTextOrEmpty(valueAt(container, ["state", "waiting", "reason"])),
   );
   return reasons.find(Boolean) ?? "";
 }
@@ -106,10 +106,12 @@ function checkController(cluster: LiveCluster, pods: readonly LivePod[]): void {
   const namespace = cluster.namespaceNamed(imported.namespace);
   if ([raw, namespace].some((object) => valueAt(object, ["metadata", "deletionTimestamp"])))
     cluster.doubt(pods, "revisions", `${imported.label} is being deleted, so nothing may replace its pods.`);
-  const failure = itemsOf(valueAt(raw, ["status", "conditions"]))
-    .map(fieldsOf)
+  const failure = arrayOrEmpty(valueAt(raw, ["status", "conditions"]))
+    .map(objectOrEmpty)
     .find(({ type, status }) => type === "ReplicaFailure" && status === "True");
   if (failure === undefined) return;
-  const reason = forDisplay(textOf(failure.message) || textOf(failure.reason));
+  const reason = sanitizeForDisplay(
+    trimmedTextOrEmpty(failure.message) || trimmedTextOrEmpty(failure.reason),
+  );
   cluster.doubt(pods, "revisions", `${imported.label} reports that it cannot create a pod (${reason}).`);
 }

@@ -2,12 +2,17 @@
  * Models Rook, which runs each Ceph daemon as a separate Deployment and manages the daemons' disruption
  * budgets itself.
  */
-import type { ReplicaVariant } from "../../../model/instances.ts";
-import type { Part } from "../../../model/services.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import type { ReplicaOverrides } from "../../../model/instances.ts";
+import type { ComponentRef } from "../../../model/services.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import type { BudgetManifest } from "../../formats/workloads/schemas.ts";
-import { type LiveBudget, type LiveCluster, type LivePod, withVariants } from "./live-cluster.ts";
+import {
+  type LiveCluster,
+  type LiveDisruptionBudget,
+  type LivePod,
+  withReplicaOverrides,
+} from "./live-cluster.ts";
 
 const OSD = "rook-ceph-osd";
 /** The daemons that serve only their own node. */
@@ -32,7 +37,7 @@ export function isOsdBudget({ metadata }: BudgetManifest): boolean {
  * the default, which is the host, is assumed.
  */
 export function addOsdBudget(cluster: LiveCluster, osds: readonly LivePod[], name: string): void {
-  const variantOf = (live: LivePod, domainOf: (osd: LivePod) => unknown): ReplicaVariant => {
+  const variantOf = (live: LivePod, domainOf: (osd: LivePod) => unknown): ReplicaOverrides => {
     const others = osds.filter((other) => domainOf(other) !== domainOf(live)).map(({ replica }) => replica);
     const budget = {
       minAvailable: others.length,
@@ -53,7 +58,11 @@ export function addOsdBudget(cluster: LiveCluster, osds: readonly LivePod[], nam
   if (key === undefined) return;
   const variants = new Map(osds.map((live) => [live.replica, variantOf(live, ({ labels }) => labels[key])]));
   const unless = `the failure domain of its pools is the ${key.split("-").at(-1)}`;
-  cluster.draft.assumptions.push({ check: "budgets", unless, lift: (site) => withVariants(site, variants) });
+  cluster.draft.assumptions.push({
+    check: "budgets",
+    unless,
+    lift: (site) => withReplicaOverrides(site, variants),
+  });
 }
 
 /**
@@ -62,11 +71,11 @@ export function addOsdBudget(cluster: LiveCluster, osds: readonly LivePod[], nam
  */
 export function joinRookServices(
   cluster: LiveCluster,
-  budgets: readonly LiveBudget[],
+  budgets: readonly LiveDisruptionBudget[],
   servicesOf: (pod: LivePod) => readonly number[],
 ): void {
   const { draft } = cluster;
-  const partOf = ({ replica }: LivePod): Part => ({ kind: "instance", index: replica });
+  const partOf = ({ replica }: LivePod): ComponentRef => ({ kind: "instance", index: replica });
   const hide = (pods: readonly LivePod[], behind?: string): void => {
     for (const service of pods.flatMap(servicesOf)) draft.services.delete(service);
     for (const pod of pods) cluster.describe(pod, { partOf: behind });
@@ -75,7 +84,7 @@ export function joinRookServices(
   const ofRook = budgets.filter(
     ({ manifest, pods }) => manifest.metadata.name.startsWith("rook-ceph-") && pods.length > 0,
   );
-  const isOfOsds = ({ manifest }: LiveBudget): boolean => manifest.metadata.name.startsWith(OSD);
+  const isOfOsds = ({ manifest }: LiveDisruptionBudget): boolean => manifest.metadata.name.startsWith(OSD);
   for (const { manifest, pods, desired } of ofRook.filter((budget) => !isOfOsds(budget))) {
     const terms = [{ need: Math.min(pods.length, Math.max(1, desired)), parts: pods.map(partOf) }];
     // The service of each daemon gets the requirement of the whole group, because a client that names one
@@ -91,7 +100,7 @@ export function joinRookServices(
     const osds = cluster.pods.filter(
       ({ imported, labels }) => imported.namespace === namespace && labels.app === OSD,
     );
-    const hosts = grouped(osds, ({ node }) => node).map(([, same]): Part => {
+    const hosts = groupByKey(osds, ({ node }) => node).map(([, same]): ComponentRef => {
       const index = draft.defineService(OSD, [{ need: same.length, parts: same.map(partOf) }]);
       return { kind: "service", index };
     });

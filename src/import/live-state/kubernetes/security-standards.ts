@@ -1,5 +1,5 @@
 /** The controls of the Pod Security Standards, as the admission plugin of Kubernetes 1.34 applies them. */
-import { fieldsOf, itemsOf, type JsonFields } from "../../../text/json/values.ts";
+import { arrayOrEmpty, type JsonFields, objectOrEmpty } from "../../../text/json/values.ts";
 
 /** The parts of a pod that the controls read. */
 interface SecuredPod {
@@ -40,21 +40,22 @@ const RESTRICTED_VOLUME =
   /^(name|configMap|csi|downwardAPI|emptyDir|ephemeral|image|persistentVolumeClaim|projected|secret)$/;
 
 const isConfined = (profile: unknown): boolean =>
-  /^(RuntimeDefault|Localhost)$/.test(String(fieldsOf(profile).type));
-const addedBy = ({ capabilities }: JsonFields): string[] => itemsOf(fieldsOf(capabilities).add).map(String);
-const volumesOf = ({ spec }: SecuredPod): JsonFields[] => itemsOf(spec.volumes).map(fieldsOf);
+  /^(RuntimeDefault|Localhost)$/.test(String(objectOrEmpty(profile).type));
+const addedBy = ({ capabilities }: JsonFields): string[] =>
+  arrayOrEmpty(objectOrEmpty(capabilities).add).map(String);
+const volumesOf = ({ spec }: SecuredPod): JsonFields[] => arrayOrEmpty(spec.volumes).map(objectOrEmpty);
 
 function hasForeignLabel({ seLinuxOptions }: JsonFields, version: number): boolean {
-  const { type, user, role } = fieldsOf(seLinuxOptions);
+  const { type, user, role } = objectOrEmpty(seLinuxOptions);
   const isKnown =
     /^container(_init|_kvm)?_t$/.test(String(type)) || (type === "container_engine_t" && version >= 31);
   return Boolean(user || role || (type && !isKnown));
 }
 
 function namesHost({ livenessProbe, readinessProbe, startupProbe, lifecycle }: JsonFields): boolean {
-  return [livenessProbe, readinessProbe, startupProbe, ...Object.values(fieldsOf(lifecycle))]
-    .map(fieldsOf)
-    .some(({ httpGet, tcpSocket }) => fieldsOf(httpGet).host || fieldsOf(tcpSocket).host);
+  return [livenessProbe, readinessProbe, startupProbe, ...Object.values(objectOrEmpty(lifecycle))]
+    .map(objectOrEmpty)
+    .some(({ httpGet, tcpSocket }) => objectOrEmpty(httpGet).host || objectOrEmpty(tcpSocket).host);
 }
 
 const BASELINE: readonly SecurityControl[] = [
@@ -68,7 +69,7 @@ const BASELINE: readonly SecurityControl[] = [
   },
   {
     forbids: "host processes",
-    isViolatedBy: ({ all }) => all.some(({ windowsOptions }) => fieldsOf(windowsOptions).hostProcess),
+    isViolatedBy: ({ all }) => all.some(({ windowsOptions }) => objectOrEmpty(windowsOptions).hostProcess),
   },
   {
     forbids: "added capabilities",
@@ -78,7 +79,7 @@ const BASELINE: readonly SecurityControl[] = [
   {
     forbids: "host ports",
     isViolatedBy: ({ containers }) =>
-      containers.flatMap(({ ports }) => itemsOf(ports)).some((port) => fieldsOf(port).hostPort),
+      containers.flatMap(({ ports }) => arrayOrEmpty(ports)).some((port) => objectOrEmpty(port).hostPort),
   },
   {
     forbids: "probes of other hosts",
@@ -111,9 +112,11 @@ const BASELINE: readonly SecurityControl[] = [
   {
     forbids: "unsafe sysctls",
     isViolatedBy: ({ shared, version }) =>
-      itemsOf(shared.sysctls).some(
+      arrayOrEmpty(shared.sysctls).some(
         (sysctl) =>
-          !SAFE_SYSCTLS.some(([safe, since]) => version >= since && safe.test(String(fieldsOf(sysctl).name))),
+          !SAFE_SYSCTLS.some(
+            ([safe, since]) => version >= since && safe.test(String(objectOrEmpty(sysctl).name)),
+          ),
       ),
   },
 ];
@@ -158,7 +161,7 @@ const RESTRICTED: readonly SecurityControl[] = [
     isViolatedBy: ({ contexts }) =>
       contexts.some(
         (context) =>
-          !itemsOf(fieldsOf(context.capabilities).drop).includes("ALL") ||
+          !arrayOrEmpty(objectOrEmpty(context.capabilities).drop).includes("ALL") ||
           addedBy(context).some((name) => name !== "NET_BIND_SERVICE"),
       ),
   },
@@ -170,14 +173,16 @@ const RESTRICTED: readonly SecurityControl[] = [
  */
 export function podSecurityViolation(pod: unknown, level: string, versionLabel = ""): string | undefined {
   if (level === "privileged") return undefined;
-  const spec = fieldsOf(fieldsOf(pod).spec);
-  const shared = fieldsOf(spec.securityContext);
-  const containers = [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)].map(fieldsOf);
-  const contexts = containers.map(({ securityContext }) => fieldsOf(securityContext));
+  const spec = objectOrEmpty(objectOrEmpty(pod).spec);
+  const shared = objectOrEmpty(spec.securityContext);
+  const containers = [...arrayOrEmpty(spec.initContainers), ...arrayOrEmpty(spec.containers)].map(
+    objectOrEmpty,
+  );
+  const contexts = containers.map(({ securityContext }) => objectOrEmpty(securityContext));
   const version = Number(/^v1\.(\d+)$/.exec(versionLabel)?.[1] ?? Infinity);
-  const annotations = fieldsOf(fieldsOf(fieldsOf(pod).metadata).annotations);
+  const annotations = objectOrEmpty(objectOrEmpty(objectOrEmpty(pod).metadata).annotations);
   const secured = { spec, annotations, shared, containers, contexts, all: [shared, ...contexts], version };
-  const isExempt = fieldsOf(spec.os).name === "windows" && version >= 25;
+  const isExempt = objectOrEmpty(spec.os).name === "windows" && version >= 25;
   return [...BASELINE, ...(level === "baseline" ? [] : RESTRICTED)]
     .filter(({ since = 0, isForLinux }) => version >= since && !(isForLinux && isExempt))
     .find(({ isViolatedBy }) => isViolatedBy(secured))?.forbids;

@@ -1,18 +1,18 @@
 /** Selects the services of a Kubernetes cluster whose outages `whatif` reports. */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryService } from "../../applications.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
-import type { WrittenKubernetes } from "../../write/workloads.ts";
+import type { GeneratedKubernetesCluster } from "../../write/workloads.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 /**
  * Registers the cluster's services for reporting. Returns a function that gives, for a pod, the model indexes
  * of the services that its workload belongs to.
  */
-export function addServices(
+export function addReportedServices(
   { draft }: LiveCluster,
-  { proposals }: WrittenKubernetes,
+  { proposals }: GeneratedKubernetesCluster,
   services: readonly InventoryService[],
   running: readonly RunningWorkload[],
 ): (pod: LivePod) => number[] {
@@ -32,7 +32,7 @@ export function addServices(
         lift: (site) => withAnyReplica(site, index),
       });
   }
-  const byWorkload = new Map(grouped(memberships, ({ id }) => id));
+  const byWorkload = new Map(groupByKey(memberships, ({ id }) => id));
   return ({ imported }) => byWorkload.get(imported.id)?.map(({ index }) => index) ?? [];
 }
 

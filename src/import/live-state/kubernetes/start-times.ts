@@ -1,6 +1,6 @@
 /** Reads from each pod's conditions how long it took to become ready. */
 import { valueAt } from "../../../scenario/paths.ts";
-import { fieldsOf, itemsOf, textOf } from "../../../text/json/values.ts";
+import { arrayOrEmpty, objectOrEmpty, trimmedTextOrEmpty } from "../../../text/json/values.ts";
 import { MINUTE } from "../../../text/units.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -10,15 +10,17 @@ import type { LiveCluster } from "./live-cluster.ts";
  */
 const START_TIME_MAX = 30 * MINUTE;
 
-export function addStartTimes(cluster: LiveCluster): void {
+export function addPodStartDurations(cluster: LiveCluster): void {
   for (const live of cluster.movablePods) {
-    const { conditions, containerStatuses } = fieldsOf(valueAt(live.raw, ["status"]));
-    const hasRestarted = itemsOf(containerStatuses).some((container) => valueAt(container, ["restartCount"]));
+    const { conditions, containerStatuses } = objectOrEmpty(valueAt(live.raw, ["status"]));
+    const hasRestarted = arrayOrEmpty(containerStatuses).some((container) =>
+      valueAt(container, ["restartCount"]),
+    );
     const metAt = (name: string): number => {
-      const met = itemsOf(conditions)
-        .map(fieldsOf)
+      const met = arrayOrEmpty(conditions)
+        .map(objectOrEmpty)
         .find(({ type, status }) => type === name && status === "True");
-      return Date.parse(textOf(met?.lastTransitionTime)) / 1000;
+      return Date.parse(trimmedTextOrEmpty(met?.lastTransitionTime)) / 1000;
     };
     // After a container restart, the Ready condition no longer shows when the pod first became ready. The
     // time at which the init containers finished is then used as a lower bound.

@@ -2,16 +2,16 @@
  * Adds the live state of static pods, above all those of the control plane. The imported scenario assumes
  * that they are healthy.
  */
-import type { Part } from "../../../model/services.ts";
+import type { ComponentRef } from "../../../model/services.ts";
 import { transitiveDependencies } from "../../../model/structure/terms.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { exactLabelRequirements, meetsAll } from "../../formats/kubernetes-selectors.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { exactLabelRequirements, meetsLabelRequirements } from "../../formats/kubernetes-selectors.ts";
 import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
 import { controllerOf, hasFinished, isReady, readinessOf } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { carriesRequests } from "../../formats/workloads/software.ts";
 import type { KubernetesNode } from "../../node.ts";
-import { assumeApiStartsUp } from "./answering-api.ts";
+import { assumeApiIsInitiallyUp } from "./answering-api.ts";
 import { assumeStackedEtcd } from "./external-etcd.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -30,7 +30,7 @@ export function addStaticPods(cluster: LiveCluster): void {
   const pods = cluster.manifests.pods.filter(
     (pod) => controllerOf(pod)?.kind === "Node" && !isInstaller(pod),
   );
-  const programs = grouped(pods, ({ metadata, spec }) => metadata.name.replace(`-${spec?.nodeName}`, ""));
+  const programs = groupByKey(pods, ({ metadata, spec }) => metadata.name.replace(`-${spec?.nodeName}`, ""));
   if (!programs.some(([name]) => ETCD.test(name))) {
     cluster.missingInputs.add("quorum");
     assumeStackedEtcd(cluster, management, new Map(programs).get("kube-apiserver") ?? []);
@@ -43,7 +43,7 @@ export function addStaticPods(cluster: LiveCluster): void {
     same.every(({ spec }) => (roleOf.get(spec?.nodeName) ?? "worker") !== "worker"),
   );
   const vital = ofControlPlane.flatMap(([name, same]) => (ETCD.test(name) || VITAL.test(name) ? same : []));
-  assumeApiStartsUp(cluster, management, new Map(grouped(vital, ({ spec }) => spec?.nodeName)));
+  assumeApiIsInitiallyUp(cluster, management, new Map(groupByKey(vital, ({ spec }) => spec?.nodeName)));
   for (const [name, same] of ofControlPlane) {
     const byNode = new Map(same.map((pod) => [pod.spec?.nodeName, pod]));
     if (ETCD.test(name)) addMembers(cluster, management, byNode);
@@ -62,23 +62,25 @@ export function addStaticPods(cluster: LiveCluster): void {
  * Adds each Service whose ready pods are all static pods on worker nodes. A static pod is never rescheduled
  * to another node.
  */
-export function addStaticServices(cluster: LiveCluster): void {
+export function addStaticPodServices(cluster: LiveCluster): void {
   const { draft, manifests, nodes } = cluster;
   const workers = new Set([...nodes.keys()].flatMap(({ name, role }) => (role === "worker" ? name : [])));
   const isStatic = (pod: PodManifest): boolean =>
     controllerOf(pod)?.kind === "Node" && workers.has(pod.spec?.nodeName ?? "");
   const podsIn = new Map(
-    grouped(manifests.pods.filter(isReady), ({ metadata }) => namespaceOf(metadata)).filter(([, same]) =>
+    groupByKey(manifests.pods.filter(isReady), ({ metadata }) => namespaceOf(metadata)).filter(([, same]) =>
       same.some(isStatic),
     ),
   );
   for (const { metadata, spec } of manifests.services.filter(carriesRequests)) {
     const selector = exactLabelRequirements(spec?.selector ?? {});
     const pods =
-      podsIn.get(namespaceOf(metadata))?.filter((pod) => meetsAll(selector, pod.metadata.labels)) ?? [];
+      podsIn
+        .get(namespaceOf(metadata))
+        ?.filter((pod) => meetsLabelRequirements(selector, pod.metadata.labels)) ?? [];
     if (selector.length === 0 || pods.length === 0 || !pods.every(isStatic)) continue;
     const parts = pods.map(
-      (pod): Part => ({ kind: "host", index: cluster.hostOf(pod.spec?.nodeName) as number }),
+      (pod): ComponentRef => ({ kind: "host", index: cluster.hostOf(pod.spec?.nodeName) as number }),
     );
     draft.services.set(draft.defineService(metadata.name, [{ need: 1, parts }]), namespacedKeyOf(metadata));
   }
@@ -93,7 +95,7 @@ function isInstaller(pod: PodManifest): boolean {
 }
 
 /** Adds a component that stands for a broken static pod and is down from the start, and returns it. */
-function brokenPart({ draft }: LiveCluster, text: string): Part {
+function brokenPart({ draft }: LiveCluster, text: string): ComponentRef {
   const { domains } = draft.model;
   const index =
     domains.push({
@@ -115,7 +117,7 @@ function isDown({ draft, nodes }: LiveCluster, node: KubernetesNode): boolean {
  * Returns the Kubernetes node for a quorum member, which is either the node's host or the VM that the node
  * runs in.
  */
-function nodeOf({ draft, nodes }: LiveCluster, { kind, index }: Part): KubernetesNode | undefined {
+function nodeOf({ draft, nodes }: LiveCluster, { kind, index }: ComponentRef): KubernetesNode | undefined {
   const isMember = ([{ name }, host]: [KubernetesNode, number]): boolean =>
     kind === "host"
       ? draft.hosts[index].name === name
@@ -158,7 +160,7 @@ function addProgram(cluster: LiveCluster, api: number, name: string, pods: Stati
   const isWorking = (node: KubernetesNode): boolean =>
     isDown(cluster, node) || isReady(pods.get(node.name) as PodManifest);
   if (servers.every((node) => pods.has(node.name) && isWorking(node))) return;
-  const parts = [...cluster.nodes].flatMap(([node, host]): Part | [] => {
+  const parts = [...cluster.nodes].flatMap(([node, host]): ComponentRef | [] => {
     const pod = pods.get(node.name);
     if (pod === undefined) return [];
     if (!isWorking(node)) return brokenPart(cluster, `${namespacedKeyOf(pod.metadata)} is not ready.`);

@@ -5,7 +5,7 @@
 import { fixed } from "../../../kernel/distributions.ts";
 import { valueAt } from "../../../scenario/paths.ts";
 import { formatDuration } from "../../../text/format/format.ts";
-import { fieldsOf, itemsOf } from "../../../text/json/values.ts";
+import { arrayOrEmpty, objectOrEmpty } from "../../../text/json/values.ts";
 import { HOUR } from "../../../text/units.ts";
 import { DEFAULT_GRACE_PERIOD } from "../../formats/workloads/convert.ts";
 import { maxOf } from "../../inventory.ts";
@@ -14,11 +14,11 @@ import type { LiveCluster } from "./live-cluster.ts";
 /** The longest stop time that is simulated, in seconds. A longer one would make a drain count as blocked. */
 const STOP_TIME_MAX = HOUR;
 
-export function addStopTimes(cluster: LiveCluster): void {
+export function addPodStopDurations(cluster: LiveCluster): void {
   for (const live of cluster.movablePods) {
-    const spec = fieldsOf(valueAt(live.raw, ["spec"]));
+    const spec = objectOrEmpty(valueAt(live.raw, ["spec"]));
     const grace = live.pod.spec?.terminationGracePeriodSeconds ?? DEFAULT_GRACE_PERIOD;
-    const hooks = [...itemsOf(spec.containers), ...itemsOf(spec.initContainers)].flatMap(
+    const hooks = [...arrayOrEmpty(spec.containers), ...arrayOrEmpty(spec.initContainers)].flatMap(
       (container) => valueAt(container, ["lifecycle", "preStop"]) ?? [],
     );
     const seconds = Math.min(
@@ -38,7 +38,7 @@ export function addStopTimes(cluster: LiveCluster): void {
 
 /** Returns the seconds that a hook takes, if it does nothing but sleep. */
 function sleepOf(hook: unknown): number | undefined {
-  const command = itemsOf(valueAt(hook, ["exec", "command"])).join(" ");
+  const command = arrayOrEmpty(valueAt(hook, ["exec", "command"])).join(" ");
   const seconds =
     valueAt(hook, ["sleep", "seconds"]) ?? /^(?:\S*sh -c )?\S*sleep (\d+)s?;?$/.exec(command.trim())?.[1];
   return Number.isFinite(Number(seconds)) ? Number(seconds) : undefined;

@@ -3,17 +3,21 @@
  * of the same revision shows what admission adds to that: sidecars, selectors, tolerations and overhead.
  */
 import { valueAt } from "../../../scenario/paths.ts";
-import { fieldsOf } from "../../../text/json/values.ts";
+import { objectOrEmpty } from "../../../text/json/values.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
 import type { PodManifest, PodTemplateSpec } from "../../formats/workloads/schemas.ts";
-import { type ContainerSize, defaultSizeOf, type LimitRangesByNamespace } from "./limit-ranges.ts";
+import {
+  type ContainerSize,
+  defaultContainerResources,
+  type LimitRangesByNamespace,
+} from "./limit-ranges.ts";
 import type { LiveCluster, SuccessorPod } from "./live-cluster.ts";
 import { nextRevisionOf } from "./revisions.ts";
 
 type PodContainer = PodTemplateSpec["containers"][number];
 
-export function successorOf(
+export function predictSuccessorPod(
   cluster: LiveCluster,
   pod: PodManifest,
   running: RunningWorkload,
@@ -28,7 +32,7 @@ export function successorOf(
     ...template,
     tolerations: [...template.tolerations, ...(pod.spec?.tolerations ?? [])],
   };
-  const defaults = defaultSizeOf(limitRanges.get(namespaceOf(pod.metadata)) ?? []);
+  const defaults = defaultContainerResources(limitRanges.get(namespaceOf(pod.metadata)) ?? []);
   const sized = (list: "containers" | "initContainers"): PodContainer[] => {
     const written = isOfTemplate ? template[list] : [];
     const find = ({ name }: PodContainer, i: number): PodContainer | undefined =>
@@ -55,8 +59,8 @@ export function successorOf(
  * false if the Vertical Pod Autoscaler sizes the pod.
  */
 function isResized(raw: unknown): boolean {
-  const { generation, annotations } = fieldsOf(valueAt(raw, ["metadata"]));
-  return Number(generation) > 1 && !("vpaObservedContainers" in fieldsOf(annotations));
+  const { generation, annotations } = objectOrEmpty(valueAt(raw, ["metadata"]));
+  return Number(generation) > 1 && !("vpaObservedContainers" in objectOrEmpty(annotations));
 }
 
 /**

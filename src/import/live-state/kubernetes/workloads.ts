@@ -6,7 +6,7 @@
 import type { SiteInstance, SiteWorkload } from "../../../analysis/whatif/site.ts";
 import type { Workload } from "../../../model/kubernetes.ts";
 import { valueAt } from "../../../scenario/paths.ts";
-import { fieldsOf, itemsOf } from "../../../text/json/values.ts";
+import { arrayOrEmpty, objectOrEmpty } from "../../../text/json/values.ts";
 import type { InventoryWorkload } from "../../applications.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { isNodePermitted } from "../../formats/workloads/eligible-nodes.ts";
@@ -15,10 +15,10 @@ import { controllerOf, isReady, podsOfReplicas } from "../../formats/workloads/p
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { LimitRangesByNamespace } from "./limit-ranges.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
-import { replicaSizeOfRequests, requestsOf } from "./requests.ts";
-import { successorOf } from "./successors.ts";
+import { replicaSizeOfRequests, resourcesOccupiedByPod } from "./requests.ts";
+import { predictSuccessorPod } from "./successors.ts";
 
-export function addWorkload(
+export function addWorkloadLiveState(
   cluster: LiveCluster,
   imported: InventoryWorkload,
   running: RunningWorkload,
@@ -67,10 +67,10 @@ export function addWorkload(
       imported,
       replica,
       node,
-      successor: successorOf(cluster, pod, running, limitRanges),
+      successor: predictSuccessorPod(cluster, pod, running, limitRanges),
     };
     cluster.pods.push(live);
-    cluster.vary(live, replicaSizeOfRequests(requestsOf(cluster, live.successor.spec, pod)));
+    cluster.vary(live, replicaSizeOfRequests(resourcesOccupiedByPod(cluster, live.successor.spec, pod)));
     if (workload.kind !== "DaemonSet") addPermittedNodes(cluster, live, permitted);
     if (workload.kind === "Pod" && node !== undefined)
       cluster.refuseSuccessor(live, {
@@ -148,7 +148,7 @@ function emptyDirOf(
   pod: PodManifest,
 ): SiteInstance["emptyDir"] {
   if (settings.runs === "ephemeral-store" && storeGuess === undefined) return "store";
-  const volumes = itemsOf(valueAt(cluster.rawOf("Pod", pod), ["spec", "volumes"])).map(fieldsOf);
+  const volumes = arrayOrEmpty(valueAt(cluster.rawOf("Pod", pod), ["spec", "volumes"])).map(objectOrEmpty);
   return volumes.some(({ emptyDir, ephemeral }) => emptyDir ?? ephemeral) ? "other" : undefined;
 }
 

@@ -6,17 +6,17 @@ import {
   sampleAssumptionErrors,
   sampleErrorsWithSiteFactor,
 } from "../../../scenario/uncertainty/assumed-errors.ts";
-import { RANGE_PROBABILITY } from "../../../scenario/uncertainty/range.ts";
+import { UNCERTAIN_RANGE_COVERAGE } from "../../../scenario/uncertainty/range.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { exp, log } from "../../../statistics/numerics/elementary.ts";
 import {
   assumptionEffects,
-  downtimeRange,
-  downtimeRatios,
   downtimeShareOfAssumptions,
+  plausibleDowntimeRange,
   probabilityFactorFromOdds,
-  rateFactorFor,
+  rateFactorForDowntimeRatio,
+  sampledToAssumedDowntimeRatios,
 } from "../../../statistics/uncertainty/plausible-range.ts";
 import {
   formatAvailability,
@@ -24,11 +24,16 @@ import {
   formatWholePercent,
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { DowntimeByAssumption } from "../../accumulators/assumed-downtime.ts";
-import { exactInterval, type FamilyValue, type MetricCatalog, type MetricFamily } from "../metric.ts";
+import type { AssumptionDowntimeAccumulator } from "../../accumulators/assumed-downtime.ts";
+import {
+  type MetricCatalog,
+  type MetricFamily,
+  type MetricFamilyValue,
+  valueWithoutInterval,
+} from "../metric.ts";
 
 /** How a service's unavailability depends on assumed values. */
-export interface AssumptionEstimates {
+export interface AssumptionEffectEstimates {
   readonly share: Interval;
   /**
    * The unavailability, with bounds that combine sampling error, the independent errors of the assumed
@@ -41,12 +46,12 @@ export interface AssumptionEstimates {
    * The share of the downtime that depends on each assumed value. The value that is most worth measuring
    * comes first.
    */
-  readonly shares: readonly FamilyValue[];
+  readonly shares: readonly MetricFamilyValue[];
   /**
    * For each assumed value, the unavailability at the low and high ends of that value's plausible range, in
    * the order of `shares`.
    */
-  readonly swings: readonly FamilyValue[];
+  readonly swings: readonly MetricFamilyValue[];
   /**
    * Returns the share of sites like the modeled one whose unavailability is at most `limit`. Each site is a
    * random draw of the errors in the assumed values.
@@ -59,8 +64,8 @@ export interface AssumptionEstimates {
   readonly rateFactorAt: (limit: number) => number | undefined;
 }
 
-export interface AssumptionSource {
-  readonly assumptions?: AssumptionEstimates;
+export interface AssumptionEstimatorInput {
+  readonly assumptions?: AssumptionEffectEstimates;
 }
 
 const BY_CAUSES = "downtime by cut set and recovery phase";
@@ -69,12 +74,12 @@ const BY_CAUSES = "downtime by cut set and recovery phase";
  * Estimates how the assumed values affect a service's unavailability. Returns undefined if none of its
  * downtime depends on them.
  */
-export function estimateAssumptions(
-  { assumed }: { readonly replications: number; readonly assumed?: DowntimeByAssumption },
+export function estimateAssumptionEffects(
+  { assumed }: { readonly replications: number; readonly assumed?: AssumptionDowntimeAccumulator },
   service: number,
   { estimate, lower, upper, observations }: Interval,
   confidence: number,
-): AssumptionEstimates | undefined {
+): AssumptionEffectEstimates | undefined {
   if (assumed === undefined || !(estimate > 0)) return undefined;
   const response = assumed.of(service);
   const effects = assumptionEffects(response);
@@ -89,7 +94,7 @@ export function estimateAssumptions(
     observations,
     method: `plausible ranges of assumed values, propagated through the ${BY_CAUSES}`,
   });
-  const site = between(downtimeRange(response, sampleErrorsWithSiteFactor, confidence), confidence);
+  const site = between(plausibleDowntimeRange(response, sampleErrorsWithSiteFactor, confidence), confidence);
   // The error of the assumed values and the sampling error are independent factors, so their logarithms add
   // in quadrature.
   const spread = (a: number, b: number): number => {
@@ -100,22 +105,22 @@ export function estimateAssumptions(
     limit >= 1 ? Infinity : (limit / (1 - limit)) * ((1 - estimate) / estimate);
   return {
     sitesWithin: (limit) => {
-      const ratios = downtimeRatios(response, sampleErrorsWithSiteFactor);
+      const ratios = sampledToAssumedDowntimeRatios(response, sampleErrorsWithSiteFactor);
       return ratios.filter((ratio) => ratio <= ratioOf(limit)).length / ratios.length;
     },
-    rateFactorAt: (limit) => rateFactorFor(response, ratioOf(limit)),
+    rateFactorAt: (limit) => rateFactorForDowntimeRatio(response, ratioOf(limit)),
     range: {
       ...site,
       lower: Math.min(lower, estimate / spread(site.lower, lower)),
       upper: Math.min(1, Math.max(upper, estimate * spread(site.upper, upper))),
     },
-    share: exactInterval(downtimeShareOfAssumptions(response), observations, BY_CAUSES),
-    independent: between(downtimeRange(response, sampleAssumptionErrors, confidence), confidence),
+    share: valueWithoutInterval(downtimeShareOfAssumptions(response), observations, BY_CAUSES),
+    independent: between(plausibleDowntimeRange(response, sampleAssumptionErrors, confidence), confidence),
     shares: effects.map(({ name, share }) => ({
       of: name,
-      value: exactInterval(share, observations, BY_CAUSES),
+      value: valueWithoutInterval(share, observations, BY_CAUSES),
     })),
-    swings: effects.map((effect) => ({ of: effect.name, value: between(effect, RANGE_PROBABILITY) })),
+    swings: effects.map((effect) => ({ of: effect.name, value: between(effect, UNCERTAIN_RANGE_COVERAGE) })),
   };
 }
 
@@ -150,9 +155,9 @@ export const ASSUMPTION_METRICS = {
     format: formatDurationInterval,
     estimate: ({ assumptions }) => assumptions && scaleInterval(assumptions.independent, YEAR),
   },
-} satisfies MetricCatalog<AssumptionSource>;
+} satisfies MetricCatalog<AssumptionEstimatorInput>;
 
-export const ASSUMPTION_FAMILIES = {
+export const ASSUMPTION_METRIC_FAMILIES = {
   assumed_share: {
     unit: "1",
     each: "INPUT",
@@ -168,4 +173,4 @@ export const ASSUMPTION_FAMILIES = {
     estimate: ({ assumptions }) =>
       (assumptions?.swings ?? []).map(({ of, value }) => ({ of, value: scaleInterval(value, YEAR) })),
   },
-} satisfies Readonly<Record<string, MetricFamily<AssumptionSource>>>;
+} satisfies Readonly<Record<string, MetricFamily<AssumptionEstimatorInput>>>;

@@ -10,8 +10,8 @@ import {
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import { estimateRatePerYear } from "../estimators.ts";
-import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
-import type { ServiceMetrics } from "./source.ts";
+import { lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
+import type { ServiceMetricCatalog } from "./source.ts";
 
 export const AVAILABILITY_METRICS = {
   availability: {
@@ -43,11 +43,11 @@ export const AVAILABILITY_METRICS = {
     estimate: ({ accumulator, ...options }) =>
       widenedByMargins(
         estimateRatePerYear(accumulator.outageCounts.values(), accumulator.observed, options),
-        lastingMargins(accumulator, "outages", YEAR),
+        lastingEffectMargins(accumulator, "outages", YEAR),
         Infinity,
       ),
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
 export const INFRASTRUCTURE_METRICS = {
   availability_infrastructure: {
@@ -59,4 +59,4 @@ export const INFRASTRUCTURE_METRICS = {
     format: formatAvailability,
     estimate: ({ byInfrastructure }) => byInfrastructure && complementInterval(byInfrastructure),
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;

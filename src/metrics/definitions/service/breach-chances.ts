@@ -1,10 +1,10 @@
 /** Estimates how often the windows of an SLO exceed their error budget. */
 
 import { StateArrays } from "../../../kernel/arrays.ts";
-import { Streams } from "../../../kernel/streams.ts";
+import { RandomStreams } from "../../../kernel/streams.ts";
 import { shareOfWeek } from "../../../model/hours.ts";
-import type { BudgetObjective } from "../../../model/services.ts";
-import { unvaryingInterval } from "../../../statistics/availability.ts";
+import type { ErrorBudgetSlo } from "../../../model/services.ts";
+import { intervalForIdenticalValues } from "../../../statistics/availability.ts";
 import { clusteredProportionInterval } from "../../../statistics/clustered.ts";
 import { studentQuantile } from "../../../statistics/distributions.ts";
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
@@ -13,31 +13,38 @@ import { complementInterval } from "../../../statistics/nines.ts";
 import { logistic } from "../../../statistics/share.ts";
 import {
   meansByParameterSampleHalf,
-  parameterSampleOf,
+  parameterSampleIndexOf,
 } from "../../../statistics/uncertainty/parameter-samples.ts";
-import type { ParameterUncertainty } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import { SloWindows } from "../../../statistics/windows/breaches.ts";
-import { type BreachShares, breachShares } from "../../../statistics/windows/synthesis.ts";
+import type { ParameterUncertaintyEstimator } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import { SloBreachFinder } from "../../../statistics/windows/breaches.ts";
+import {
+  type BreachSharesByReplication,
+  estimateBreachShares,
+} from "../../../statistics/windows/synthesis.ts";
 import { YEAR } from "../../../text/units.ts";
-import { countedHistories } from "../../accumulators/counted-downtime.ts";
-import { addDowntime } from "../../accumulators/episodes.ts";
+import { sloDowntimeSpansByReplication } from "../../accumulators/counted-downtime.ts";
+import { sumDowntimeReducer } from "../../accumulators/episodes.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import type { IntervalOptions } from "../estimators.ts";
-import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
-import { markedAsUnforced, unforcedIfPoolingUnsafe, widenedToCoverUnforced } from "./pooling.ts";
+import type { ConfidenceIntervalOptions } from "../estimators.ts";
+import { lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
+import {
+  markedAsFromUnforcedYears,
+  unforcedYearsIfPoolingUnsafe,
+  widenedToCoverUnforcedYears,
+} from "./pooling.ts";
 
 /** A share within this distance of 0 or 1 differs from it only by rounding error. */
 const ROUNDING = 1e-12;
 
 /** Returns the downtime that `slo` allows per window, or per year if it has no window, in seconds. */
-export function errorBudgetOf({ availability = 0, window = YEAR, hours }: BudgetObjective): number {
+export function errorBudgetOf({ availability = 0, window = YEAR, hours }: ErrorBudgetSlo): number {
   return (1 - availability) * window * shareOfWeek(hours);
 }
 
 /** Returns the windows of `slo` in a replication that observes `observed` seconds. */
-export function windowsOf(slo: BudgetObjective, observed: number): SloWindows {
+export function sloWindowsInReplication(slo: ErrorBudgetSlo, observed: number): SloBreachFinder {
   const budget = slo.availability === undefined ? 2 * YEAR : errorBudgetOf(slo);
-  return new SloWindows(
+  return new SloBreachFinder(
     { length: slo.window ?? YEAR, isRolling: slo.isRolling === true, budget },
     observed,
     YEAR,
@@ -45,24 +52,24 @@ export function windowsOf(slo: BudgetObjective, observed: number): SloWindows {
 }
 
 /** Returns the shares of windows and years with a breach, for each replication whose outages are stored. */
-export function breachSharesOf(
+export function breachSharesByReplication(
   { outages, observed, synthesisEffort }: ServiceAccumulator,
-  slo: BudgetObjective,
-  uncertainty: ParameterUncertainty,
-): BreachShares {
+  slo: ErrorBudgetSlo,
+  uncertainty: ParameterUncertaintyEstimator,
+): BreachSharesByReplication {
   const groups: number[][] = [];
   for (let replication = 0; replication < outages.replications; replication++) {
-    const group = uncertainty.isNone ? 0 : parameterSampleOf(replication);
+    const group = uncertainty.isNone ? 0 : parameterSampleIndexOf(replication);
     groups[group] ??= [];
     groups[group].push(replication);
   }
-  const streams = new Streams(new StateArrays(), ["slo windows"]);
+  const streams = new RandomStreams(new StateArrays(), ["slo windows"]);
   streams.reseed("", 0);
   const uniform = (): number => streams.uniform(0);
-  return breachShares(
-    countedHistories(outages, slo),
+  return estimateBreachShares(
+    sloDowntimeSpansByReplication(outages, slo),
     groups,
-    windowsOf(slo, observed),
+    sloWindowsInReplication(slo, observed),
     uniform,
     synthesisEffort,
   );
@@ -74,15 +81,15 @@ export function breachSharesOf(
  */
 export function breachChances(
   accumulator: ServiceAccumulator,
-  slo: BudgetObjective,
-  options: IntervalOptions,
+  slo: ErrorBudgetSlo,
+  options: ConfidenceIntervalOptions,
 ): { readonly window?: Interval; readonly year?: Interval } {
-  const { count, years } = windowsOf(slo, accumulator.observed);
+  const { count, years } = sloWindowsInReplication(slo, accumulator.observed);
   if (count === 0 || accumulator.outages.replications === 0) return {};
-  const unforced = unforcedIfPoolingUnsafe(accumulator, options.uncertainty);
-  const shares = breachSharesOf(accumulator, slo, options.uncertainty);
-  const plainShares = unforced && breachSharesOf(unforced, slo, options.uncertainty);
-  const blocked = accumulator.blockedShare(addDowntime);
+  const unforced = unforcedYearsIfPoolingUnsafe(accumulator, options.uncertainty);
+  const shares = breachSharesByReplication(accumulator, slo, options.uncertainty);
+  const plainShares = unforced && breachSharesByReplication(unforced, slo, options.uncertainty);
+  const blocked = accumulator.blockedShare(sumDowntimeReducer);
   const chanceOf = (measure: "windows" | "years", periods: number): Interval => {
     const pooled = withBlockingMargin(
       chanceInterval(shares[measure], periods, accumulator.hasBranches, options),
@@ -94,9 +101,9 @@ export function breachChances(
       plain === undefined
         ? pooled
         : isJudged
-          ? markedAsUnforced(plain)
-          : widenedToCoverUnforced(pooled, plain);
-    return widenedByMargins(sampled, lastingMargins(accumulator, "breaches"));
+          ? markedAsFromUnforcedYears(plain)
+          : widenedToCoverUnforcedYears(pooled, plain);
+    return widenedByMargins(sampled, lastingEffectMargins(accumulator, "breaches"));
   };
   return {
     window: chanceOf("windows", count),
@@ -124,7 +131,7 @@ function chanceInterval(
   shares: Float64Array,
   periods: number,
   isSynthesized: boolean,
-  { confidence, uncertainty }: IntervalOptions,
+  { confidence, uncertainty }: ConfidenceIntervalOptions,
 ): Interval {
   const pooled = isSynthesized
     ? synthesizedInterval(shares, confidence)
@@ -140,7 +147,7 @@ function chanceInterval(
 function synthesizedInterval(shares: Float64Array, confidence: number): Interval {
   const moments = momentsOf(shares);
   const { mean, count } = moments;
-  const unseen = unvaryingInterval(0, count, confidence);
+  const unseen = intervalForIdenticalValues(0, count, confidence);
   const method = "histories synthesized from episodes, delta method on the logit";
   if (mean < ROUNDING) return { ...unseen, method };
   if (mean > 1 - ROUNDING) return { ...complementInterval(unseen), method };

@@ -7,14 +7,17 @@ import { PLANNED_CAUSES } from "../../../model/causes/planned-work.ts";
 import { shareOfWeek } from "../../../model/hours.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
-import { formatBudgetSlo } from "../../../text/format/objective.ts";
-import { countedHistories, type SloDowntimeAccumulator } from "../../accumulators/counted-downtime.ts";
+import { formatSloWithOwnBudget } from "../../../text/format/objective.ts";
+import {
+  type SloDowntimeAccumulator,
+  sloDowntimeSpansByReplication,
+} from "../../accumulators/counted-downtime.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { type IntervalOptions, shareOfTime } from "../estimators.ts";
-import { exactInterval, type FamilyValue } from "../metric.ts";
-import { breachChances, errorBudgetOf, windowsOf } from "./breach-chances.ts";
-import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
-import type { BudgetEstimates, ServiceFamilies, ServiceSource } from "./source.ts";
+import { type ConfidenceIntervalOptions, estimateShareOfTime } from "../estimators.ts";
+import { type MetricFamilyValue, valueWithoutInterval } from "../metric.ts";
+import { breachChances, errorBudgetOf, sloWindowsInReplication } from "./breach-chances.ts";
+import { lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
+import type { ErrorBudgetEstimates, ServiceEstimatorInput, ServiceMetricFamilies } from "./source.ts";
 import { widenedForUnseenFailures } from "./unseen-failures.ts";
 
 /**
@@ -65,9 +68,12 @@ export const ERROR_BUDGET_METRICS = {
     description: "Probability that at least one window of a year exceeds that SLO's error budget.",
     estimate: (source) => perSlo(source, "yearBreach"),
   },
-} satisfies ServiceFamilies;
+} satisfies ServiceMetricFamilies;
 
-function perSlo({ budgetEstimates }: ServiceSource, field: Exclude<keyof BudgetEstimates, "usedBy">) {
+function perSlo(
+  { budgetEstimates }: ServiceEstimatorInput,
+  field: Exclude<keyof ErrorBudgetEstimates, "usedBy">,
+) {
   return [...budgetEstimates].flatMap(([of, { [field]: value }]) => (value ? [{ of, value }] : []));
 }
 
@@ -75,11 +81,11 @@ function perSlo({ budgetEstimates }: ServiceSource, field: Exclude<keyof BudgetE
  * Extracts one SLO's estimates from `each`, which holds the error-budget metrics of all the service's SLOs.
  * `words` is the text that identifies the SLO.
  */
-export function budgetEstimatesIn(
-  each: Readonly<Record<keyof typeof ERROR_BUDGET_METRICS, readonly FamilyValue[]>>,
+export function extractErrorBudgetEstimates(
+  each: Readonly<Record<keyof typeof ERROR_BUDGET_METRICS, readonly MetricFamilyValue[]>>,
   words: string,
-): BudgetEstimates {
-  const find = (values: readonly FamilyValue[]) => values.find(({ of }) => of === words)?.value;
+): ErrorBudgetEstimates {
+  const find = (values: readonly MetricFamilyValue[]) => values.find(({ of }) => of === words)?.value;
   return {
     allowed: find(each.slo_error_budget),
     availability: find(each.slo_availability),
@@ -97,32 +103,34 @@ export function budgetEstimatesIn(
  * hours, keyed by the SLO's text. `unavailability` is the service's total. The shares by cause need `causes`,
  * the names of the root causes.
  */
-export function estimateBudgets(
+export function estimateErrorBudgets(
   accumulator: ServiceAccumulator,
   unavailability: Interval,
-  options: IntervalOptions,
+  options: ConfidenceIntervalOptions,
   causes?: readonly string[],
-): Map<string, BudgetEstimates> {
+): Map<string, ErrorBudgetEstimates> {
   return new Map(
     accumulator.counted.map((counted) => {
       const { slo } = counted;
       const mean = meanShare(accumulator, counted, unavailability, options);
-      const judged = slo.isScripted ? shareOfTime(worstWindowShares(accumulator, counted), options) : mean;
+      const judged = slo.isScripted
+        ? estimateShareOfTime(worstWindowDowntimeShares(accumulator, counted), options)
+        : mean;
       const chances = breachChances(accumulator, slo, options);
       const limit = 1 - (slo.availability ?? 1);
       const method = "downtime that the objective allows";
-      const estimates: BudgetEstimates = {
+      const estimates: ErrorBudgetEstimates = {
         allowed:
           slo.availability === undefined
             ? undefined
-            : exactInterval(errorBudgetOf(slo), accumulator.replications, method),
+            : valueWithoutInterval(errorBudgetOf(slo), accumulator.replications, method),
         availability: complementInterval(judged),
         used: limit > 0 ? scaleInterval(judged, 1 / limit) : undefined,
         usedBy: limit > 0 && causes && !slo.isScripted ? usedByCause(counted, causes, mean, options) : [],
         windowBreach: slo.window === undefined ? undefined : chances.window,
         yearBreach: chances.year,
       };
-      return [formatBudgetSlo(slo), estimates];
+      return [formatSloWithOwnBudget(slo), estimates];
     }),
   );
 }
@@ -135,14 +143,14 @@ function meanShare(
   accumulator: ServiceAccumulator,
   { slo, shares, covered }: SloDowntimeAccumulator,
   unavailability: Interval,
-  options: IntervalOptions,
+  options: ConfidenceIntervalOptions,
 ): Interval {
   if (slo.hours === undefined && !slo.excludesMaintenance) return unavailability;
   const { observed } = accumulator;
-  const margins = lastingMargins(accumulator, "downtime", observed / covered);
+  const margins = lastingEffectMargins(accumulator, "downtime", observed / covered);
   return atMost(
     widenedForUnseenFailures(
-      widenedByMargins(shareOfTime(shares.values(), options), margins),
+      widenedByMargins(estimateShareOfTime(shares.values(), options), margins),
       accumulator,
       observed / covered,
     ),
@@ -162,21 +170,24 @@ function atMost(share: Interval, bound: number): Interval {
  * Returns, for each replication, the counted downtime in its worst window, as a share of the SLO's hours in a
  * window. Only outages on the nominal path count.
  */
-export function worstWindowShares(
+export function worstWindowDowntimeShares(
   { outages, observed }: ServiceAccumulator,
   { slo }: SloDowntimeAccumulator,
 ): Float64Array {
-  const windows = windowsOf(slo, observed);
+  const windows = sloWindowsInReplication(slo, observed);
   const covered = windows.length * shareOfWeek(slo.hours);
-  return Float64Array.from(countedHistories(outages, slo), ({ nominal }) => windows.worst(nominal) / covered);
+  return Float64Array.from(
+    sloDowntimeSpansByReplication(outages, slo),
+    ({ nominal }) => windows.worst(nominal) / covered,
+  );
 }
 
 function usedByCause(
   { slo, shares, byCause }: SloDowntimeAccumulator,
   causes: readonly string[],
   total: Interval,
-  options: IntervalOptions,
-): FamilyValue[] {
+  options: ConfidenceIntervalOptions,
+): MetricFamilyValue[] {
   const nameOf = (cause: string): string =>
     slo.excludesMaintenance && PLANNED_CAUSES.some((planned) => planned === cause)
       ? `${DURING_PLANNED_WORK} ${cause}`
@@ -190,7 +201,7 @@ function usedByCause(
     .map(([code, values]) => ({
       of: code < 0 ? "unknown" : nameOf(causes[code]),
       value: scaleInterval(
-        atMost(shareOfTime(values, options), boundOf(values)),
+        atMost(estimateShareOfTime(values, options), boundOf(values)),
         1 / (1 - (slo.availability ?? 0)),
       ),
     }))

@@ -5,8 +5,8 @@
 
 import { nextTimeWithinHours } from "../../../model/hours.ts";
 import { formatDurationInterval, formatShareOfTotal } from "../../../text/format/format.ts";
-import { shareOfTotal, timePerEvent } from "../estimators.ts";
-import type { ServiceMetrics, ServiceSource } from "./source.ts";
+import { estimateMeanEventDuration, estimateShareOfTotal } from "../estimators.ts";
+import type { ServiceEstimatorInput, ServiceMetricCatalog } from "./source.ts";
 
 export const BUSINESS_HOURS_METRICS = {
   outages_in_hours_share: {
@@ -21,7 +21,7 @@ export const BUSINESS_HOURS_METRICS = {
         outagesStarting(source, false).outages,
       ];
       const total = inHours.map((outages, i) => outages + outOfHours[i]);
-      return total.some((outages) => outages > 0) ? shareOfTotal(inHours, total, source) : undefined;
+      return total.some((outages) => outages > 0) ? estimateShareOfTotal(inHours, total, source) : undefined;
     },
   },
   outage_duration_in_hours: {
@@ -40,11 +40,13 @@ export const BUSINESS_HOURS_METRICS = {
     format: formatDurationInterval,
     estimate: (source) => meanDuration(source, false),
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
-function meanDuration(source: ServiceSource, inHours: boolean) {
+function meanDuration(source: ServiceEstimatorInput, inHours: boolean) {
   const { downtimes, outages } = outagesStarting(source, inHours);
-  return outages.some((count) => count > 0) ? timePerEvent(downtimes, outages, source) : undefined;
+  return outages.some((count) => count > 0)
+    ? estimateMeanEventDuration(downtimes, outages, source)
+    : undefined;
 }
 
 /**
@@ -52,7 +54,7 @@ function meanDuration(source: ServiceSource, inHours: boolean) {
  * in seconds, both with importance-sampling weights. If `inHours` is false, it counts the outages that start
  * outside business hours instead. All values are 0 if there are no business hours.
  */
-function outagesStarting({ accumulator: { outages: log }, hours }: ServiceSource, inHours: boolean) {
+function outagesStarting({ accumulator: { outages: log }, hours }: ServiceEstimatorInput, inHours: boolean) {
   const [outages, downtimes] = [new Float64Array(log.replications), new Float64Array(log.replications)];
   if (hours === undefined) return { outages, downtimes };
   const [weight, duration, replication] = [

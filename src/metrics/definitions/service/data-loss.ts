@@ -14,11 +14,11 @@ import { weightedQuantileInterval } from "../../../statistics/weighted-quantile.
 import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
 import { formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import { estimateRatePerYear, quantileWithUncertainty, timePerEvent } from "../estimators.ts";
-import { exactInterval, type FamilyValue } from "../metric.ts";
-import { REPLICATIONS_WITH_EVENTS_MIN, withUnseenBound } from "./exceedance-chance.ts";
-import { lossChance } from "./pooling.ts";
-import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
+import { estimateMeanEventDuration, estimateRatePerYear, quantileWithUncertainty } from "../estimators.ts";
+import { type MetricFamilyValue, valueWithoutInterval } from "../metric.ts";
+import { REPLICATIONS_WITH_EVENTS_MIN, withZeroEventUpperBound } from "./exceedance-chance.ts";
+import { yearlyDataLossChance } from "./pooling.ts";
+import type { ServiceEstimatorInput, ServiceMetricCatalog, ServiceMetricFamilies } from "./source.ts";
 
 export const DATA_LOSS_METRICS = {
   chance_of_data_loss: {
@@ -27,7 +27,7 @@ export const DATA_LOSS_METRICS = {
     detail: "alone",
     description: "Probability that at least one recovery in a year loses writes.",
     format: formatRareChance,
-    estimate: (source) => source.accumulator.losses && lossChance(source.accumulator, source),
+    estimate: (source) => source.accumulator.losses && yearlyDataLossChance(source.accumulator, source),
   },
   data_losses_per_year: {
     unit: "1/year",
@@ -85,11 +85,11 @@ export const DATA_LOSS_METRICS = {
     description: "Largest simulated loss, however unlikely importance sampling found it to be. No interval.",
     format: ({ estimate }) => ({ estimate: formatDuration(estimate), interval: "" }),
     estimate: ({ accumulator: { losses, replications } }) =>
-      losses?.largest ? exactInterval(losses.largest, replications, "largest seen") : undefined,
+      losses?.largest ? valueWithoutInterval(losses.largest, replications, "largest seen") : undefined,
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
-export const LOSS_BREAKDOWNS = {
+export const DATA_LOSS_METRIC_FAMILIES = {
   data_losses_by_recovery: {
     unit: "1/year",
     each: "RECOVERY",
@@ -114,21 +114,21 @@ export const LOSS_BREAKDOWNS = {
     description: "Mean data loss by the cause of the incident that forced the recovery.",
     estimate: (source) => meansBy("byCause", source),
   },
-} satisfies ServiceFamilies;
+} satisfies ServiceMetricFamilies;
 
-function lossRate(counts: Float64Array, source: ServiceSource): Interval {
+function lossRate(counts: Float64Array, source: ServiceEstimatorInput): Interval {
   const { observed } = source.accumulator;
   const rate = estimateRatePerYear(counts, observed, source);
   if (countNonZero(counts) >= REPLICATIONS_WITH_EVENTS_MIN) return rate;
   const unseen = poissonRateInterval(0, (counts.length * observed) / YEAR, source.confidence);
-  return withUnseenBound(rate, unseen.upper);
+  return withZeroEventUpperBound(rate, unseen.upper);
 }
 
-function meanLoss(seconds: Float64Array, counts: Float64Array, source: ServiceSource): Interval {
-  return { ...timePerEvent(seconds, counts, source), observations: counts.length };
+function meanLoss(seconds: Float64Array, counts: Float64Array, source: ServiceEstimatorInput): Interval {
+  return { ...estimateMeanEventDuration(seconds, counts, source), observations: counts.length };
 }
 
-function lossQuantile(source: ServiceSource, probability: number): Interval | undefined {
+function lossQuantile(source: ServiceEstimatorInput, probability: number): Interval | undefined {
   const { accumulator, confidence, uncertainty } = source;
   const { losses } = accumulator;
   if (!losses?.largest) return undefined;
@@ -143,11 +143,11 @@ function lossQuantile(source: ServiceSource, probability: number): Interval | un
 
 type LossCategory = "byRecovery" | "byCause";
 
-function ratesBy(category: LossCategory, source: ServiceSource): FamilyValue[] {
+function ratesBy(category: LossCategory, source: ServiceEstimatorInput): MetricFamilyValue[] {
   return categoriesOf(category, source).map(({ of, counts }) => ({ of, value: lossRate(counts, source) }));
 }
 
-function meansBy(category: LossCategory, source: ServiceSource): FamilyValue[] {
+function meansBy(category: LossCategory, source: ServiceEstimatorInput): MetricFamilyValue[] {
   return categoriesOf(category, source).map(({ of, counts, seconds }) => ({
     of,
     value: meanLoss(seconds, counts, source),
@@ -160,7 +160,7 @@ function meansBy(category: LossCategory, source: ServiceSource): FamilyValue[] {
  */
 function categoriesOf(
   category: LossCategory,
-  { accumulator: { losses, replications }, causes }: ServiceSource,
+  { accumulator: { losses, replications }, causes }: ServiceEstimatorInput,
 ): { of: string; counts: Float64Array; seconds: Float64Array }[] {
   const names = category === "byRecovery" ? LOSSY_RECOVERIES : causes;
   if (losses === undefined || names === undefined) return [];

@@ -1,13 +1,13 @@
 /** Defines the metrics for the time in which a service is up but short of CPU or memory. */
 
-import { unvaryingInterval } from "../../../statistics/availability.ts";
+import { intervalForIdenticalValues } from "../../../statistics/availability.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { formatDurationInterval } from "../../../text/format/format.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import type { IntervalOptions } from "../estimators.ts";
-import { lastingMargins, shareWithMargins, widenedByMargins } from "./lasting-margins.ts";
-import type { ServiceMetrics } from "./source.ts";
+import type { ConfidenceIntervalOptions } from "../estimators.ts";
+import { estimateWidenedTimeShare, lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
+import type { ServiceMetricCatalog } from "./source.ts";
 
 export const DEGRADED_METRICS = {
   degraded_per_year: {
@@ -18,17 +18,17 @@ export const DEGRADED_METRICS = {
     format: formatDurationInterval,
     estimate: (source) =>
       source.accumulator.degradedShares.values().some((share) => share > 0)
-        ? scaleInterval(shareWithMargins(source.accumulator, "degraded", source), YEAR)
+        ? scaleInterval(estimateWidenedTimeShare(source.accumulator, "degraded", source), YEAR)
         : undefined,
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
 /**
  * Returns the assumed duration of an overload that no replication showed, as a share of the `observed`
  * seconds. The share is 1 % (a repair of 3.7 days in a year), but covers at least one hour, because demand
  * changes in hourly steps.
  */
-export function unseenOverloadShare(observed: number): number {
+export function unseenOverloadTimeShare(observed: number): number {
   return Math.min(1, Math.max(0.01, HOUR / observed));
 }
 
@@ -36,15 +36,18 @@ export function unseenOverloadShare(observed: number): number {
  * Estimates the share of time in which a service is degraded, for a verdict. The upper bound allows for an
  * overload that no replication showed, whose probability follows from the rule of three.
  */
-export function degradedShare(accumulator: ServiceAccumulator, options: IntervalOptions): Interval {
+export function estimateDegradedTimeShare(
+  accumulator: ServiceAccumulator,
+  options: ConfidenceIntervalOptions,
+): Interval {
   const shares = accumulator.degradedShares.values();
-  const interval = shareWithMargins(accumulator, "degraded", options);
-  const chance = unvaryingInterval(0, shares.length, options.confidence).upper;
-  const unseen = chance * unseenOverloadShare(accumulator.observed);
+  const interval = estimateWidenedTimeShare(accumulator, "degraded", options);
+  const chance = intervalForIdenticalValues(0, shares.length, options.confidence).upper;
+  const unseen = chance * unseenOverloadTimeShare(accumulator.observed);
   if (shares.some((share) => share !== shares[0]))
     return { ...interval, upper: Math.max(interval.upper, unseen) };
   const method = "all observations equal: bound for an unseen overload";
   const upper = Math.min(1, interval.estimate + unseen);
   const bound: Interval = { ...interval, upper, method, qualifiers: ["unvarying"] };
-  return widenedByMargins(bound, lastingMargins(accumulator, "degraded"));
+  return widenedByMargins(bound, lastingEffectMargins(accumulator, "degraded"));
 }

@@ -10,9 +10,9 @@ import { survivalCurve, survivalQuantile } from "../../../statistics/survival.ts
 import { weightedQuantileInterval } from "../../../statistics/weighted-quantile.ts";
 import { formatDuration, formatDurationInterval, formatExpectedCount } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import { quantileWithUncertainty, timePerEvent } from "../estimators.ts";
-import { exactInterval } from "../metric.ts";
-import type { ServiceMetrics, ServiceSource } from "./source.ts";
+import { estimateMeanEventDuration, quantileWithUncertainty } from "../estimators.ts";
+import { valueWithoutInterval } from "../metric.ts";
+import type { ServiceEstimatorInput, ServiceMetricCatalog } from "./source.ts";
 
 /** The longest return period (mean time between occurrences) that is printed as a number, in years. */
 const RETURN_PERIOD_MAX = 1e6;
@@ -27,15 +27,15 @@ function frequencyText(returnPeriod: number): string {
  * Returns the longest simulated outage. With importance sampling, the result also has the return period of an
  * outage that long.
  */
-function longestOutage({ accumulator }: ServiceSource): Interval | undefined {
+function longestOutage({ accumulator }: ServiceEstimatorInput): Interval | undefined {
   const { longest, longestCensored, longestWeight, replications, observed } = accumulator;
   if (accumulator.outages.length === 0) return undefined;
   const seen: Interval = longestCensored
     ? {
-        ...exactInterval(longest, replications, "longest seen, cut off by the horizon"),
+        ...valueWithoutInterval(longest, replications, "longest seen, cut off by the horizon"),
         qualifiers: ["censored"],
       }
-    : exactInterval(longest, replications, "longest seen");
+    : valueWithoutInterval(longest, replications, "longest seen");
   if (!accumulator.hasBranches) return seen;
   const years = Number(((replications * observed) / longestWeight / YEAR).toPrecision(1));
   const returnPeriod = years > RETURN_PERIOD_MAX ? Infinity : years;
@@ -56,7 +56,7 @@ export const OUTAGE_DURATION_METRICS = {
     estimate: ({ accumulator, ...options }) => {
       if (accumulator.outages.length === 0) return undefined;
       const downtimes = accumulator.downtimeShares.values().map((share) => share * accumulator.observed);
-      const mean = timePerEvent(downtimes, accumulator.outageCounts.values(), options);
+      const mean = estimateMeanEventDuration(downtimes, accumulator.outageCounts.values(), options);
       return { ...mean, observations: accumulator.replications };
     },
   },
@@ -87,9 +87,9 @@ export const OUTAGE_DURATION_METRICS = {
     }),
     estimate: longestOutage,
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
-function quantile(source: ServiceSource, probability: number): Interval | undefined {
+function quantile(source: ServiceEstimatorInput, probability: number): Interval | undefined {
   const pooled = pooledQuantile(source, probability);
   const { durations, weights, replicationIndexes } = source.accumulator.outages;
   const outages = {
@@ -106,7 +106,7 @@ function quantile(source: ServiceSource, probability: number): Interval | undefi
  * censored outages as complete.
  */
 function pooledQuantile(
-  { accumulator, confidence }: ServiceSource,
+  { accumulator, confidence }: ServiceEstimatorInput,
   probability: number,
 ): Interval | undefined {
   const { length, durations, ended, replications, weights, replicationIndexes } = accumulator.outages;

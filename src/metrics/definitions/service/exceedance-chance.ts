@@ -4,7 +4,7 @@
  * chance = 1 - (1 - share of nominal years) * exp(-weighted branches per year)
  */
 
-import { unvaryingInterval } from "../../../statistics/availability.ts";
+import { intervalForIdenticalValues } from "../../../statistics/availability.ts";
 import { clusteredProportionInterval } from "../../../statistics/clustered.ts";
 import { clampInterval, type Interval } from "../../../statistics/interval.ts";
 import { hallMeanInterval } from "../../../statistics/mean-interval.ts";
@@ -12,10 +12,10 @@ import { momentsOf } from "../../../statistics/moments.ts";
 import { exp, expm1, log1p } from "../../../statistics/numerics/elementary.ts";
 import { countNonZero } from "../../../statistics/pilot.ts";
 import { withIntervalQualifier } from "../../../statistics/qualifiers.ts";
-import { parameterSampleOf } from "../../../statistics/uncertainty/parameter-samples.ts";
-import type { ParameterUncertainty } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import type { Exceedances } from "../../accumulators/exceedances.ts";
-import type { IntervalOptions } from "../estimators.ts";
+import { parameterSampleIndexOf } from "../../../statistics/uncertainty/parameter-samples.ts";
+import type { ParameterUncertaintyEstimator } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import type { ExceedanceAccumulator } from "../../accumulators/exceedances.ts";
+import type { ConfidenceIntervalOptions } from "../estimators.ts";
 
 /**
  * The number of replications that must have an event before their weighted mean is trusted. With fewer,
@@ -30,7 +30,7 @@ function repeated(chance: number, repeats: number): number {
 }
 
 /** Returns the number of replications that had an exceedance. */
-export function replicationsExceeding({ nominal, branched }: Exceedances): number {
+export function countReplicationsWithExceedance({ nominal, branched }: ExceedanceAccumulator): number {
   const rates = branched.values();
   return countNonZero(nominal.values().map((count, i) => count + rates[i]));
 }
@@ -41,8 +41,8 @@ export function replicationsExceeding({ nominal, branched }: Exceedances): numbe
  * the same parameter sample.
  */
 export function exceedancePseudoValues(
-  exceedances: Exceedances,
-  uncertainty: ParameterUncertainty,
+  exceedances: ExceedanceAccumulator,
+  uncertainty: ParameterUncertaintyEstimator,
 ): Float64Array {
   const { periods, repeats } = exceedances;
   const shares = exceedances.nominal.values().map((count) => count / periods);
@@ -50,7 +50,8 @@ export function exceedancePseudoValues(
   // years than the events of a Poisson process.
   const spread = 1 + exceedances.blockedShare();
   const rates = exceedances.branched.values().map((rate) => spread * rate);
-  const groupOf = (replication: number): number => (uncertainty.isNone ? 0 : parameterSampleOf(replication));
+  const groupOf = (replication: number): number =>
+    uncertainty.isNone ? 0 : parameterSampleIndexOf(replication);
   const sums: { size: number; share: number; rate: number }[] = [];
   shares.forEach((share, i) => {
     const sum = sums[groupOf(i)] ?? { size: 0, share: 0, rate: 0 };
@@ -70,18 +71,25 @@ export function exceedancePseudoValues(
 /**
  * Estimates the probability of at least one exceedance per year, or per replication for a scripted scenario.
  */
-export function exceedanceChance(exceedances: Exceedances, options: IntervalOptions): Interval {
+export function exceedanceChance(
+  exceedances: ExceedanceAccumulator,
+  options: ConfidenceIntervalOptions,
+): Interval {
   const values = exceedancePseudoValues(exceedances, options.uncertainty);
-  const chance = options.uncertainty.mean(pooledChance(exceedances, values, options.confidence), values, 1);
-  if (replicationsExceeding(exceedances) >= REPLICATIONS_WITH_EVENTS_MIN) return chance;
-  return withUnseenBound(chance, unseenChance(exceedances, values.length, options.confidence));
+  const chance = options.uncertainty.mean(
+    pooledExceedanceChance(exceedances, values, options.confidence),
+    values,
+    1,
+  );
+  if (countReplicationsWithExceedance(exceedances) >= REPLICATIONS_WITH_EVENTS_MIN) return chance;
+  return withZeroEventUpperBound(chance, unseenChance(exceedances, values.length, options.confidence));
 }
 
 /**
  * Raises the upper bound of `value`, an estimate from few events, to at least `unseen`, the upper bound that
  * would apply if no event had been observed.
  */
-export function withUnseenBound(value: Interval, unseen: number): Interval {
+export function withZeroEventUpperBound(value: Interval, unseen: number): Interval {
   if (value.upper >= unseen) return value;
   return withIntervalQualifier(
     { ...value, upper: unseen },
@@ -91,15 +99,15 @@ export function withUnseenBound(value: Interval, unseen: number): Interval {
 }
 
 /** Returns the upper bound of the chance if none of `replications` has an exceedance (the rule of three). */
-function unseenChance({ repeats }: Exceedances, replications: number, confidence: number): number {
-  return repeated(unvaryingInterval(0, replications, confidence).upper, repeats);
+function unseenChance({ repeats }: ExceedanceAccumulator, replications: number, confidence: number): number {
+  return repeated(intervalForIdenticalValues(0, replications, confidence).upper, repeats);
 }
 
 /**
  * Returns the number of replications without an exceedance that are needed to confirm, at the level
  * `confidence`, that the probability is at most `limit`.
  */
-export function replicationsToConfirm(limit: number, repeats: number, confidence: number): number {
+export function replicationsToConfirmChanceLimit(limit: number, repeats: number, confidence: number): number {
   return Math.ceil((repeats * log1p(-confidence)) / log1p(-limit));
 }
 
@@ -107,11 +115,15 @@ export function replicationsToConfirm(limit: number, repeats: number, confidence
  * Estimates the chance as if all replications had the same parameters. `values` are from
  * `exceedancePseudoValues`.
  */
-export function pooledChance(exceedances: Exceedances, values: Float64Array, confidence: number): Interval {
+export function pooledExceedanceChance(
+  exceedances: ExceedanceAccumulator,
+  values: Float64Array,
+  confidence: number,
+): Interval {
   const { nominal, branched, periods, repeats } = exceedances;
   const moments = momentsOf(values);
   const common = { estimate: Math.min(1, moments.mean), confidence, observations: values.length };
-  if (replicationsExceeding(exceedances) === 0) {
+  if (countReplicationsWithExceedance(exceedances) === 0) {
     const upper = unseenChance(exceedances, values.length, confidence);
     const method = "none seen: one-sided bound 1 - alpha^(1/n)";
     return { ...common, lower: 0, upper, method, qualifiers: ["rule of three"] };

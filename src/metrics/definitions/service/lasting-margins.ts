@@ -4,21 +4,21 @@
  */
 
 import { type LastingEffect, replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
-import { NEGLIGIBLE_EFFECT } from "../../../engine/rare-events/tuning.ts";
+import { NEGLIGIBLE_EFFECT_FRACTION } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
 import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { type IntervalOptions, shareOfTime } from "../estimators.ts";
-import { isWidenedForUnseen, widenedForUnseenFailures } from "./unseen-failures.ts";
+import { type ConfidenceIntervalOptions, estimateShareOfTime } from "../estimators.ts";
+import { isWidenedForUnseenFailures, widenedForUnseenFailures } from "./unseen-failures.ts";
 
 /** The amounts by which the true value may lie below and above an interval. */
-export interface LastingMargins {
+export interface LastingEffectMargins {
   readonly below: number;
   readonly above: number;
 }
 
-export const NO_MARGINS: LastingMargins = { below: 0, above: 0 };
+export const NO_LASTING_EFFECT_MARGINS: LastingEffectMargins = { below: 0, above: 0 };
 
 type TimeMeasure = Exclude<LastingEffect["measure"], "overlaps">;
 
@@ -32,7 +32,7 @@ export type WidenedQuantity = TimeMeasure | "outages" | "breaches";
  * Returns the lasting effects on a service that are not negligible, but are too rare for this number of
  * replications to sample reliably.
  */
-export function undersampledEffects(accumulator: ServiceAccumulator): LastingEffect[] {
+export function undersampledLastingEffects(accumulator: ServiceAccumulator): LastingEffect[] {
   const { lastingEffects, replications, observed } = accumulator;
   const meanOf = (measure: TimeMeasure): number =>
     observed * momentsOf(accumulator[`${measure}Shares`].values()).mean;
@@ -40,7 +40,7 @@ export function undersampledEffects(accumulator: ServiceAccumulator): LastingEff
     (effect) =>
       replications < replicationsToSample(effect) &&
       (effect.measure === "overlaps" ||
-        Math.abs(effect.failures * effect.seconds) > NEGLIGIBLE_EFFECT * meanOf(effect.measure)),
+        Math.abs(effect.failures * effect.seconds) > NEGLIGIBLE_EFFECT_FRACTION * meanOf(effect.measure)),
   );
 }
 
@@ -48,13 +48,13 @@ export function undersampledEffects(accumulator: ServiceAccumulator): LastingEff
  * Returns the margins by which undersampled lasting effects widen the interval of `quantity`, multiplied by
  * `scale`.
  */
-export function lastingMargins(
+export function lastingEffectMargins(
   accumulator: ServiceAccumulator,
   quantity: WidenedQuantity,
   scale = 1,
-): LastingMargins {
-  const margins = { ...NO_MARGINS };
-  for (const { measure, failures, seconds, outages } of undersampledEffects(accumulator)) {
+): LastingEffectMargins {
+  const margins = { ...NO_LASTING_EFFECT_MARGINS };
+  for (const { measure, failures, seconds, outages } of undersampledLastingEffects(accumulator)) {
     if ((measure === "degraded") !== (quantity === "degraded")) continue;
     const perSecond = (quantity === "outages" ? outages : seconds) / accumulator.observed;
     // As a worst case, each missed failure is assumed to breach every window of its replication.
@@ -74,7 +74,7 @@ function markedAsLasting(interval: Interval): Interval {
  */
 export function widenedByMargins(
   interval: Interval,
-  { below, above }: LastingMargins,
+  { below, above }: LastingEffectMargins,
   most = 1,
   least = 0,
   mark = markedAsLasting,
@@ -89,23 +89,23 @@ export function widenedByMargins(
 
 /** Returns whether `interval` was widened for a lasting effect or for unseen failures. */
 export function isWidenedForLastingEffects(interval: Interval): boolean {
-  return hasQualifier(interval, "lasting effect") || isWidenedForUnseen(interval);
+  return hasQualifier(interval, "lasting effect") || isWidenedForUnseenFailures(interval);
 }
 
 /**
  * Estimates the share of time that a service is down or degraded. The interval is widened for overcounting,
  * undersampled lasting effects and, for downtime, failures that the run did not sample.
  */
-export function shareWithMargins(
+export function estimateWidenedTimeShare(
   accumulator: ServiceAccumulator,
   measure: TimeMeasure,
-  options: IntervalOptions,
+  options: ConfidenceIntervalOptions,
 ): Interval {
-  const interval = shareOfTime(accumulator[`${measure}Shares`].values(), options);
+  const interval = estimateShareOfTime(accumulator[`${measure}Shares`].values(), options);
   const { estimate, lower } = interval;
   const overcounted = accumulator.overcountedShare();
   const margin = Math.sqrt((estimate - lower) ** 2 + (overcounted * estimate) ** 2);
   const lowered = overcounted === 0 ? interval : { ...interval, lower: Math.max(0, estimate - margin) };
-  const share = widenedByMargins(lowered, lastingMargins(accumulator, measure));
+  const share = widenedByMargins(lowered, lastingEffectMargins(accumulator, measure));
   return measure === "downtime" ? widenedForUnseenFailures(share, accumulator) : share;
 }

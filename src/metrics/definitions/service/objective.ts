@@ -4,22 +4,30 @@
  */
 
 import { replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
-import { ownLongRunObjective } from "../../../model/services.ts";
+import { explicitLongRunTarget } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { replicationsToDecide } from "../../../statistics/replications-to-decide.ts";
-import { formatDuration, formatDurationInterval, formatShare } from "../../../text/format/format.ts";
+import {
+  formatDuration,
+  formatDurationInterval,
+  formatPercentInterval,
+} from "../../../text/format/format.ts";
 import { formatBudgetShareLeft, formatReplicationsToDecide } from "../../../text/format/objective.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import { wholeYears } from "../../accumulators/yearly-downtime.ts";
-import { exactInterval } from "../metric.ts";
-import { undersampledEffects } from "./lasting-margins.ts";
-import { shareOfReplicationsUpTo } from "./periods.ts";
-import { recoveryBreachChance } from "./pooling.ts";
-import type { ServiceMetrics, ServiceSource } from "./source.ts";
-import { isWidenedForUnseen, replicationsToSee, unseenFailures } from "./unseen-failures.ts";
-import { compliantYearShare, OBJECTIVE_TOLERANCE } from "./years.ts";
+import { valueWithoutInterval } from "../metric.ts";
+import { undersampledLastingEffects } from "./lasting-margins.ts";
+import { shareOfReplicationsDownAtMost } from "./periods.ts";
+import { rtoOrRpoBreachChance } from "./pooling.ts";
+import type { ServiceEstimatorInput, ServiceMetricCatalog } from "./source.ts";
+import {
+  isWidenedForUnseenFailures,
+  replicationsToSampleFailure,
+  unseenFailures,
+} from "./unseen-failures.ts";
+import { compliantYearShare, SLO_ROUNDING_TOLERANCE } from "./years.ts";
 
 /**
  * The outcome of testing an SLO.
@@ -29,7 +37,7 @@ import { compliantYearShare, OBJECTIVE_TOLERANCE } from "./years.ts";
  */
 export type SloVerdict = "met" | "missed" | "undecided";
 
-export interface Objective {
+export interface AvailabilitySloWithVerdict {
   /** The target availability, from 0 to 1. */
   readonly availability: number;
   readonly verdict: SloVerdict;
@@ -43,17 +51,20 @@ export interface Objective {
 export const REPLICATIONS_TO_DECIDE_MIN = 20;
 
 /** Returns the availability SLO `target` with its verdict, or undefined if `target` is NaN (no SLO). */
-export function objectiveOf(target: number, availability: Interval): Objective | undefined {
+export function availabilitySloWithVerdict(
+  target: number,
+  availability: Interval,
+): AvailabilitySloWithVerdict | undefined {
   return Number.isNaN(target)
     ? undefined
-    : { availability: target, verdict: verdictOf(availability, target) };
+    : { availability: target, verdict: availabilitySloVerdict(availability, target) };
 }
 
 /**
  * Compares the confidence interval of `availability` with `objective`. The verdict is undecided if there are
  * too few observations.
  */
-export function verdictOf(availability: Interval, objective: number): SloVerdict {
+export function availabilitySloVerdict(availability: Interval, objective: number): SloVerdict {
   if (availability.observations < REPLICATIONS_TO_DECIDE_MIN) return "undecided";
   if (availability.lower >= objective) return "met";
   return availability.upper < objective ? "missed" : "undecided";
@@ -64,10 +75,10 @@ export function verdictOf(availability: Interval, objective: number): SloVerdict
  * replication has the same faults, so a few replications can show that the objective is missed. The objective
  * is met if there are enough replications and all comply.
  */
-export function scriptVerdictOf(complying: Interval, target: number): SloVerdict {
+export function scriptedRecoverySloVerdict(complying: Interval, target: number): SloVerdict {
   if (complying.upper < target) return "missed";
   const isClean = complying.estimate === 1 && complying.observations >= REPLICATIONS_TO_DECIDE_MIN;
-  return isClean ? "met" : verdictOf(complying, target);
+  return isClean ? "met" : availabilitySloVerdict(complying, target);
 }
 
 const YEARS_THAT_MEET = "share of years meeting the SLO";
@@ -80,16 +91,16 @@ export const SLO_METRICS = {
     labelOf: ({ observed }) =>
       wholeYears(observed) > 0
         ? YEARS_THAT_MEET
-        : `share of periods (${formatSpan(observed)}) meeting the SLO`,
+        : `share of periods (${formatPeriodLength(observed)}) meeting the SLO`,
     description:
       "Share of years that meet, in every window, the service's most often breached SLO on downtime or data loss. The lower bound holds for all of them together. Share of replications if those are shorter than a year, as `method` states.",
-    format: formatShare,
+    format: formatPercentInterval,
     estimate: (source) => {
       const { accumulator } = source;
       const breaches = [
         ...[...source.budgetEstimates.values()].map(({ yearBreach }) => yearBreach),
         ...accumulator.recovery.flatMap(({ slo }, i) =>
-          slo.isScripted ? [] : recoveryBreachChance(accumulator, i, source),
+          slo.isScripted ? [] : rtoOrRpoBreachChance(accumulator, i, source),
         ),
       ];
       if (breaches.length === 0) return plainCompliance(source);
@@ -107,7 +118,7 @@ export const SLO_METRICS = {
     estimate: ({ accumulator, objective }) =>
       Number.isNaN(objective)
         ? undefined
-        : exactInterval(
+        : valueWithoutInterval(
             (1 - objective) * YEAR,
             accumulator.replications,
             "downtime that the objective allows",
@@ -140,39 +151,41 @@ export const SLO_METRICS = {
     estimate: ({ accumulator, objective, unavailability, confidence, uncertainty }) => {
       if (
         !uncertainty.isNone ||
-        objectiveOf(objective, complementInterval(unavailability))?.verdict !== "undecided"
+        availabilitySloWithVerdict(objective, complementInterval(unavailability))?.verdict !== "undecided"
       )
         return undefined;
       const number = replicationsToDecide(accumulator.downtimeShares.values(), 1 - objective, confidence);
-      const effects = undersampledEffects(accumulator).filter(({ measure }) => measure === "downtime");
-      const unseen = isWidenedForUnseen(unavailability) ? unseenFailures(accumulator).slice(0, 1) : [];
-      return exactInterval(
+      const effects = undersampledLastingEffects(accumulator).filter(({ measure }) => measure === "downtime");
+      const unseen = isWidenedForUnseenFailures(unavailability)
+        ? unseenFailures(accumulator).slice(0, 1)
+        : [];
+      return valueWithoutInterval(
         Math.max(
           number,
           REPLICATIONS_TO_DECIDE_MIN,
           ...effects.map(replicationsToSample),
-          ...unseen.map(replicationsToSee),
+          ...unseen.map(replicationsToSampleFailure),
         ),
         accumulator.replications,
         "probably, by the estimate and its variance so far",
       );
     },
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
 /** Estimates the share of years that meet the SLOs that count all downtime and have no window. */
-function plainCompliance(source: ServiceSource): Interval | undefined {
+function plainCompliance(source: ServiceEstimatorInput): Interval | undefined {
   const { accumulator, years, yearly = [], confidence, uncertainty } = source;
-  const objective = ownLongRunObjective(source);
+  const objective = explicitLongRunTarget(source);
   if (Number.isNaN(objective) && yearly.length === 0) return undefined;
   const availability = Math.max(objective || 0, ...yearly.map((slo) => slo.availability ?? 0));
   const longest = Math.min(...yearly.map((slo) => slo.longest ?? Infinity));
   if (years !== undefined)
     return shareOf("years", compliantYearShare(source, { availability, longest }, yearly.length > 0));
   const { observed } = accumulator;
-  const allowed = (1 - objective + OBJECTIVE_TOLERANCE) * observed;
-  const meeting = shareOfReplicationsUpTo(accumulator, allowed, confidence, uncertainty);
-  return shareOf(`histories of ${formatSpan(observed)}`, meeting);
+  const allowed = (1 - objective + SLO_ROUNDING_TOLERANCE) * observed;
+  const meeting = shareOfReplicationsDownAtMost(accumulator, allowed, confidence, uncertainty);
+  return shareOf(`histories of ${formatPeriodLength(observed)}`, meeting);
 }
 
 /**
@@ -193,7 +206,7 @@ function shareOf(periods: string, share: Interval | undefined): Interval | undef
 /**
  * Returns the remaining error budget as a share of time: the allowed unavailability minus the estimated one.
  */
-function budgetLeft({ objective, unavailability }: ServiceSource): Interval {
+function budgetLeft({ objective, unavailability }: ServiceEstimatorInput): Interval {
   const allowed = 1 - objective;
   return {
     ...unavailability,

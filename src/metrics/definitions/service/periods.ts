@@ -17,26 +17,30 @@ import { wilsonInterval } from "../../../statistics/proportion.ts";
 import { interpolatedQuantile } from "../../../statistics/quantile-interval.ts";
 import {
   NO_UNCERTAINTY,
-  type ParameterUncertainty,
+  type ParameterUncertaintyEstimator,
 } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import { UncertainPeriodEstimator } from "../../../statistics/uncertainty/uncertain-periods.ts";
+import { UncertainPeriodDowntimeEstimator } from "../../../statistics/uncertainty/uncertain-periods.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
-  addDowntime,
-  branchEpisodes,
-  type CombineOutage,
-  combinerForOutageLimits,
-  forEachOutagePartByPeriod,
+  episodeTotalsOfBranches,
+  forEachPeriodSliceOfOutage,
+  type OutageReducer,
+  reducerForOutageLimits,
+  sumDowntimeReducer,
 } from "../../accumulators/episodes.ts";
-import type { OutageLog } from "../../accumulators/outage-log.ts";
+import type { SimulatedOutageStore } from "../../accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { markedAsUnforced, unforcedIfPoolingUnsafe, widenedToCoverUnforced } from "./pooling.ts";
+import {
+  markedAsFromUnforcedYears,
+  unforcedYearsIfPoolingUnsafe,
+  widenedToCoverUnforcedYears,
+} from "./pooling.ts";
 
 /**
  * Functions that estimate how a service's downtime per period, usually a year, is distributed. Each returns
  * undefined if there is too little data.
  */
-export interface PeriodEstimators {
+export interface PeriodDowntimeEstimators {
   /**
    * Returns a service's downtime per period (usually a year) in seconds, for plotting. The values are either
    * those of all simulated periods or evenly spaced quantiles of them.
@@ -57,7 +61,7 @@ export interface PeriodEstimators {
    * Estimators that use only the years of the nominal paths, without forced failures. Present if the years
    * that are synthesized from forced failures are unreliable.
    */
-  readonly unforced?: Pick<PeriodEstimators, "upTo" | "withoutOutageOver">;
+  readonly unforced?: Pick<PeriodDowntimeEstimators, "upTo" | "withoutOutageOver">;
 }
 
 /**
@@ -76,19 +80,19 @@ export function annualDowntimeEstimators(
   accumulator: ServiceAccumulator,
   confidence: number,
   uncertainty = NO_UNCERTAINTY,
-): PeriodEstimators | undefined {
+): PeriodDowntimeEstimators | undefined {
   if (accumulator.yearly.years === 0) return undefined;
   const years =
     accumulator.hasBranches || !uncertainty.isNone
       ? synthesizedPeriods(accumulator, YEAR, confidence, uncertainty)
       : observedYears(accumulator, confidence);
-  const unforced = unforcedIfPoolingUnsafe(accumulator, uncertainty);
+  const unforced = unforcedYearsIfPoolingUnsafe(accumulator, uncertainty);
   if (unforced === undefined) return years;
   const plain = annualDowntimeEstimators(unforced, confidence, uncertainty)!;
   const both = (synthesized: Interval | undefined, counted: Interval | undefined): Interval | undefined =>
-    synthesized && counted && widenedToCoverUnforced(synthesized, counted);
+    synthesized && counted && widenedToCoverUnforcedYears(synthesized, counted);
   const marked = (counted: Interval | undefined): Interval | undefined =>
-    counted && markedAsUnforced(counted);
+    counted && markedAsFromUnforcedYears(counted);
   const quantile = (chance: number): Interval => {
     const { yearly } = unforced;
     const counted = clusteredQuantileInterval(yearly.values(), yearly.years, 1 - chance, confidence);
@@ -111,7 +115,7 @@ export function annualDowntimeEstimators(
 }
 
 /** Estimates the share of replications in which the service is down for at most `downtime` seconds. */
-export function shareOfReplicationsUpTo(
+export function shareOfReplicationsDownAtMost(
   accumulator: ServiceAccumulator,
   downtime: number,
   confidence: number,
@@ -124,7 +128,10 @@ export function shareOfReplicationsUpTo(
   return wilsonInterval(upTo, replications, confidence);
 }
 
-function observedYears({ yearly, outages }: ServiceAccumulator, confidence: number): PeriodEstimators {
+function observedYears(
+  { yearly, outages }: ServiceAccumulator,
+  confidence: number,
+): PeriodDowntimeEstimators {
   const { years } = yearly;
   const downtimes = yearly.values();
   let sorted: Float64Array | undefined;
@@ -143,7 +150,7 @@ function observedYears({ yearly, outages }: ServiceAccumulator, confidence: numb
     withoutOutageOver: (duration, downtime) => {
       if (outages.replications === 0) return undefined;
       const without = countsAtMostByGroup(
-        nominalPeriods(outages, YEAR, years, combinerForOutageLimits(duration, downtime)),
+        nominalPeriods(outages, YEAR, years, reducerForOutageLimits(duration, downtime)),
         years,
         downtime ?? 0,
       );
@@ -156,20 +163,20 @@ function synthesizedPeriods(
   { yearly, outages, observed }: ServiceAccumulator,
   span: number,
   confidence: number,
-  uncertainty: ParameterUncertainty,
-): PeriodEstimators {
+  uncertainty: ParameterUncertaintyEstimator,
+): PeriodDowntimeEstimators {
   const replications = outages.replications;
   const size = Math.max(1, yearly.years);
-  const periodsOf = (combine: CombineOutage) => {
+  const periodsOf = (combine: OutageReducer) => {
     const seen = nominalPeriods(outages, span, size, combine);
     const length = observed / span;
-    const episodes = branchEpisodes(outages, combine, { span, periods: replications * length });
+    const episodes = episodeTotalsOfBranches(outages, combine, { span, periods: replications * length });
     const found = { seen, replications, length, episodes };
     return uncertainty.isNone
       ? new PeriodDowntimeEstimator(found, span)
-      : new UncertainPeriodEstimator(found, span, uncertainty);
+      : new UncertainPeriodDowntimeEstimator(found, span, uncertainty);
   };
-  const downtimes = periodsOf(addDowntime);
+  const downtimes = periodsOf(sumDowntimeReducer);
   const ifAnyData = <Value>(compute: () => Value) => (replications === 0 ? undefined : compute());
   return {
     downtimes: () =>
@@ -180,7 +187,7 @@ function synthesizedPeriods(
     exceededBy: (chance) => ifAnyData(() => downtimes.quantile(1 - chance, confidence)),
     quantileAt: (share) => ifAnyData(() => downtimes.levelOf(share)),
     withoutOutageOver: (duration, downtime) =>
-      ifAnyData(() => periodsOf(combinerForOutageLimits(duration, downtime)).upTo(downtime ?? 0, confidence)),
+      ifAnyData(() => periodsOf(reducerForOutageLimits(duration, downtime)).upTo(downtime ?? 0, confidence)),
   };
 }
 
@@ -190,16 +197,16 @@ function synthesizedPeriods(
  * of each in seconds. Each total starts at 0, and `combine` folds in the period's outages.
  */
 function nominalPeriods(
-  { replications, starts, durations, replicationIndexes, branches }: OutageLog,
+  { replications, starts, durations, replicationIndexes, branches }: SimulatedOutageStore,
   span: number,
   size: number,
-  combine: CombineOutage,
+  combine: OutageReducer,
 ): Float64Array {
   const amounts = new Float64Array(replications * size);
   const [start, replication, branch] = [starts.values(), replicationIndexes.values(), branches.values()];
   durations.values().forEach((duration, outage) => {
     if (branch[outage] !== NONE) return;
-    forEachOutagePartByPeriod(start[outage], duration, span, combine, (period, _, part) => {
+    forEachPeriodSliceOfOutage(start[outage], duration, span, combine, (period, _, part) => {
       const index = replication[outage] * size + period;
       if (period < size) amounts[index] = combine(amounts[index], part);
     });

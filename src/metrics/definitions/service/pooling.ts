@@ -8,14 +8,14 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf, variance } from "../../../statistics/moments.ts";
 import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
-import { parameterSampleOf } from "../../../statistics/uncertainty/parameter-samples.ts";
-import type { ParameterUncertainty } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { parameterSampleIndexOf } from "../../../statistics/uncertainty/parameter-samples.ts";
+import type { ParameterUncertaintyEstimator } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
-import type { Exceedances } from "../../accumulators/exceedances.ts";
+import type { ExceedanceAccumulator } from "../../accumulators/exceedances.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import type { PoolingTolerance } from "../../accumulators/share-limits.ts";
-import type { IntervalOptions } from "../estimators.ts";
+import type { ConfidenceIntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
 /**
@@ -47,9 +47,9 @@ const known = new WeakMap<
  * Returns the accumulator of a service's unforced years if its branches cannot be pooled, and otherwise
  * undefined.
  */
-export function unforcedIfPoolingUnsafe(
+export function unforcedYearsIfPoolingUnsafe(
   accumulator: ServiceAccumulator,
-  uncertainty: ParameterUncertainty,
+  uncertainty: ParameterUncertaintyEstimator,
 ): ServiceAccumulator | undefined {
   const { hasBranches, knowsUnforced, replications, capped, limits } = accumulator;
   if (!hasBranches || !knowsUnforced) return undefined;
@@ -81,7 +81,7 @@ export function unforcedIfPoolingUnsafe(
 function pairError(
   accumulator: ServiceAccumulator,
   { budget, regular }: PoolingTolerance,
-  uncertainty: ParameterUncertainty,
+  uncertainty: ParameterUncertaintyEstimator,
 ): number {
   const perYear = YEAR / accumulator.observed;
   const mean = (perYear * regular) / accumulator.replications;
@@ -98,7 +98,7 @@ function pairError(
 function dispersionOf(
   { outages, observed }: ServiceAccumulator,
   cap: number,
-  { isNone }: ParameterUncertainty,
+  { isNone }: ParameterUncertaintyEstimator,
 ): { readonly excess: number; readonly poisson: number } {
   const [durations, weights, branches, indexes] = [
     outages.durations,
@@ -118,7 +118,9 @@ function dispersionOf(
     sampling += (episode * episode) / totals.length;
     episode = 0;
   }
-  const groups = grouped([...totals.keys()], (replication) => (isNone ? 0 : parameterSampleOf(replication)));
+  const groups = groupByKey([...totals.keys()], (replication) =>
+    isNone ? 0 : parameterSampleIndexOf(replication),
+  );
   const variances = groups.flatMap(([, members]) =>
     members.length < 2 ? [] : variance(momentsOf(members.map((replication) => totals[replication]))),
   );
@@ -131,7 +133,7 @@ function dispersionOf(
  * Widens the `synthesized` interval to cover the `unforced` one. The unforced estimate replaces the
  * synthesized estimate if the latter lies outside the unforced interval.
  */
-export function widenedToCoverUnforced(synthesized: Interval, unforced: Interval): Interval {
+export function widenedToCoverUnforcedYears(synthesized: Interval, unforced: Interval): Interval {
   const agrees = unforced.lower <= synthesized.estimate && synthesized.estimate <= unforced.upper;
   const covered = {
     ...synthesized,
@@ -143,7 +145,7 @@ export function widenedToCoverUnforced(synthesized: Interval, unforced: Interval
 }
 
 /** Marks a figure as computed only from the years of the nominal paths, without forced failures. */
-export function markedAsUnforced(figure: Interval): Interval {
+export function markedAsFromUnforcedYears(figure: Interval): Interval {
   return withIntervalQualifier(figure, "unforced years", "counted in the unforced years");
 }
 
@@ -163,37 +165,40 @@ export function isFromUnforcedYears(figure: Interval | undefined): boolean {
  * Returns the exceedances of the unforced years if the pooled exceedances are unreliable, and otherwise
  * undefined. `pick` selects which exceedances to read from an accumulator.
  */
-export function unpooledExceedances(
+export function fallbackUnforcedExceedances(
   accumulator: ServiceAccumulator,
-  pick: (from: ServiceAccumulator) => Exceedances,
-  uncertainty: ParameterUncertainty,
-): Exceedances | undefined {
+  pick: (from: ServiceAccumulator) => ExceedanceAccumulator,
+  uncertainty: ParameterUncertaintyEstimator,
+): ExceedanceAccumulator | undefined {
   const rates = pick(accumulator).branched.values();
   const { mean } = momentsOf(rates);
   const isFrequent =
     mean >= RARE_EXCEEDANCES.mean ||
     momentsOf(rates.map((rate) => rate * rate)).mean > RARE_EXCEEDANCES.concentrated * mean;
-  const unforced = isFrequent ? unforcedIfPoolingUnsafe(accumulator, uncertainty) : undefined;
+  const unforced = isFrequent ? unforcedYearsIfPoolingUnsafe(accumulator, uncertainty) : undefined;
   return unforced && pick(unforced);
 }
 
 /** Estimates the chance that a year breaches the RTO or RPO with the given `index`. */
-export function recoveryBreachChance(
+export function rtoOrRpoBreachChance(
   accumulator: ServiceAccumulator,
   index: number,
-  options: IntervalOptions,
+  options: ConfidenceIntervalOptions,
 ): Interval {
-  const pick = ({ recovery }: ServiceAccumulator): Exceedances => recovery[index].breaches;
-  const unforced = unpooledExceedances(accumulator, pick, options.uncertainty);
+  const pick = ({ recovery }: ServiceAccumulator): ExceedanceAccumulator => recovery[index].breaches;
+  const unforced = fallbackUnforcedExceedances(accumulator, pick, options.uncertainty);
   return unforced
-    ? markedAsUnforced(exceedanceChance(unforced, options))
+    ? markedAsFromUnforcedYears(exceedanceChance(unforced, options))
     : exceedanceChance(pick(accumulator), options);
 }
 
 /** Estimates the chance that a year has a loss of data, for a service with data. */
-export function lossChance(accumulator: ServiceAccumulator, options: IntervalOptions): Interval {
-  const pick = ({ losses }: ServiceAccumulator): Exceedances => losses!.any;
-  const unforced = unpooledExceedances(accumulator, pick, options.uncertainty);
+export function yearlyDataLossChance(
+  accumulator: ServiceAccumulator,
+  options: ConfidenceIntervalOptions,
+): Interval {
+  const pick = ({ losses }: ServiceAccumulator): ExceedanceAccumulator => losses!.any;
+  const unforced = fallbackUnforcedExceedances(accumulator, pick, options.uncertainty);
   const pooled = exceedanceChance(pick(accumulator), options);
-  return unforced ? widenedToCoverUnforced(pooled, exceedanceChance(unforced, options)) : pooled;
+  return unforced ? widenedToCoverUnforcedYears(pooled, exceedanceChance(unforced, options)) : pooled;
 }

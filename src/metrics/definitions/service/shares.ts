@@ -3,24 +3,24 @@
  * rack) and by recovery phase (such as detection). Degraded time is divided by cause and by resource. Each
  * breakdown adds up to 1 and is sorted by share, largest first.
  */
-import { PHASES } from "../../../engine/attribution/phases.ts";
-import { RESOURCES } from "../../../model/overload.ts";
+import { RECOVERY_PHASES } from "../../../engine/attribution/phases.ts";
+import { OVERLOAD_RESOURCES } from "../../../model/overload.ts";
 import { countNonZero } from "../../../statistics/pilot.ts";
-import { shareInterval } from "../../../statistics/share.ts";
-import type { AttributedDowntime } from "../../accumulators/attributed-downtime.ts";
-import type { Breakdown } from "../../accumulators/breakdown.ts";
+import { shareOfWholeInterval } from "../../../statistics/share.ts";
+import type { DowntimeAttributionAccumulator } from "../../accumulators/attributed-downtime.ts";
+import type { CategoryTotalsAccumulator } from "../../accumulators/breakdown.ts";
 import type { ModelSummary } from "../../accumulators/run-accumulator.ts";
-import { type IntervalOptions, shareOfTotal } from "../estimators.ts";
-import { type FamilyValue, type MetricFamily, normalizeInterval } from "../metric.ts";
+import { type ConfidenceIntervalOptions, estimateShareOfTotal } from "../estimators.ts";
+import { type MetricFamily, type MetricFamilyValue, normalizeInterval } from "../metric.ts";
 
-interface SharesSource extends IntervalOptions {
-  readonly attributed: AttributedDowntime;
+interface SharesSource extends ConfidenceIntervalOptions {
+  readonly attributed: DowntimeAttributionAccumulator;
   /** The number of replications in which the service had an outage. */
   readonly replications: number;
   readonly names: Pick<ModelSummary, "causes" | "levels">;
 }
 
-export const DOWNTIME_SHARES = {
+export const DOWNTIME_SHARE_METRIC_FAMILIES = {
   downtime_share: {
     unit: "1",
     each: "CAUSE",
@@ -38,7 +38,7 @@ export const DOWNTIME_SHARES = {
     unit: "1",
     each: "PHASE",
     description: "Share of the downtime by recovery phase, as in the phase columns of outages.arrow.",
-    estimate: (source) => shares(source, source.attributed.byPhase, PHASES),
+    estimate: (source) => shares(source, source.attributed.byPhase, RECOVERY_PHASES),
   },
   degraded_share: {
     unit: "1",
@@ -50,15 +50,15 @@ export const DOWNTIME_SHARES = {
     unit: "1",
     each: "RESOURCE",
     description: "Share of the degraded time by the resource that is lacking: cpu or memory.",
-    estimate: (source) => degradedShares(source, source.attributed.degraded.byResource, RESOURCES),
+    estimate: (source) => degradedShares(source, source.attributed.degraded.byResource, OVERLOAD_RESOURCES),
   },
 } satisfies Readonly<Record<string, MetricFamily<SharesSource>>>;
 
 function shares(
   { attributed, replications: observations, confidence, uncertainty }: SharesSource,
-  breakdown: Breakdown,
+  breakdown: CategoryTotalsAccumulator,
   names: readonly string[],
-): FamilyValue[] {
+): MetricFamilyValue[] {
   const totals = attributed.downtimes.values();
   return breakdown
     .entries(totals.length)
@@ -66,7 +66,7 @@ function shares(
       of: code < 0 ? "unknown" : names[code],
       value: normalizeInterval({
         ...uncertainty.ratio(
-          shareInterval(seconds, totals, confidence),
+          shareOfWholeInterval(seconds, totals, confidence),
           attributed.expand(seconds),
           attributed.expand(totals),
           1,
@@ -77,7 +77,11 @@ function shares(
     .sort(largestFirst);
 }
 
-function degradedShares(source: SharesSource, breakdown: Breakdown, names: readonly string[]): FamilyValue[] {
+function degradedShares(
+  source: SharesSource,
+  breakdown: CategoryTotalsAccumulator,
+  names: readonly string[],
+): MetricFamilyValue[] {
   const entries = breakdown.entries(source.attributed.replications);
   if (entries.length === 0) return [];
   const totals = entries[0][1].map((_, i) => entries.reduce((sum, [, seconds]) => sum + seconds[i], 0));
@@ -85,11 +89,11 @@ function degradedShares(source: SharesSource, breakdown: Breakdown, names: reado
   return entries
     .map(([code, seconds]) => ({
       of: code < 0 ? "unknown" : names[code],
-      value: normalizeInterval({ ...shareOfTotal(seconds, totals, source), observations }),
+      value: normalizeInterval({ ...estimateShareOfTotal(seconds, totals, source), observations }),
     }))
     .sort(largestFirst);
 }
 
-function largestFirst(a: FamilyValue, b: FamilyValue): number {
+function largestFirst(a: MetricFamilyValue, b: MetricFamilyValue): number {
   return b.value.estimate - a.value.estimate || (a.of < b.of ? -1 : 1);
 }

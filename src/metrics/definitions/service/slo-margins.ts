@@ -1,11 +1,11 @@
 /**
  * Defines the metrics that show how much the verdict on an SLO for mean downtime depends on assumed values.
  */
-import { exactInterval, type FamilyValue } from "../metric.ts";
-import type { ServiceFamilies, ServiceSource } from "./source.ts";
+import { type MetricFamilyValue, valueWithoutInterval } from "../metric.ts";
+import type { ServiceEstimatorInput, ServiceMetricFamilies } from "./source.ts";
 import { slosOf } from "./thresholds.ts";
 
-export const SLO_MARGINS = {
+export const SLO_MARGIN_METRIC_FAMILIES = {
   slo_sites_meeting: {
     unit: "1",
     each: "OBJECTIVE",
@@ -20,9 +20,9 @@ export const SLO_MARGINS = {
       "Factor on all assumed failure rates at which that SLO is just met. Absent if there is none. No interval.",
     estimate: (source) => perSlo(source, "rateFactorAt"),
   },
-} satisfies ServiceFamilies;
+} satisfies ServiceMetricFamilies;
 
-function perSlo(source: ServiceSource, figure: "sitesWithin" | "rateFactorAt"): FamilyValue[] {
+function perSlo(source: ServiceEstimatorInput, figure: "sitesWithin" | "rateFactorAt"): MetricFamilyValue[] {
   const { assumptions, budgetEstimates, unavailability } = source;
   const { estimate: total, observations } = unavailability;
   return slosOf(source).flatMap(({ words, measure, limit, budget }) => {
@@ -35,6 +35,6 @@ function perSlo(source: ServiceSource, figure: "sitesWithin" | "rateFactorAt"): 
     const value = assumptions[figure](allowed);
     return value === undefined
       ? []
-      : { of: words, value: exactInterval(value, observations, "plausible ranges of assumed values") };
+      : { of: words, value: valueWithoutInterval(value, observations, "plausible ranges of assumed values") };
   });
 }

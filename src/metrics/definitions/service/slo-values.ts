@@ -1,12 +1,12 @@
 /** Expresses any SLO as one value per replication, for selection procedures and paired differences. */
 
 import { NO_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import { formatBudgetSlo, formatRecoverySlo } from "../../../text/format/objective.ts";
+import { formatRecoverySlo, formatSloWithOwnBudget } from "../../../text/format/objective.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { breachSharesOf, windowsOf } from "./breach-chances.ts";
-import { worstWindowShares } from "./budgets.ts";
+import { breachSharesByReplication, sloWindowsInReplication } from "./breach-chances.ts";
+import { worstWindowDowntimeShares } from "./budgets.ts";
 import { exceedancePseudoValues } from "./exceedance-chance.ts";
-import { unforcedIfPoolingUnsafe, unpooledExceedances } from "./pooling.ts";
+import { fallbackUnforcedExceedances, unforcedYearsIfPoolingUnsafe } from "./pooling.ts";
 import type { Slo } from "./thresholds.ts";
 
 /**
@@ -17,7 +17,7 @@ import type { Slo } from "./thresholds.ts";
  * replications beyond the limit of that store. With importance sampling, they depend slightly on the other
  * replications, and single values can lie outside [0, 1].
  */
-export function sloValues(
+export function sloMeasureByReplication(
   accumulator: ServiceAccumulator,
   slo: Slo,
   uncertainty = NO_UNCERTAINTY,
@@ -25,7 +25,7 @@ export function sloValues(
   const { measure, budget } = slo;
   const index = accumulator.recovery.findIndex((candidate) => formatRecoverySlo(candidate.slo) === slo.words);
   if (index >= 0) {
-    const unforced = unpooledExceedances(
+    const unforced = fallbackUnforcedExceedances(
       accumulator,
       ({ recovery }) => recovery[index].breaches,
       uncertainty,
@@ -35,16 +35,18 @@ export function sloValues(
   if (measure === "degraded") return accumulator.degradedShares.values();
   if (measure !== "downtime") {
     const definition = budget ?? { availability: slo.availability, longest: slo.longest };
-    const { count, years } = windowsOf(definition, accumulator.observed);
+    const { count, years } = sloWindowsInReplication(definition, accumulator.observed);
     if ((measure === "years" ? years : count) === 0) return new Float64Array(0);
-    return breachSharesOf(
-      unforcedIfPoolingUnsafe(accumulator, uncertainty) ?? accumulator,
+    return breachSharesByReplication(
+      unforcedYearsIfPoolingUnsafe(accumulator, uncertainty) ?? accumulator,
       definition,
       uncertainty,
     )[measure];
   }
   if (budget === undefined) return accumulator.downtimeShares.values();
-  const counted = accumulator.counted.find((candidate) => formatBudgetSlo(candidate.slo) === slo.words);
+  const counted = accumulator.counted.find(
+    (candidate) => formatSloWithOwnBudget(candidate.slo) === slo.words,
+  );
   if (counted === undefined) throw new RangeError(`the SLO ${slo.words} is not recorded`);
-  return budget.isScripted ? worstWindowShares(accumulator, counted) : counted.shares.values();
+  return budget.isScripted ? worstWindowDowntimeShares(accumulator, counted) : counted.shares.values();
 }

@@ -1,22 +1,26 @@
 /** Evaluates all SLOs of a service, and expresses each as a limit on the mean of one quantity. */
 
 import {
-  type BudgetObjective,
-  ownLongRunObjective,
+  type ErrorBudgetSlo,
+  explicitLongRunTarget,
   type RecoveryObjective,
   type ServiceObjectives,
-  type YearObjective,
+  type YearlySlo,
 } from "../../../model/services.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatExactPercent } from "../../../text/format/format.ts";
-import { formatAnnualSlo, formatBudgetSlo, formatRecoverySlo } from "../../../text/format/objective.ts";
-import type { FamilyValue, FamilyValuesOf } from "../metric.ts";
-import { budgetEstimatesIn, type ERROR_BUDGET_METRICS } from "./budgets.ts";
-import { degradedShare } from "./degraded.ts";
-import { type SloVerdict, scriptVerdictOf, verdictOf } from "./objective.ts";
-import { recoveryBreachChance } from "./pooling.ts";
-import type { BudgetEstimates, ServiceFamilies } from "./source.ts";
+import {
+  formatAnnualSlo,
+  formatRecoverySlo,
+  formatSloWithOwnBudget,
+} from "../../../text/format/objective.ts";
+import type { MetricFamilyValue, MetricFamilyValuesOf } from "../metric.ts";
+import { type ERROR_BUDGET_METRICS, extractErrorBudgetEstimates } from "./budgets.ts";
+import { estimateDegradedTimeShare } from "./degraded.ts";
+import { availabilitySloVerdict, type SloVerdict, scriptedRecoverySloVerdict } from "./objective.ts";
+import { rtoOrRpoBreachChance } from "./pooling.ts";
+import type { ErrorBudgetEstimates, ServiceMetricFamilies } from "./source.ts";
 import { compliantYearShare } from "./years.ts";
 
 /**
@@ -29,13 +33,13 @@ import { compliantYearShare } from "./years.ts";
 export type SloMeasure = "downtime" | "windows" | "years" | "degraded";
 
 /** One SLO of a service. It is met if the expected value of its `measure` is at most `limit`. */
-export interface Slo extends Partial<YearObjective> {
+export interface Slo extends Partial<YearlySlo> {
   /** The SLO as text, such as "99.9 %" or "no outage over 1 h in 95 % of years". It is unique per service. */
   readonly words: string;
   readonly measure: SloMeasure;
   readonly limit: number;
   /** The definition of the SLO if it has a window, excludes maintenance or applies only in certain hours. */
-  readonly budget?: BudgetObjective;
+  readonly budget?: ErrorBudgetSlo;
   /** The definition of the SLO if it is an RTO or RPO. */
   readonly recovery?: RecoveryObjective;
 }
@@ -52,11 +56,11 @@ export interface SloWithVerdict extends Slo {
    * The error budget, the share of it that is used, and the chances of a breach. Present if the SLO has a
    * `budget`.
    */
-  readonly estimates?: BudgetEstimates;
+  readonly estimates?: ErrorBudgetEstimates;
 }
 
 /** The metrics with one value per SLO: the share of years that meet it, and the share of time degraded. */
-export const SLO_FAMILIES = {
+export const SLO_METRIC_FAMILIES = {
   years_keeping: {
     unit: "1",
     each: "OBJECTIVE",
@@ -68,13 +72,13 @@ export const SLO_FAMILIES = {
         return value === undefined ? [] : { of: describeObjective(objective), value };
       }),
       ...(source.budgets ?? []).flatMap((slo) => {
-        const of = formatBudgetSlo(slo);
+        const of = formatSloWithOwnBudget(slo);
         const breach = slo.years === undefined ? undefined : source.budgetEstimates.get(of)?.yearBreach;
         return breach === undefined ? [] : { of, value: complementInterval(breach) };
       }),
       ...source.accumulator.recovery.map(({ slo }, index) => ({
         of: formatRecoverySlo(slo),
-        value: complementInterval(recoveryBreachChance(source.accumulator, index, source)),
+        value: complementInterval(rtoOrRpoBreachChance(source.accumulator, index, source)),
       })),
     ],
   },
@@ -85,9 +89,9 @@ export const SLO_FAMILIES = {
     estimate: ({ degraded, accumulator, ...options }) =>
       degraded === undefined
         ? []
-        : [{ of: describeDegraded(degraded), value: degradedShare(accumulator, options) }],
+        : [{ of: describeDegraded(degraded), value: estimateDegradedTimeShare(accumulator, options) }],
   },
-} satisfies ServiceFamilies;
+} satisfies ServiceMetricFamilies;
 
 /**
  * Lists a service's SLOs in this order: long-run availability, SLOs with their own error budget, yearly SLOs,
@@ -95,7 +99,7 @@ export const SLO_FAMILIES = {
  */
 export function slosOf(service: ServiceObjectives): Slo[] {
   const { budgets = [], yearly = [], degraded, recovery = [] } = service;
-  const availability = ownLongRunObjective(service);
+  const availability = explicitLongRunTarget(service);
   const slos: Slo[] = [
     ...budgets.map(budgetSlo),
     ...yearly.map(
@@ -116,13 +120,13 @@ function recoverySlo(recovery: RecoveryObjective): Slo {
   return { years, words: formatRecoverySlo(recovery), measure: "years", limit: 1 - years, recovery };
 }
 
-function budgetSlo(budget: BudgetObjective): Slo {
+function budgetSlo(budget: ErrorBudgetSlo): Slo {
   const { availability, longest, windows, years } = budget;
   return {
     ...(availability !== undefined && { availability }),
     ...(longest !== undefined && { longest }),
     ...(years !== undefined && { years }),
-    words: formatBudgetSlo(budget),
+    words: formatSloWithOwnBudget(budget),
     measure: years !== undefined ? "years" : windows !== undefined ? "windows" : "downtime",
     limit: 1 - (years ?? windows ?? availability ?? 0),
     budget,
@@ -136,20 +140,20 @@ function budgetSlo(budget: BudgetObjective): Slo {
 export function slosWithVerdicts(
   service: ServiceObjectives,
   availability: Interval,
-  each: FamilyValuesOf<typeof SLO_FAMILIES & typeof ERROR_BUDGET_METRICS>,
+  each: MetricFamilyValuesOf<typeof SLO_METRIC_FAMILIES & typeof ERROR_BUDGET_METRICS>,
 ): SloWithVerdict[] {
   return slosOf(service).map((slo) => {
     const { words, measure, budget } = slo;
-    const find = (values: readonly FamilyValue[]) => values.find(({ of }) => of === words)?.value;
+    const find = (values: readonly MetricFamilyValue[]) => values.find(({ of }) => of === words)?.value;
     const complementOf = (share: Interval | undefined) => share && complementInterval(share);
-    const estimates = budget && budgetEstimatesIn(each, words);
+    const estimates = budget && extractErrorBudgetEstimates(each, words);
     const [reached, target] = {
       downtime: [estimates ? estimates.availability : availability, slo.availability] as const,
       windows: [complementOf(estimates?.windowBreach), budget?.windows] as const,
       years: [find(each.years_keeping), slo.years] as const,
       degraded: [complementOf(find(each.slo_degraded_share)), 1 - slo.limit] as const,
     }[measure];
-    const judge = slo.recovery?.isScripted ? scriptVerdictOf : verdictOf;
+    const judge = slo.recovery?.isScripted ? scriptedRecoverySloVerdict : availabilitySloVerdict;
     const verdict = reached === undefined || target === undefined ? "undecided" : judge(reached, target);
     return { ...slo, reached, verdict, ...(estimates && { estimates }) };
   });
@@ -165,7 +169,7 @@ export function overallVerdict(slos: readonly { readonly verdict: SloVerdict }[]
   );
 }
 
-function describeObjective(objective: YearObjective): string {
+function describeObjective(objective: YearlySlo): string {
   return `${formatAnnualSlo(objective)} in ${formatExactPercent(objective.years)} of years`;
 }
 

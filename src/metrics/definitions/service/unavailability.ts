@@ -1,14 +1,14 @@
 /** Estimates the unavailability of services, from which most other service metrics are derived. */
 
-import { implicationTestOf } from "../../../model/structure/service-implication.ts";
-import { availabilityInterval } from "../../../statistics/availability.ts";
+import { serviceUpImplicationTest } from "../../../model/structure/service-implication.ts";
+import { unavailabilityInterval } from "../../../statistics/availability.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { NO_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { RunAccumulator } from "../../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import type { ObservedModel } from "../../accumulators/service-accumulators.ts";
-import { shareOfTime } from "../estimators.ts";
-import { lastingMargins, shareWithMargins, widenedByMargins } from "./lasting-margins.ts";
+import type { ModelForServiceEstimates } from "../../accumulators/service-accumulators.ts";
+import { estimateShareOfTime } from "../estimators.ts";
+import { estimateWidenedTimeShare, lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
 import { widenedForUnseenFailures } from "./unseen-failures.ts";
 
 /**
@@ -18,17 +18,17 @@ import { widenedForUnseenFailures } from "./unseen-failures.ts";
  * upper bound. Likewise, B's lower bound is raised to at least A's lower bound. This helps most if A was
  * never observed down.
  */
-export function unavailabilities(
-  { services }: ObservedModel,
+export function estimateUnavailabilities(
+  { services }: ModelForServiceEstimates,
   numbers: readonly number[],
   accumulatorOf: (service: number) => ServiceAccumulator,
   confidence: number,
   uncertainty = NO_UNCERTAINTY,
 ): Interval[] {
-  const needsLess = implicationTestOf(services);
+  const needsLess = serviceUpImplicationTest(services);
   const estimates = numbers.map((service) => ({
     service,
-    interval: shareWithMargins(accumulatorOf(service), "downtime", { confidence, uncertainty }),
+    interval: estimateWidenedTimeShare(accumulatorOf(service), "downtime", { confidence, uncertainty }),
   }));
   return estimates.map(({ service, interval }) => {
     let { lower, upper } = interval;
@@ -52,7 +52,7 @@ export function unavailabilitiesOfRun(
   { model, services, uncertainty }: RunAccumulator,
   confidence: number,
 ): Interval[] {
-  return unavailabilities(
+  return estimateUnavailabilities(
     model,
     [...services.keys()],
     (service) => services[service],
@@ -72,7 +72,7 @@ export function unavailabilitiesWithSamplingError(
   if (accumulator.uncertainty.isNone) return unavailabilitiesOfRun(accumulator, confidence);
   return accumulator.services.map(({ downtimeShares }) => {
     const shares = downtimeShares.values();
-    return accumulator.uncertainty.samplingError(availabilityInterval(shares, confidence), shares);
+    return accumulator.uncertainty.samplingError(unavailabilityInterval(shares, confidence), shares);
   });
 }
 
@@ -81,7 +81,7 @@ export function unavailabilitiesWithSamplingError(
  * software causes. The result is capped by the total unavailability, `overall`. Returns undefined if the
  * scenario has no software causes.
  */
-export function unavailabilityByInfrastructure(
+export function unavailabilityFromInfrastructure(
   { model, attributed, services, uncertainty }: RunAccumulator,
   service: number,
   overall: Interval,
@@ -94,12 +94,12 @@ export function unavailabilityByInfrastructure(
     if (softwareCauses.includes(cause)) continue;
     for (let i = 0; i < seconds.length; i++) shares[i] += seconds[i] / services[service].observed;
   }
-  const sampled = shareOfTime(attributed[service].expand(shares), {
+  const sampled = estimateShareOfTime(attributed[service].expand(shares), {
     confidence: overall.confidence,
     uncertainty,
   });
   const interval = widenedForUnseenFailures(
-    widenedByMargins(sampled, lastingMargins(services[service], "downtime")),
+    widenedByMargins(sampled, lastingEffectMargins(services[service], "downtime")),
     services[service],
   );
   return { ...interval, upper: Math.max(interval.estimate, Math.min(interval.upper, overall.upper)) };

@@ -3,12 +3,12 @@
  * contribution of each uncertain parameter. These metrics exist only if the model has uncertain parameters.
  */
 
-import { availabilityInterval } from "../../../statistics/availability.ts";
+import { unavailabilityInterval } from "../../../statistics/availability.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { formatDurationInterval } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
-import { exactInterval } from "../metric.ts";
-import type { ServiceFamilies, ServiceMetrics, ServiceSource } from "./source.ts";
+import { valueWithoutInterval } from "../metric.ts";
+import type { ServiceEstimatorInput, ServiceMetricCatalog, ServiceMetricFamilies } from "./source.ts";
 
 export const SAMPLING_ERROR_METRICS = {
   downtime_per_year_luck: {
@@ -21,9 +21,9 @@ export const SAMPLING_ERROR_METRICS = {
     estimate: (source) =>
       source.uncertainty.isNone ? undefined : source.uncertainty.samplingError(...pooled(source)),
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
-export const PARAMETER_FAMILIES = {
+export const UNCERTAINTY_METRIC_FAMILIES = {
   doubt_share: {
     unit: "1",
     each: "INPUT",
@@ -32,7 +32,11 @@ export const PARAMETER_FAMILIES = {
     estimate: (source) =>
       parameterEffects(source).map(({ input, share }) => ({
         of: input,
-        value: exactInterval(share, source.accumulator.replications, "share of the variance between worlds"),
+        value: valueWithoutInterval(
+          share,
+          source.accumulator.replications,
+          "share of the variance between worlds",
+        ),
       })),
   },
   downtime_per_year_given: {
@@ -42,13 +46,13 @@ export const PARAMETER_FAMILIES = {
       "Expected downtime per year with one uncertain parameter fixed at its median. The interval covers the others.",
     estimate: (source) => parameterEffects(source).map(({ input, given }) => ({ of: input, value: given })),
   },
-} satisfies ServiceFamilies;
+} satisfies ServiceMetricFamilies;
 
-function parameterEffects(source: ServiceSource) {
+function parameterEffects(source: ServiceEstimatorInput) {
   return source.uncertainty.contributions(...pooled(source));
 }
 
-function pooled({ accumulator, confidence }: ServiceSource) {
+function pooled({ accumulator, confidence }: ServiceEstimatorInput) {
   const shares = accumulator.downtimeShares.values();
-  return [scaleInterval(availabilityInterval(shares, confidence), YEAR), shares] as const;
+  return [scaleInterval(unavailabilityInterval(shares, confidence), YEAR), shares] as const;
 }

@@ -7,7 +7,7 @@ import { HARMFUL_FAILURES_PER_RUN_MIN } from "../../../engine/rare-events/tuning
 import type { Interval } from "../../../statistics/interval.ts";
 import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import { sum } from "../../../statistics/sum.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 
@@ -48,7 +48,7 @@ export function unseenFailures(accumulator: ServiceAccumulator): UnseenFailure[]
   const unseen = prescanned.filter(
     ({ cause, seconds, weight }) => weight > 0 && seconds > LENGTH_RATIO * (longestByCause.get(cause) ?? 0),
   );
-  const failures = grouped(unseen, ({ cause }) => cause)
+  const failures = groupByKey(unseen, ({ cause }) => cause)
     .map(([cause, found]): UnseenFailure => {
       const outages = sum(found.map(({ weight }) => weight));
       const downtimes = found.map(({ weight, seconds }) => weight * seconds);
@@ -62,19 +62,19 @@ export function unseenFailures(accumulator: ServiceAccumulator): UnseenFailure[]
       };
     })
     .sort((a, b) => b.share - a.share);
-  return YEAR * unseenShareOf(failures) < NEGLIGIBLE.secondsPerYear ? [] : failures;
+  return YEAR * unseenDowntimeShareBound(failures) < NEGLIGIBLE.secondsPerYear ? [] : failures;
 }
 
 /** Returns the bound on the share of time that `failures` keep their service down. */
-export function unseenShareOf(failures: readonly UnseenFailure[]): number {
+export function unseenDowntimeShareBound(failures: readonly UnseenFailure[]): number {
   return sum(failures.map(({ share }) => share));
 }
 
 /**
- * Returns the number of replications in which the unseen failure is expected to cause `HARMFUL_FAILURES_PER_RUN_MIN`
- * outages.
+ * Returns the number of replications in which the unseen failure is expected to cause
+ * `HARMFUL_FAILURES_PER_RUN_MIN` outages.
  */
-export function replicationsToSee({ outages }: UnseenFailure): number {
+export function replicationsToSampleFailure({ outages }: UnseenFailure): number {
   return Math.ceil(HARMFUL_FAILURES_PER_RUN_MIN / outages);
 }
 
@@ -82,7 +82,7 @@ export function replicationsToSee({ outages }: UnseenFailure): number {
  * Returns whether `added` is significant relative to both `estimate` and `margin`, the distance from the
  * estimate to the bound that `added` would move.
  */
-export function isSignificantAddition(added: number, estimate: number, margin: number): boolean {
+export function isSignificantWidening(added: number, estimate: number, margin: number): boolean {
   return added > NEGLIGIBLE.ofMargin * margin && added > NEGLIGIBLE.ofEstimate * Math.abs(estimate);
 }
 
@@ -96,8 +96,8 @@ export function widenedForUnseenFailures(
   scale = 1,
 ): Interval {
   const { estimate, upper } = interval;
-  const added = scale * unseenShareOf(unseenFailures(accumulator));
-  if (!isSignificantAddition(added, estimate, upper - estimate)) return interval;
+  const added = scale * unseenDowntimeShareBound(unseenFailures(accumulator));
+  if (!isSignificantWidening(added, estimate, upper - estimate)) return interval;
   return markWidenedForUnseenFailures({ ...interval, upper: Math.min(1, upper + added) });
 }
 
@@ -106,6 +106,6 @@ export function markWidenedForUnseenFailures(interval: Interval): Interval {
   return withIntervalQualifier(interval, "unseen failures", "widened for unseen failures");
 }
 
-export function isWidenedForUnseen(interval: Interval): boolean {
+export function isWidenedForUnseenFailures(interval: Interval): boolean {
   return hasQualifier(interval, "unseen failures");
 }

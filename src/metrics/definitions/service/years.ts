@@ -3,14 +3,14 @@
  * if a replication is shorter than a year.
  */
 
-import type { YearObjective } from "../../../model/services.ts";
+import type { YearlySlo } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
-import { formatShare } from "../../../text/format/format.ts";
+import { formatPercentInterval } from "../../../text/format/format.ts";
 import { formatYearDowntime } from "../../../text/format/objective.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
-import { lastingMargins, widenedByMargins } from "./lasting-margins.ts";
-import type { ServiceMetrics, ServiceSource } from "./source.ts";
+import { lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
+import type { ServiceEstimatorInput, ServiceMetricCatalog } from "./source.ts";
 
 export const YEARLY_METRICS = {
   availability_median_year: {
@@ -41,23 +41,23 @@ export const YEARLY_METRICS = {
     label: "share of years without an outage",
     detail: "page",
     description: "Share of years without downtime.",
-    format: formatShare,
+    format: formatPercentInterval,
     estimate: ({ years }) => years?.upTo(0),
   },
   chance_of_outage_over_an_hour: {
     unit: "1",
     label: "share of years with an outage > 1 h",
     description: "Probability that at least one outage longer than 1 h starts in a year.",
-    format: formatShare,
+    format: formatPercentInterval,
     estimate: (source) => {
       const without = compliantYearShare(source, { longest: HOUR });
       return without && complementInterval(without);
     },
   },
-} satisfies ServiceMetrics;
+} satisfies ServiceMetricCatalog;
 
 /** The rounding error by which an availability may fall short of an SLO and still meet it. */
-export const OBJECTIVE_TOLERANCE = 1e-12;
+export const SLO_ROUNDING_TOLERANCE = 1e-12;
 
 /**
  * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
@@ -65,17 +65,17 @@ export const OBJECTIVE_TOLERANCE = 1e-12;
  * nominal paths if the years synthesized from forced failures are unreliable.
  */
 export function compliantYearShare(
-  { accumulator, years: all }: Pick<ServiceSource, "accumulator" | "years">,
-  { availability = 0, longest = Infinity }: Omit<YearObjective, "years">,
+  { accumulator, years: all }: Pick<ServiceEstimatorInput, "accumulator" | "years">,
+  { availability = 0, longest = Infinity }: Omit<YearlySlo, "years">,
   isJudged = false,
 ): Interval | undefined {
   const years = (isJudged && all?.unforced) || all;
-  const allowed = (1 - availability + OBJECTIVE_TOLERANCE) * YEAR;
+  const allowed = (1 - availability + SLO_ROUNDING_TOLERANCE) * YEAR;
   const sampled =
     longest >= allowed
       ? years?.upTo(allowed)
       : years?.withoutOutageOver(longest, availability > 0 ? allowed : undefined);
-  const { below, above } = lastingMargins(accumulator, "breaches");
+  const { below, above } = lastingEffectMargins(accumulator, "breaches");
   return sampled && widenedByMargins(sampled, { below: above, above: below });
 }
 
@@ -83,7 +83,7 @@ export function compliantYearShare(
  * Estimates the `chance` quantile of the availability in a single year. For example, 0.05 gives the
  * availability that the worst 5 % of years do not exceed.
  */
-function yearlyQuantile({ years }: ServiceSource, chance: number): Interval | undefined {
+function yearlyQuantile({ years }: ServiceEstimatorInput, chance: number): Interval | undefined {
   const downtime = years?.exceededBy(chance);
   return downtime && complementInterval(scaleInterval(downtime, 1 / YEAR));
 }

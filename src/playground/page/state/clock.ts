@@ -2,8 +2,8 @@
  * Defines the playback clock and its controls. All simulations shown on the playground page share this clock.
  */
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
-import type { IncidentNarrative, IncidentSegment } from "../../../report/narrative/incident-narrative.ts";
-import { countUpTo, SLOWDOWN_LEAD_SECONDS, TimeScale } from "../../../report/timeline/time-scale.ts";
+import type { IncidentNarrator, IncidentSegment } from "../../../report/narrative/incident-narrative.ts";
+import { countWithKeyAtMost, SLOWDOWN_LEAD_SECONDS, TimeScale } from "../../../report/timeline/time-scale.ts";
 import { DAY } from "../../../text/units.ts";
 
 /**
@@ -18,16 +18,16 @@ const FRAME_MAX = 0.1;
 const EVENTS_AHEAD = 200;
 
 /**
- * The data that the playback clock reads from a `DisplayedSimulation`, the object that holds the simulation of one scenario.
- * Times are in seconds.
+ * The data that the playback clock reads from a `DisplayedSimulation`, the object that holds the simulation
+ * of one scenario. Times are in seconds.
  */
 interface RecordedSite {
   readonly plan: { readonly model: { readonly horizon: number } };
-  readonly recorded: ReadonlySignal<{ readonly until: number; readonly narrative: IncidentNarrative }>;
+  readonly recorded: ReadonlySignal<{ readonly until: number; readonly narrative: IncidentNarrator }>;
   readonly eventCount: ReadonlySignal<number>;
 }
 
-export class Clock {
+export class PlaybackClock {
   /** The simulated time on display, in seconds. */
   readonly time = signal(0);
   readonly isPlaying = signal(false);
@@ -51,8 +51,9 @@ export class Clock {
 
   /**
    * The start time of the current incident, in seconds. The incident chosen for playback (`#watched`) is
-   * current while the playback time is within it, give or take `SLOWDOWN_LEAD_SECONDS` seconds. Otherwise the current incident
-   * is the one with the most recent event. Events up to `SLOWDOWN_LEAD_SECONDS` seconds ahead count as having happened.
+   * current while the playback time is within it, give or take `SLOWDOWN_LEAD_SECONDS` seconds. Otherwise the
+   * current incident is the one with the most recent event. Events up to `SLOWDOWN_LEAD_SECONDS` seconds
+   * ahead count as having happened.
    */
   readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];
@@ -61,7 +62,7 @@ export class Clock {
     const last = this.#narratives().flatMap((narrative) => {
       const event =
         narrative.events[
-          countUpTo(narrative.events, time + SLOWDOWN_LEAD_SECONDS, (event) => event.time) - 1
+          countWithKeyAtMost(narrative.events, time + SLOWDOWN_LEAD_SECONDS, (event) => event.time) - 1
         ];
       return event === undefined ? [] : { time: event.time, start: narrative.segmentOf(event)?.start };
     });
@@ -193,8 +194,8 @@ export class Clock {
    */
   #segmentsAt(start = Number.NaN): (IncidentSegment | undefined)[] {
     return this.#narratives().map(({ segments }) => {
-      const segment = segments[countUpTo(segments, start, (candidate) => candidate.start) - 1];
-      return segment?.events[countUpTo(segment.events, start, ({ time }) => time) - 1].time === start
+      const segment = segments[countWithKeyAtMost(segments, start, (candidate) => candidate.start) - 1];
+      return segment?.events[countWithKeyAtMost(segment.events, start, ({ time }) => time) - 1].time === start
         ? segment
         : undefined;
     });

@@ -7,8 +7,8 @@ import { proxy } from "comlink";
 import type { ReplicationTask } from "../../../../workers/task.ts";
 import type { LiveEstimate } from "../../../analysis/interactive/live-estimate.ts";
 import type { PlaygroundDesign } from "../../simulator.ts";
-import type { Clock } from "./clock.ts";
-import { startThread } from "./thread.ts";
+import type { PlaybackClock } from "./clock.ts";
+import { startSimulationWorker } from "./thread.ts";
 
 /** The number of workers for an estimate. Two cores are left for the page and for recording the timeline. */
 const THREADS = Math.max(1, Math.min(4, navigator.hardwareConcurrency - 2));
@@ -30,10 +30,10 @@ export class LongRunEstimator {
   readonly services: readonly string[];
   readonly #design: PlaygroundDesign;
   readonly #seed: string;
-  readonly #clock: Clock;
+  readonly #clock: PlaybackClock;
   #work = new AbortController();
 
-  constructor(design: PlaygroundDesign, seed: string, services: readonly string[], clock: Clock) {
+  constructor(design: PlaygroundDesign, seed: string, services: readonly string[], clock: PlaybackClock) {
     this.#clock = clock;
     this.#design = design;
     this.#seed = seed;
@@ -47,7 +47,7 @@ export class LongRunEstimator {
     this.isWorking.value = true;
     const { signal: ended } = this.#work;
     const threads = await Promise.all(
-      Array.from({ length: THREADS }, () => startThread(this.#design, ended)),
+      Array.from({ length: THREADS }, () => startSimulationWorker(this.#design, ended)),
     );
     let tasks = 0;
     const run = async (task: ReplicationTask) => {
@@ -64,7 +64,7 @@ export class LongRunEstimator {
   /** Returns the YAML of the scenario that is being estimated. */
   async text(): Promise<string> {
     const asking = new AbortController();
-    const { scenario } = await (await startThread(this.#design, asking.signal)).exportYaml([]);
+    const { scenario } = await (await startSimulationWorker(this.#design, asking.signal)).exportYaml([]);
     asking.abort();
     return scenario;
   }

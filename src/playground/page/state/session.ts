@@ -6,18 +6,18 @@ import { batch, signal } from "@preact/signals";
 import {
   endOfFault,
   type InjectedFault,
+  nextUnusedActionTimeMs,
   scriptSecondsFromMilliseconds,
   type UserAction,
-  untiedActionTimeAfter,
-  withFault,
+  withInjectedFault,
 } from "../../../analysis/interactive/injected-faults.ts";
 import type { SamplePath } from "../../../runner/replay/sample-path.ts";
 import type { InitialView } from "../../contents.ts";
 import type { PlaygroundDesign } from "../../simulator.ts";
-import { Clock } from "./clock.ts";
+import { PlaybackClock } from "./clock.ts";
 import { LongRunEstimator } from "./long-run.ts";
 import { DisplayedSimulation } from "./site.ts";
-import { PAGE_DATA, startThread } from "./thread.ts";
+import { PAGE_DATA, startSimulationWorker } from "./thread.ts";
 
 export interface SessionChoices {
   readonly opening: InitialView;
@@ -43,10 +43,10 @@ export function initialChoicesOf(opening: InitialView): SessionChoices {
   };
 }
 
-export class Session {
+export class PlaygroundSession {
   readonly choices = signal(initialChoicesOf(PAGE_DATA.openings[0]));
   readonly sites = signal<readonly DisplayedSimulation[]>([]);
-  readonly clock = new Clock(this.sites);
+  readonly clock = new PlaybackClock(this.sites);
   readonly faults = signal<readonly InjectedFault[]>([]);
   /** The user's latest choices while their simulations are still being set up, and otherwise undefined. */
   readonly pending = signal<SessionChoices | undefined>(undefined);
@@ -110,16 +110,16 @@ export class Session {
    * true, and otherwise pauses so that the user can inject more faults.
    */
   inject(action: UserAction, plays: boolean): void {
-    const at = untiedActionTimeAfter(this.clock.time.value, this.faults.value);
+    const at = nextUnusedActionTimeMs(this.clock.time.value, this.faults.value);
     batch(() => {
-      this.#change(withFault(this.faults.value, { ...action, at }));
+      this.#change(withInjectedFault(this.faults.value, { ...action, at }));
       this.clock.watch(scriptSecondsFromMilliseconds(at), scriptSecondsFromMilliseconds(at));
       if (!plays) this.clock.pause();
     });
   }
 
   repair(fault: InjectedFault): void {
-    const repairedAfter = untiedActionTimeAfter(this.clock.time.value, this.faults.value) - fault.at;
+    const repairedAfter = nextUnusedActionTimeMs(this.clock.time.value, this.faults.value) - fault.at;
     const repaired = repairedAfter < (fault.lasts ?? Infinity) ? { ...fault, repairedAfter } : fault;
     batch(() => {
       this.#change(this.faults.value.map((existing) => (existing === fault ? repaired : existing)));
@@ -153,7 +153,7 @@ export class Session {
     ended: AbortSignal,
   ): Promise<DisplayedSimulation> {
     const { history, isQuiet } = choices;
-    const thread = await startThread(
+    const thread = await startSimulationWorker(
       isQuiet ? { ...design, overrides: { ...design.overrides, only: "script", script: null } } : design,
       ended,
     );
@@ -200,5 +200,5 @@ function keyOf(design: PlaygroundDesign, { history }: SessionChoices): string {
 }
 
 /** The single session of the playground page. */
-export const session = new Session();
+export const session = new PlaygroundSession();
 export const { clock } = session;

@@ -5,20 +5,24 @@
 import { batch, computed, effect, signal } from "@preact/signals";
 import type { Remote } from "comlink";
 import { faultsDivergeAt, type InjectedFault } from "../../../analysis/interactive/injected-faults.ts";
-import { StateLog } from "../../../analysis/interactive/state-log.ts";
-import { isInService } from "../../../model/moment.ts";
-import { IncidentNarrative } from "../../../report/narrative/incident-narrative.ts";
-import { countUpTo } from "../../../report/timeline/time-scale.ts";
+import { SiteStateHistory } from "../../../analysis/interactive/state-log.ts";
+import { isComponentServing } from "../../../model/moment.ts";
+import { IncidentNarrator } from "../../../report/narrative/incident-narrative.ts";
+import { countWithKeyAtMost } from "../../../report/timeline/time-scale.ts";
 import {
   BLAST_RADIUS_FAILURE_SECONDS,
   type BlastRadii,
   blastRadiiOf,
   failActionsFor,
 } from "../../../report/topology/blast-radius.ts";
-import type { Box } from "../../../report/topology/boxes.ts";
-import { layOutSite, type SitePlan, visibleParts } from "../../../report/topology/plan.ts";
+import type { TopologyBox } from "../../../report/topology/boxes.ts";
+import {
+  layOutTopology,
+  type TopologyLayout,
+  visibleDomainsAndHosts,
+} from "../../../report/topology/plan.ts";
 import type { PlaygroundSimulator } from "../../simulator.ts";
-import type { Clock } from "./clock.ts";
+import type { PlaybackClock } from "./clock.ts";
 import type { LongRunEstimator } from "./long-run.ts";
 
 /** The wall-clock time per recording request, in seconds. It is short so that the worker stays responsive. */
@@ -39,11 +43,11 @@ export class DisplayedSimulation {
   readonly thread: Remote<PlaygroundSimulator>;
   /** The model, editable settings and initial state that the worker returned when it started. */
   readonly begun: ReturnType<PlaygroundSimulator["begin"]>;
-  readonly plan: SitePlan;
+  readonly plan: TopologyLayout;
   readonly longRun: LongRunEstimator;
   /** The events recorded so far, which cover the timeline up to `until`, in seconds. */
-  readonly recorded = signal({ until: 0, narrative: new IncidentNarrative([]) });
-  readonly unfolded = signal<ReadonlySet<Box>>(new Set());
+  readonly recorded = signal({ until: 0, narrative: new IncidentNarrator([]) });
+  readonly unfolded = signal<ReadonlySet<TopologyBox>>(new Set());
   /**
    * Each component's blast radius at time 0: the service outages that its failure would have caused then. The
    * page compares these with the current radii to show which have grown. A component whose current radius is
@@ -52,8 +56,8 @@ export class DisplayedSimulation {
   readonly initialBlastRadii = signal(NO_BLAST_RADII);
   readonly #forecast = signal({ time: Number.NaN, blastRadii: NO_BLAST_RADII });
   readonly #isBusy = signal(false);
-  readonly #clock: Clock;
-  readonly #stateLog: StateLog;
+  readonly #clock: PlaybackClock;
+  readonly #stateLog: SiteStateHistory;
   #faults: readonly InjectedFault[] = [];
 
   /** The state of all components at the playback time. */
@@ -62,7 +66,7 @@ export class DisplayedSimulation {
   );
   /** The number of recorded events that have happened by the playback time. */
   readonly eventCount = computed(() =>
-    countUpTo(this.recorded.value.narrative.events, this.#clock.time.value, ({ time }) => time),
+    countWithKeyAtMost(this.recorded.value.narrative.events, this.#clock.time.value, ({ time }) => time),
   );
   /**
    * The blast radius of each component if it failed at the current playback time. It covers only the
@@ -75,15 +79,15 @@ export class DisplayedSimulation {
   constructor(
     thread: Remote<PlaygroundSimulator>,
     begun: DisplayedSimulation["begun"],
-    clock: Clock,
+    clock: PlaybackClock,
     longRun: LongRunEstimator,
   ) {
     this.thread = thread;
     this.begun = begun;
-    this.plan = layOutSite(begun.model);
+    this.plan = layOutTopology(begun.model);
     this.longRun = longRun;
     this.#clock = clock;
-    this.#stateLog = new StateLog(begun.moment);
+    this.#stateLog = new SiteStateHistory(begun.moment);
     this.recorded.peek().narrative.add(begun.events);
   }
 
@@ -121,7 +125,7 @@ export class DisplayedSimulation {
     this.#forecast.value = { time: Number.NaN, blastRadii: NO_BLAST_RADII };
     this.recorded.value = {
       until,
-      narrative: new IncidentNarrative(narrative.events.filter(({ time }) => time <= until)),
+      narrative: new IncidentNarrator(narrative.events.filter(({ time }) => time <= until)),
     };
   }
 
@@ -151,8 +155,8 @@ export class DisplayedSimulation {
 
   #lookAhead(time: number) {
     const [known, first] = [this.blastRadii.value, this.initialBlastRadii.value];
-    const open = visibleParts(this.plan, this.unfolded.value).filter(
-      (part) => !known.has(part) && isInService(this.moment.value, part),
+    const open = visibleDomainsAndHosts(this.plan, this.unfolded.value).filter(
+      (part) => !known.has(part) && isComponentServing(this.moment.value, part),
     );
     if (open.length > 0) {
       return this.#forecastBatch(known, time, open).then((blastRadii) => () => {

@@ -12,7 +12,7 @@ const SCRIPT = URL.createObjectURL(new Blob([PAGE_DATA.worker], { type: "text/ja
  * Starts a worker for `design`, and rejects if the design is invalid. Aborting `signal` terminates the
  * worker, and its pending calls then never settle.
  */
-export function startThread(
+export function startSimulationWorker(
   design: PlaygroundDesign,
   signal: AbortSignal,
 ): Promise<Remote<PlaygroundSimulator>> {

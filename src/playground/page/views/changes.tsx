@@ -4,7 +4,7 @@
  */
 import { useRef } from "preact/hooks";
 import type { EditableSetting } from "../../../analysis/interactive/editable-settings.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { session } from "../state/session.ts";
 import { DowntimeEstimates } from "./estimates.tsx";
 import { DownloadScenarioButton } from "./injected-faults.tsx";
@@ -18,7 +18,7 @@ export function ScenarioEditor() {
     <section class="changes" aria-label="Edit scenario">
       <DowntimeEstimates />
       <div class="knobs">
-        {grouped(site.begun.settings, ({ heading }) => heading).map(([heading, settings]) => (
+        {groupByKey(site.begun.settings, ({ heading }) => heading).map(([heading, settings]) => (
           <fieldset key={heading}>
             <legend>{heading}</legend>
             {settings.map((setting) => (

@@ -4,18 +4,18 @@
  */
 import { computed } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { downtimeText, headingOf } from "../../../report/narrative/incident-narrative.ts";
+import { downtimeByServiceText, incidentHeading } from "../../../report/narrative/incident-narrative.ts";
 import { IncidentChart, timeScaleOf } from "../../../report/timeline/close-up.tsx";
-import { TimelineOverview, type OverviewRow } from "../../../report/timeline/overview.tsx";
-import { formatDayTime } from "../../../text/format/day-time.ts";
-import { formatExpectedCount, pluralize } from "../../../text/format/format.ts";
+import { TimelineOverview, type TimelineOverviewRow } from "../../../report/timeline/overview.tsx";
+import { formatSimTimeToTenthSecond } from "../../../text/format/day-time.ts";
+import { formatCountWithNoun, formatExpectedCount } from "../../../text/format/format.ts";
 import { jumpToOutage } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
 
 const SPEEDS = [0.5, 1, 3, 10, 30];
 
-const now = computed(() => formatDayTime(clock.time.value));
+const now = computed(() => formatSimTimeToTenthSecond(clock.time.value));
 const pace = computed(() => {
   if (clock.isWaiting.value || session.pending.value !== undefined) return "simulating …";
   return clock.rate.value > 0
@@ -117,7 +117,7 @@ function IncidentCloseUp() {
           lanes={courses.length > 1 ? { outages: 2, faults: 0 } : { outages: 3, faults: 1 }}
         />
         <Playhead
-          label={`Position in the current failure (${headingOf(courses[0])})`}
+          label={`Position in the current failure (${incidentHeading(courses[0])})`}
           shareOf={(time) => timeScale.positionOf(time) / timeScale.length}
           go={(share) => clock.scrub(timeScale.timeAt(share * timeScale.length))}
         />
@@ -131,7 +131,7 @@ function FullTimeline() {
   const [horizon, until] = [clock.horizon.value, clock.until.value];
   const narratives = sites.map(({ recorded }) => recorded.value.narrative);
   const { segments } = narratives[0];
-  const rows: OverviewRow[] = [
+  const rows: TimelineOverviewRow[] = [
     ...sites.map((site, i) => ({
       name: `outages on ${comparisonLabelOf(site)}`,
       kind: "down" as const,
@@ -141,13 +141,13 @@ function FullTimeline() {
   ];
   const downtimes = sites.map(
     (site, i) =>
-      `${sites.length > 1 ? `${comparisonLabelOf(site)}: ` : ""}${downtimeText(narratives[i].outages, until)}`,
+      `${sites.length > 1 ? `${comparisonLabelOf(site)}: ` : ""}${downtimeByServiceText(narratives[i].outages, until)}`,
   );
   return (
     <div class="whole">
       <p title={downtimes.join("\n")}>
         <b>{until < horizon ? "Simulated so far:" : "Full timeline:"}</b>{" "}
-        {pluralize(segments.length, "failure")}; {downtimes.join("; ")}
+        {formatCountWithNoun(segments.length, "failure")}; {downtimes.join("; ")}
       </p>
       <div class="strip">
         <TimelineOverview rows={rows} horizon={horizon} until={until} />

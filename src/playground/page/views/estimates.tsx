@@ -2,10 +2,14 @@
  * Renders the long-run availability and downtime estimates with their confidence intervals. Injected faults
  * do not affect them.
  */
-import { objectiveOf } from "../../../metrics/definitions/service/objective.ts";
+import { availabilitySloWithVerdict } from "../../../metrics/definitions/service/objective.ts";
 import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
-import { flooredAvailability, isBelowFloor, yearlyDowntimeCell } from "../../../report/views/floor.ts";
-import { VERDICTS } from "../../../report/views/verdict.ts";
+import {
+  flooredAvailability,
+  isBelowDowntimeFloor,
+  yearlyDowntimeCell,
+} from "../../../report/views/floor.ts";
+import { SLO_VERDICT_CELLS } from "../../../report/views/verdict.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
@@ -98,8 +102,11 @@ interface DowntimeProps {
 }
 
 function Downtime({ name, share, scaleMax, objective }: DowntimeProps) {
-  const { estimate, interval } = yearlyDowntimeCell(scaleInterval(share, YEAR), isBelowFloor(objective));
-  const verdict = objectiveOf(objective, complementInterval(share))?.verdict;
+  const { estimate, interval } = yearlyDowntimeCell(
+    scaleInterval(share, YEAR),
+    isBelowDowntimeFloor(objective),
+  );
+  const verdict = availabilitySloWithVerdict(objective, complementInterval(share))?.verdict;
   const reason = undecidedLabel(share.observations);
   return (
     <p class="downtime">
@@ -108,7 +115,7 @@ function Downtime({ name, share, scaleMax, objective }: DowntimeProps) {
         <b>{estimate}</b> {interval && <span class="quiet">({interval})</span>}{" "}
         {verdict && (
           <span class={verdict}>
-            SLO {VERDICTS[verdict].estimate}
+            SLO {SLO_VERDICT_CELLS[verdict].estimate}
             {verdict === "undecided" && `: ${reason}`}
           </span>
         )}

@@ -7,16 +7,16 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import { withNoBreakSpaces } from "../../../report/document/document.ts";
 import { mergedEventLines } from "../../../report/narrative/event-text.ts";
 import {
-  downtimeText,
-  headingOf,
+  downtimeByServiceText,
   type IncidentSegment,
+  incidentHeading,
 } from "../../../report/narrative/incident-narrative.ts";
 import { repairLines, statusLines } from "../../../report/narrative/status.ts";
-import { countUpTo } from "../../../report/timeline/time-scale.ts";
+import { countWithKeyAtMost } from "../../../report/timeline/time-scale.ts";
 import { blastRadiusSentences, worsenedBlastRadii } from "../../../report/topology/blast-radius.ts";
-import { formatDayMinute, formatDayTime } from "../../../text/format/day-time.ts";
-import { formatDuration, pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { formatSimTimeToMinute, formatSimTimeToTenthSecond } from "../../../text/format/day-time.ts";
+import { formatCountWithNoun, formatDuration } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { KEYBOARD_HELP } from "../keys.ts";
 import { clock, session } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
@@ -111,7 +111,7 @@ function BlastRadiusWarning({ site }: SiteProps) {
  */
 function useSegments({ recorded }: DisplayedSimulation): [readonly IncidentSegment[], number] {
   const begun = useComputed(() =>
-    countUpTo(recorded.value.narrative.segments, clock.time.value, ({ start }) => start),
+    countWithKeyAtMost(recorded.value.narrative.segments, clock.time.value, ({ start }) => start),
   );
   return [recorded.value.narrative.segments, begun.value];
 }
@@ -130,7 +130,7 @@ function NextFailureButton({ site }: SiteProps) {
 function IncidentLog({ site, segment }: SiteProps & { readonly segment: IncidentSegment }) {
   const { start, events, outages } = segment;
   const count = useComputed(() =>
-    countUpTo(events, Math.min(clock.time.value, site.recorded.value.until), ({ time }) => time),
+    countWithKeyAtMost(events, Math.min(clock.time.value, site.recorded.value.until), ({ time }) => time),
   ).value;
   const lines = useMemo(() => mergedEventLines(events.slice(0, count), start), [count]);
   const isOver = count === events.length && outages.every(({ to }) => to < Infinity);
@@ -146,16 +146,16 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: Incident
   }, []);
   return (
     <article ref={article}>
-      <h2>{headingOf(segment)}</h2>
+      <h2>{incidentHeading(segment)}</h2>
       <p class="quiet">
         {count === 0 && "Starts at "}
-        {formatDayTime(start)}
+        {formatSimTimeToTenthSecond(start)}
       </p>
       {lines.length > LINES_MAX && (
-        <p class="quiet">{pluralize(lines.length - LINES_MAX, "earlier line")} omitted</p>
+        <p class="quiet">{formatCountWithNoun(lines.length - LINES_MAX, "earlier line")} omitted</p>
       )}
       <ol class="lines">
-        {grouped(lines.slice(-LINES_MAX), ({ time }) =>
+        {groupByKey(lines.slice(-LINES_MAX), ({ time }) =>
           formatDuration(Math.round(10 * (time - start)) / 10),
         ).map(([offset, simultaneous]) => (
           <li key={offset}>
@@ -171,7 +171,9 @@ function IncidentLog({ site, segment }: SiteProps & { readonly segment: Incident
         ))}
       </ol>
       {isOver && (
-        <p class={outages.length > 0 ? "outcome bad" : "outcome good"}>{downtimeText(outages, Infinity)}</p>
+        <p class={outages.length > 0 ? "outcome bad" : "outcome good"}>
+          {downtimeByServiceText(outages, Infinity)}
+        </p>
       )}
     </article>
   );
@@ -191,12 +193,12 @@ function EarlierIncidents({ site, current }: SiteProps & { readonly current: Inc
         {earlier.map((segment) => (
           <li key={segment}>
             <button type="button" class="link" onClick={() => clock.watch(segment.start)}>
-              {formatDayMinute(segment.start)}
+              {formatSimTimeToMinute(segment.start)}
             </button>
             <div>
-              <p>{headingOf(segment)}</p>
+              <p>{incidentHeading(segment)}</p>
               <p class={segment.outages.length > 0 ? "bad" : "quiet"}>
-                {downtimeText(segment.outages, site.recorded.value.until)}
+                {downtimeByServiceText(segment.outages, site.recorded.value.until)}
               </p>
             </div>
           </li>

@@ -9,7 +9,7 @@ import { instancesByHostOf } from "../../../report/topology/host.tsx";
 import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { primaryOf } from "../../../report/topology/plan.ts";
 import { formatDuration } from "../../../text/format/format.ts";
-import { DAY, parseUnit } from "../../../text/units.ts";
+import { DAY, parseNumberWithUnit } from "../../../text/units.ts";
 import { clock, session } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
@@ -135,7 +135,7 @@ function relatedParts({ plan, moment: { value: moment } }: DisplayedSimulation, 
  */
 function failureActionOf(part: string, text: string): UserAction | string {
   if (text.trim() === "") return { verb: "fail", part };
-  const parsed = parseUnit(text, "duration");
+  const parsed = parseNumberWithUnit(text, "duration");
   if ("problem" in parsed) return parsed.problem;
   const lasts = Math.round(1000 * Math.min(parsed.value, clock.horizon.value));
   return lasts > 0 ? { verb: "fail", part, lasts } : "Enter a duration of at least 1ms, such as 10m or 4h.";

@@ -7,9 +7,9 @@ import {
   type InjectedFault,
   scriptSecondsFromMilliseconds,
 } from "../../../analysis/interactive/injected-faults.ts";
-import { formatDayMinute } from "../../../text/format/day-time.ts";
+import { formatSimTimeToMinute } from "../../../text/format/day-time.ts";
 import { formatDuration } from "../../../text/format/format.ts";
-import { shellWord } from "../../../text/shell-word.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
 import { clock, session } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
 import { Dialog, useAsyncResult } from "./dialog.tsx";
@@ -64,7 +64,7 @@ function FaultItem({ site, fault }: { readonly site: DisplayedSimulation; readon
   return (
     <li>
       <button type="button" class="link" onClick={() => clock.watch(scriptSecondsFromMilliseconds(at))}>
-        {formatDayMinute(at / 1000)}
+        {formatSimTimeToMinute(at / 1000)}
       </button>
       <span>
         {part} {site.plan.fullNames.includes(part) ? what : "does not exist in this configuration"}
@@ -121,7 +121,7 @@ function Script({ site, onClose }: { readonly site: DisplayedSimulation; readonl
       </p>
       <p>To reproduce the same outages on the command line:</p>
       <pre>
-        quorate replay {FILE} --seed {shellWord(seed)} --replication {replication}
+        quorate replay {FILE} --seed {quoteForShell(seed)} --replication {replication}
       </pre>
       {branch !== undefined && (
         <p class="warning">

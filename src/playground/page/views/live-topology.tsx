@@ -6,9 +6,9 @@ import { useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Moment } from "../../../model/moment.ts";
-import type { Box } from "../../../report/topology/boxes.ts";
+import type { TopologyBox } from "../../../report/topology/boxes.ts";
 import { TopologyPicture } from "../../../report/topology/picture.tsx";
-import { partAndItsDependencies } from "../../margin.ts";
+import { componentAndItsDependencies } from "../../margin.ts";
 import { moveFocus } from "../keys.ts";
 import { clock } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
@@ -30,10 +30,10 @@ export function LiveTopology({
     () =>
       pointed === undefined
         ? undefined
-        : new Set(partAndItsDependencies(plan, { kind: "service", index: pointed })),
+        : new Set(componentAndItsDependencies(plan, { kind: "service", index: pointed })),
     [plan, pointed],
   );
-  const toggle = (box: Box) => {
+  const toggle = (box: TopologyBox) => {
     site.unfolded.value = new Set(
       unfolded.has(box) ? [...unfolded].filter((other) => other !== box) : [...unfolded, box],
     );

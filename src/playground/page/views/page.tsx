@@ -5,11 +5,11 @@
 import { useComputed, useSignal } from "@preact/signals";
 import { servicesDownText } from "../../../report/narrative/status.ts";
 import { formatDuration } from "../../../text/format/format.ts";
-import { ServiceTiles, ScenarioTitle, EngineVersionWarning } from "../../services.tsx";
+import { EngineVersionWarning, ScenarioTitle, ServiceTiles } from "../../services.tsx";
 import { clock, session } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
 import { ScenarioEditor } from "./changes.tsx";
-import { SimulationSelectors, comparisonLabelOf } from "./choosers.tsx";
+import { comparisonLabelOf, SimulationSelectors } from "./choosers.tsx";
 import { PlaybackFooter } from "./dock.tsx";
 import { AvailabilityEstimate } from "./estimates.tsx";
 import { EventLog } from "./event-log.tsx";

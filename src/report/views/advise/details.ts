@@ -9,22 +9,28 @@ import {
   type Blocks,
   code,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   table,
   text,
 } from "../../document/document.ts";
-import { allChanges, formatAmount, formatSaving, moneyScaleOf, statusText } from "./phrases.ts";
-import { effectSentences } from "./summary.ts";
+import {
+  allAdvisedChanges,
+  changeOutcomeText,
+  formatAdviceEstimate,
+  formatSaving,
+  moneyScaleOf,
+} from "./phrases.ts";
+import { changeImpactSentences } from "./summary.ts";
 
-export const PLACEHOLDER_NOTE =
+export const COMMAND_PLACEHOLDERS_NOTE =
   "quorate never runs these commands. Replace the placeholders in capitals, such as NAMESPACE or NAME_OF_web-1; quorate import supplies most real names. If Helm, an operator or GitOps manages an object, make the change there.";
 
-export const OVERLAP_NOTE = "Savings overlap, so never add them up.";
+export const SAVINGS_OVERLAP_NOTE = "Savings overlap, so never add them up.";
 
 /** Returns the changes that are worth describing in full: the helpful ones, and those that an SLO needs. */
-export function describedChanges(advice: Advice): AdvisedChange[] {
+export function changesWorthDescribing(advice: Advice): AdvisedChange[] {
   const { cheapest, fewest } = advice.to_meet_slos ?? {};
   const needed = [...(cheapest?.changes ?? []), ...(fewest?.changes ?? [])];
   return [...advice.plan, ...advice.alternatives, ...advice.rejected.filter(({ id }) => needed.includes(id))];
@@ -35,12 +41,14 @@ export function changeSection(change: AdvisedChange, advice: Advice): Section | 
   const isStep = status === "planned";
   const basis = steps === 0 ? "the scenario as it is" : `the first ${steps > 1 ? `${steps} steps` : "step"}`;
   return section(
-    { title: isStep ? `${steps + 1}. ${title} (${kind})` : `${title} (${kind}; ${statusText(change)})` },
+    {
+      title: isStep ? `${steps + 1}. ${title} (${kind})` : `${title} (${kind}; ${changeOutcomeText(change)})`,
+    },
     text(
-      ...effectSentences(change, advice),
+      ...changeImpactSentences(change, advice),
       change.precondition,
       side_effects,
-      quiet(
+      quietLine(
         `The saving is measured on top of ${basis}${confirmed ? "" : ", and not confirmed on fresh seeds"}.`,
       ),
     ),
@@ -49,7 +57,7 @@ export function changeSection(change: AdvisedChange, advice: Advice): Section | 
     setting.language === "text"
       ? text(...setting.text.split(/\n+/))
       : [text(`The real setting (${LANGUAGES[setting.language]}):`), code(setting.text)],
-    text(setting.source !== null && quiet(`Source: ${setting.source}`)),
+    text(setting.source !== null && quietLine(`Source: ${setting.source}`)),
   );
 }
 
@@ -71,18 +79,19 @@ export function patchText(patch: AdvisedChange["patch"]): string {
 
 export function allChangesTable(advice: Advice): Blocks {
   const scale = moneyScaleOf(advice);
-  return table("All changes that were tried", allChanges(advice), [
+  return table("All changes that were tried", allAdvisedChanges(advice), [
     ["change", ({ title }) => title],
     [{ title: "kind", isOptional: true }, ({ kind }) => kind],
     [numericColumn("saves per year"), ({ saving_s_per_year }) => formatSaving(saving_s_per_year)],
     [
       { ...numericColumn("worth per year"), isOptional: true },
-      ({ value_per_year: value }) => value !== null && Number(value.lower) > 0 && formatAmount(value, scale),
+      ({ value_per_year: value }) =>
+        value !== null && Number(value.lower) > 0 && formatAdviceEstimate(value, scale),
     ],
     [
       { ...numericColumn("costs per year"), isOptional: true },
       ({ cost_per_year: cost }) => (cost ? formatRoughValue(cost, scale) : undefined),
     ],
-    ["outcome", statusText],
+    ["outcome", changeOutcomeText],
   ]);
 }

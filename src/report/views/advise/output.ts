@@ -2,32 +2,32 @@
 
 import { join } from "node:path";
 import type { Advice, AdvisedChange } from "../../../analysis/advise/advice.ts";
-import { ADVISED_FILE } from "../../../storage/run-folder.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
-import { shellWord } from "../../../text/shell-word.ts";
-import { type Blocks, type Document, quiet, section, text } from "../../document/document.ts";
+import { ADVISED_SCENARIO_FILE } from "../../../storage/run-folder.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
+import { type Blocks, type Document, quietLine, section, text } from "../../document/document.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import {
   allChangesTable,
+  COMMAND_PLACEHOLDERS_NOTE,
   changeSection,
-  describedChanges,
-  OVERLAP_NOTE,
-  PLACEHOLDER_NOTE,
+  changesWorthDescribing,
+  SAVINGS_OVERLAP_NOTE,
 } from "./details.ts";
 import {
-  amountText,
+  adviceEstimateText,
+  changeOutcomeText,
   costSentence,
   dataLossSentence,
-  hazardSentence,
   lowercaseFirst,
   savingSentence,
   savingText,
-  statusText,
+  worsenedRiskSentence,
 } from "./phrases.ts";
 import { briefRemainingRisks, remainingRisksSection } from "./remaining-risks.ts";
-import { adviceOverview, adviceTitle, fewerHostsSentence, intervalNote, sloLines } from "./summary.ts";
-import { briefUnreplicated, unreplicatedSection } from "./unreplicated.ts";
+import { adviceIntervalNote, adviceOverview, adviceTitle, fewerHostsSentence, sloLines } from "./summary.ts";
+import { briefUnreplicatedWorkloads, unreplicatedWorkloadsSection } from "./unreplicated.ts";
 
 /**
  * The limits that keep the advice on one screen. Platform settings are shown only if the plan has at most
@@ -49,15 +49,15 @@ export function adviceOutput(
       blocks: text("The search was interrupted before any change was measured, so it has no result yet."),
     };
   const conclusions = text(...sloLines(advice), fewerHostsSentence(advice));
-  const check = `To check the advice: quorate compare ${shellWord(join(folder, ADVISED_FILE))}`;
+  const check = `To check the advice: quorate compare ${quoteForShell(join(folder, ADVISED_SCENARIO_FILE))}`;
   const hasVariants =
     advice.plan.length > 0 || advice.fewer_hosts !== null || Boolean(advice.to_meet_slos?.cheapest);
   if (full || markdown) {
-    const changes = describedChanges(advice).map((change) => changeSection(change, advice));
+    const changes = changesWorthDescribing(advice).map((change) => changeSection(change, advice));
     const notes = text(
-      changes.length > 0 && quiet(PLACEHOLDER_NOTE),
-      quiet(`${intervalNote(advice)} ${OVERLAP_NOTE}`),
-      hasVariants && quiet(check),
+      changes.length > 0 && quietLine(COMMAND_PLACEHOLDERS_NOTE),
+      quietLine(`${adviceIntervalNote(advice)} ${SAVINGS_OVERLAP_NOTE}`),
+      hasVariants && quietLine(check),
     );
     return {
       title,
@@ -66,27 +66,27 @@ export function adviceOutput(
         conclusions,
         importGapsSection(advice.diagnostics, "", advice.services),
         remainingRisksSection(advice),
-        unreplicatedSection(advice),
+        unreplicatedWorkloadsSection(advice),
         changes,
         allChangesTable(advice),
         notes,
       ],
     };
   }
-  const hasCommands = describedChanges(advice).length > 0;
+  const hasCommands = changesWorthDescribing(advice).length > 0;
   // A long plan leaves no room on the screen for alternatives or for the full section on remaining risks.
   const isLong = advice.plan.length > SHOWN.settings;
   const closing = text(
     importGapsLine(advice.diagnostics, "--full", advice.services),
-    briefUnreplicated(advice),
+    briefUnreplicatedWorkloads(advice),
     ...(isLong ? briefRemainingRisks(advice) : []),
     ...sloLines(advice),
     fewerHostsSentence(advice),
     ...rejectedSentences(advice, isLong),
-    quiet(
-      `${intervalNote(advice)}${hasCommands ? ` The report and --full have ${isLong ? "commands and alternatives" : "the patches and commands"}.` : ""}`,
+    quietLine(
+      `${adviceIntervalNote(advice)}${hasCommands ? ` The report and --full have ${isLong ? "commands and alternatives" : "the patches and commands"}.` : ""}`,
     ),
-    hasVariants && quiet(check),
+    hasVariants && quietLine(check),
   );
   return {
     title,
@@ -111,7 +111,7 @@ function planBlocks(advice: Advice): Blocks {
       .filter(Boolean)
       .join(" "),
     setting: settingLine(step),
-    hazard: step.hazard?.break_even_per_year === null ? undefined : hazardSentence(step),
+    hazard: step.hazard?.break_even_per_year === null ? undefined : worsenedRiskSentence(step),
   }));
   if (steps.length <= SHOWN.settings)
     return steps.map(({ title, effects, setting, hazard }) =>
@@ -133,9 +133,9 @@ function alternativesBlock({ alternatives, plan }: Advice): Blocks {
     .slice(0, SHOWN.alternatives);
   const lines = shown.map((change) => {
     const data = change.status === "protects-data" && change.data_loss_saving_s_per_year;
-    const saving = data ? `${amountText(data)} of data loss` : savingText(change.saving_s_per_year);
+    const saving = data ? `${adviceEstimateText(data)} of data loss` : savingText(change.saving_s_per_year);
     const basis = change.after_steps > 0 ? ` after step ${change.after_steps}` : "";
-    return `${change.title}: ${saving}${basis}${change.status === "unplanned" ? "" : `; ${statusText(change)}`}`;
+    return `${change.title}: ${saving}${basis}${change.status === "unplanned" ? "" : `; ${changeOutcomeText(change)}`}`;
   });
   const more = alternatives.length - shown.length;
   const title = `${plan.length > 0 ? "Alternatives" : "Changes that help"}, with the saving of each alone${more > 0 ? ` (${more} more in the report)` : ""}`;
@@ -169,7 +169,7 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: bo
     ...(useless.length === 0 || isBrief
       ? []
       : [
-          `Little or no gain${most >= 1 ? ` (at most ${formatRoughValue(most, TIME_SCALE)} each)` : ""}: ${entries.slice(0, SHOWN.entries).join(", ")}${more}.`,
+          `Little or no gain${most >= 1 ? ` (at most ${formatRoughValue(most, DURATION_UNIT_SCALE)} each)` : ""}: ${entries.slice(0, SHOWN.entries).join(", ")}${more}.`,
         ]),
     ...stopping
       .slice(0, SHOWN.stopping)
@@ -177,7 +177,7 @@ function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: bo
     ...(worst === undefined
       ? []
       : [
-          `Do not ${lowercaseFirst(worst.title)}: it adds ${formatRoughValue(-worst.saving_s_per_year.estimate, TIME_SCALE)} a year.${harmful.length > 1 ? ` The report lists ${pluralize(harmful.length - 1, "more harmful change")}.` : ""}`,
+          `Do not ${lowercaseFirst(worst.title)}: it adds ${formatRoughValue(-worst.saving_s_per_year.estimate, DURATION_UNIT_SCALE)} a year.${harmful.length > 1 ? ` The report lists ${formatCountWithNoun(harmful.length - 1, "more harmful change")}.` : ""}`,
         ]),
   ];
 }

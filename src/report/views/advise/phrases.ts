@@ -6,47 +6,51 @@ import type {
   AdvisedSaving,
 } from "../../../analysis/advise/advice.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { flooredDowntimeText } from "../../../text/format/floored.ts";
+import { downtimeTextOrUnderOneSecond } from "../../../text/format/floored.ts";
 import { type FormattedEstimate, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
   moneyScale,
-  TIME_SCALE,
   UNITLESS_SCALE,
   type UnitScale,
 } from "../../../text/format/rough.ts";
 
-export function formatAmount(
+export function formatAdviceEstimate(
   { estimate, lower, upper }: AdviceEstimate,
-  scale: UnitScale = TIME_SCALE,
+  scale: UnitScale = DURATION_UNIT_SCALE,
 ): FormattedEstimate {
   return formatRoughInterval({ estimate, lower: lower ?? -Infinity, upper: upper ?? Infinity }, scale);
 }
 
 /**
  * Formats a total downtime per year. Returns the text `exact`, or a bound such as `< 1 s` if the downtime is
- * below `DOWNTIME_FLOOR`.
+ * below `ANNUAL_DOWNTIME_FLOOR`.
  */
-export function downtimeText(amount: AdviceEstimate, exact = amountText(amount)): string {
-  return flooredDowntimeText(amount.estimate, exact);
+export function flooredYearlyDowntimeText(
+  amount: AdviceEstimate,
+  exact = adviceEstimateText(amount),
+): string {
+  return downtimeTextOrUnderOneSecond(amount.estimate, exact);
 }
 
-export function amountText(amount: AdviceEstimate, scale: UnitScale = TIME_SCALE): string {
-  return joinEstimateAndInterval(formatAmount(amount, scale));
+export function adviceEstimateText(amount: AdviceEstimate, scale: UnitScale = DURATION_UNIT_SCALE): string {
+  return joinEstimateAndInterval(formatAdviceEstimate(amount, scale));
 }
 
 /** Formats a saving of downtime without negative figures or fractions of a second. */
 export function formatSaving(saving: AdviceEstimate): FormattedEstimate {
   const { estimate, lower, upper } = saving;
   const plain = (words: string): FormattedEstimate => ({ estimate: words, interval: "" });
-  if (estimate <= -1 && Number(upper) < 0) return plain(`adds ${formatRoughValue(-estimate, TIME_SCALE)}`);
+  if (estimate <= -1 && Number(upper) < 0)
+    return plain(`adds ${formatRoughValue(-estimate, DURATION_UNIT_SCALE)}`);
   if (estimate < 1 && !(lower === null && Number(upper) >= 1))
     return plain(Number(lower) > 0 ? "< 1\u00a0s" : "nothing");
-  if (Number(lower) > 0) return formatAmount(saving);
-  return plain(`up to ${formatRoughValue(upper ?? estimate, TIME_SCALE)}`);
+  if (Number(lower) > 0) return formatAdviceEstimate(saving);
+  return plain(`up to ${formatRoughValue(upper ?? estimate, DURATION_UNIT_SCALE)}`);
 }
 
 export function savingText(saving: AdviceEstimate): string {
@@ -57,7 +61,7 @@ export function moneyScaleOf({ currency }: Pick<Advice, "currency">): UnitScale 
   return moneyScale(currency ?? "");
 }
 
-export function allChanges({ plan, alternatives, rejected }: Advice): AdvisedChange[] {
+export function allAdvisedChanges({ plan, alternatives, rejected }: Advice): AdvisedChange[] {
   return [...plan, ...alternatives, ...rejected];
 }
 
@@ -70,7 +74,7 @@ export function costSentence(
   advice: Advice,
 ): string | undefined {
   const scale = moneyScaleOf(advice);
-  const worth = value && value.estimate > 0 && `${amountText(value, scale)} a year`;
+  const worth = value && value.estimate > 0 && `${adviceEstimateText(value, scale)} a year`;
   if (cost === null) return worth ? `It breaks even at a price of ${worth}.` : undefined;
   if (cost === 0) return worth ? `It is free, and worth ${worth}.` : undefined;
   return `It costs ${formatRoughValue(cost, scale)}${worth ? `, and is worth ${worth}` : " a year"}.`;
@@ -89,9 +93,9 @@ export function savingSentence({ saving_s_per_year: saving, risks }: AdvisedChan
  */
 export function dataLossSentence({ data_loss_saving_s_per_year: data }: AdvisedSaving): string | undefined {
   if (data === null) return undefined;
-  if (Number(data.lower) > 0) return `It reduces data loss by ${amountText(data)} a year.`;
+  if (Number(data.lower) > 0) return `It reduces data loss by ${adviceEstimateText(data)} a year.`;
   return Number(data.upper) < 0
-    ? `It increases data loss by ${formatRoughValue(-data.estimate, TIME_SCALE)} a year.`
+    ? `It increases data loss by ${formatRoughValue(-data.estimate, DURATION_UNIT_SCALE)} a year.`
     : undefined;
 }
 
@@ -99,7 +103,7 @@ export function dataLossSentence({ data_loss_saving_s_per_year: data }: AdvisedS
  * Returns a sentence on a hazard: an event whose impact the change may worsen. The sentence says how often
  * that event would have to occur to cancel the saving.
  */
-export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
+export function worsenedRiskSentence({ hazard }: AdvisedChange): string | undefined {
   if (hazard === null) return undefined;
   const { event, break_even_per_year: rate } = hazard;
   if (rate === null) return `It adds no downtime if ${event}.`;
@@ -111,7 +115,7 @@ export function hazardSentence({ hazard }: AdvisedChange): string | undefined {
 }
 
 /** Returns the outcome of a change in a few words. */
-export function statusText({ status, overlaps, after_steps, stops_work }: AdvisedChange): string {
+export function changeOutcomeText({ status, overlaps, after_steps, stops_work }: AdvisedChange): string {
   return {
     planned: `step ${after_steps + 1}`,
     overlapping: overlaps.length > 0 ? `overlaps ${joined(overlaps.map(String))}` : "not in the plan",

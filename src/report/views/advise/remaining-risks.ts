@@ -2,11 +2,11 @@
 import type { Advice, AdvisedChange, RemainingRisk } from "../../../analysis/advise/advice.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatWholePercent } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { nameList } from "../../../text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import { type Blocks, section, text } from "../../document/document.ts";
-import { allChanges, lowercaseFirst, savingText, statusText } from "./phrases.ts";
+import { allAdvisedChanges, changeOutcomeText, lowercaseFirst, savingText } from "./phrases.ts";
 
 export function remainingRisksSection(advice: Advice): Blocks {
   const title = advice.advised_downtime_s_per_year === null ? "Largest causes" : "What remains";
@@ -21,7 +21,7 @@ export function briefRemainingRisks(advice: Advice): string[] {
   const { gaps = [] } = advice;
   const removable = gaps.filter(({ share, change }) => share === null && change !== null);
   const names = removable.map(
-    ({ subjects, change }) => `${nameList(subjects, 2)} (${change?.split(":")[0]})`,
+    ({ subjects, change }) => `${formatAbridgedNameList(subjects, 2)} (${change?.split(":")[0]})`,
   );
   return [
     ...gapSentences(
@@ -35,7 +35,7 @@ export function briefRemainingRisks(advice: Advice): string[] {
 
 function gapSentences(advice: Advice, gaps: readonly RemainingRisk[], isBrief = false): string[] {
   const nothing = `The catalog has nothing ${advice.plan.length > 0 ? "more " : ""}for`;
-  return grouped(gaps, ({ change, consider }) => change ?? consider).map(([, alike]) => {
+  return groupByKey(gaps, ({ change, consider }) => change ?? consider).map(([, alike]) => {
     const causes = alike.flatMap(({ subjects, share }) =>
       share === null ? [] : `${causeDisplayName(subjects[0])} (${formatWholePercent(share)})`,
     );
@@ -44,7 +44,7 @@ function gapSentences(advice: Advice, gaps: readonly RemainingRisk[], isBrief = 
       " ",
     );
     if (advice.advised_downtime_s_per_year === null) return facts;
-    const change = allChanges(advice).find(({ id }) => id === alike[0].change);
+    const change = allAdvisedChanges(advice).find(({ id }) => id === alike[0].change);
     if (change !== undefined)
       return `${facts} You could ${lowercaseFirst(change.title)}, but ${objectionTo(change)}.`;
     if (isBrief && points.length > 0) return `${facts} The catalog has no remedy.`;
@@ -53,7 +53,7 @@ function gapSentences(advice: Advice, gaps: readonly RemainingRisk[], isBrief = 
 }
 
 function singlePointSentence({ subjects, affects, depends_on_placement: varies }: RemainingRisk): string {
-  const [points, victims] = [subjects, affects].map((names) => nameList(names, 2, " and "));
+  const [points, victims] = [subjects, affects].map((names) => formatAbridgedNameList(names, 2, " and "));
   const verb = varies ? "can be" : subjects.length > 1 ? "are" : "is";
   return `For ${victims}, ${points} ${verb} ${subjects.length > 1 ? "single points" : "a single point"} of failure.`;
 }
@@ -61,7 +61,7 @@ function singlePointSentence({ subjects, affects, depends_on_placement: varies }
 function objectionTo(change: AdvisedChange): string {
   const { status, saving_s_per_year: saving } = change;
   if (status === "too-costly" || status === "breaks-slo" || status === "harmful")
-    return `that ${statusText(change)}`;
+    return `that ${changeOutcomeText(change)}`;
   if (status === "overlapping") return "that adds little to the plan";
   return Number(saving.lower) > 0 ? `that saves only ${savingText(saving)} a year` : "no saving was shown";
 }

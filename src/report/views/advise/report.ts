@@ -1,18 +1,18 @@
 /** The HTML report of `quorate advise`. */
 
 import type { Advice, AdvisedChange } from "../../../analysis/advise/advice.ts";
-import { ADVISED_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
-import { CHANGE_KINDS } from "../../../tables/schemas/advice.ts";
-import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
-import { shellWord } from "../../../text/shell-word.ts";
-import { type CostPoint, drawCosts } from "../../charts/index.ts";
+import { ADVISED_SCENARIO_FILE, SCENARIO_FILE } from "../../../storage/run-folder.ts";
+import { DESIGN_CHANGE_KINDS } from "../../../tables/schemas/advice.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
+import { type CostChartPoint, drawDowntimeVersusCost } from "../../charts/index.ts";
 import {
   type Blocks,
   code,
   type Document,
   figure,
   list,
-  quiet,
+  quietLine,
   section,
   table,
   text,
@@ -20,23 +20,23 @@ import {
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import {
   allChangesTable,
+  COMMAND_PLACEHOLDERS_NOTE,
   changeSection,
-  describedChanges,
-  OVERLAP_NOTE,
-  PLACEHOLDER_NOTE,
+  changesWorthDescribing,
   patchText,
+  SAVINGS_OVERLAP_NOTE,
 } from "./details.ts";
-import { downtimeText, moneyScaleOf } from "./phrases.ts";
+import { flooredYearlyDowntimeText, moneyScaleOf } from "./phrases.ts";
 import { remainingRisksSection } from "./remaining-risks.ts";
-import { adviceOverview, adviceTitle, fewerHostsSentence, intervalNote, sloLines } from "./summary.ts";
-import { unreplicatedSection } from "./unreplicated.ts";
+import { adviceIntervalNote, adviceOverview, adviceTitle, fewerHostsSentence, sloLines } from "./summary.ts";
+import { unreplicatedWorkloadsSection } from "./unreplicated.ts";
 
 export function adviceReport(advice: Advice): Document {
   const { plan, fewer_hosts: fewer, scenario, seed, quorate, engine } = advice;
-  const others = describedChanges(advice).slice(plan.length);
+  const others = changesWorthDescribing(advice).slice(plan.length);
   const sections = (changes: readonly AdvisedChange[]): Blocks =>
     changes.map((change) => changeSection(change, advice));
-  const variant = scenario.variant === undefined ? "" : ` --variant ${shellWord(scenario.variant)}`;
+  const variant = scenario.variant === undefined ? "" : ` --variant ${quoteForShell(scenario.variant)}`;
   return {
     title: adviceTitle(advice),
     blocks: [
@@ -49,15 +49,19 @@ export function adviceReport(advice: Advice): Document {
           importGapsLine(advice.diagnostics, "below", advice.services),
         ),
         costFigure(advice),
-        text(quiet(`${intervalNote(advice)} ${OVERLAP_NOTE}`)),
+        text(quietLine(`${adviceIntervalNote(advice)} ${SAVINGS_OVERLAP_NOTE}`)),
       ),
-      section({ id: "plan", title: "Plan" }, plan.length > 0 && text(PLACEHOLDER_NOTE), sections(plan)),
+      section(
+        { id: "plan", title: "Plan" },
+        plan.length > 0 && text(COMMAND_PLACEHOLDERS_NOTE),
+        sections(plan),
+      ),
       remainingRisksSection(advice),
-      unreplicatedSection(advice),
+      unreplicatedWorkloadsSection(advice),
       importGapsSection(advice.diagnostics, "", advice.services),
       section(
         { id: "alternatives", title: "Alternatives" },
-        plan.length === 0 && others.length > 0 && text(PLACEHOLDER_NOTE),
+        plan.length === 0 && others.length > 0 && text(COMMAND_PLACEHOLDERS_NOTE),
         sections(others),
       ),
       fewer !== null &&
@@ -77,11 +81,11 @@ export function adviceReport(advice: Advice): Document {
           `quorate ${quorate}, engine version ${engine}. Run these commands in the folder of this report.`,
           "Check the advice with other random numbers:",
         ),
-        code(`quorate compare ${ADVISED_FILE} --out ../check`),
+        code(`quorate compare ${ADVISED_SCENARIO_FILE} --out ../check`),
         scenario.changes === undefined && [
           text("Repeat the search:"),
           code(
-            `quorate advise ${SCENARIO_FILE}${variant} --seed ${shellWord(seed)} --confidence ${Number((100 * advice.confidence).toPrecision(12))}% --out ../again`,
+            `quorate advise ${SCENARIO_FILE}${variant} --seed ${quoteForShell(seed)} --confidence ${Number((100 * advice.confidence).toPrecision(12))}% --out ../again`,
           ),
         ],
       ),
@@ -105,8 +109,8 @@ function costFigure(advice: Advice): Blocks {
     changes.some(({ cost_per_year: cost }) => cost !== 0);
   const scale = moneyScaleOf(advice);
   const costOf = ({ cost_per_year: cost, kind }: AdvisedChange): number =>
-    isPriced ? Number(cost) : 1 + CHANGE_KINDS.indexOf(kind);
-  const start: CostPoint = {
+    isPriced ? Number(cost) : 1 + DESIGN_CHANGE_KINDS.indexOf(kind);
+  const start: CostChartPoint = {
     mark: "now",
     label: "The scenario as it is",
     cost: 0,
@@ -129,7 +133,7 @@ function costFigure(advice: Advice): Blocks {
     });
   }
   const costText = (cost: number): string =>
-    isPriced ? formatRoughValue(cost, scale) : ["none", ...CHANGE_KINDS][cost];
+    isPriced ? formatRoughValue(cost, scale) : ["none", ...DESIGN_CHANGE_KINDS][cost];
   const axis = isPriced ? "added cost per year" : "most expensive kind of change";
   const title = "Downtime against cost";
   const description = points
@@ -147,14 +151,14 @@ function costFigure(advice: Advice): Blocks {
         ? undefined
         : {
             at: budget,
-            label: `${advice.services.length > 1 ? "sum of the SLOs" : "SLO"}: ${formatRoughValue(budget, TIME_SCALE)}`,
+            label: `${advice.services.length > 1 ? "sum of the SLOs" : "SLO"}: ${formatRoughValue(budget, DURATION_UNIT_SCALE)}`,
           },
-    categories: isPriced ? undefined : CHANGE_KINDS.length + 1,
+    categories: isPriced ? undefined : DESIGN_CHANGE_KINDS.length + 1,
   };
   return [
-    figure(title, () => drawCosts(chart)),
+    figure(title, () => drawDowntimeVersusCost(chart)),
     text(
-      quiet(
+      quietLine(
         "The line follows the plan, so each numbered point includes the steps before it. Letters are alternatives, each applied alone. Bars show the interval of each saving.",
       ),
     ),
@@ -171,11 +175,14 @@ function costFigure(advice: Advice): Blocks {
 }
 
 function totalText(seconds: number): string {
-  return downtimeText({ estimate: seconds, lower: null, upper: null }, formatRoughValue(seconds, TIME_SCALE));
+  return flooredYearlyDowntimeText(
+    { estimate: seconds, lower: null, upper: null },
+    formatRoughValue(seconds, DURATION_UNIT_SCALE),
+  );
 }
 
 function changeText(seconds: number): string {
   return Math.abs(seconds) < 1
     ? "the same"
-    : `${formatRoughValue(Math.abs(seconds), TIME_SCALE)} ${seconds < 0 ? "less" : "more"}`;
+    : `${formatRoughValue(Math.abs(seconds), DURATION_UNIT_SCALE)} ${seconds < 0 ? "less" : "more"}`;
 }

@@ -1,47 +1,47 @@
 /** The parts of the advice that the terminal summary and the HTML report share. */
 
 import type { Advice, AdvisedChange, SloMeetingChangeSet } from "../../../analysis/advise/advice.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
-import { type Blocks, type Line, text, warn } from "../../document/document.ts";
-import { AT_ASSUMED_RATES } from "../verdict.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
+import { type Blocks, type TextLine, text, warningToneLine } from "../../document/document.ts";
+import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
 import {
-  allChanges,
+  allAdvisedChanges,
   costSentence,
   dataLossSentence,
-  downtimeText,
-  hazardSentence,
+  flooredYearlyDowntimeText,
   lowercaseFirst,
   moneyScaleOf,
   remainingCauseSentences,
   savingSentence,
   savingText,
+  worsenedRiskSentence,
 } from "./phrases.ts";
 import { outdatedAdviceWarning } from "./unreplicated.ts";
 
 export function adviceTitle(advice: Advice): string {
-  return `${advice.scenario.title}: ${pluralize(allChanges(advice).length, "change")} tried`;
+  return `${advice.scenario.title}: ${formatCountWithNoun(allAdvisedChanges(advice).length, "change")} tried`;
 }
 
 /** Returns the overview of the advice: the current downtime and SLO verdicts, and what the plan achieves. */
 export function adviceOverview(advice: Advice): Blocks {
   const { services, downtime_s_per_year: now, total, plan, interrupted, untried } = advice;
-  const names = nameList(services, 2, " and ");
+  const names = formatAbridgedNameList(services, 2, " and ");
   const isConfirmed =
-    allChanges(advice).every(({ confirmed, status }) => confirmed || status !== "planned") &&
+    allAdvisedChanges(advice).every(({ confirmed, status }) => confirmed || status !== "planned") &&
     advice.advised_downtime_s_per_year;
   return text(
     interrupted &&
-      warn(
+      warningToneLine(
         isConfirmed
           ? "The search was interrupted, so some hazards and alternatives are unchecked."
-          : `The search was interrupted${untried.length > 0 ? `, with ${pluralize(untried.length, "change")} untried` : ""}. The savings are not confirmed, and may be too high.`,
+          : `The search was interrupted${untried.length > 0 ? `, with ${formatCountWithNoun(untried.length, "change")} untried` : ""}. The savings are not confirmed, and may be too high.`,
       ),
     outdatedAdviceWarning(advice),
-    now !== null && `Downtime per year of ${names}: ${downtimeText(now)}.`,
+    now !== null && `Downtime per year of ${names}: ${flooredYearlyDowntimeText(now)}.`,
     ...objectiveLines(advice),
     total !== null &&
       plan.length > 1 && {
@@ -73,36 +73,36 @@ function noPlanSentence({ alternatives, rejected }: Advice): string {
 /** The maximum number of SLOs that the overview lists on separate lines. */
 const OBJECTIVES_MAX = 3;
 
-function objectiveLines({ objectives }: Advice): Line[] {
+function objectiveLines({ objectives }: Advice): TextLine[] {
   const outcomeOf = ({ verdict, with_plan: planned, reversible }: Advice["objectives"][number]): string =>
-    `${verdict}${reversible ? AT_ASSUMED_RATES : ""}${planned === null || planned === verdict ? "" : `, and ${planned} with the plan`}`;
-  const toneOf = ({ verdict }: Advice["objectives"][number]): Line["tone"] =>
+    `${verdict}${reversible ? AT_ASSUMED_RATES_SUFFIX : ""}${planned === null || planned === verdict ? "" : `, and ${planned} with the plan`}`;
+  const toneOf = ({ verdict }: Advice["objectives"][number]): TextLine["tone"] =>
     verdict === "missed" ? "bad" : undefined;
   if (objectives.length <= OBJECTIVES_MAX)
     return objectives.map((each) => ({
       text: `The SLO of ${each.service} (${each.objective}) is ${outcomeOf(each)}.`,
       tone: toneOf(each),
     }));
-  return grouped(objectives, outcomeOf).map(([outcome, alike]) => {
-    const services = nameList(
+  return groupByKey(objectives, outcomeOf).map(([outcome, alike]) => {
+    const services = formatAbridgedNameList(
       alike.map(({ service }) => service),
       2,
       " and ",
     );
     return {
-      text: `${pluralize(alike.length, "SLO")} of ${services} ${alike.length > 1 ? "are" : "is"} ${outcome}.`,
+      text: `${formatCountWithNoun(alike.length, "SLO")} of ${services} ${alike.length > 1 ? "are" : "is"} ${outcome}.`,
       tone: toneOf(alike[0]),
     };
   });
 }
 
 /** Returns sentences on a change's saving, cost, effect on data loss and hazard. */
-export function effectSentences(change: AdvisedChange, advice: Advice): string[] {
+export function changeImpactSentences(change: AdvisedChange, advice: Advice): string[] {
   const sentences = [
     savingSentence(change),
     costSentence(change, advice),
     dataLossSentence(change),
-    hazardSentence(change),
+    worsenedRiskSentence(change),
   ];
   return sentences.flatMap((sentence) => sentence ?? []);
 }
@@ -111,7 +111,7 @@ export function effectSentences(change: AdvisedChange, advice: Advice): string[]
  * Returns lines that name the cheapest and the smallest set of changes that meet the SLOs, or that explain
  * why no set does.
  */
-export function sloLines(advice: Advice): (Line | string)[] {
+export function sloLines(advice: Advice): (TextLine | string)[] {
   if (advice.to_meet_slos === null) return [];
   const { cheapest, fewest } = advice.to_meet_slos;
   if (cheapest === null || fewest === null)
@@ -133,7 +133,9 @@ function setSentence(
   advice: Advice,
 ): string {
   const steps = changes.flatMap((id) => advice.plan.findIndex((step) => step.id === id) + 1 || []);
-  const others = allChanges(advice).filter(({ id, status }) => changes.includes(id) && status !== "planned");
+  const others = allAdvisedChanges(advice).filter(
+    ({ id, status }) => changes.includes(id) && status !== "planned",
+  );
   const parts = [
     ...(steps.length > 0 ? [`${steps.length > 1 ? "steps" : "step"} ${joined(steps.map(String))}`] : []),
     ...others.map(({ title }) => lowercaseFirst(title)),
@@ -154,7 +156,7 @@ export function fewerHostsSentence(advice: Advice): string | undefined {
   } = fewer;
   const hostCount = (key: "hosts" | "needed"): number =>
     clusters.reduce((total, cluster) => total + cluster[key], 0);
-  const names = nameList(
+  const names = formatAbridgedNameList(
     clusters.map(({ cluster }) => cluster),
     2,
     " and ",
@@ -163,12 +165,12 @@ export function fewerHostsSentence(advice: Advice): string | undefined {
   const added =
     lower === null || lower >= 0
       ? "adds no downtime"
-      : `adds at most ${formatRoughValue(-lower, TIME_SCALE)} of downtime a year`;
+      : `adds at most ${formatRoughValue(-lower, DURATION_UNIT_SCALE)} of downtime a year`;
   const saved = cost === null ? "" : `saves ${formatRoughValue(-cost, moneyScaleOf(advice))} a year and `;
   return `${plan.length > 0 ? "With the plan, " : ""}${hostCount("needed")} hosts instead of ${hostCount("hosts")} in ${names} carry the peak load${holds}. That ${saved}${added}.`;
 }
 
-export function intervalNote({ confidence, has_unknowns, plan }: Advice): string {
+export function adviceIntervalNote({ confidence, has_unknowns, plan }: Advice): string {
   const level = `${Number((100 * confidence).toPrecision(12))} %`;
   return `Intervals are at ${level}${has_unknowns ? " and include parameter uncertainty" : ""}.${orderClause(plan)}`;
 }

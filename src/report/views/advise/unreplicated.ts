@@ -1,8 +1,15 @@
 /** Explains why advice adds no replica to a workload. */
 import type { Advice, ReplicaObstacle, UnreplicatedWorkload } from "../../../analysis/advise/advice.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { type Blocks, type Line, quiet, section, text, warn } from "../../document/document.ts";
-import { allChanges, downtimeText } from "./phrases.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import {
+  type Blocks,
+  quietLine,
+  section,
+  type TextLine,
+  text,
+  warningToneLine,
+} from "../../document/document.ts";
+import { allAdvisedChanges, flooredYearlyDowntimeText } from "./phrases.ts";
 
 const REASONS: Readonly<Record<ReplicaObstacle, string>> = {
   store: "it seems to contain a database, cache or broker",
@@ -24,34 +31,34 @@ const UNCHECKED_ENTRIES = ["pod-replicas", "rolling-update", "tolerations", "pod
  * Returns a warning if the advice or its import comes from a release that did not yet check whether workloads
  * can be replicated.
  */
-export function outdatedAdviceWarning(advice: Advice): Line | false {
+export function outdatedAdviceWarning(advice: Advice): TextLine | false {
   if (advice.unreplicated === undefined)
     return (
-      allChanges(advice).some(({ entry }) => UNCHECKED_ENTRIES.includes(entry)) &&
-      warn(
+      allAdvisedChanges(advice).some(({ entry }) => UNCHECKED_ENTRIES.includes(entry)) &&
+      warningToneLine(
         "This advice predates 0.5.0, and its commands can damage the data of stateful workloads. Import again, and repeat the search.",
       )
     );
   const unknown = advice.unreplicated.filter(({ reason }) => reason === "old-estate");
   return (
     unknown.length > 0 &&
-    warn(
+    warningToneLine(
       `The estate predates 0.5.0, so no replica or restart is advised for ${namesOf(unknown)}. Run quorate import again.`,
     )
   );
 }
 
-export function unreplicatedSection({ unreplicated = [] }: Advice): Blocks {
+export function unreplicatedWorkloadsSection({ unreplicated = [] }: Advice): Blocks {
   const note =
     'These downtimes are without the plan, and they overlap. The key "replicable" of a workload overrides the evidence.';
   return section(
     { id: "unreplicated", title: "Workloads that get no further replica" },
-    unreplicated.length > 0 && text(...unreplicated.map(sentencesFor), quiet(note)),
+    unreplicated.length > 0 && text(...unreplicated.map(sentencesFor), quietLine(note)),
   );
 }
 
 /** Describes the most harmful workload that needs replication, and only names the other such workloads. */
-export function briefUnreplicated({ unreplicated = [] }: Advice): string | undefined {
+export function briefUnreplicatedWorkloads({ unreplicated = [] }: Advice): string | undefined {
   const [first, ...others] = unreplicated.filter(needsReplication);
   if (first === undefined) return undefined;
   const rest =
@@ -75,7 +82,7 @@ function needsReplication({ redundant, reason, affects }: UnreplicatedWorkload):
 }
 
 function namesOf(workloads: readonly UnreplicatedWorkload[]): string {
-  return nameList(
+  return formatAbridgedNameList(
     workloads.map(({ workload }) => workload),
     2,
     " and ",
@@ -90,6 +97,6 @@ function sentencesFor(entry: UnreplicatedWorkload): string {
   const verdict = `${workload} ${need}, because ${REASONS[reason]}.`;
   if (downtime === null) return verdict;
   if (affects.length === 0)
-    return `${verdict} It is down for ${downtimeText(downtime)} a year, but none of the services above is known to fail with it.`;
-  return `${verdict} It causes ${downtimeText(downtime)} of downtime a year for ${affects.length > 1 ? "each of " : ""}${nameList(affects, 2, " and ")}.`;
+    return `${verdict} It is down for ${flooredYearlyDowntimeText(downtime)} a year, but none of the services above is known to fail with it.`;
+  return `${verdict} It causes ${flooredYearlyDowntimeText(downtime)} of downtime a year for ${affects.length > 1 ? "each of " : ""}${formatAbridgedNameList(affects, 2, " and ")}.`;
 }

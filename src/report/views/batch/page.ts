@@ -1,53 +1,53 @@
 /** The HTML report of a batch, which compares its scenarios and links to their own reports. */
 
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import { type Document, type Figure, figure, section, table, text } from "../../document/document.ts";
-import type { BatchData } from "../../read/batch.ts";
+import type { BatchReportData } from "../../read/batch.ts";
 import type { ShellCommand } from "../../read/run-data.ts";
-import { marginsSection } from "../run/plausible-range.ts";
+import { sloMarginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { downtimeCell, withConfidenceLevel } from "../services.ts";
-import { CHART_VERDICTS } from "../verdict.ts";
-import { engineBanner, warningsSection } from "../warnings.ts";
-import { effectTables, largestEffectBlock } from "./effects.ts";
+import { CHART_TONE_BY_VERDICT } from "../verdict.ts";
+import { engineVersionMismatchWarning, warningsSection } from "../warnings.ts";
+import { mostInfluentialParameterBlock, parameterEffectTables } from "./effects.ts";
 import {
-  BATCH_ROWS,
+  BATCH_SUMMARY_ROWS_MAX,
   type BatchRow,
   batchHeadline,
   batchRows,
   batchSummary,
-  metricsSection,
-  unfinishedLine,
+  metricsByRunSection,
+  unfinishedRunsWarning,
   verdictsTable,
 } from "./summary.ts";
 
 export function batchDocument(
-  { finished, unfinished, links, grid }: BatchData,
+  { finished, unfinished, links, grid }: BatchReportData,
   commands: readonly ShellCommand[],
 ): Document {
   const runs = finished.map(({ result }) => result);
-  const [rows, allRows] = [batchRows(runs, BATCH_ROWS), batchRows(runs)];
+  const [rows, allRows] = [batchRows(runs, BATCH_SUMMARY_ROWS_MAX), batchRows(runs)];
   const blocks = [
-    engineBanner(runs.map(({ run }) => run)),
+    engineVersionMismatchWarning(runs.map(({ run }) => run)),
     section(
       { id: "answer", label: "Overview", title: batchHeadline(runs) },
-      text(unfinishedLine(runs, unfinished)),
-      largestEffectBlock(grid, runs),
+      text(unfinishedRunsWarning(runs, unfinished)),
+      mostInfluentialParameterBlock(grid, runs),
       downtimeFigure(rows),
     ),
-    section({ id: "effects", title: "What mattered" }, effectTables(grid, runs)),
+    section({ id: "effects", title: "What mattered" }, parameterEffectTables(grid, runs)),
     section(
       { id: "downtime", title: "Downtime and SLOs" },
-      batchSummary(runs, { rows: BATCH_ROWS, elsewhere: "listed under All services", links }),
+      batchSummary(runs, { rows: BATCH_SUMMARY_ROWS_MAX, elsewhere: "listed under All services", links }),
     ),
     warningsSection(runs, "", "batch"),
-    metricsSection(runs),
-    marginsSection(runs),
+    metricsByRunSection(runs),
+    sloMarginsSection(runs),
     allRows.length > rows.length &&
       section({ id: "services", title: "All services", fold: "screen" }, verdictsTable(allRows, links)),
     section(
@@ -67,7 +67,7 @@ export function batchDocument(
     ),
     section({ id: "again", ...REPRODUCE_HEADING, summary: undefined }, commandBlocks(commands, finished)),
   ];
-  return { title: `Batch of ${pluralize(runs.length + unfinished.length, "scenario")}`, blocks };
+  return { title: `Batch of ${formatCountWithNoun(runs.length + unfinished.length, "scenario")}`, blocks };
 }
 
 /**
@@ -79,7 +79,7 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
   const downtimeOf = ({ service }: BatchRow): number => service.metrics.downtime_per_year.estimate;
   const rated = rows.filter(({ result }) => result.run.happened === undefined);
   if (rated.length === 0) return false;
-  const services = grouped(
+  const services = groupByKey(
     rated.toSorted((a, b) => downtimeOf(b) - downtimeOf(a)),
     ({ service }) => service.name,
   )
@@ -121,7 +121,7 @@ function mostBudgetUsed(rows: readonly BatchRow[]): number {
 function chartRow({ service }: BatchRow, label: string, group?: string): IntervalRow {
   const { metrics, objective } = service;
   const { estimate: value, interval: detail } = downtimeCell(service);
-  const verdict = objective && CHART_VERDICTS[objective.verdict];
+  const verdict = objective && CHART_TONE_BY_VERDICT[objective.verdict];
   const reference = objective && metrics.error_budget?.estimate;
   return { ...metrics.downtime_per_year, label, group, value, detail, verdict, reference };
 }

@@ -4,37 +4,43 @@ import { overallVerdict } from "../../../metrics/definitions/service/thresholds.
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { nameList } from "../../../text/format/name-list.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import {
   type Blocks,
   type Cell,
   groupedTable,
-  type Line,
   numericColumn,
   type TableBlock,
+  type TextLine,
   text,
-  warn,
+  warningToneLine,
 } from "../../document/document.ts";
 import { costTable } from "../compare/costs.ts";
 import { largestCauseCell, sideBySideSection } from "../compare/side-by-side.ts";
-import { areAllScripted, SCREEN_ROWS, servicesThatFitTable } from "../compare/summary.ts";
+import { areAllScripted, ONE_SCREEN_TABLE_ROWS_MAX, servicesThatFitTable } from "../compare/summary.ts";
 import { omittedCausesLine } from "../omissions.ts";
-import { budgetRows, budgetTable } from "../run/budgets.ts";
+import { errorBudgetRows, errorBudgetTable } from "../run/budgets.ts";
 import {
   degradedCell,
   downtimeCell,
-  intervalNote,
+  intervalUncertaintyKindsNote,
   leadingServices,
-  nameCell,
   omittedServicesLine,
   scriptDegradedCell,
   scriptDowntimeCell,
+  serviceNameCell,
   withConfidenceLevel,
 } from "../services.ts";
-import { qualifiedVerdictCell, shortTarget, sloHeadline, VERDICTS, verdictCell } from "../verdict.ts";
-import { SIDE_BY_SIDE_MAX } from "../warnings.ts";
+import {
+  qualifiedVerdictCell,
+  SLO_VERDICT_CELLS,
+  shortSloTargetText,
+  sloHeadline,
+  verdictCell,
+} from "../verdict.ts";
+import { SIDE_BY_SIDE_SCENARIOS_MAX } from "../warnings.ts";
 
 /** One service of one scenario. */
 export interface BatchRow {
@@ -46,7 +52,7 @@ export interface BatchRow {
  * The approximate row limit of a batch summary. Beyond it, services without a missed or undecided SLO may be
  * omitted.
  */
-export const BATCH_ROWS = 60;
+export const BATCH_SUMMARY_ROWS_MAX = 60;
 
 /**
  * Returns the services of all runs, shortened to about `most` rows. Each scenario keeps its leading service
@@ -62,12 +68,12 @@ export function batchRows(runs: readonly Result[], most = Infinity): BatchRow[] 
  * Returns the tables of all metrics, with a column for each run. The tables are omitted if there are too many
  * runs, their costs are not comparable, or all runs have only scripted faults.
  */
-export function metricsSection(runs: readonly Result[]): Blocks {
+export function metricsByRunSection(runs: readonly Result[]): Blocks {
   return fitInColumns(runs, 0) && !areAllScripted(runs) && sideBySideSection(runs);
 }
 
 function fitInColumns(runs: readonly Result[], unfinished: number): boolean {
-  return runs.length + unfinished <= SIDE_BY_SIDE_MAX && comparableCosts(runs).length <= 1;
+  return runs.length + unfinished <= SIDE_BY_SIDE_SCENARIOS_MAX && comparableCosts(runs).length <= 1;
 }
 
 /**
@@ -76,7 +82,7 @@ function fitInColumns(runs: readonly Result[], unfinished: number): boolean {
  */
 export function fitsSideBySide(runs: readonly Result[], unfinished: number): boolean {
   if (!fitInColumns(runs, unfinished)) return false;
-  const names = servicesThatFitTable(runs, SCREEN_ROWS);
+  const names = servicesThatFitTable(runs, ONE_SCREEN_TABLE_ROWS_MAX);
   return runs.every((result) => {
     const services = leadingServices(result);
     const hidden = services.filter(({ name }) => !names.includes(name));
@@ -87,7 +93,7 @@ export function fitsSideBySide(runs: readonly Result[], unfinished: number): boo
 /** Groups the runs that have costs by their currency and cost period. */
 function comparableCosts(runs: readonly Result[]): Result[][] {
   const priced = runs.filter(({ run }) => run.cost !== undefined);
-  return grouped(priced, ({ run: { cost } }) => `${cost?.currency} ${cost?.period_s}`).map(
+  return groupByKey(priced, ({ run: { cost } }) => `${cost?.currency} ${cost?.period_s}`).map(
     ([, same]) => same,
   );
 }
@@ -102,12 +108,15 @@ export function batchHeadline(runs: readonly Result[]): string {
 }
 
 /** Returns a warning that names the interrupted `runs` and the scenarios in `notRun`, if there are any. */
-export function unfinishedLine(runs: readonly Result[], notRun: readonly string[]): Line | undefined {
+export function unfinishedRunsWarning(
+  runs: readonly Result[],
+  notRun: readonly string[],
+): TextLine | undefined {
   const interrupted = runs.filter(({ run }) => run.interrupted).map(({ run }) => run.scenario.name);
   const names = [...interrupted, ...notRun];
   if (names.length === 0) return undefined;
-  const subject = `${pluralize(names.length, "scenario")} ${names.length === 1 ? "has" : "have"}`;
-  return warn(`${subject} not finished: ${nameList(names, Infinity)}.`);
+  const subject = `${formatCountWithNoun(names.length, "scenario")} ${names.length === 1 ? "has" : "have"}`;
+  return warningToneLine(`${subject} not finished: ${formatAbridgedNameList(names, Infinity)}.`);
 }
 
 interface BatchSummaryOptions {
@@ -134,7 +143,7 @@ export function batchSummary(runs: readonly Result[], options: BatchSummaryOptio
       ...undecidedLines(runs),
       omittedServicesLine(batchRows(runs).length - rows.length, options.elsewhere),
       rows.length > 0 &&
-        intervalNote(
+        intervalUncertaintyKindsNote(
           runs,
           rows.map(({ service }) => service),
         ),
@@ -148,7 +157,7 @@ export function verdictsTable(
 ): TableBlock | undefined {
   if (rows.length === 0) return undefined;
   const groups = (["missed", "undecided", "met", undefined] as const).map((verdict) => ({
-    title: verdict === undefined ? "No SLO" : `SLO ${VERDICTS[verdict].estimate}`,
+    title: verdict === undefined ? "No SLO" : `SLO ${SLO_VERDICT_CELLS[verdict].estimate}`,
     rows: rows.filter(({ service }) => overallVerdict(service.thresholds) === verdict),
   }));
   const scenarioCell = ({ result }: BatchRow): Cell => {
@@ -157,7 +166,7 @@ export function verdictsTable(
   };
   return groupedTable("Each service in each scenario", groups, [
     ["scenario", scenarioCell],
-    ["service", ({ result, service }) => nameCell(result, service)],
+    ["service", ({ result, service }) => serviceNameCell(result, service)],
     ["SLO", sloCell],
     [numericColumn(withConfidenceLevel("downtime per year", rows[0].result.run)), batchDowntimeCell],
     [numericColumn("degraded per year"), batchDegradedCell],
@@ -186,7 +195,7 @@ function sloCell({ service }: BatchRow): Cell | undefined {
   if (cell === undefined) return undefined;
   const doubt = hasReversibleVerdict(service) ? cell.interval : "";
   const [first, ...others] = service.thresholds;
-  const target = shortTarget(first) ?? (first.measure === "years" ? "yearly" : "per window");
+  const target = shortSloTargetText(first) ?? (first.measure === "years" ? "yearly" : "per window");
   return { estimate: others.length > 0 ? cell.estimate : target, interval: doubt, tone: cell.tone };
 }
 
@@ -210,24 +219,29 @@ function budgetsTable(rows: readonly BatchRow[]): TableBlock | undefined {
   const budgets = rows
     .filter(({ result }) => result.run.happened === undefined)
     .flatMap(({ result, service }) =>
-      budgetRows([service]).map((row) => ({ ...row, label: `${result.run.scenario.name}: ${row.label}` })),
+      errorBudgetRows([service]).map((row) => ({
+        ...row,
+        label: `${result.run.scenario.name}: ${row.label}`,
+      })),
     );
-  return budgets.length === 0 ? undefined : budgetTable(budgets, rows[0].result.run);
+  return budgets.length === 0 ? undefined : errorBudgetTable(budgets, rows[0].result.run);
 }
 
 /** Names the missed SLOs whose target the table cannot show, with one line for each target. */
-function missedLines(runs: readonly Result[]): Line[] {
+function missedLines(runs: readonly Result[]): TextLine[] {
   const missed = batchRows(runs).flatMap(({ result, service: { name, thresholds } }) =>
     thresholds
-      .filter((slo) => slo.verdict === "missed" && (shortTarget(slo) === undefined || thresholds.length > 1))
+      .filter(
+        (slo) => slo.verdict === "missed" && (shortSloTargetText(slo) === undefined || thresholds.length > 1),
+      )
       .map(({ words }) => ({
         claim: `${name} misses its SLO of ${words}`,
         scenario: result.run.scenario.name,
       })),
   );
-  return grouped(missed, ({ claim }) => claim).map(([claim, found]) => {
+  return groupByKey(missed, ({ claim }) => claim).map(([claim, found]) => {
     const names = found.map(({ scenario }) => scenario);
-    return { text: `In ${nameList(names, Infinity)}: ${claim}.`, tone: "bad" };
+    return { text: `In ${formatAbridgedNameList(names, Infinity)}: ${claim}.`, tone: "bad" };
   });
 }
 
@@ -239,9 +253,9 @@ function undecidedLines(runs: readonly Result[]): string[] {
       return reason ? { name: run.scenario.name, reason } : [];
     }),
   );
-  const reasons = grouped(open, ({ reason }) => reason);
+  const reasons = groupByKey(open, ({ reason }) => reason);
   return reasons.map(([reason, found]) => {
     const names = found.map(({ name }) => name);
-    return `Reason for undecided SLOs${reasons.length > 1 ? ` in ${nameList(names, Infinity)}` : ""}: ${reason}.`;
+    return `Reason for undecided SLOs${reasons.length > 1 ? ` in ${formatAbridgedNameList(names, Infinity)}` : ""}: ${reason}.`;
   });
 }

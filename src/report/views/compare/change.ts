@@ -1,11 +1,11 @@
 /** Formats the change in a metric between a variant and the baseline. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { formatRoughInterval, roughChance, type UnitScale } from "../../../text/format/rough.ts";
+import { formatRoughChance, formatRoughInterval, type UnitScale } from "../../../text/format/rough.ts";
 import type { Cell } from "../../document/document.ts";
 
 /** The wording of each verdict on a difference between variants, in all output formats. */
-export const DIFFERENCE_VERDICTS = {
+export const DIFFERENCE_VERDICT_WORDING = {
   better: { estimate: "better", interval: "", tone: "good" },
   worse: { estimate: "worse", interval: "", tone: "bad" },
   undecided: { estimate: "no significant difference", interval: "", tone: undefined },
@@ -30,7 +30,7 @@ export function mapEstimate({ estimate, lower, upper }: Estimate, map: (value: n
  * Formats how much variant `name` differs from the baseline in the metric of `pairs`, such as downtime.
  * `factor` rescales the difference, for example from per year to per simulated period.
  */
-export function changeCell(
+export function baselineDifferenceCell(
   pairs: readonly Difference[],
   name: string,
   scale: UnitScale,
@@ -39,7 +39,7 @@ export function changeCell(
   if (pairs[0]?.than === name) return { estimate: "baseline", interval: "", tone: "quiet" };
   const change = differenceFromBaseline(pairs, name);
   if (change === undefined) return undefined;
-  const verdict = DIFFERENCE_VERDICTS[change.verdict];
+  const verdict = DIFFERENCE_VERDICT_WORDING[change.verdict];
   if (change.verdict === "alike") return verdict;
   return {
     ...verdict,
@@ -55,7 +55,7 @@ export function changeCell(
  * Formats the share of uncertain-parameter samples in which variant `name` beats the baseline, if any were
  * drawn.
  */
-export function chanceOfBetterText(pairs: readonly Difference[], name: string): string | undefined {
+export function chanceOfBeatingBaselineText(pairs: readonly Difference[], name: string): string | undefined {
   const change = differenceFromBaseline(pairs, name);
   if (change === undefined || change.verdict === "alike" || Number.isNaN(change.chance_better))
     return undefined;
@@ -64,5 +64,5 @@ export function chanceOfBetterText(pairs: readonly Difference[], name: string): 
 
 /** Formats a probability in whole percent. It is estimated from too few samples to justify decimals. */
 export function chanceText(chance: number): string {
-  return chance < 0.01 ? "< 1 %" : roughChance(Math.round(100 * chance) / 100);
+  return chance < 0.01 ? "< 1 %" : formatRoughChance(Math.round(100 * chance) / 100);
 }

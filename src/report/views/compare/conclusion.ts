@@ -5,15 +5,15 @@ import type { Result } from "../../../metrics/estimates/result.ts";
 import { formatCount, formatDurationChange, formatExactPercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
-  TIME_SCALE,
 } from "../../../text/format/rough.ts";
 import { chanceText } from "./change.ts";
-import { lossClause, servicesLosingMoreData } from "./data-loss.ts";
+import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { differencesInMetric, VariantPairs } from "./variant-pairs.ts";
+import { differencesInMetric, PairwiseDifferences } from "./variant-pairs.ts";
 
 /** The ranking of the variants by one measure of a service, such as its downtime. */
 export interface VariantRanking {
@@ -41,7 +41,7 @@ export function conclusionsOfRuns(
   runs: readonly Pick<Result, "services">[],
   differences: readonly Difference[],
 ): Conclusion[] {
-  return conclusionsOf(differences, servicesNeverDown(runs));
+  return downtimeConclusionsByService(differences, servicesNeverDown(runs));
 }
 
 /** Returns the services that had no outage in any variant. */
@@ -54,11 +54,14 @@ export function servicesNeverDown(runs: readonly Pick<Result, "services">[]): Se
 /**
  * Returns a conclusion on the downtime of each compared service. `never` names the services without outages.
  */
-export function conclusionsOf(differences: readonly Difference[], never: ReadonlySet<string>): Conclusion[] {
+export function downtimeConclusionsByService(
+  differences: readonly Difference[],
+  never: ReadonlySet<string>,
+): Conclusion[] {
   const downtimes = differences.filter(({ metric }) => metric === "downtime_per_year");
   const services = [...new Set(downtimes.map(({ service }) => service))];
   return services.map((service) => {
-    const pairs = (metric: Difference["metric"]) => new VariantPairs(differences, service, metric);
+    const pairs = (metric: Difference["metric"]) => new PairwiseDifferences(differences, service, metric);
     const total = pairs("downtime_per_year");
     const infrastructure = pairs("infrastructure_downtime_per_year");
     const degraded = pairs("degraded_per_year");
@@ -86,7 +89,10 @@ export function conclusionsOf(differences: readonly Difference[], never: Readonl
 }
 
 /** Returns the `variants` that no other variant beats in `ranking`. */
-export function leadersOf({ best, beaten = [] }: VariantRanking, variants: readonly string[]): string[] {
+export function unbeatenVariants(
+  { best, beaten = [] }: VariantRanking,
+  variants: readonly string[],
+): string[] {
   return best === undefined ? variants.filter((variant) => !beaten.includes(variant)) : [best];
 }
 
@@ -98,12 +104,12 @@ function degradedCaveats(
   differences: readonly Difference[],
 ): string[] {
   const own = differences.filter((pair) => pair.service === service);
-  return leadersOf(ranking, variants).flatMap((leader) => {
+  return unbeatenVariants(ranking, variants).flatMap((leader) => {
     const [most] = variants
       .flatMap((other) => servicesDegradedLonger(own, leader, other).map(({ excess }) => ({ other, excess })))
       .sort((a, b) => b.excess.estimate - a.excess.estimate);
     if (most === undefined) return [];
-    const excess = joinEstimateAndInterval(formatRoughInterval(most.excess, TIME_SCALE));
+    const excess = joinEstimateAndInterval(formatRoughInterval(most.excess, DURATION_UNIT_SCALE));
     return `The service is degraded ${excess} longer per year in ${leader} than in ${most.other}.`;
   });
 }
@@ -114,15 +120,15 @@ function lossCaveats(
   variants: readonly string[],
   losses: readonly Difference[],
 ): string[] {
-  return leadersOf(ranking, variants).flatMap((leader) => {
+  return unbeatenVariants(ranking, variants).flatMap((leader) => {
     const [most] = variants
       .flatMap((other) => servicesLosingMoreData(losses, leader, other).map((found) => ({ other, ...found })))
       .sort((a, b) => b.excess.estimate - a.excess.estimate);
-    return most === undefined ? [] : `The service ${lossClause(most, leader, most.other)}.`;
+    return most === undefined ? [] : `The service ${extraDataLossClause(most, leader, most.other)}.`;
   });
 }
 
-function neverDownRanking({ variants, first }: VariantPairs): VariantRanking {
+function neverDownRanking({ variants, first }: PairwiseDifferences): VariantRanking {
   const replications = formatCount(first.replications);
   const sentence = `The service had no outage in ${replications} replications of ${joined(variants, "or")}.`;
   return { kind: "none", sentences: [sentence] };
@@ -135,7 +141,7 @@ function measureOf({ metric }: Difference): string {
   return metric === "downtime_per_year" ? "downtime per year" : "infrastructure downtime per year";
 }
 
-function rank(pairwise: VariantPairs): VariantRanking {
+function rank(pairwise: PairwiseDifferences): VariantRanking {
   const { variants } = pairwise;
   const others = (variant: string) => variants.filter((other) => other !== variant);
   const best = variants.find((variant) =>
@@ -155,7 +161,7 @@ function rank(pairwise: VariantPairs): VariantRanking {
   return beaten.length > 0 ? { kind: "some", beaten, sentences } : { kind: "none", sentences };
 }
 
-function bestSentences(pairwise: VariantPairs, best: string, others: readonly string[]): string[] {
+function bestSentences(pairwise: PairwiseDifferences, best: string, others: readonly string[]): string[] {
   const savings = others.map((other) => `${savedText(pairwise, best, other)} less than ${other}`);
   const claim = others.length === 1 ? "is better" : `is the best of ${others.length + 1}`;
   return [
@@ -163,15 +169,15 @@ function bestSentences(pairwise: VariantPairs, best: string, others: readonly st
   ];
 }
 
-function beatenSentence(pairwise: VariantPairs, beaten: string, others: readonly string[]): string {
+function beatenSentence(pairwise: PairwiseDifferences, beaten: string, others: readonly string[]): string {
   const excesses = others
     .filter((other) => pairwise.isBetter(other, beaten))
     .map((better) => `${savedText(pairwise, better, beaten)} more than ${better}`);
   return `${beaten} is worse: its ${measureOf(pairwise.first)} is ${joined(excesses)}, ${confidenceText(pairwise.first)}.`;
 }
 
-function savedText(pairwise: VariantPairs, better: string, worse: string): string {
-  return joinEstimateAndInterval(formatRoughInterval(pairwise.saved(better, worse), TIME_SCALE));
+function savedText(pairwise: PairwiseDifferences, better: string, worse: string): string {
+  return joinEstimateAndInterval(formatRoughInterval(pairwise.saved(better, worse), DURATION_UNIT_SCALE));
 }
 
 function confidenceText({ confidence }: Difference): string {
@@ -179,7 +185,7 @@ function confidenceText({ confidence }: Difference): string {
 }
 
 /** Describes the variants listed in `open`, none of which is significantly better than another. */
-function openSentences(pairwise: VariantPairs, open: readonly string[]): string[] {
+function openSentences(pairwise: PairwiseDifferences, open: readonly string[]): string[] {
   if (open.length < 2) return [];
   const pairs = open.flatMap((a, i) => open.slice(i + 1).flatMap((b) => pairwise.between(a, b) ?? []));
   const undecided = pairs.filter(({ verdict }) => verdict === "undecided");
@@ -201,7 +207,7 @@ function boundText(undecided: readonly Difference[]): string {
   const bound =
     undecided.length === 1
       ? `${first.variant} changes the ${measureOf(first)} of ${first.than} by ${joinEstimateAndInterval(formatDurationChange(first))}`
-      : `any two of them differ by less than ${formatRoughValue(largest, TIME_SCALE)} per year`;
+      : `any two of them differ by less than ${formatRoughValue(largest, DURATION_UNIT_SCALE)} per year`;
   return `: ${bound}, ${confidenceText(first)}`;
 }
 

@@ -4,19 +4,19 @@ import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
   moneyScale,
-  TIME_SCALE,
   type UnitScale,
 } from "../../../text/format/rough.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import { numericColumn, type TableBlock, table } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { chanceText, changeCell, mapEstimate } from "./change.ts";
-import { lossClause, servicesLosingMoreData } from "./data-loss.ts";
+import { baselineDifferenceCell, chanceText, mapEstimate } from "./change.ts";
+import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { type ExtraDegradedTime, servicesDegradedLonger } from "./degraded.ts";
 
 export function costTable(
@@ -30,7 +30,7 @@ export function costTable(
   return table("The cost of each variant", runs, [
     [differences.length > 0 ? "variant" : "scenario", ({ run }) => run.scenario.name],
     [
-      numericColumn(`cost over ${formatSpan(cost.period_s)}`),
+      numericColumn(`cost over ${formatPeriodLength(cost.period_s)}`),
       (result) => formatRoughValue(priceOf(result), scale, 3),
     ],
     [
@@ -46,7 +46,10 @@ export function costTable(
         );
       },
     ],
-    [numericColumn("change vs\u00a0baseline"), ({ run }) => changeCell(pairs, run.scenario.name, scale)],
+    [
+      numericColumn("change vs\u00a0baseline"),
+      ({ run }) => baselineDifferenceCell(pairs, run.scenario.name, scale),
+    ],
   ]);
 }
 
@@ -105,7 +108,7 @@ export function breakEvenLines(
  */
 function degradedText(found: ExtraDegradedTime | undefined, variant: string, other: string): string {
   if (found === undefined) return "";
-  const excess = joinEstimateAndInterval(formatRoughInterval(found.excess, TIME_SCALE));
+  const excess = joinEstimateAndInterval(formatRoughInterval(found.excess, DURATION_UNIT_SCALE));
   return ` Service ${found.service} is degraded ${excess} longer in ${variant} than in ${other}, which the costs leave out.`;
 }
 
@@ -116,7 +119,7 @@ function degradedText(found: ExtraDegradedTime | undefined, variant: string, oth
 function lossText(differences: readonly Difference[], variant: string, other: string): string {
   const [found] = servicesLosingMoreData(differences, variant, other);
   if (found === undefined) return "";
-  return ` Service ${found.service} ${lossClause(found, variant, other)}, which the costs leave out.`;
+  return ` Service ${found.service} ${extraDataLossClause(found, variant, other)}, which the costs leave out.`;
 }
 
 /**

@@ -1,8 +1,12 @@
 /** The caveats that a difference in data loss adds to conclusions about downtime and cost. */
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { formatRoughInterval, joinEstimateAndInterval, TIME_SCALE } from "../../../text/format/rough.ts";
-import { VariantPairs } from "./variant-pairs.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughInterval,
+  joinEstimateAndInterval,
+} from "../../../text/format/rough.ts";
+import { PairwiseDifferences } from "./variant-pairs.ts";
 
 /** The smallest additional data loss that adds a caveat to a conclusion, in seconds of writes per year. */
 const MENTIONED_MIN = 1;
@@ -22,7 +26,7 @@ export function servicesLosingMoreData(
   const rows = differences.filter(({ metric }) => metric === "data_lost_per_year");
   return [...new Set(rows.map(({ service }) => service))]
     .flatMap((service) => {
-      const pairs = new VariantPairs(rows, service, "data_lost_per_year");
+      const pairs = new PairwiseDifferences(rows, service, "data_lost_per_year");
       const excess = pairs.saved(other, variant);
       return pairs.isBetter(other, variant) && excess.estimate >= MENTIONED_MIN ? { service, excess } : [];
     })
@@ -32,6 +36,6 @@ export function servicesLosingMoreData(
 /**
  * Returns the message that follows the name of a service that loses more data in `variant` than in `other`.
  */
-export function lossClause({ excess }: ExtraDataLoss, variant: string, other: string): string {
-  return `loses ${joinEstimateAndInterval(formatRoughInterval(excess, TIME_SCALE))} more of its writes per year in ${variant} than in ${other}`;
+export function extraDataLossClause({ excess }: ExtraDataLoss, variant: string, other: string): string {
+  return `loses ${joinEstimateAndInterval(formatRoughInterval(excess, DURATION_UNIT_SCALE))} more of its writes per year in ${variant} than in ${other}`;
 }

@@ -2,12 +2,12 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { formatRoughInterval, formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
+import { DURATION_UNIT_SCALE, formatRoughInterval, formatRoughValue } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { Cell } from "../../document/document.ts";
 import { DEGRADED_SHOWN_MIN } from "../services.ts";
 import { mapEstimate } from "./change.ts";
-import { VariantPairs } from "./variant-pairs.ts";
+import { PairwiseDifferences } from "./variant-pairs.ts";
 
 /**
  * Returns whether the named service was degraded for at least `DEGRADED_SHOWN_MIN` seconds per year in any of
@@ -27,8 +27,8 @@ export function degradedCell({ metrics, observed }: ServiceResult, isScript: boo
   const degraded = metrics.degraded_per_year;
   if (degraded === undefined) return "none seen";
   return isScript
-    ? formatRoughValue((degraded.estimate * observed) / YEAR, TIME_SCALE)
-    : formatRoughInterval(degraded, TIME_SCALE);
+    ? formatRoughValue((degraded.estimate * observed) / YEAR, DURATION_UNIT_SCALE)
+    : formatRoughInterval(degraded, DURATION_UNIT_SCALE);
 }
 
 /** Extra degraded time of this many seconds per year is mentioned even if it is not yet significant. */
@@ -56,7 +56,7 @@ export function servicesDegradedLonger(
   const rows = differences.filter(({ metric }) => metric === "degraded_per_year");
   return [...new Set(rows.map(({ service }) => service))]
     .flatMap((service) => {
-      const pairs = new VariantPairs(rows, service, "degraded_per_year");
+      const pairs = new PairwiseDifferences(rows, service, "degraded_per_year");
       const perYear = pairs.saved(other, variant);
       const isSignificant = pairs.isBetter(other, variant) && perYear.estimate >= DEGRADED_SHOWN_MIN;
       const excess = mapEstimate(perYear, (seconds) => (seconds * period) / YEAR);

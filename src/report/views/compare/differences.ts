@@ -1,10 +1,10 @@
 /** The paired differences between variants: a chart against the baseline, and a table of all pairs. */
 
 import {
-  COMPARED_LOSS_METRICS,
+  COMPARED_DATA_LOSS_METRICS,
   COMPARED_PLATFORM_METRICS,
   COMPARED_SERVICE_METRICS,
-  COMPARED_WINDOW_METRICS,
+  COMPARED_SLO_WINDOW_METRICS,
 } from "../../../analysis/compare/compared-metrics.ts";
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { formatRareChanceDifference } from "../../../text/format/chance.ts";
@@ -22,13 +22,13 @@ import {
   figure,
   groupedTable,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   text,
 } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { DIFFERENCE_VERDICTS } from "./change.ts";
+import { DIFFERENCE_VERDICT_WORDING } from "./change.ts";
 import { conclusionsOfRuns } from "./conclusion.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
@@ -77,7 +77,7 @@ export function differencesFigure(
 }
 
 function changeText(change: Difference): { readonly estimate: string; readonly interval: string } {
-  if (change.verdict === "alike") return DIFFERENCE_VERDICTS.alike;
+  if (change.verdict === "alike") return DIFFERENCE_VERDICT_WORDING.alike;
   if (change.metric === "chance_of_data_loss") return formatRareChanceDifference(change);
   if (change.unit === "1") return formatRoughInterval(change, PERCENT_SCALE, "+");
   return change.unit === "s/year" ? formatDurationChange(change) : formatNumberChange(change);
@@ -98,8 +98,8 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
   const groups = [...services].flatMap((service) =>
     Object.entries({
       ...COMPARED_SERVICE_METRICS,
-      ...COMPARED_WINDOW_METRICS,
-      ...COMPARED_LOSS_METRICS,
+      ...COMPARED_SLO_WINDOW_METRICS,
+      ...COMPARED_DATA_LOSS_METRICS,
       ...COMPARED_PLATFORM_METRICS,
     }).map(([metric, { label }]) => ({
       title: `${service}: ${label}`,
@@ -120,7 +120,7 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
     groupedTable("Differences between variants", groups, [
       ["pair", pairName],
       [numericColumn(withConfidenceLevel("difference", { confidence })), changeText],
-      ["verdict", ({ verdict }) => DIFFERENCE_VERDICTS[verdict]],
+      ["verdict", ({ verdict }) => DIFFERENCE_VERDICT_WORDING[verdict]],
       [
         numericColumn("variance reduction"),
         ({ variance_saved: share }) => !Number.isNaN(share) && formatWholePercent(share),
@@ -132,10 +132,11 @@ export function differencesSection({ runs, differences }: ComparedRuns): Section
       ],
     ]),
     text(
-      quiet(
+      quietLine(
         `All variants use common random numbers, so a component with the same name fails at the same times in each. That reduces the variance of a difference. The intervals of one service and metric hold jointly with ${formatExactPercent(confidence)} confidence.`,
       ),
-      !hasAllPairs && quiet(`Each variant is compared with ${baseline}. differences.arrow has all pairs.`),
+      !hasAllPairs &&
+        quietLine(`Each variant is compared with ${baseline}. differences.arrow has all pairs.`),
     ),
   );
 }

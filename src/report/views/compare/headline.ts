@@ -2,11 +2,11 @@
 
 import { isManagementPlaneName } from "../../../scenario/schema/management.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { type Conclusion, conclusionsOfRuns, leadersOf, type VariantRanking } from "./conclusion.ts";
+import { type Conclusion, conclusionsOfRuns, unbeatenVariants, type VariantRanking } from "./conclusion.ts";
 import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { recommendationsOf } from "./recommendation.ts";
-import { serviceNames } from "./summary.ts";
+import { rebalancingRecommendations } from "./recommendation.ts";
+import { serviceNamesSloFirst } from "./summary.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
 /** The maximum number of names that are listed. A longer list is replaced by its count. */
@@ -18,10 +18,10 @@ export function comparisonHeadline(compared: ComparedRuns): string {
   const conclusions = deciding(compared, conclusionsOfRuns(runs, differences));
   if (conclusions.length === 0) return "Nothing was compared, because fewer than two variants finished";
   const names = runs.map(({ run }) => run.scenario.name);
-  const [recommendation] = recommendationsOf(compared);
+  const [recommendation] = rebalancingRecommendations(compared);
   if (recommendation?.among.length === names.length)
     return `${subject(recommendation.variant, names)} has the recommended rebalancing setting`;
-  const leading = serviceNames(runs).flatMap(
+  const leading = serviceNamesSloFirst(runs).flatMap(
     (name) => conclusions.find(({ service }) => service === name) ?? [],
   );
   const isInfrastructure = (leading[0] ?? conclusions[0]).infrastructure !== undefined;
@@ -121,7 +121,7 @@ function claimOf(
   const partial = rankings.find(({ beaten }) => beaten !== undefined);
   if (partial === undefined) return undefined;
   const having = runs.filter(({ services }) => services.some(({ name }) => name === partial.service));
-  const leaders = leadersOf(
+  const leaders = unbeatenVariants(
     partial,
     having.map(({ run }) => run.scenario.name),
   );

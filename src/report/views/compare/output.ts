@@ -1,29 +1,37 @@
 /** The output of `quorate compare`, and of `quorate run` with several scenarios. */
 
-import type { GridEffects } from "../../../analysis/batch/grid-effects.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { type Blocks, type Document, list, quiet, section, text, warn } from "../../document/document.ts";
-import { effectTables, largestEffectBlock } from "../batch/effects.ts";
+import type { GridParameterEffects } from "../../../analysis/batch/grid-effects.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
 import {
-  BATCH_ROWS,
+  type Blocks,
+  type Document,
+  list,
+  quietLine,
+  section,
+  text,
+  warningToneLine,
+} from "../../document/document.ts";
+import { mostInfluentialParameterBlock, parameterEffectTables } from "../batch/effects.ts";
+import {
+  BATCH_SUMMARY_ROWS_MAX,
   batchHeadline,
   batchSummary,
   fitsSideBySide,
-  metricsSection,
-  unfinishedLine,
+  metricsByRunSection,
+  unfinishedRunsWarning,
 } from "../batch/summary.ts";
 import { withRequestedDigits } from "../floor.ts";
 import { importGapsSection } from "../import-gaps.ts";
-import { type OutputOptions, type PrintableRun, shownWarnings } from "../run/output.ts";
-import { marginsSection } from "../run/plausible-range.ts";
+import { type PrintableRun, type RunOutputOptions, warningLinesToPrint } from "../run/output.ts";
+import { sloMarginsSection } from "../run/plausible-range.ts";
 import { replicationsText } from "../run/sentences.ts";
 import { diagnosticsOf } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import { areAllScripted, comparisonSummary, SCREEN_ROWS } from "./summary.ts";
+import { areAllScripted, comparisonSummary, ONE_SCREEN_TABLE_ROWS_MAX } from "./summary.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
-export interface FinishedRuns {
+export interface SeveralRunsOutputInput {
   /**
    * The title of the side-by-side output. The batch summary, which groups services by SLO verdict, uses a
    * different title.
@@ -37,7 +45,7 @@ export interface FinishedRuns {
   /** The results folder of the comparison or batch. */
   readonly folder: string;
   /** Present if the runs are a batch that forms a grid. */
-  readonly grid?: GridEffects;
+  readonly grid?: GridParameterEffects;
 }
 
 /** The maximum number of services whose main effects a summary shows. */
@@ -45,9 +53,9 @@ const GRID_SERVICES = 2;
 
 /** Builds the output for several runs. `hints` are closing lines that Markdown output omits. */
 export function severalRunsOutput(
-  several: FinishedRuns,
+  several: SeveralRunsOutputInput,
   hints: readonly string[],
-  options: OutputOptions,
+  options: RunOutputOptions,
 ): Document {
   const { title, blocks } = flooredOutput(several, hints, options);
   return {
@@ -60,33 +68,44 @@ export function severalRunsOutput(
   };
 }
 
-function flooredOutput(several: FinishedRuns, hints: readonly string[], options: OutputOptions): Document {
+function flooredOutput(
+  several: SeveralRunsOutputInput,
+  hints: readonly string[],
+  options: RunOutputOptions,
+): Document {
   const { title, finished, differences, notRun, folder } = several;
   const runs = finished.map(({ result }) => result);
-  const closing = options.markdown ? [] : hints.map(quiet);
+  const closing = options.markdown ? [] : hints.map(quietLine);
   const { grid } = several;
   const effects = [
-    largestEffectBlock(grid, runs),
-    effectTables(grid, runs, options.full ? Infinity : GRID_SERVICES),
+    mostInfluentialParameterBlock(grid, runs),
+    parameterEffectTables(grid, runs, options.full ? Infinity : GRID_SERVICES),
   ];
   if (differences.length === 0 && !fitsSideBySide(runs, notRun.length))
     return {
-      title: pluralize(runs.length + notRun.length, "scenario"),
+      title: formatCountWithNoun(runs.length + notRun.length, "scenario"),
       blocks: [batchBlocks(several, options), effects, text(...closing)],
     };
   const compared = { runs, differences };
   const warnings = [
-    ...notRun.map((name) => warn(`${name} was interrupted before it started.`)),
-    ...shownWarnings(runs, { folder, isBatch: differences.length === 0 }, options),
+    ...notRun.map((name) => warningToneLine(`${name} was interrupted before it started.`)),
+    ...warningLinesToPrint(runs, { folder, isBatch: differences.length === 0 }, options),
   ];
   const summary = { elsewhere: "listed by --full", warnings };
   if (!options.full && grid !== undefined)
     return {
       title,
-      blocks: [comparisonSummary(compared, { ...summary, rows: SCREEN_ROWS }), effects, text(...closing)],
+      blocks: [
+        comparisonSummary(compared, { ...summary, rows: ONE_SCREEN_TABLE_ROWS_MAX }),
+        effects,
+        text(...closing),
+      ],
     };
   if (!options.full)
-    return { title, blocks: comparisonSummary(compared, { ...summary, rows: SCREEN_ROWS, closing }) };
+    return {
+      title,
+      blocks: comparisonSummary(compared, { ...summary, rows: ONE_SCREEN_TABLE_ROWS_MAX, closing }),
+    };
   return {
     title,
     blocks: [
@@ -94,24 +113,30 @@ function flooredOutput(several: FinishedRuns, hints: readonly string[], options:
       effects,
       importGapsSection(diagnosticsOf(runs)),
       !areAllScripted(runs) && [differencesSection(compared), sideBySideSection(runs)],
-      marginsSection(runs),
+      sloMarginsSection(runs),
       runsSection(finished),
       text(...closing),
     ],
   };
 }
 
-function batchBlocks({ finished, notRun, folder }: FinishedRuns, options: OutputOptions): Blocks {
+function batchBlocks(
+  { finished, notRun, folder }: SeveralRunsOutputInput,
+  options: RunOutputOptions,
+): Blocks {
   const results = finished.map(({ result }) => result);
   const runs = results.filter(({ run }) => run.replications.finished > 0);
   return [
-    text(`${batchHeadline(runs)}.`, unfinishedLine(results, notRun)),
-    batchSummary(runs, { rows: options.full ? Infinity : BATCH_ROWS, elsewhere: "listed by --full" }),
-    text(...shownWarnings(runs, { folder, isBatch: true }, options)),
+    text(`${batchHeadline(runs)}.`, unfinishedRunsWarning(results, notRun)),
+    batchSummary(runs, {
+      rows: options.full ? Infinity : BATCH_SUMMARY_ROWS_MAX,
+      elsewhere: "listed by --full",
+    }),
+    text(...warningLinesToPrint(runs, { folder, isBatch: true }, options)),
     options.full && [
       importGapsSection(diagnosticsOf(runs)),
-      metricsSection(runs),
-      marginsSection(runs),
+      metricsByRunSection(runs),
+      sloMarginsSection(runs),
       runsSection(finished),
     ],
   ];

@@ -3,19 +3,19 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
-import type { ReportedRun, RunData, ShellCommand } from "../../read/run-data.ts";
+import type { RunReportData, RunReportWithCommands, ShellCommand } from "../../read/run-data.ts";
 import { withRequestedDigits } from "../floor.ts";
 import { runSections } from "../run/page.ts";
-import { marginsSection } from "../run/plausible-range.ts";
+import { sloMarginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
-import { YEARS_HEADING, yearsFigure } from "../run/years.ts";
+import { YEARLY_DOWNTIME_HEADING, yearlyDowntimeFigure } from "../run/years.ts";
 import { sloHeadline } from "../verdict.ts";
-import { assumedRecoveryLines, engineBanner, warningsSection } from "../warnings.ts";
+import { assumedRecoveryLines, engineVersionMismatchWarning, warningsSection } from "../warnings.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
 import { comparisonHeadline } from "./headline.ts";
-import { comparedRecoverySection, hasRecoveryIn } from "./recovery.ts";
+import { anyRunHasDataLossOrRecoverySlo, comparedRecoverySection } from "./recovery.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import { areAllScripted, comparisonSummary, serviceNames, servicesThatFitTable } from "./summary.ts";
+import { areAllScripted, comparisonSummary, serviceNamesSloFirst, servicesThatFitTable } from "./summary.ts";
 
 /** The maximum number of variant names in the title. With more variants, the title gives only their count. */
 const NAMES_MAX = 3;
@@ -24,7 +24,7 @@ const YEAR_CHARTS_MAX = 3;
 
 /** Builds the report of several runs. `differences` is undefined if they were not compared. */
 export function comparisonDocument(
-  variants: readonly ReportedRun[],
+  variants: readonly RunReportWithCommands[],
   differences: readonly Difference[] | undefined,
   commands: readonly ShellCommand[],
 ): Document {
@@ -34,7 +34,7 @@ export function comparisonDocument(
   const compared = { runs, differences: differences ?? [] };
   const hasRates = !areAllScripted(runs);
   const blocks = [
-    engineBanner(runs.map(({ run }) => run)),
+    engineVersionMismatchWarning(runs.map(({ run }) => run)),
     section(
       {
         id: "answer",
@@ -51,12 +51,12 @@ export function comparisonDocument(
     warningsSection(runs, "", differences === undefined ? "none" : "together"),
     comparedRecoverySection(
       data,
-      serviceNames(runs).find((name) => hasRecoveryIn(runs, name)),
+      serviceNamesSloFirst(runs).find((name) => anyRunHasDataLossOrRecoverySlo(runs, name)),
     ),
     hasRates && [
       differencesSection(compared),
       sideBySideSection(runs),
-      marginsSection(runs),
+      sloMarginsSection(runs),
       yearsSection(data),
     ],
     commands.length > 0 &&
@@ -69,8 +69,8 @@ export function comparisonDocument(
   };
 }
 
-function yearsSection(data: readonly RunData[]): Section | undefined {
-  const figures = serviceNames(data.map(({ result }) => result))
+function yearsSection(data: readonly RunReportData[]): Section | undefined {
+  const figures = serviceNamesSloFirst(data.map(({ result }) => result))
     .map((name) =>
       data.flatMap(({ result, shown }) =>
         shown
@@ -80,15 +80,19 @@ function yearsSection(data: readonly RunData[]): Section | undefined {
     )
     .filter((curves) => curves.length > 0)
     .slice(0, YEAR_CHARTS_MAX)
-    .map((curves, i) => yearsFigure(`years-compared-${i}`, curves));
-  return section({ id: "years", ...YEARS_HEADING }, figures);
+    .map((curves, i) => yearlyDowntimeFigure(`years-compared-${i}`, curves));
+  return section({ id: "years", ...YEARLY_DOWNTIME_HEADING }, figures);
 }
 
 /**
  * Builds a variant's report as a collapsed section. In print, the section is expanded only if the variant is
  * the baseline or the user has opened it.
  */
-function variantSection(variant: ReportedRun, prefix: string, baseline: RunData | undefined): Blocks {
+function variantSection(
+  variant: RunReportWithCommands,
+  prefix: string,
+  baseline: RunReportData | undefined,
+): Blocks {
   const { run, services } = variant.run.result;
   const { name, title } = run.scenario;
   const details = [

@@ -4,10 +4,10 @@ import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatRoughInterval,
   joinEstimateAndInterval,
   PERCENT_SCALE,
-  TIME_SCALE,
   UNITLESS_SCALE,
   type UnitScale,
 } from "../../../text/format/rough.ts";
@@ -16,7 +16,11 @@ import { type Blocks, type Cell, numericColumn, table, text } from "../../docume
 import { withConfidenceLevel } from "../services.ts";
 import { mapEstimate } from "./change.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
-import { instanceMovesPerYear, type RebalancingRecommendation, recommendationsOf } from "./recommendation.ts";
+import {
+  instanceMovesPerYear,
+  type RebalancingRecommendation,
+  rebalancingRecommendations,
+} from "./recommendation.ts";
 import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /**
@@ -52,10 +56,15 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
       [
         numericColumn(`stun time${perYear}`),
         (result) =>
-          total(result.platform.stun_per_year, result, TIME_SCALE)?.estimate ?? (hasStun && "none seen"),
+          total(result.platform.stun_per_year, result, DURATION_UNIT_SCALE)?.estimate ??
+          (hasStun && "none seen"),
       ],
     ]),
-    text(...recommendationsOf(compared).map((advice) => recommendationText(advice, compared))),
+    text(
+      ...rebalancingRecommendations(compared).map((advice) =>
+        rebalancingRecommendationText(advice, compared),
+      ),
+    ),
   ];
 }
 
@@ -74,7 +83,7 @@ function amountCell(amount: Estimate | undefined, scale: UnitScale): Cell | unde
  * Returns text that states the recommended rebalancing setting, and why each other setting is not
  * recommended.
  */
-export function recommendationText(
+export function rebalancingRecommendationText(
   advice: RebalancingRecommendation,
   { runs, differences }: ComparedRuns,
 ): string {
@@ -101,7 +110,7 @@ export function recommendationText(
     costlier.length > 0 &&
       `${more ? `The additional ${moves} of` : "Choosing"} ${joined(costlier, more ? "and" : "or")} ${more ? "bring" : "brings"} no material gain.`,
     most !== undefined &&
-      `Service ${most.service} is degraded ${joinEstimateAndInterval(formatRoughInterval(most.excess, TIME_SCALE))} longer${happened ? "" : " per year"} than in ${most.other}.`,
+      `Service ${most.service} is degraded ${joinEstimateAndInterval(formatRoughInterval(most.excess, DURATION_UNIT_SCALE))} longer${happened ? "" : " per year"} than in ${most.other}.`,
     !advice.is_settled &&
       `More replications may ${hasCheaper ? `show that fewer ${moves} suffice` : "change this recommendation"}.`,
   ]

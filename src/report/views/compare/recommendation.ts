@@ -4,7 +4,7 @@
  */
 import { ALL_SERVICES } from "../../../analysis/compare/comparison.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { type ComparedRuns, VariantPairs } from "./variant-pairs.ts";
+import { type ComparedRuns, PairwiseDifferences } from "./variant-pairs.ts";
 
 export interface RebalancingRecommendation {
   readonly variant: string;
@@ -50,8 +50,8 @@ interface HarmMeasure {
 }
 
 /** Returns a recommendation for each group of variants that differ only in rebalancing. */
-export function recommendationsOf({ runs, differences }: ComparedRuns): RebalancingRecommendation[] {
-  const unmet = new VariantPairs(differences, ALL_SERVICES, "unmet_cpu_share");
+export function rebalancingRecommendations({ runs, differences }: ComparedRuns): RebalancingRecommendation[] {
+  const unmet = new PairwiseDifferences(differences, ALL_SERVICES, "unmet_cpu_share");
   const measures = harmMeasures({ runs, differences }, unmet);
   return runs.flatMap((first) => {
     const group = runs.filter((run) => run === first || unmet.between(nameOf(first), nameOf(run)));
@@ -60,7 +60,7 @@ export function recommendationsOf({ runs, differences }: ComparedRuns): Rebalanc
 }
 
 /** Returns the measures in order of importance: SLO verdicts, time down or degraded, and unmet CPU demand. */
-function harmMeasures({ runs, differences }: ComparedRuns, unmet: VariantPairs): HarmMeasure[] {
+function harmMeasures({ runs, differences }: ComparedRuns, unmet: PairwiseDifferences): HarmMeasure[] {
   const compared = differences.filter(({ metric }) => metric === "downtime_per_year");
   const withSlo = new Set(runs.flatMap(({ run }) => run.objectives.map(({ service }) => service)));
   const services = [...new Set(compared.map(({ service }) => service))].sort(
@@ -68,7 +68,7 @@ function harmMeasures({ runs, differences }: ComparedRuns, unmet: VariantPairs):
   );
   const impairments = services.map((service): HarmMeasure => {
     const pairs = (["downtime_per_year", "degraded_per_year"] as const).map(
-      (metric) => new VariantPairs(differences, service, metric),
+      (metric) => new PairwiseDifferences(differences, service, metric),
     );
     return {
       of: (result) => {

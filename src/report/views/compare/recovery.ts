@@ -1,27 +1,36 @@
 import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
-import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
+import {
+  hasDataLossOrRecoverySlo,
+  type Result,
+  type ServiceResult,
+} from "../../../metrics/estimates/result.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
-import { formatRecoveryLimit } from "../../../text/format/objective.ts";
+import { formatRtoOrRpoDuration } from "../../../text/format/objective.ts";
 import {
   type Cell,
-  type ColumnOf,
   groupedTable,
   numericColumn,
   type Section,
   section,
   type TableBlock,
+  type TableColumn,
 } from "../../document/document.ts";
-import type { RunData } from "../../read/run-data.ts";
-import { RECOVERY_HEADING, recoveryFigures, scriptRecoveryColumns, shortDuration } from "../run/recovery.ts";
+import type { RunReportData } from "../../read/run-data.ts";
+import {
+  durationWithoutInterval,
+  RECOVERY_HEADING,
+  recoveryAndDataLossCharts,
+  scriptRecoveryColumns,
+} from "../run/recovery.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { VERDICTS } from "../verdict.ts";
-import { DIFFERENCE_VERDICTS } from "./change.ts";
+import { SLO_VERDICT_CELLS } from "../verdict.ts";
+import { DIFFERENCE_VERDICT_WORDING } from "./change.ts";
 import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /** One service in one variant. */
-export interface VariantRow {
+export interface ServiceVariantRow {
   readonly variant: string;
   readonly service: ServiceResult;
 }
@@ -34,18 +43,24 @@ interface VariantSlos {
 const KINDS = ["rto", "rpo"] as const;
 
 /** Returns whether the named service has simulated data loss, an RTO or an RPO in any of `runs`. */
-export function hasRecoveryIn(runs: readonly Result[], name: string): boolean {
+export function anyRunHasDataLossOrRecoverySlo(runs: readonly Result[], name: string): boolean {
   return runs.some(({ services }) =>
-    services.some((service) => service.name === name && hasRecoveryFigures(service)),
+    services.some((service) => service.name === name && hasDataLossOrRecoverySlo(service)),
   );
 }
 
-export function recoveryColumns(compared: ComparedRuns, isScript: boolean): ColumnOf<VariantRow>[] {
-  if (isScript) return scriptRecoveryColumns(({ service }: VariantRow) => service);
+export function recoveryColumns(compared: ComparedRuns, isScript: boolean): TableColumn<ServiceVariantRow>[] {
+  if (isScript) return scriptRecoveryColumns(({ service }: ServiceVariantRow) => service);
   const [time, loss] = ["recovery time", "data loss"];
   return [
-    [numericColumn("median", time), ({ service }) => shortDuration(service.metrics.outage_duration_median)],
-    [numericColumn("p95", time), ({ service }) => shortDuration(service.metrics.outage_duration_p95)],
+    [
+      numericColumn("median", time),
+      ({ service }) => durationWithoutInterval(service.metrics.outage_duration_median),
+    ],
+    [
+      numericColumn("p95", time),
+      ({ service }) => durationWithoutInterval(service.metrics.outage_duration_p95),
+    ],
     [
       numericColumn(withConfidenceLevel("chance in a year", compared.runs[0].run), loss),
       ({ service: { name, metrics } }) =>
@@ -54,7 +69,7 @@ export function recoveryColumns(compared: ComparedRuns, isScript: boolean): Colu
           : hasLossIn(compared.runs, name) && "not simulated",
     ],
     [numericColumn("chance vs\u00a0baseline", loss), (row) => chanceVerdict(compared, row)],
-    [numericColumn("mean", loss), ({ service }) => shortDuration(service.metrics.data_loss_mean)],
+    [numericColumn("mean", loss), ({ service }) => durationWithoutInterval(service.metrics.data_loss_mean)],
   ];
 }
 
@@ -80,7 +95,7 @@ const SHORT_VERDICTS = {
 /** Says how the chance of losing data differs from the baseline's, if both simulate data loss. */
 function chanceVerdict(
   { runs, differences }: ComparedRuns,
-  { variant, service }: VariantRow,
+  { variant, service }: ServiceVariantRow,
 ): Cell | undefined {
   const baseline = runs[0].run.scenario.name;
   const pairs = differencesInMetric(differences, service.name, "chance_of_data_loss").filter(
@@ -91,11 +106,13 @@ function chanceVerdict(
   const own = service.metrics.chance_of_data_loss?.estimate ?? 0;
   if (change?.verdict !== "alike" && change && Math.max(-change.lower, change.upper) < SIMILAR_SHARE * own)
     return { estimate: "similar", interval: "" };
-  return change && { ...DIFFERENCE_VERDICTS[change.verdict], estimate: SHORT_VERDICTS[change.verdict] };
+  return (
+    change && { ...DIFFERENCE_VERDICT_WORDING[change.verdict], estimate: SHORT_VERDICTS[change.verdict] }
+  );
 }
 
 /** Returns the RTOs and RPOs of the named service in each of `runs` that has any. */
-export function recoverySlosIn(runs: readonly Result[], name: string): VariantSlos[] {
+export function recoverySlosByRun(runs: readonly Result[], name: string): VariantSlos[] {
   return runs.flatMap(({ run, services }) => {
     const { thresholds = [] } = services.find((service) => service.name === name) ?? {};
     const slos = thresholds.filter(({ recovery }) => recovery !== undefined);
@@ -112,7 +129,7 @@ export function recoverySloTable(
   names: readonly string[],
 ): TableBlock | undefined {
   const groups = names.flatMap((name) => {
-    const variants = recoverySlosIn(runs, name);
+    const variants = recoverySlosByRun(runs, name);
     // A service with several RTOs or RPOs gets several rows. Row i pairs its i-th RTO with its i-th RPO.
     const rows = variants.flatMap(({ variant, slos }) => {
       const [rtos, rpos] = KINDS.map((kind) => slos.filter(({ recovery }) => recovery?.kind === kind));
@@ -125,7 +142,7 @@ export function recoverySloTable(
   const period = runs.every(({ run }) => run.happened !== undefined) ? "" : "/year";
   return groupedTable("Verdicts on the RTOs and RPOs in each variant", groups, [
     [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
-    ...KINDS.flatMap((kind): ColumnOf<Row>[] => [
+    ...KINDS.flatMap((kind): TableColumn<Row>[] => [
       [{ title: "verdict", span: kind.toUpperCase() }, (row) => row[kind] && limitCell(row[kind])],
       [numericColumn(`breach chance${period}`, kind.toUpperCase()), (row) => breachText(row[kind]?.reached)],
     ]),
@@ -133,8 +150,8 @@ export function recoverySloTable(
 }
 
 function limitCell({ recovery, verdict }: SloWithVerdict): Cell {
-  const { estimate, tone } = VERDICTS[verdict];
-  return { estimate: `${formatRecoveryLimit(recovery?.limit ?? 0)}: ${estimate}`, interval: "", tone };
+  const { estimate, tone } = SLO_VERDICT_CELLS[verdict];
+  return { estimate: `${formatRtoOrRpoDuration(recovery?.limit ?? 0)}: ${estimate}`, interval: "", tone };
 }
 
 function breachText(complying: Interval | undefined): string | undefined {
@@ -149,7 +166,7 @@ function breachText(complying: Interval | undefined): string | undefined {
  * variant.
  */
 export function comparedRecoverySection(
-  data: readonly RunData[],
+  data: readonly RunReportData[],
   name: string | undefined,
 ): Section | undefined {
   const curves = data.flatMap(({ result, shown }) =>
@@ -159,6 +176,6 @@ export function comparedRecoverySection(
   );
   return section(
     { id: "recovery", ...RECOVERY_HEADING, fold: "screen" },
-    recoveryFigures("recovery-compared", curves, name),
+    recoveryAndDataLossCharts("recovery-compared", curves, name),
   );
 }

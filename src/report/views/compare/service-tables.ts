@@ -3,23 +3,28 @@
 import type { Difference } from "../../../analysis/compare/comparison.ts";
 import type { ServiceResult } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { TIME_SCALE } from "../../../text/format/rough.ts";
+import { DURATION_UNIT_SCALE } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
   type Cell,
-  type ColumnOf,
   groupedTable,
-  type Line,
   numericColumn,
-  quiet,
+  quietLine,
+  type TableColumn,
+  type TextLine,
 } from "../../document/document.ts";
 import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
-import { chanceOfBetterText, changeCell, differenceFromBaseline, mapEstimate } from "./change.ts";
+import {
+  baselineDifferenceCell,
+  chanceOfBeatingBaselineText,
+  differenceFromBaseline,
+  mapEstimate,
+} from "./change.ts";
 import { degradedCell, isDegradedInAnyRun } from "./degraded.ts";
-import { hasRecoveryIn, recoveryColumns, type VariantRow } from "./recovery.ts";
+import { anyRunHasDataLossOrRecoverySlo, recoveryColumns, type ServiceVariantRow } from "./recovery.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 const CHANGE = "change vs\u00a0baseline";
@@ -34,13 +39,13 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
   const { run } = runs[0];
   const perYear = isScript ? "" : " per year";
   const factor = ({ observed }: ServiceResult): number => (isScript ? observed / YEAR : 1);
-  const change = (metric: Difference["metric"], span?: string): ColumnOf<VariantRow>[] => [
+  const change = (metric: Difference["metric"], span?: string): TableColumn<ServiceVariantRow>[] => [
     [
       numericColumn(span === undefined ? CHANGE : withConfidenceLevel(CHANGE, run), span),
       ({ variant, service }) => {
         const pairs = differencesInMetric(differences, service.name, metric);
         const [cell, pair] = [
-          changeCell(pairs, variant, TIME_SCALE, factor(service)),
+          baselineDifferenceCell(pairs, variant, DURATION_UNIT_SCALE, factor(service)),
           differenceFromBaseline(pairs, variant),
         ];
         return cell && pair && pair.verdict !== "alike"
@@ -51,7 +56,7 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
     [
       numericColumn("chance to beat baseline", span),
       ({ variant, service }) =>
-        chanceOfBetterText(differencesInMetric(differences, service.name, metric), variant),
+        chanceOfBeatingBaselineText(differencesInMetric(differences, service.name, metric), variant),
     ],
   ];
   const isTotal = (name: string): boolean => leadingMetric(differences, name) === "downtime_per_year";
@@ -95,7 +100,7 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
   const recovery = serviceTable(
     compared,
     "Recovery time and data loss of each service in each variant",
-    names.filter((name) => hasRecoveryIn(runs, name)),
+    names.filter((name) => anyRunHasDataLossOrRecoverySlo(runs, name)),
     recoveryColumns(compared, isScript),
   );
   return [isTotal(names[0]) ? [total, infrastructure] : [infrastructure, total], degraded, recovery];
@@ -106,7 +111,7 @@ function serviceTable(
   { runs, differences }: ComparedRuns,
   caption: string,
   names: readonly string[],
-  columns: readonly ColumnOf<VariantRow>[],
+  columns: readonly TableColumn<ServiceVariantRow>[],
 ): Blocks {
   const groups = names.map((title) => ({
     title: `service ${title}`,
@@ -115,7 +120,7 @@ function serviceTable(
       return service === undefined ? [] : { variant: run.scenario.name, service };
     }),
   }));
-  const first: ColumnOf<VariantRow> = [
+  const first: TableColumn<ServiceVariantRow> = [
     differences.length > 0 ? "variant" : "scenario",
     ({ variant }) => variant,
   ];
@@ -140,13 +145,13 @@ function shortTime(service: ServiceResult, seconds: Estimate, factor: number): C
 }
 
 /** Explains why the summary leads with infrastructure downtime, if it does for any service in `names`. */
-export function infrastructureNote(
+export function infrastructureDowntimeNote(
   differences: readonly Difference[],
   names: readonly string[],
-): Line | false {
+): TextLine | false {
   return (
     names.some((name) => leadingMetric(differences, name) !== "downtime_per_year") &&
-    quiet(
+    quietLine(
       `The variants share their software faults, which "${INFRASTRUCTURE}" leaves out. SLO verdicts count all downtime.`,
     )
   );

@@ -1,30 +1,30 @@
 /** The metrics of several runs in tables with one column for each run. */
-import { type CostPerNine, costsPerNine } from "../../../analysis/compare/cost-per-nine.ts";
+import { type CostPerNine, costsPerNineOverCheapest } from "../../../analysis/compare/cost-per-nine.ts";
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../../metrics/definitions/cost.ts";
-import { type FamilyValue, labeledMetrics } from "../../../metrics/definitions/metric.ts";
+import { labeledMetrics, type MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatMoney, formatMoneyInterval, formatShareOfTotal } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import {
   type Cell,
-  type ColumnOf,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   type TableBlock,
+  type TableColumn,
   table,
   text,
 } from "../../document/document.ts";
 import { hasExplicitPrecision } from "../floor.ts";
-import { serviceMetrics } from "../metrics.ts";
+import { labeledServiceMetrics } from "../metrics.ts";
 import { totalCostCell } from "../run/all-metrics.ts";
 import { availabilityFigure, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
-import { serviceNames } from "./summary.ts";
+import { serviceNamesSloFirst } from "./summary.ts";
 
 interface MetricLine {
   readonly label: string;
@@ -32,7 +32,7 @@ interface MetricLine {
 }
 
 export function sideBySideSection(runs: readonly Result[]): Section | undefined {
-  const names = serviceNames(runs);
+  const names = serviceNamesSloFirst(runs);
   const serviceIn = ({ services }: Result, name: string): ServiceResult | undefined =>
     services.find((service) => service.name === name);
   const chartRows = names.flatMap((group) =>
@@ -44,7 +44,7 @@ export function sideBySideSection(runs: readonly Result[]): Section | undefined 
     }),
   );
   const cost = runs.find(({ run }) => run.cost !== undefined)?.run.cost;
-  const perNine = costsPerNine(runs);
+  const perNine = costsPerNineOverCheapest(runs);
   return section(
     {
       id: "side-by-side",
@@ -56,7 +56,7 @@ export function sideBySideSection(runs: readonly Result[]): Section | undefined 
     names.map((name) => byRun(name, runs, (result) => serviceRows(serviceIn(result, name)))),
     byRun("platform activity", runs, (result) => activityRows(result, runs)),
     cost && [
-      byRun(`cost over ${formatSpan(cost.period_s)}`, runs, costRows),
+      byRun(`cost over ${formatPeriodLength(cost.period_s)}`, runs, costRows),
       byRun("cost per nine gained", runs, (_, i) =>
         perNine.map(({ service, results }) => ({
           label: service,
@@ -65,7 +65,7 @@ export function sideBySideSection(runs: readonly Result[]): Section | undefined 
       ),
       text(
         perNine.length > 0 &&
-          quiet("Nines gained are relative to the cheapest design, without optional items."),
+          quietLine("Nines gained are relative to the cheapest design, without optional items."),
       ),
     ],
   );
@@ -83,11 +83,11 @@ function byRun(
   type Joined = [label: string, cells: typeof filled];
   return table<Joined>(
     `${title}, side by side`,
-    grouped(filled, ({ label }) => label),
+    groupByKey(filled, ({ label }) => label),
     [
       [title, ([label]) => label],
       ...runs.map(
-        ({ run: { scenario } }, i): ColumnOf<Joined> => [
+        ({ run: { scenario } }, i): TableColumn<Joined> => [
           numericColumn(scenario.name),
           ([, cells]) => cells.find(({ run }) => run === i)?.cell,
         ],
@@ -100,7 +100,7 @@ function serviceRows(service: ServiceResult | undefined): MetricLine[] {
   if (service === undefined) return [];
   return [
     { label: "SLO", cell: qualifiedVerdictCell(service) },
-    ...serviceMetrics(service, "alone"),
+    ...labeledServiceMetrics(service, "alone"),
     { label: "main root cause", cell: largestCauseCell(service.shares.downtime_share) },
     { label: "longest recovery phase", cell: largestCauseCell(service.shares.downtime_share_phase) },
   ];
@@ -109,7 +109,7 @@ function serviceRows(service: ServiceResult | undefined): MetricLine[] {
 /** A share of downtime whose confidence interval is wider than this is reported as "insufficient data". */
 const SHARE_WIDTH_MAX = 0.9;
 
-export function largestCauseCell([largest]: readonly FamilyValue[]): Cell | undefined {
+export function largestCauseCell([largest]: readonly MetricFamilyValue[]): Cell | undefined {
   if (largest === undefined) return undefined;
   const { of, value } = largest;
   const isVague = value.upper - value.lower > SHARE_WIDTH_MAX;

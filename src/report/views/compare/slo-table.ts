@@ -5,17 +5,17 @@
 import type { SloWithVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import {
+  formatRoughEstimate,
   formatRoughValue,
   PERCENT_SCALE,
-  roughEstimate,
   type UnitScale,
 } from "../../../text/format/rough.ts";
 import { groupedTable, numericColumn, type RowGroup, type TableBlock } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { chanceCell, VERDICTS } from "../verdict.ts";
-import { changeCell } from "./change.ts";
+import { breachChanceCell, SLO_VERDICT_CELLS } from "../verdict.ts";
+import { baselineDifferenceCell } from "./change.ts";
 import { type ComparedRuns, differencesInMetric } from "./variant-pairs.ts";
 
 /**
@@ -38,7 +38,7 @@ interface SloRow {
  * Returns a group of rows for each SLO of `service` that has a window, applies only in certain hours or
  * excludes maintenance.
  */
-export function sloGroups(runs: readonly Result[], service: string): RowGroup<SloRow>[] {
+export function errorBudgetSloRowGroups(runs: readonly Result[], service: string): RowGroup<SloRow>[] {
   const rows = runs.flatMap(({ run, services }) => {
     const { thresholds = [] } = services.find(({ name }) => name === service) ?? {};
     const first = thresholds.find(({ budget }) => budget?.window !== undefined);
@@ -46,7 +46,7 @@ export function sloGroups(runs: readonly Result[], service: string): RowGroup<Sl
       .filter(({ budget }) => budget !== undefined)
       .map((slo) => ({ variant: run.scenario.name, service, slo, isCompared: slo === first }));
   });
-  return grouped(rows, ({ slo }) => `service ${service}: ${slo.words}`).map(([title, rows]) => ({
+  return groupByKey(rows, ({ slo }) => `service ${service}: ${slo.words}`).map(([title, rows]) => ({
     title,
     rows,
   }));
@@ -59,22 +59,29 @@ export function sloTable(
   const chance = "chance of a breach";
   return groupedTable(
     "Error budgets and breaches in each variant",
-    names.flatMap((name) => sloGroups(runs, name)),
+    names.flatMap((name) => errorBudgetSloRowGroups(runs, name)),
     [
       [differences.length > 0 ? "variant" : "scenario", ({ variant }) => variant],
       [numericColumn("budget used"), ({ slo }) => shortShare(slo.estimates?.used)],
       [
         numericColumn(withConfidenceLevel("per window", runs[0].run), chance),
-        ({ slo }) => chanceCell(slo.estimates?.windowBreach),
+        ({ slo }) => breachChanceCell(slo.estimates?.windowBreach),
       ],
       [
         numericColumn("change vs\u00a0baseline", chance),
         ({ variant, service, isCompared }) =>
           isCompared &&
-          changeCell(differencesInMetric(differences, service, "window_breach_chance"), variant, POINTS),
+          baselineDifferenceCell(
+            differencesInMetric(differences, service, "window_breach_chance"),
+            variant,
+            POINTS,
+          ),
       ],
-      [numericColumn("in a year", chance), ({ slo }) => chanceCell(slo.estimates?.yearBreach)?.estimate],
-      ["SLO", ({ slo }) => VERDICTS[slo.verdict]],
+      [
+        numericColumn("in a year", chance),
+        ({ slo }) => breachChanceCell(slo.estimates?.yearBreach)?.estimate,
+      ],
+      ["SLO", ({ slo }) => SLO_VERDICT_CELLS[slo.verdict]],
     ],
   );
 }
@@ -85,6 +92,6 @@ function shortShare(share: Estimate | undefined): string | undefined {
     share &&
     (share.estimate === 0
       ? `< ${formatRoughValue(share.upper, PERCENT_SCALE)}`
-      : roughEstimate(share, PERCENT_SCALE))
+      : formatRoughEstimate(share, PERCENT_SCALE))
   );
 }

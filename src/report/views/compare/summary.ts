@@ -1,16 +1,16 @@
 /** The summary of several runs: each service in each variant, changes against the baseline, and costs. */
 
-import { isOrderRobust } from "../../../metrics/estimates/plausible-order.ts";
+import { isDesignRankingRobust } from "../../../metrics/estimates/plausible-order.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
-import { pluralize } from "../../../text/format/format.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { type Blocks, type Line, quiet, text, warn } from "../../document/document.ts";
+import { type Blocks, quietLine, type TextLine, text, warningToneLine } from "../../document/document.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import {
-  intervalNote,
+  intervalUncertaintyKindsNote,
   leadingServices,
-  metricsOnlyLine,
+  metricsOnlyFlagNote,
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
 } from "../services.ts";
@@ -19,21 +19,21 @@ import { chanceText } from "./change.ts";
 import { breakEvenLines, costTable } from "./costs.ts";
 import { isDegradedInAnyRun } from "./degraded.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
-import { hasRecoveryIn, recoverySlosIn, recoverySloTable } from "./recovery.ts";
-import { infrastructureNote, serviceTables } from "./service-tables.ts";
-import { sloGroups, sloTable } from "./slo-table.ts";
+import { anyRunHasDataLossOrRecoverySlo, recoverySlosByRun, recoverySloTable } from "./recovery.ts";
+import { infrastructureDowntimeNote, serviceTables } from "./service-tables.ts";
+import { errorBudgetSloRowGroups, sloTable } from "./slo-table.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 /** The maximum number of table rows, for all services together, in a one-screen summary. */
-export const SCREEN_ROWS = 14;
+export const ONE_SCREEN_TABLE_ROWS_MAX = 14;
 
 interface SummaryOptions {
   /** The row limit of the table of services. The first service is always shown. */
   readonly rows: number;
   /** Tells the reader where to find services left out of the table. */
   readonly elsewhere: string;
-  readonly warnings?: readonly Line[];
-  readonly closing?: readonly Line[];
+  readonly warnings?: readonly TextLine[];
+  readonly closing?: readonly TextLine[];
 }
 
 export function comparisonSummary(compared: ComparedRuns, options: SummaryOptions): Blocks {
@@ -53,12 +53,12 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
       ...breakEvenLines(runs, differences, names[0]),
       ...missedSloLines(runs, names),
       ...warnings,
-      omittedServicesLine(serviceNames(runs).length - names.length, elsewhere),
-      metricsOnlyLine(runs[0]),
-      infrastructureNote(differences, names),
-      areAllScripted(runs) ? SCRIPTED_FAULTS_NOTE : intervalNote(runs, shown),
+      omittedServicesLine(serviceNamesSloFirst(runs).length - names.length, elsewhere),
+      metricsOnlyFlagNote(runs[0]),
+      infrastructureDowntimeNote(differences, names),
+      areAllScripted(runs) ? SCRIPTED_FAULTS_NOTE : intervalUncertaintyKindsNote(runs, shown),
       differences.length > 0 &&
-        quiet(
+        quietLine(
           runs.length > 2
             ? "A change is significant if its CI excludes 0. The CIs of changes hold jointly for all pairs, so they can be wider than those of the variants."
             : "A change is significant if its CI excludes 0. Uncertain digits are rounded off.",
@@ -76,11 +76,13 @@ function assumptionsLine(
   { differences }: ComparedRuns,
   names: readonly string[],
   shown: readonly ServiceResult[],
-): Line | false {
+): TextLine | false {
   const pairs = names
     .flatMap((name) => differencesInMetric(differences, name, leadingMetric(differences, name)))
     .filter(({ order_chance }) => order_chance >= 0);
-  const weak = pairs.filter(({ order_chance, confidence }) => !isOrderRobust(order_chance, confidence));
+  const weak = pairs.filter(
+    ({ order_chance, confidence }) => !isDesignRankingRobust(order_chance, confidence),
+  );
   const hasVerdicts = shown.some(hasReversibleVerdict);
   if (pairs.length === 0) return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
   if (weak.length === 0)
@@ -90,17 +92,17 @@ function assumptionsLine(
   const [{ variant, than, service, order_chance }] = weak;
   const others = [
     `the order of ${variant} and ${than} for ${service} (a chance of ${chanceText(1 - order_chance)})`,
-    ...(weak.length > 1 ? [pluralize(weak.length - 1, "more pair")] : []),
+    ...(weak.length > 1 ? [formatCountWithNoun(weak.length - 1, "more pair")] : []),
     ...(hasVerdicts ? ["the SLO verdicts"] : []),
   ];
-  return warn(`Assumed values could reverse ${joined(others)}.`);
+  return warningToneLine(`Assumed values could reverse ${joined(others)}.`);
 }
 
 /**
  * Returns a sentence for each missed SLO whose target no table shows: an SLO on the share of compliant years,
  * or on degraded time.
  */
-function missedSloLines(runs: readonly Result[], names: readonly string[]): Line[] {
+function missedSloLines(runs: readonly Result[], names: readonly string[]): TextLine[] {
   return runs.flatMap(({ run, services }) => {
     const missed = services
       .filter(({ name }) => names.includes(name))
@@ -123,7 +125,7 @@ export function areAllScripted(runs: readonly Result[]): boolean {
 }
 
 /** Returns the names of the services of all runs, those with an SLO first. */
-export function serviceNames(runs: readonly Result[]): string[] {
+export function serviceNamesSloFirst(runs: readonly Result[]): string[] {
   const services = runs.flatMap((result) => leadingServices(result));
   const withSlo = services.filter(({ thresholds }) => thresholds.length > 0);
   return [...new Set([...withSlo, ...services].map(({ name }) => name))];
@@ -132,13 +134,13 @@ export function serviceNames(runs: readonly Result[]): string[] {
 /** Returns the names of as many services as fit in a table of `rows` rows, but at least one. */
 export function servicesThatFitTable(runs: readonly Result[], rows: number): string[] {
   let left = rows;
-  return serviceNames(runs).filter((name, i) => {
+  return serviceNamesSloFirst(runs).filter((name, i) => {
     const tables =
       1 +
       Number(isDegradedInAnyRun(runs, name)) +
-      Number(hasRecoveryIn(runs, name)) +
-      Number(recoverySlosIn(runs, name).length > 0);
-    left -= (runs.length + 1) * (tables + sloGroups(runs, name).length);
+      Number(anyRunHasDataLossOrRecoverySlo(runs, name)) +
+      Number(recoverySlosByRun(runs, name).length > 0);
+    left -= (runs.length + 1) * (tables + errorBudgetSloRowGroups(runs, name).length);
     return i === 0 || left >= 0;
   });
 }

@@ -31,7 +31,7 @@ export function leadingMetric(
 }
 
 /** The pairwise differences in one metric of one service, which can be queried in either order. */
-export class VariantPairs {
+export class PairwiseDifferences {
   readonly variants: readonly string[];
   readonly #differences: readonly Difference[];
 

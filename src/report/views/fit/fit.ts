@@ -5,33 +5,33 @@
 import { FIT_SIGNIFICANCE, type FitAnalysis, type TestedFit } from "../../../analysis/fit/analysis.ts";
 import { failureModeYamlLines } from "../../../analysis/fit/fragment.ts";
 import type { FitInput } from "../../../analysis/fit/observed.ts";
-import { quoted } from "../../../scenario/logs/problems.ts";
+import { quoteForTerminal } from "../../../scenario/logs/problems.ts";
 import { lifetimeCount, longestLifetime } from "../../../statistics/fit/lifetimes.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { survivalCurve } from "../../../statistics/survival.ts";
-import { formatCount, formatExactPercent, pluralize } from "../../../text/format/format.ts";
+import { formatCount, formatCountWithNoun, formatExactPercent } from "../../../text/format/format.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatRoughInterval,
   formatRoughValue,
-  TIME_SCALE,
   UNITLESS_SCALE,
   type UnitScale,
 } from "../../../text/format/rough.ts";
-import { parseUnit, YEAR } from "../../../text/units.ts";
+import { parseNumberWithUnit, YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
   type Cell,
   code,
   type Document,
   numericColumn,
-  quiet,
+  quietLine,
   section,
   table,
   text,
-  warn,
+  warningToneLine,
 } from "../../document/document.ts";
 import { PLOT_SYMBOLS, survivalPlot } from "./plot.ts";
-import { distributionNameOf, fitPValueText, verdictText } from "./verdict.ts";
+import { distributionNameOf, fitPValueText, fitVerdictText } from "./verdict.ts";
 
 export interface FitViewOptions {
   readonly file: string;
@@ -57,12 +57,15 @@ export function fitView(
   options: FitViewOptions,
 ): Document {
   const { summary, columns, notes } = reading;
-  const named = columns.map(({ role, name }) => `${COLUMN_ROLES[role] ?? role} ${quoted(name)}`);
+  const named = columns.map(({ role, name }) => `${COLUMN_ROLES[role] ?? role} ${quoteForTerminal(name)}`);
   const detected = columns.some(({ isGuessed }) => isGuessed) ? " (detected by name)" : "";
   return {
     title: `${options.file}: ${summary}`,
     blocks: [
-      text(named.length > 0 && quiet(`Columns${detected}: ${named.join(", ")}.`), ...notes.map(warn)),
+      text(
+        named.length > 0 && quietLine(`Columns${detected}: ${named.join(", ")}.`),
+        ...notes.map(warningToneLine),
+      ),
       analyses.map((analysis) => quantitySection(analysis, options)),
       options.fragment === undefined
         ? [
@@ -77,10 +80,10 @@ export function fitView(
 function quantitySection(analysis: FitAnalysis, { confidence, seed, width }: FitViewOptions): Blocks {
   const { observed, notes, fits, verdict } = analysis;
   const { title, ended, censored, words } = observed;
-  const counts = `${pluralize(ended.length, ...words.ended)}, ${formatCount(censored.length)} right-censored (${words.censored})`;
+  const counts = `${formatCountWithNoun(ended.length, ...words.ended)}, ${formatCount(censored.length)} right-censored (${words.censored})`;
   return section(
     { title: `${title}: ${counts}` },
-    text(verdictText(analysis), ...notes.map(warn)),
+    text(fitVerdictText(analysis), ...notes.map(warningToneLine)),
     "take" in verdict && [
       ranking(analysis, seed),
       estimates(fits, confidence),
@@ -90,7 +93,7 @@ function quantitySection(analysis: FitAnalysis, { confidence, seed, width }: Fit
 }
 
 function ranking({ fits, observed }: FitAnalysis, seed: string): Blocks {
-  const unit = parseUnit(`1${observed.unit}`, "duration");
+  const unit = parseNumberWithUnit(`1${observed.unit}`, "duration");
   // Converts log-likelihoods from densities per second to densities per time unit of the data.
   const shift = observed.ended.length * Math.log("value" in unit ? unit.value : 1);
   return [
@@ -105,7 +108,7 @@ function ranking({ fits, observed }: FitAnalysis, seed: string): Blocks {
       [numericColumn("KS distance"), ({ goodness }) => goodness.distance.toFixed(3)],
     ]),
     text(
-      quiet(
+      quietLine(
         `A lower AIC is better; likelihoods use times in ${observed.unit}. The fit test uses the Anderson-Darling statistic (A²) and ${formatCount(fits[0].goodness.simulations)} bootstrap samples (seed ${seed}). KS stands for Kolmogorov-Smirnov.`,
       ),
     ),
@@ -120,9 +123,9 @@ function estimates(fits: readonly TestedFit[], confidence: number): Blocks {
     ];
     const [spread, location] = fit.family.name === "lognormal" ? ["sigma", "median"] : ["shape", "scale"];
     const parameters = fit.spread
-      ? [row(spread, fit.spread, UNITLESS_SCALE), row(location, fit.location, TIME_SCALE)]
+      ? [row(spread, fit.spread, UNITLESS_SCALE), row(location, fit.location, DURATION_UNIT_SCALE)]
       : [];
-    return [...parameters, row("mean", fit.mean, TIME_SCALE)];
+    return [...parameters, row("mean", fit.mean, DURATION_UNIT_SCALE)];
   });
   return table("Parameter estimates", rows, [
     ["parameter", ([name]) => name],

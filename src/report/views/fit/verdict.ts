@@ -5,13 +5,13 @@ import {
   MIN_FAILURES_TO_COMPARE_FITS,
   type TestedFit,
 } from "../../../analysis/fit/analysis.ts";
-import { formatDuration, formatExactPercent, pluralize } from "../../../text/format/format.ts";
+import { formatCountWithNoun, formatDuration, formatExactPercent } from "../../../text/format/format.ts";
 import { formatPValue } from "../../../text/format/p-value.ts";
 
-export function verdictText(analysis: FitAnalysis): string {
+export function fitVerdictText(analysis: FitAnalysis): string {
   const { verdict, observed, meanBound } = analysis;
   const [singular, plural] = observed.words.ended;
-  const count = pluralize(observed.ended.length, singular, plural);
+  const count = formatCountWithNoun(observed.ended.length, singular, plural);
   switch (verdict.kind) {
     case "nothing-ended":
       return meanBound === undefined

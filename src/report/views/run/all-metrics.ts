@@ -3,7 +3,7 @@
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../../../metrics/definitions/cost.ts";
 import { labeledMetrics } from "../../../metrics/definitions/metric.ts";
 import { PLATFORM_METRICS } from "../../../metrics/definitions/platform.ts";
-import { RULE_METRICS } from "../../../metrics/definitions/rule.ts";
+import { PLACEMENT_RULE_METRICS } from "../../../metrics/definitions/rule.ts";
 import { AVAILABILITY_METRICS } from "../../../metrics/definitions/service/availability.ts";
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import { SERVICE_SET_METRICS } from "../../../metrics/definitions/service-set.ts";
@@ -11,13 +11,13 @@ import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
-import { formatMoney, formatShare } from "../../../text/format/format.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatMoney, formatPercentInterval } from "../../../text/format/format.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import { type Cell, groupedTable, type Section, section, table } from "../../document/document.ts";
 import { flooredAvailability, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { type LabeledCell, labeledColumns, metricColumns, serviceMetrics } from "../metrics.ts";
+import { type LabeledCell, labelAndValueColumns, labeledServiceMetrics, metricColumns } from "../metrics.ts";
 import { availabilityFigure, withConfidenceLevel } from "../services.ts";
-import { VERDICTS, verdictCell } from "../verdict.ts";
+import { SLO_VERDICT_CELLS, verdictCell } from "../verdict.ts";
 
 /**
  * Builds the "All metrics" section, which lists every estimate of each service and the means over sets of
@@ -40,7 +40,7 @@ export function allMetricsSection({ services, sets, run }: Result, prefix = ""):
   const setRows = sets.map((set) => ({ ...set, thresholds: set.services[0].thresholds }));
   const groups = single.map((service) => ({
     title: service.name,
-    rows: [...serviceMetrics(service, "page"), ...sloRows(service)],
+    rows: [...labeledServiceMetrics(service, "page"), ...sloRows(service)],
   }));
   return section(
     {
@@ -54,7 +54,7 @@ export function allMetricsSection({ services, sets, run }: Result, prefix = ""):
     groupedTable(
       "All metrics of each service",
       groups,
-      labeledColumns("metric", withConfidenceLevel("estimate", run)),
+      labelAndValueColumns("metric", withConfidenceLevel("estimate", run)),
     ),
     table("Means over identical services", setRows, [
       ["identical services", ({ name, services: members }) => `${name} (${members.length})`],
@@ -86,7 +86,7 @@ export function allMetricsSection({ services, sets, run }: Result, prefix = ""):
 function sloRows({ thresholds }: ServiceResult): LabeledCell[] {
   return thresholds.flatMap(({ measure, budget, words, reached, verdict, recovery }) => {
     if (reached === undefined || (measure === "downtime" && budget === undefined)) return [];
-    const slo = `"${words}" (${VERDICTS[verdict].estimate})`;
+    const slo = `"${words}" (${SLO_VERDICT_CELLS[verdict].estimate})`;
     if (recovery !== undefined)
       return { label: `chance of a breach of ${slo}`, cell: formatRareChance(complementInterval(reached)) };
     if (measure === "downtime")
@@ -96,7 +96,7 @@ function sloRows({ thresholds }: ServiceResult): LabeledCell[] {
       };
     const label =
       measure === "degraded" ? `time not degraded for ${slo}` : `${measure} that comply with ${slo}`;
-    return { label, cell: formatShare(reached) };
+    return { label, cell: formatPercentInterval(reached) };
   });
 }
 
@@ -104,7 +104,7 @@ function sloRows({ thresholds }: ServiceResult): LabeledCell[] {
  * Lists placement rule violations, omitting hard rules that were never violated. `isHard` says whether each
  * rule is hard, and is undefined where the run did not store that.
  */
-export function rulesSection(
+export function ruleViolationsSection(
   { rules }: Result,
   isHard: readonly (boolean | undefined)[],
   prefix = "",
@@ -117,13 +117,13 @@ export function rulesSection(
     table("Violations of each placement rule", rows, [
       ["rule", ({ name }) => name],
       ["strength", ({ must }) => (must === undefined ? "not stored" : must ? "hard" : "soft")],
-      ...metricColumns(RULE_METRICS),
+      ...metricColumns(PLACEMENT_RULE_METRICS),
     ]),
   );
 }
 
 /** Lists platform activity, such as restarts and migrations, omitting events that never happened. */
-export function activitySection({ platform, run }: Result, prefix = ""): Section | undefined {
+export function platformActivitySection({ platform, run }: Result, prefix = ""): Section | undefined {
   const rows = labeledMetrics(PLATFORM_METRICS, "page").flatMap(({ name, label, format, unit }) => {
     const value = platform[name];
     return value !== undefined && value.estimate > 0 ? { label, cell: format(value, unit) } : [];
@@ -135,7 +135,7 @@ export function activitySection({ platform, run }: Result, prefix = ""): Section
       summary: "Failures, restarts and migrations",
       fold: "screen",
     },
-    table("Platform activity", rows, labeledColumns("activity", withConfidenceLevel("estimate", run))),
+    table("Platform activity", rows, labelAndValueColumns("activity", withConfidenceLevel("estimate", run))),
   );
 }
 
@@ -150,10 +150,10 @@ export function costSection({ run: { cost }, cost: estimates }: Result, prefix =
   const { label, format } = DOWNTIME_COST_METRICS.cost_downtime_period;
   const downtime = estimates.cost_downtime_period;
   if (downtime !== undefined) rows.push({ label, cell: format(downtime, currency) });
-  const title = `Cost over ${formatSpan(period_s)}`;
+  const title = `Cost over ${formatPeriodLength(period_s)}`;
   return section(
     { id: `${prefix}cost`, title, label: "Cost", fold: "screen" },
-    table(title, rows, labeledColumns("item", "amount")),
+    table(title, rows, labelAndValueColumns("item", "amount")),
   );
 }
 

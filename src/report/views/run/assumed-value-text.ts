@@ -1,7 +1,7 @@
 /** Describes in words what an assumed value measures, using the scenario's component names. */
-import { parsePath } from "../../../scenario/paths.ts";
+import { parseKeyPath } from "../../../scenario/paths.ts";
 import { isRateKey } from "../../../scenario/schema/rate-multiplier.ts";
-import { parameterName } from "./parameter-name.ts";
+import { shortParameterName } from "./parameter-name.ts";
 
 /** The built-in failure modes, as plural nouns. */
 const FAILURES: ReadonlyMap<string, string> = new Map([
@@ -29,7 +29,7 @@ const OF_STORAGE: ReadonlyMap<string, string> = new Map([
  * rate of outages of rack`.
  */
 export function assumedValueText(path: string): string {
-  const keys = parsePath(path);
+  const keys = parseKeyPath(path);
   const [section, name, inner] = keys;
   const last = keys[keys.length - 1];
   if (keys.at(-3) === "failures") {
@@ -44,7 +44,7 @@ export function assumedValueText(path: string): string {
     return last === "restore" ? `the time to restore ${quorum}` : `the time to replace a member of ${quorum}`;
   }
   if (inner === "failover") return `the time to complete a failed failover of ${name}`;
-  return `"${parameterName(path)}"`;
+  return `"${shortParameterName(path)}"`;
 }
 
 function quantityText(key: string): string {

@@ -3,9 +3,9 @@
 import { plausibleRangeText } from "../../../catalog/sourced-default.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { ORIGINAL_REPORT_FILE } from "../../../storage/run-folder.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { groupedTable, type Section, section, text } from "../../document/document.ts";
-import type { RunData } from "../../read/run-data.ts";
+import type { RunReportData } from "../../read/run-data.ts";
 
 const ORIGINS: readonly (readonly [origin: ExplainedValue["origin"], title: string])[] = [
   ["assumption", "Assumptions without a measured source"],
@@ -16,7 +16,11 @@ const ORIGINS: readonly (readonly [origin: ExplainedValue["origin"], title: stri
 ];
 
 /** Lists a run's inputs, grouped by origin. Inputs that are identical in the `baseline` run are omitted. */
-export function assumptionsSection(run: RunData, prefix: string, baseline?: RunData): Section | undefined {
+export function inputsByOriginSection(
+  run: RunReportData,
+  prefix: string,
+  baseline?: RunReportData,
+): Section | undefined {
   const summary = "Every input and its source";
   const heading = {
     id: `${prefix}assumptions`,
@@ -37,7 +41,7 @@ export function assumptionsSection(run: RunData, prefix: string, baseline?: RunD
     ),
     ORIGINS.map(([origin, title]) => {
       const values = listed.filter((value) => value.origin === origin);
-      const groups = grouped(values, (value) => value.section).map(([name, rows]) => ({
+      const groups = groupByKey(values, (value) => value.section).map(([name, rows]) => ({
         title: name || "scenario",
         rows,
       }));
@@ -68,7 +72,7 @@ function notStored(quorate: string): string {
   return `quorate ${quorate} did not store the defaults that were in force. They are listed in the report that it wrote, which is kept as ${ORIGINAL_REPORT_FILE} when a newer version replaces it. The scenario itself is shown below, and quorate explain lists today's defaults for it.`;
 }
 
-function sharedWith(baseline: RunData, inputs: readonly ExplainedValue[], listed: number): string {
+function sharedWith(baseline: RunReportData, inputs: readonly ExplainedValue[], listed: number): string {
   const { name } = baseline.result.run.scenario;
   const paths = new Set(inputs.map(({ path }) => path));
   const absent = (baseline.inputs.values ?? []).filter(({ path }) => !paths.has(path)).length;

@@ -4,23 +4,28 @@ import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
 import type { Result, ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { formatBudget } from "../../../text/format/objective.ts";
-import { formatRoughInterval, PERCENT_SCALE, roughEstimate, TIME_SCALE } from "../../../text/format/rough.ts";
+import { formatErrorBudget } from "../../../text/format/objective.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughEstimate,
+  formatRoughInterval,
+  PERCENT_SCALE,
+} from "../../../text/format/rough.ts";
 import {
   groupedTable,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   type TableBlock,
   text,
 } from "../../document/document.ts";
 import { leadingServices, withConfidenceLevel } from "../services.ts";
-import { budgetUsedCell, chanceCell } from "../verdict.ts";
+import { breachChanceCell, errorBudgetUsedCell } from "../verdict.ts";
 import { withMinorCausesMerged } from "./minor-causes.ts";
 
 /** One SLO, with the name of its service or variant. */
-export interface BudgetRow {
+export interface ErrorBudgetRow {
   readonly label: string;
   readonly threshold: SloWithVerdict;
 }
@@ -32,7 +37,7 @@ const CAUSES_ON_SCREEN = 3;
  * Returns a row for each SLO of `services` that has a window, excludes maintenance or applies only in certain
  * hours.
  */
-export function budgetRows(services: readonly ServiceEstimates[]): BudgetRow[] {
+export function errorBudgetRows(services: readonly ServiceEstimates[]): ErrorBudgetRow[] {
   return services.flatMap(({ name, thresholds }) =>
     thresholds.flatMap((threshold) => (threshold.estimates ? [{ label: name, threshold }] : [])),
   );
@@ -42,8 +47,8 @@ export function budgetRows(services: readonly ServiceEstimates[]): BudgetRow[] {
  * Builds a table of each SLO's error budget, the share used and the chance of a breach. `subject` is the
  * heading of the first column, such as "service".
  */
-export function budgetTable(
-  rows: readonly BudgetRow[],
+export function errorBudgetTable(
+  rows: readonly ErrorBudgetRow[],
   run: Pick<RunManifest, "confidence">,
   subject = "service",
 ): TableBlock | undefined {
@@ -57,16 +62,25 @@ export function budgetTable(
     [subject, ({ label }) => label],
     [
       numericColumn("allowed", budget),
-      ({ threshold: { estimates } }) => estimates?.allowed && formatBudget(estimates.allowed.estimate),
+      ({ threshold: { estimates } }) => estimates?.allowed && formatErrorBudget(estimates.allowed.estimate),
     ],
-    [numericColumn("used", budget), ({ threshold }) => budgetUsedCell(threshold)],
-    [numericColumn("per window", chance), ({ threshold }) => chanceCell(threshold.estimates?.windowBreach)],
-    [numericColumn("in a year", chance), ({ threshold }) => chanceCell(threshold.estimates?.yearBreach)],
+    [numericColumn("used", budget), ({ threshold }) => errorBudgetUsedCell(threshold)],
+    [
+      numericColumn("per window", chance),
+      ({ threshold }) => breachChanceCell(threshold.estimates?.windowBreach),
+    ],
+    [
+      numericColumn("in a year", chance),
+      ({ threshold }) => breachChanceCell(threshold.estimates?.yearBreach),
+    ],
   ]);
 }
 
 /** Names the root causes that use the most of an SLO's error budget, if there is any downtime. */
-export function budgetCausesLine({ label, threshold: { estimates } }: BudgetRow): string | undefined {
+export function errorBudgetCausesLine({
+  label,
+  threshold: { estimates },
+}: ErrorBudgetRow): string | undefined {
   const causes = (estimates?.usedBy ?? []).slice(0, CAUSES_ON_SCREEN).map(({ of, value }) => {
     const { estimate, interval } = formatRoughInterval(value, PERCENT_SCALE);
     return `${causeDisplayName(of)} ${estimate}${interval && ` (${interval})`}`;
@@ -75,8 +89,8 @@ export function budgetCausesLine({ label, threshold: { estimates } }: BudgetRow)
 }
 
 /** Lists the share of each error budget that each root cause uses. */
-export function budgetCausesTable(
-  rows: readonly BudgetRow[],
+export function errorBudgetCausesTable(
+  rows: readonly ErrorBudgetRow[],
   run: Pick<RunManifest, "confidence">,
 ): TableBlock | undefined {
   const groups = rows.map(({ label, threshold: { words, estimates } }) => ({
@@ -94,26 +108,26 @@ export function budgetCausesTable(
     ],
     [
       numericColumn("mean downtime"),
-      ({ value, allowed }) => roughEstimate(scaleInterval(value, allowed), TIME_SCALE),
+      ({ value, allowed }) => formatRoughEstimate(scaleInterval(value, allowed), DURATION_UNIT_SCALE),
     ],
   ]);
 }
 
 /** Shows the error budgets of up to `most` services, and their use by root cause. */
-export function budgetsSection(result: Result, most: number, prefix: string): Section | undefined {
-  const rows = budgetRows(leadingServices(result, most));
+export function errorBudgetsSection(result: Result, most: number, prefix: string): Section | undefined {
+  const rows = errorBudgetRows(leadingServices(result, most));
   if (rows.length === 0) return undefined;
   return section(
     { id: `${prefix}budgets`, title: "Error budgets" },
-    budgetTable(rows, result.run),
+    errorBudgetTable(rows, result.run),
     // This table is folded because, for an SLO that counts all downtime, the chart of root causes shows the
     // same shares.
     section(
       { title: "Use of each budget by root cause", fold: "screen" },
-      budgetCausesTable(rows, result.run),
+      errorBudgetCausesTable(rows, result.run),
     ),
     text(
-      quiet(
+      quietLine(
         "Budgets and downtime are per window, or per year for an SLO without one. Calendar windows follow each other, whereas a rolling window ends at every moment.",
       ),
     ),

@@ -1,17 +1,22 @@
 /** Describes the time in which services are up but short of CPU or memory. */
-import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatShareOfTotal } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { formatRoughValue, PERCENT_SCALE, roughEstimate, TIME_SCALE } from "../../../text/format/rough.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughEstimate,
+  formatRoughValue,
+  PERCENT_SCALE,
+} from "../../../text/format/rough.ts";
 import {
   groupedTable,
-  type Line,
   numericColumn,
   type Section,
   section,
+  type TextLine,
   text,
 } from "../../document/document.ts";
 import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
@@ -24,7 +29,7 @@ const NAMED_CAUSES_MAX = 2;
  * Returns a sentence that names the causes of degraded time for the most degraded of `services`, or no lines
  * if none is degraded enough to show.
  */
-export function degradedCauseLines(services: readonly ServiceResult[]): Line[] {
+export function degradedCauseLines(services: readonly ServiceResult[]): TextLine[] {
   const [worst] = services
     .filter(
       (service) => degradedOf(service) >= DEGRADED_SHOWN_MIN && service.shares.degraded_share.length > 0,
@@ -72,7 +77,7 @@ export function degradedSection(result: Result, prefix: string): Section | undef
       [
         numericColumn("degraded per year"),
         ({ value, total }) =>
-          run.happened === undefined && roughEstimate(scaleInterval(value, total), TIME_SCALE),
+          run.happened === undefined && formatRoughEstimate(scaleInterval(value, total), DURATION_UNIT_SCALE),
       ],
     ]),
   );
@@ -86,7 +91,7 @@ function degradedOf({ metrics }: ServiceResult): number {
  * Returns the largest share, and any others of at least `NAMED_SHARE_MIN`. `shares` must be sorted in
  * descending order.
  */
-function major(shares: readonly FamilyValue[]): FamilyValue[] {
+function major(shares: readonly MetricFamilyValue[]): MetricFamilyValue[] {
   return shares.filter(({ value }, rank) => rank === 0 || value.estimate >= NAMED_SHARE_MIN);
 }
 

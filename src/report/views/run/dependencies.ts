@@ -2,7 +2,7 @@
 import { stronglyConnectedComponents } from "../../../kernel/cycles.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { type DependencyRow, drawDependencies } from "../../charts/dependency-chart.ts";
-import { figure, quiet, type Section, section, text } from "../../document/document.ts";
+import { figure, quietLine, type Section, section, text } from "../../document/document.ts";
 import { downtimeCell, leadingServices, omittedServicesLine, scriptDowntimeCell } from "../services.ts";
 
 const ROWS_MAX = 40;
@@ -60,6 +60,6 @@ export function dependenciesSection(result: Result, prefix: string): Section | u
         rows,
       ),
     ),
-    text(quiet(LEGEND), omittedServicesLine(connected.size - kept.length, "not drawn")),
+    text(quietLine(LEGEND), omittedServicesLine(connected.size - kept.length, "not drawn")),
   );
 }

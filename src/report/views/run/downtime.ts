@@ -1,36 +1,36 @@
 /** Breaks down the downtime of a run by root cause and by the recovery phase in which it was spent. */
 
-import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
 import { scaleInterval } from "../../../statistics/interval.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { formatShareOfTotal, pluralize } from "../../../text/format/format.ts";
-import { PERCENT_SCALE, roughEstimate } from "../../../text/format/rough.ts";
-import { drawShares } from "../../charts/index.ts";
+import { formatCountWithNoun, formatShareOfTotal } from "../../../text/format/format.ts";
+import { formatRoughEstimate, PERCENT_SCALE } from "../../../text/format/rough.ts";
+import { drawShareBars } from "../../charts/index.ts";
 import {
   type Blocks,
   type Figure,
   figure,
   groupedTable,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   text,
 } from "../../document/document.ts";
 import { briefYearlyDowntime, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { leadingServices, withConfidenceLevel } from "../services.ts";
-import { MINOR_SHARE, withMinorCausesMerged } from "./minor-causes.ts";
+import { MINOR_CAUSE_SHARE_MAX, withMinorCausesMerged } from "./minor-causes.ts";
 import { rootCausesTable } from "./root-causes.ts";
 
 /**
  * The limits of the chart: the maximum number of services, the maximum number of bars per service, and the
  * smallest share of downtime that gets a bar.
  */
-const CHART = { services: 3, bars: 4, leastShare: MINOR_SHARE };
+const CHART = { services: 3, bars: 4, leastShare: MINOR_CAUSE_SHARE_MAX };
 const RISKS_IN_REPORT = 20;
 
-export function downtimeSection(result: Result, most: number, prefix = ""): Section | undefined {
+export function downtimeByRootCauseSection(result: Result, most: number, prefix = ""): Section | undefined {
   const services = leadingServices(result, most).filter(({ shares }) => shares.downtime_share.length > 0);
   if (services.length === 0) return undefined;
   const byCause = { id: `${prefix}by-cause-chart`, by: "root cause", metric: "downtime_share" } as const;
@@ -55,18 +55,23 @@ export function downtimeSection(result: Result, most: number, prefix = ""): Sect
 }
 
 /**
- * Lists the root causes that account for at least `MINOR_SHARE` of any service's downtime, and states how
- * many others there are.
+ * Lists the root causes that account for at least `MINOR_CAUSE_SHARE_MAX` of any service's downtime, and
+ * states how many others there are.
  */
 function majorRisks(result: Result, services: readonly ServiceResult[]): Blocks {
   const shares = services.flatMap(({ shares }) => shares.downtime_share);
-  const major = new Set(shares.filter(({ value }) => value.estimate >= MINOR_SHARE).map(({ of }) => of));
+  const major = new Set(
+    shares.filter(({ value }) => value.estimate >= MINOR_CAUSE_SHARE_MAX).map(({ of }) => of),
+  );
   const risks = result.risks.filter(({ cause }) => major.has(cause));
   const rest = result.risks.length - risks.length;
   return [
     rootCausesTable({ ...result, risks }, services, RISKS_IN_REPORT),
     text(
-      rest > 0 && quiet(`risks.arrow has ${pluralize(rest, "more cause")}, below 1 % for these services.`),
+      rest > 0 &&
+        quietLine(
+          `risks.arrow has ${formatCountWithNoun(rest, "more cause")}, below 1 % for these services.`,
+        ),
     ),
   ];
 }
@@ -83,7 +88,7 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
   const groups = services.map(({ name, shares, metrics, thresholds }) => ({
     title: name,
     rows: (isFolded ? withMinorCausesMerged(shares[metric]) : shares[metric]).map(
-      ({ of, value }: FamilyValue) => ({
+      ({ of, value }: MetricFamilyValue) => ({
         label: causeDisplayName(of),
         share: { ...value, upper: Math.min(1, value.upper) },
         downtime: briefYearlyDowntime(
@@ -102,7 +107,9 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
         label,
         group,
         value:
-          share.estimate > 0.99 ? formatShareOfTotal(share).estimate : roughEstimate(share, PERCENT_SCALE),
+          share.estimate > 0.99
+            ? formatShareOfTotal(share).estimate
+            : formatRoughEstimate(share, PERCENT_SCALE),
         detail: `${downtime.estimate} per year`,
       })),
   );
@@ -111,7 +118,13 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
   return figure(
     title,
     () =>
-      drawShares({ id, title, description, rows: bars, axis: withConfidenceLevel("share of downtime", run) }),
+      drawShareBars({
+        id,
+        title,
+        description,
+        rows: bars,
+        axis: withConfidenceLevel("share of downtime", run),
+      }),
     groupedTable(`Downtime by ${by}`, groups, [
       [by, ({ label }) => label],
       [

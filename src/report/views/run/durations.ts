@@ -1,35 +1,38 @@
 /** The distribution of outage durations. */
 import { BUSINESS_HOURS_METRICS } from "../../../metrics/definitions/service/business-hours.ts";
 import { OUTAGE_DURATION_METRICS } from "../../../metrics/definitions/service/durations.ts";
-import type { ServiceMetrics } from "../../../metrics/definitions/service/source.ts";
+import type { ServiceMetricCatalog } from "../../../metrics/definitions/service/source.ts";
 import { formatCount, formatDuration, formatExactPercent } from "../../../text/format/format.ts";
 import { formatRoughValue, PERCENT_SCALE } from "../../../text/format/rough.ts";
-import { drawSurvival, type StepPoint } from "../../charts/index.ts";
+import { drawOutageSurvivalCurves, type SurvivalChartPoint } from "../../charts/index.ts";
 import {
-  type ColumnOf,
   figure,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   type TableBlock,
+  type TableColumn,
   table,
   text,
 } from "../../document/document.ts";
-import type { RunData } from "../../read/run-data.ts";
+import type { RunReportData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 
 /** The maximum number of curves in the chart, because more cannot be distinguished. */
-export const CURVES_MAX = 6;
+export const SURVIVAL_CURVES_MAX = 6;
 /** The durations at which the table lists the values of the survival curves, in seconds. */
 export const SURVIVAL_TABLE_DURATIONS = [1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400];
 
-export function durationsSection({ shown, result }: RunData, prefix: string): Section | undefined {
+export function outageDurationsSection(
+  { shown, result }: RunReportData,
+  prefix: string,
+): Section | undefined {
   const services = shown.filter(({ metrics }) => metrics.outage_duration_median !== undefined);
   if (services.length === 0) return undefined;
   const curves = services
     .filter(({ survival }) => survival.length > 0)
-    .slice(0, CURVES_MAX)
+    .slice(0, SURVIVAL_CURVES_MAX)
     .map(({ name, survival }) => ({ label: name, points: survival }));
   const title = "Share of outages that last longer than a given duration";
   const description = `One survival curve per service, shaded with its ${formatExactPercent(result.run.confidence)} confidence band. The table below has the figures.`;
@@ -40,7 +43,7 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
     curves,
     axis: "share of outages that last longer",
   };
-  const metricsTable = (caption: string, catalogue: ServiceMetrics): TableBlock | undefined =>
+  const metricsTable = (caption: string, catalogue: ServiceMetricCatalog): TableBlock | undefined =>
     table(caption, services, [["service", ({ name }) => name], ...metricColumns(catalogue)], {
       hasTitle: true,
     });
@@ -56,11 +59,11 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
     },
     figure(
       title,
-      () => drawSurvival(chart),
+      () => drawOutageSurvivalCurves(chart),
       table(title, SURVIVAL_TABLE_DURATIONS, [
         ["longer than", formatDuration],
         ...curves.map(
-          ({ label, points }): ColumnOf<number> => [
+          ({ label, points }): TableColumn<number> => [
             numericColumn(label),
             (x) => formatRoughValue(shareOfOutagesLongerThan(points, x), PERCENT_SCALE),
           ],
@@ -71,7 +74,7 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
     metricsTable("Business hours and out of hours", BUSINESS_HOURS_METRICS),
     text(
       censored.length > 0 &&
-        quiet(
+        quietLine(
           `Some outages were censored by the end of a replication (${censored.join(", ")}). The Kaplan-Meier estimator accounts for them.`,
         ),
     ),
@@ -79,6 +82,6 @@ export function durationsSection({ shown, result }: RunData, prefix: string): Se
 }
 
 /** Returns the share of outages that last longer than `x` seconds. */
-export function shareOfOutagesLongerThan(points: readonly StepPoint[], x: number): number {
+export function shareOfOutagesLongerThan(points: readonly SurvivalChartPoint[], x: number): number {
   return points.findLast((point) => point.x <= x)?.share ?? 1;
 }

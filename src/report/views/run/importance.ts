@@ -1,21 +1,21 @@
 /** The importance of components, and the minimal cut sets that took services down. */
 import {
-  downtimeSavedBy,
-  type Importance,
+  type ComponentImportanceRow,
+  downtimeSavedIfNeverFailing,
   importanceMeasureOf,
 } from "../../../metrics/estimates/importance.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import {
   type Estimate,
   formatExpectedCount,
-  formatShare,
+  formatPercentInterval,
   formatShareOfTotal,
 } from "../../../text/format/format.ts";
 import {
   type Cell,
   groupedTable,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   text,
@@ -26,7 +26,7 @@ import { leadingServices } from "../services.ts";
 /** The maximum number of rows per service in each table. */
 const ROWS_MAX = 8;
 
-export function importanceSection(result: Result, most: number, prefix = ""): Section | undefined {
+export function componentImportanceSection(result: Result, most: number, prefix = ""): Section | undefined {
   const services = leadingServices(result, most).filter(({ importance }) => importance.length > 0);
   if (services.length === 0) return undefined;
   const components = services.map(({ name, importance }) => ({
@@ -44,11 +44,12 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
     text(
       "Fussell-Vesely importance is the share of the downtime that involves the component. Birnbaum importance is the share of the component's own downtime during which it takes the service down. A failure to start after a power loss is attributed to the component that caused the power loss.",
     ),
-    groupedTable<Importance>("Importance of components", components, [
+    groupedTable<ComponentImportanceRow>("Importance of components", components, [
       ["component", ({ part }) => part ?? "unknown"],
       [
         numericColumn("downtime saved per year if it never failed"),
-        (row) => yearlyDowntimeCell(downtimeSavedBy(row), services.some(hasSloBelowDowntimeFloor)),
+        (row) =>
+          yearlyDowntimeCell(downtimeSavedIfNeverFailing(row), services.some(hasSloBelowDowntimeFloor)),
       ],
       [
         numericColumn("Fussell-Vesely"),
@@ -66,14 +67,14 @@ export function importanceSection(result: Result, most: number, prefix = ""): Se
       ],
       { hasTitle: true },
     ),
-    text(quiet("importance.arrow and cut_sets.arrow have all rows.")),
+    text(quietLine("importance.arrow and cut_sets.arrow have all rows.")),
   );
 }
 
 /** Formats a Birnbaum importance, which is NaN for a component that was maintained but never failed. */
 function birnbaumCell(share: Estimate): Cell | string {
   if (Number.isNaN(share.estimate)) return "never failed";
-  const cell = formatShare(share);
+  const cell = formatPercentInterval(share);
   return share.estimate >= 1 ? { ...cell, estimate: "always" } : cell;
 }
 

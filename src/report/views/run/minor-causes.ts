@@ -1,14 +1,14 @@
 /** Merges the minor root causes into one row. */
-import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 
 /** A cause is minor if it has less than this share of the total. */
-export const MINOR_SHARE = 0.01;
+export const MINOR_CAUSE_SHARE_MAX = 0.01;
 
 /** Replaces two or more minor causes by their sum. The summed bounds give a conservative interval. */
-export function withMinorCausesMerged(causes: readonly FamilyValue[]): readonly FamilyValue[] {
-  const total = (rows: readonly FamilyValue[], key: "estimate" | "lower" | "upper"): number =>
+export function withMinorCausesMerged(causes: readonly MetricFamilyValue[]): readonly MetricFamilyValue[] {
+  const total = (rows: readonly MetricFamilyValue[], key: "estimate" | "lower" | "upper"): number =>
     rows.reduce((sum, { value }) => sum + value[key], 0);
-  const limit = MINOR_SHARE * total(causes, "estimate");
+  const limit = MINOR_CAUSE_SHARE_MAX * total(causes, "estimate");
   const minor = causes.filter(({ value }) => value.estimate < limit);
   if (minor.length < 2) return causes;
   const value = {

@@ -2,30 +2,47 @@
 
 import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
-import { formatCount, formatDuration, pluralize } from "../../../text/format/format.ts";
-import { shellWord } from "../../../text/shell-word.ts";
-import { type Document, type Line, quiet, section, text, withExactCells } from "../../document/document.ts";
+import { formatCount, formatCountWithNoun, formatDuration } from "../../../text/format/format.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
+import {
+  type Document,
+  quietLine,
+  section,
+  type TextLine,
+  text,
+  withExactCells,
+} from "../../document/document.ts";
 import { withRequestedDigits } from "../floor.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { interruptedRunDocument } from "../interrupted-run.ts";
 import { leadingServices } from "../services.ts";
-import { type ResumeTarget, shortfallLines, shortfallOf, stoppedAtLimit } from "../shortfall.ts";
+import {
+  precisionShortfallLines,
+  precisionShortfallOf,
+  type ResumeTarget,
+  stoppedBeforeTargetPrecision,
+} from "../shortfall.ts";
 import {
   assumedRecoveryLines,
   diagnosticsOf,
-  firstWarnings,
-  isAssumedRecovery,
-  studyWarningLines,
+  isAssumedRecoveryWarning,
+  multiRunWarningLines,
   warningLines,
+  warningLinesForOneScreen,
   withFilteredWarnings,
 } from "../warnings.ts";
-import { activitySection, allMetricsSection, costSection, rulesSection } from "./all-metrics.ts";
-import { downtimeSection } from "./downtime.ts";
-import { importanceSection } from "./importance.ts";
+import {
+  allMetricsSection,
+  costSection,
+  platformActivitySection,
+  ruleViolationsSection,
+} from "./all-metrics.ts";
+import { downtimeByRootCauseSection } from "./downtime.ts";
+import { componentImportanceSection } from "./importance.ts";
 import { plausibleRangeLine, withoutDefaultRateWarnings } from "./plausible-range.ts";
 import { recoverySection } from "./recovery.ts";
-import { methodBlocks } from "./reproduce.ts";
-import { NO_LIMITS, ONE_SCREEN, runSummary } from "./summary.ts";
+import { samplingMethodBlocks } from "./reproduce.ts";
+import { NO_SUMMARY_LIMITS, ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "./summary.ts";
 import { uncertaintySection } from "./uncertainty.ts";
 
 /** A finished run, with the path of its results folder as the user gave it. */
@@ -33,7 +50,7 @@ export interface PrintableRun extends RunOutcome {
   readonly folder: string;
 }
 
-export interface OutputOptions {
+export interface RunOutputOptions {
   /** Whether to print everything instead of a one-screen summary. */
   readonly full?: boolean;
   /**
@@ -43,13 +60,13 @@ export interface OutputOptions {
 }
 
 /** Builds the output for one run. `hints` are closing lines that Markdown output omits. */
-export function runOutput(run: PrintableRun, hints: readonly string[], options: OutputOptions): Document {
+export function runOutput(run: PrintableRun, hints: readonly string[], options: RunOutputOptions): Document {
   const { result, folder } = run;
   const { scenario, replications, happened } = result.run;
   if (replications.finished === 0) return interruptedRunDocument(scenario.title, folder);
   const { finished } = replications;
-  const title = `${scenario.title} (simulation, ${pluralize(finished, "replication")})`;
-  const warnings = shownWarnings(
+  const title = `${scenario.title} (simulation, ${formatCountWithNoun(finished, "replication")})`;
+  const warnings = warningLinesToPrint(
     [options.full ? result : withoutDefaultRateWarnings(result)],
     { folder },
     options,
@@ -60,29 +77,29 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
   const closing = [
     ...(changes.length > 0 ? [`Overrides: ${changes.join(", ")}`] : []),
     ...(options.markdown ? [] : hints),
-  ].map(quiet);
+  ].map(quietLine);
   if (!options.full)
     return {
       title,
-      blocks: withRequestedDigits(runSummary(result, ONE_SCREEN, warnings, closing), [result]),
+      blocks: withRequestedDigits(runSummary(result, ONE_SCREEN_SUMMARY_LIMITS, warnings, closing), [result]),
     };
   const isHard = result.rules.map(({ must }) => must);
   return {
     title,
     blocks: withExactCells([
-      runSummary(result, NO_LIMITS, warnings),
+      runSummary(result, NO_SUMMARY_LIMITS, warnings),
       importGapsSection(result.run.diagnostics),
       recoverySection(result),
       happened === undefined && [
         allMetricsSection(result),
-        downtimeSection(result, Infinity),
-        importanceSection(result, Infinity),
+        downtimeByRootCauseSection(result, Infinity),
+        componentImportanceSection(result, Infinity),
         uncertaintySection(result, Infinity),
-        rulesSection(result, isHard),
-        activitySection(result),
+        ruleViolationsSection(result, isHard),
+        platformActivitySection(result),
         costSection(result),
       ],
-      section({ title: "Run" }, methodBlocks(result.run), text(...performance(run))),
+      section({ title: "Run" }, samplingMethodBlocks(result.run), text(...performance(run))),
       text(...closing),
     ]),
   };
@@ -91,23 +108,27 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
 /**
  * Returns the warning lines to print. Warnings about insufficient precision come last and are never omitted.
  */
-export function shownWarnings(
+export function warningLinesToPrint(
   runs: readonly Result[],
   target: ResumeTarget,
-  { full, markdown }: OutputOptions,
-): readonly Line[] {
-  const shortfall = shortfallLines(runs, target, true);
+  { full, markdown }: RunOutputOptions,
+): readonly TextLine[] {
+  const shortfall = precisionShortfallLines(runs, target, true);
   const reported =
-    runs.length === 1 ? leadingServices(runs[0], ONE_SCREEN.services).map(({ name }) => name) : undefined;
+    runs.length === 1
+      ? leadingServices(runs[0], ONE_SCREEN_SUMMARY_LIMITS.services).map(({ name }) => name)
+      : undefined;
   const gaps = full ? [] : [importGapsLine(diagnosticsOf(runs), "--full", reported) ?? []].flat();
   const following = [...shortfall, runs.length === 1 ? plausibleRangeLine(runs[0]) : undefined].filter(
     (line) => line?.tone === "warn",
   );
-  const leading = [...gaps, ...studyWarningLines(runs)];
+  const leading = [...gaps, ...multiRunWarningLines(runs)];
   if (full || markdown)
     return [...leading, ...warningLines(runs, full ? "separate" : "merged"), ...shortfall];
-  const others = runs.map((result) => withFilteredWarnings(result, (warning) => !isAssumedRecovery(warning)));
-  const shown = firstWarnings(warningLines(others, "varied"), following.length);
+  const others = runs.map((result) =>
+    withFilteredWarnings(result, (warning) => !isAssumedRecoveryWarning(warning)),
+  );
+  const shown = warningLinesForOneScreen(warningLines(others, "varied"), following.length);
   return [...leading, ...assumedRecoveryLines(runs, reported), ...shown, ...shortfall];
 }
 
@@ -116,9 +137,15 @@ export function shownWarnings(
  * to continue the run.
  */
 export function replayHint({ result, folder }: PrintableRun): string[] {
-  if (stoppedAtLimit(result.run) && shortfallOf([result], { folder })?.command !== undefined) return [];
+  if (
+    stoppedBeforeTargetPrecision(result.run) &&
+    precisionShortfallOf([result], { folder })?.command !== undefined
+  )
+    return [];
   const service = leadingServices(result).find(({ metrics }) => metrics.outages_per_year.estimate > 0);
-  return service ? [`Next: quorate replay ${shellWord(folder)} --worst ${shellWord(service.name)}`] : [];
+  return service
+    ? [`Next: quorate replay ${quoteForShell(folder)} --worst ${quoteForShell(service.name)}`]
+    : [];
 }
 
 function performance({ result: { run }, folder, replaced }: PrintableRun): string[] {

@@ -7,22 +7,22 @@ import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts
 import { isSloCloseCall, isSloWithinPlausibleRange } from "../../../metrics/estimates/verdict-doubts.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
-import { complementInterval, DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR, complementInterval } from "../../../statistics/nines.ts";
 import { formatExactPercent, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   groupedTable,
-  type Line,
   list,
   numericColumn,
   type Section,
   section,
+  type TextLine,
   text,
 } from "../../document/document.ts";
-import { flooredRange, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { flooredDowntimeRange, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { leadingServices } from "../services.ts";
-import { budgetCell } from "../verdict.ts";
+import { highestErrorBudgetUseCell } from "../verdict.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
 
 /** The smallest share of a service's downtime that is worth a mention. */
@@ -39,20 +39,20 @@ const NAMED_MAX = 2;
  * depends on assumed values. Unless `isFull` is set, the SLO must also be a close call (see
  * `isSloCloseCall`).
  */
-export function plausibleRangeLine(result: Result, isFull = false): Exclude<Line, string> | undefined {
+export function plausibleRangeLine(result: Result, isFull = false): Exclude<TextLine, string> | undefined {
   const services = dependentServices(result).filter(
-    (each) => hasSloBelowDowntimeFloor(each) || countedRangeOf(each).downtime.upper >= DOWNTIME_FLOOR,
+    (each) => hasSloBelowDowntimeFloor(each) || countedRangeOf(each).downtime.upper >= ANNUAL_DOWNTIME_FLOOR,
   );
   const crossing = services.filter(isFull ? crossedSlo : closeSlo);
   const [service = services[0], ...others] = crossing;
   if (service === undefined) return undefined;
   const { name, each } = service;
   const counted = countedRangeOf(service);
-  const isFloored = counted.downtime.lower < DOWNTIME_FLOOR && !hasSloBelowDowntimeFloor(service);
+  const isFloored = counted.downtime.lower < ANNUAL_DOWNTIME_FLOOR && !hasSloBelowDowntimeFloor(service);
   const share = shareText(counted.share);
-  const downtime = `${flooredRange(counted.downtime, !isFloored).estimate} a year`;
+  const downtime = `${flooredDowntimeRange(counted.downtime, !isFloored).estimate} a year`;
   const availability = percentRange(complementInterval(scaleInterval(counted.downtime, 1 / YEAR)));
-  const used = soleSloBudgetUsedText(result);
+  const used = closeCallErrorBudgetText(result);
   const range = [
     used === undefined
       ? `Assumed values, which the CI omits, account for ${share} of the ${counted.isUnplanned ? "unplanned " : ""}downtime of ${name}.`
@@ -70,7 +70,7 @@ export function plausibleRangeLine(result: Result, isFull = false): Exclude<Line
 /**
  * Builds a section that states the SLO margin of each run in which an SLO lies within the plausible range.
  */
-export function marginsSection(runs: readonly Result[]): Section | undefined {
+export function sloMarginsSection(runs: readonly Result[]): Section | undefined {
   const lines = runs
     .filter((result) => dependentServices(result).some(crossedSlo))
     .flatMap((result) => {
@@ -86,12 +86,14 @@ export function marginsSection(runs: readonly Result[]): Section | undefined {
  * close call (see `isSloCloseCall`). Otherwise returns undefined. `plausibleRangeLine` states this share in
  * place of the verdict sentence.
  */
-export function soleSloBudgetUsedText(result: Result): string | undefined {
+export function closeCallErrorBudgetText(result: Result): string | undefined {
   const [service, ...others] = result.services.filter(({ thresholds }) => thresholds.length > 0);
   if (others.length > 0 || service?.thresholds.length !== 1 || !dependentServices(result).includes(service))
     return undefined;
   const slo = closeSlo(service);
-  return slo?.verdict === "met" && slo.budget === undefined ? budgetCell(service)?.estimate : undefined;
+  return slo?.verdict === "met" && slo.budget === undefined
+    ? highestErrorBudgetUseCell(service)?.estimate
+    : undefined;
 }
 
 /**
@@ -149,7 +151,7 @@ export function plausibleRangeSection(
       ],
       [
         numericColumn("downtime per year"),
-        ({ range }) => flooredRange(range, services.some(hasSloBelowDowntimeFloor)),
+        ({ range }) => flooredDowntimeRange(range, services.some(hasSloBelowDowntimeFloor)),
       ],
     ]),
   );

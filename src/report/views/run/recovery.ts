@@ -1,8 +1,8 @@
 /** Describes the recovery time and the data loss of the services that have data, an RTO or an RPO. */
-import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import { DATA_LOSS_METRICS } from "../../../metrics/definitions/service/data-loss.ts";
 import {
-  hasRecoveryFigures,
+  hasDataLossOrRecoverySlo,
   type Result,
   type ServiceEstimates,
   type ServiceResult,
@@ -11,17 +11,16 @@ import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatRareChance, formatRareRate } from "../../../text/format/chance.ts";
 import { type Estimate, formatDuration, formatDurationInterval } from "../../../text/format/format.ts";
 import {
+  DURATION_UNIT_SCALE,
+  formatRoughEstimate,
   formatRoughValue,
   PERCENT_SCALE,
-  roughEstimate,
-  TIME_SCALE,
   UNITLESS_SCALE,
 } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
-import { drawStepCurves, type StepPoint } from "../../charts/index.ts";
+import { drawSurvivalCurves, type SurvivalChartPoint } from "../../charts/index.ts";
 import {
   type Blocks,
-  type ColumnOf,
   type Figure,
   figure,
   groupedTable,
@@ -29,10 +28,11 @@ import {
   type Section,
   section,
   type TableBlock,
+  type TableColumn,
   table,
   text,
 } from "../../document/document.ts";
-import type { ShownService } from "../../read/run-data.ts";
+import type { ServiceWithChartData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
 import {
   briefDowntimeCell,
@@ -41,7 +41,7 @@ import {
   leadingServices,
   withConfidenceLevel,
 } from "../services.ts";
-import { CURVES_MAX, SURVIVAL_TABLE_DURATIONS, shareOfOutagesLongerThan } from "./durations.ts";
+import { SURVIVAL_CURVES_MAX, SURVIVAL_TABLE_DURATIONS, shareOfOutagesLongerThan } from "./durations.ts";
 
 /** `LISTED_METRICS` holds the data loss metrics that no other table of the section shows. */
 const {
@@ -55,12 +55,12 @@ const {
 export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
 
 /** Formats a duration without its interval, or returns undefined if there is none. */
-export function shortDuration(seconds: Estimate | undefined): string | undefined {
+export function durationWithoutInterval(seconds: Estimate | undefined): string | undefined {
   if (seconds === undefined) return undefined;
   if (!Number.isFinite(seconds.estimate)) return "unknown";
   return Number.isFinite(seconds.upper)
-    ? roughEstimate(seconds, TIME_SCALE)
-    : formatRoughValue(seconds.estimate, TIME_SCALE);
+    ? formatRoughEstimate(seconds, DURATION_UNIT_SCALE)
+    : formatRoughValue(seconds.estimate, DURATION_UNIT_SCALE);
 }
 
 /**
@@ -73,7 +73,7 @@ export function recoveryTable(
   hasDowntime = false,
 ): TableBlock | undefined {
   const [year, time, loss] = ["downtime per year", "recovery time", "data loss"];
-  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
+  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasDataLossOrRecoverySlo), [
     ["service", ({ name }) => name],
     [numericColumn("mean", year), (service) => hasDowntime && briefDowntimeCell(service)],
     [
@@ -85,38 +85,42 @@ export function recoveryTable(
       ({ metrics }) => hasDowntime && downtimeQuantileCell(metrics.availability_worst_year_in_100),
     ],
     [numericColumn("degraded per year"), (service) => hasDowntime && degradedCell(service)?.estimate],
-    [numericColumn("median", time), ({ metrics }) => shortDuration(metrics.outage_duration_median)],
-    [numericColumn("p95", time), ({ metrics }) => shortDuration(metrics.outage_duration_p95)],
+    [numericColumn("median", time), ({ metrics }) => durationWithoutInterval(metrics.outage_duration_median)],
+    [numericColumn("p95", time), ({ metrics }) => durationWithoutInterval(metrics.outage_duration_p95)],
     [
       numericColumn(withConfidenceLevel("chance in a year", run), loss),
       ({ metrics: { chance_of_data_loss: chance } }) => chance && formatRareChance(chance),
     ],
-    [numericColumn("mean", loss), ({ metrics }) => shortDuration(metrics.data_loss_mean)],
+    [numericColumn("mean", loss), ({ metrics }) => durationWithoutInterval(metrics.data_loss_mean)],
     [
       { ...numericColumn("p95", loss), isOptional: true },
-      ({ metrics }) => shortDuration(metrics.data_loss_p95),
+      ({ metrics }) => durationWithoutInterval(metrics.data_loss_p95),
     ],
   ]);
 }
 
 /** Returns the columns for a scripted run, which has totals per replication instead of rates. */
-export function scriptRecoveryColumns<Row>(serviceOf: (row: Row) => ServiceEstimates): ColumnOf<Row>[] {
+export function scriptRecoveryColumns<Row>(serviceOf: (row: Row) => ServiceEstimates): TableColumn<Row>[] {
   const column = (title: string, span: string, cellOf: (service: ServiceEstimates) => string | undefined) =>
     [numericColumn(title, span), (row: Row) => cellOf(serviceOf(row))] as const;
   const [time, loss] = ["recovery time", "data loss"];
   return [
-    column("median", time, ({ metrics }) => shortDuration(metrics.outage_duration_median) ?? "none"),
-    column("longest", time, ({ metrics }) => shortDuration(metrics.outage_duration_longest)),
+    column(
+      "median",
+      time,
+      ({ metrics }) => durationWithoutInterval(metrics.outage_duration_median) ?? "none",
+    ),
+    column("longest", time, ({ metrics }) => durationWithoutInterval(metrics.outage_duration_longest)),
     column("losses", loss, ({ metrics: { data_losses_per_year: rate }, observed }) =>
       rate === undefined ? undefined : formatRoughValue((rate.estimate * observed) / YEAR, UNITLESS_SCALE),
     ),
-    column("mean", loss, ({ metrics }) => shortDuration(metrics.data_loss_mean)),
-    column("largest", loss, ({ metrics }) => shortDuration(metrics.data_loss_largest)),
+    column("mean", loss, ({ metrics }) => durationWithoutInterval(metrics.data_loss_mean)),
+    column("largest", loss, ({ metrics }) => durationWithoutInterval(metrics.data_loss_largest)),
   ];
 }
 
 export function scriptRecoveryTable(services: readonly ServiceResult[]): TableBlock | undefined {
-  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasRecoveryFigures), [
+  return table(`${RECOVERY_HEADING.title} of each service`, services.filter(hasDataLossOrRecoverySlo), [
     ["service", ({ name }) => name],
     ...scriptRecoveryColumns((service: ServiceResult) => service),
   ]);
@@ -128,19 +132,19 @@ export function scriptRecoveryTable(services: readonly ServiceResult[]): TableBl
  */
 export function recoverySection(
   result: Result,
-  shown: readonly ShownService[] = [],
+  shown: readonly ServiceWithChartData[] = [],
   prefix = "",
 ): Section | undefined {
-  const services = leadingServices(result).filter(hasRecoveryFigures);
+  const services = leadingServices(result).filter(hasDataLossOrRecoverySlo);
   if (services.length === 0) return undefined;
-  const curves = shown.filter(hasRecoveryFigures).map((service) => ({ label: service.name, service }));
+  const curves = shown.filter(hasDataLossOrRecoverySlo).map((service) => ({ label: service.name, service }));
   return section(
     { id: `${prefix}recovery`, ...RECOVERY_HEADING },
     text(
       "The recovery time is the duration of an outage. A data loss is the period of writes that a failover, restart or restore discards.",
     ),
     shown.length > 0 && result.run.happened === undefined && recoveryTable(result, services),
-    recoveryFigures(`${prefix}recovery`, curves),
+    recoveryAndDataLossCharts(`${prefix}recovery`, curves),
     curves.length > 0 &&
       result.run.happened === undefined &&
       table(
@@ -166,7 +170,7 @@ function breakdownTable(
     rows: each[`data_losses_by_${by}`].map((row) => ({
       ...row,
       observed,
-      mean: each[`data_loss_mean_by_${by}`].find(({ of }: FamilyValue) => of === row.of)?.value,
+      mean: each[`data_loss_mean_by_${by}`].find(({ of }: MetricFamilyValue) => of === row.of)?.value,
     })),
   }));
   const isScript = run.happened !== undefined;
@@ -194,7 +198,7 @@ function breakdownTable(
 /** A service's curves, with their label in the legend. */
 interface LabeledService {
   readonly label: string;
-  readonly service: ShownService;
+  readonly service: ServiceWithChartData;
 }
 
 const DISTRIBUTIONS = {
@@ -206,10 +210,14 @@ const DISTRIBUTIONS = {
  * Draws the distributions of recovery time and data loss. A chart marks the RTO or RPO only if all services
  * that set one have the same limit.
  */
-export function recoveryFigures(id: string, services: readonly LabeledService[], subject = ""): Blocks {
+export function recoveryAndDataLossCharts(
+  id: string,
+  services: readonly LabeledService[],
+  subject = "",
+): Blocks {
   return (["rto", "rpo"] as const).map((kind): Figure | false => {
     const { field, axis, shares } = DISTRIBUTIONS[kind];
-    const drawn = services.filter(({ service }) => service[field].length > 0).slice(0, CURVES_MAX);
+    const drawn = services.filter(({ service }) => service[field].length > 0).slice(0, SURVIVAL_CURVES_MAX);
     if (drawn.length === 0) return false;
     const curves = drawn.map(({ label, service }) => ({ label, points: service[field] }));
     const limits = new Set(
@@ -223,13 +231,20 @@ export function recoveryFigures(id: string, services: readonly LabeledService[],
     const description = `Each curve shows the ${shares}, with its confidence band. The table below has the figures.`;
     return figure(
       title,
-      () => drawStepCurves({ id: `${id}-${kind}-chart`, title, description }, { curves, axis, shares, mark }),
+      () =>
+        drawSurvivalCurves({ id: `${id}-${kind}-chart`, title, description }, { curves, axis, shares, mark }),
       table(title, SURVIVAL_TABLE_DURATIONS, [["more than", formatDuration], ...curves.map(shareColumn)]),
     );
   });
 }
 
-function shareColumn({ label, points }: { label: string; points: readonly StepPoint[] }): ColumnOf<number> {
+function shareColumn({
+  label,
+  points,
+}: {
+  label: string;
+  points: readonly SurvivalChartPoint[];
+}): TableColumn<number> {
   return [
     numericColumn(label),
     (seconds) => formatRoughValue(shareOfOutagesLongerThan(points, seconds), PERCENT_SCALE),

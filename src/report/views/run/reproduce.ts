@@ -6,10 +6,10 @@ import {
   replicationsForPrecision,
 } from "../../../runner/precision.ts";
 import { REFERENCED_FILES_FILE } from "../../../storage/run-folder.ts";
-import { TABLES } from "../../../tables/tables.ts";
+import { RESULT_TABLES } from "../../../tables/tables.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
@@ -21,8 +21,8 @@ import {
   table,
   text,
 } from "../../document/document.ts";
-import type { RunData, ShellCommand } from "../../read/run-data.ts";
-import { stoppedAtLimit } from "../shortfall.ts";
+import type { RunReportData, ShellCommand } from "../../read/run-data.ts";
+import { stoppedBeforeTargetPrecision } from "../shortfall.ts";
 import { replicationsText } from "./sentences.ts";
 
 export const REPRODUCE_HEADING = {
@@ -33,10 +33,10 @@ export const REPRODUCE_HEADING = {
 
 /** Builds the section on reproducing a run, omitting what the report of `baseline` already shows. */
 export function reproduceSection(
-  run: RunData,
+  run: RunReportData,
   commands: readonly ShellCommand[],
   prefix: string,
-  baseline?: RunData,
+  baseline?: RunReportData,
 ): Section | undefined {
   const { scenario, result } = run;
   const files = Object.entries(scenario.files).filter(
@@ -45,7 +45,7 @@ export function reproduceSection(
   return section(
     { id: `${prefix}reproduce`, ...REPRODUCE_HEADING },
     commandBlocks(commands, baseline === undefined ? [run] : []),
-    methodBlocks(result.run),
+    samplingMethodBlocks(result.run),
     scenario.text === baseline?.scenario.text
       ? text(`The scenario file is the same as that of ${baseline.result.run.scenario.name}.`)
       : section({ title: "Scenario file", fold: "screen" }, code(scenario.text)),
@@ -57,7 +57,7 @@ export function reproduceSection(
 /** Returns the `commands` with their captions, and a note on the input files that the `runs` need. */
 export function commandBlocks(
   commands: readonly ShellCommand[],
-  runs: readonly Pick<RunData, "scenario">[],
+  runs: readonly Pick<RunReportData, "scenario">[],
 ): Blocks {
   const names = [...new Set(runs.flatMap(({ scenario }) => Object.keys(scenario.files)))];
   return [
@@ -74,14 +74,14 @@ const UNPROBED =
   "The model is too large to be probed for lasting effects, so the intervals may omit harm that outlasts the repair of a rare failure.";
 
 /** The version, the sampling method and the precision of a run. */
-export function methodBlocks(run: RunManifest): Blocks {
+export function samplingMethodBlocks(run: RunManifest): Blocks {
   const { scenario, seed, quorate, engine, confidence, warm_up_s: warmUp, method, failures } = run;
   const sampling = failures === "forced" ? "importance sampling" : "plain Monte Carlo";
   const precisions = method.kind === "precision" ? method.services : [];
   return [
     list([
       `quorate ${quorate}, engine version ${engine}, seed ${seed}`,
-      `${replicationsText(run)}${warmUp > 0 ? ` after a warm-up of ${formatSpan(warmUp)}` : ""}, ${formatCount(run.timing.events)} events`,
+      `${replicationsText(run)}${warmUp > 0 ? ` after a warm-up of ${formatPeriodLength(warmUp)}` : ""}, ${formatCount(run.timing.events)} events`,
       `Method: ${sampling}${run.plain_because === undefined ? "" : ` (${run.plain_because})`}`,
       ...(run.unprobed ? [UNPROBED] : []),
       `Confidence level: ${formatExactPercent(confidence)}`,
@@ -119,7 +119,10 @@ function stoppingRule(run: RunManifest): string[] {
   if (events === undefined)
     return [pilot > 0 ? `${target}, planned from a pilot of ${formatCount(pilot)} replications` : target];
   const counted = services.filter(({ service }) => !exempt.has(service));
-  if (!stoppedAtLimit(run) && counted.every(({ reached }) => reached !== null && reached <= precision))
+  if (
+    !stoppedBeforeTargetPrecision(run) &&
+    counted.every(({ reached }) => reached !== null && reached <= precision)
+  )
     return [exempt.size === 0 ? target : `${target}. --precision 5% extends it to all services.`];
   const limit =
     maximum < DEFAULT_PRECISION_GOAL.maximum
@@ -129,7 +132,7 @@ function stoppingRule(run: RunManifest): string[] {
 }
 
 function tablesSection(run: RunManifest): Section | undefined {
-  const tables = TABLES.filter(({ file }) => Object.hasOwn(run.tables, file));
+  const tables = RESULT_TABLES.filter(({ file }) => Object.hasOwn(run.tables, file));
   return section(
     { title: "Tables", fold: "screen" },
     text(

@@ -1,27 +1,34 @@
 /** The table of root causes. Each row describes what one cause does to one of the services on display. */
 
-import type { ServiceCause } from "../../../metrics/estimates/causes.ts";
+import type { ServiceRootCauseRow } from "../../../metrics/estimates/causes.ts";
 import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts";
-import type { Risk } from "../../../metrics/estimates/risks.ts";
+import type { RootCauseRiskRow } from "../../../metrics/estimates/risks.ts";
 import { isManagementPlaneName } from "../../../scenario/schema/management.ts";
-import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { grouped } from "../../../text/format/grouped.ts";
-import { nameList } from "../../../text/format/name-list.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
 import {
+  DURATION_UNIT_SCALE,
+  formatRoughEstimate,
   formatRoughValue,
   moneyScale,
-  roughEstimate,
-  TIME_SCALE,
   type UnitScale,
 } from "../../../text/format/rough.ts";
 import { YEAR } from "../../../text/units.ts";
-import { type Blocks, type Cell, numericColumn, quiet, table, withNote } from "../../document/document.ts";
+import {
+  type Blocks,
+  type Cell,
+  numericColumn,
+  quietLine,
+  table,
+  withNote,
+} from "../../document/document.ts";
 import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
 
 /** A row of the table: the outages of one service that result from one root cause. */
 interface CauseRow {
-  readonly risk: Risk;
+  readonly risk: RootCauseRiskRow;
   readonly service: ServiceResult;
   /** The frequency, per year, and the mean duration of the outages that the row counts. */
   readonly rate: number;
@@ -57,18 +64,18 @@ export function rootCausesTable(result: Result, shown: readonly ServiceResult[],
     ],
     ["takes down", ({ service }) => service.name],
     [numericColumn("once every"), ({ rate }) => recurrence(rate)],
-    [numericColumn("mean duration"), ({ duration }) => formatRoughValue(duration, TIME_SCALE)],
+    [numericColumn("mean duration"), ({ duration }) => formatRoughValue(duration, DURATION_UNIT_SCALE)],
     [{ ...numericColumn("downtime/year"), isOptional: isPriced }, (row) => downtimeCell(row, keepsDigits)],
     [
       numericColumn("downtime cost/year"),
       ({ risk: { cost_per_year: estimate, cost_lower: lower, cost_upper: upper } }) =>
         estimate > 0 &&
-        roughEstimate({ estimate, lower, upper }, moneyScale(result.run.cost?.currency ?? "")),
+        formatRoughEstimate({ estimate, lower, upper }, moneyScale(result.run.cost?.currency ?? "")),
     ],
     [{ title: "also down", isOptional: true }, (row) => otherServices(row, shown)],
   ]);
   const isSplit = rows.some((row) => briefDowntime(row) > 0);
-  return withNote(causes, isSplit && quiet(BRIEF_NOTE));
+  return withNote(causes, isSplit && quietLine(BRIEF_NOTE));
 }
 
 /** Returns 0 for a service with an SLO, 2 for a management plane without one, and 1 for any other. */
@@ -83,15 +90,15 @@ function causeRows({ risks, causes, run }: Result, shown: readonly ServiceResult
     run.dependencies?.flatMap(({ service, role }) => (role === "entry" ? service : [])),
   );
   const byCause = new Map(
-    grouped(
+    groupByKey(
       causes.filter(({ service }) => services.has(service)),
       ({ cause }) => cause,
     ),
   );
   // For this ranking, a service without an error budget counts as allowing a whole year of downtime.
-  const budgetUsed = ({ service, downtime_s_per_year: downtime }: ServiceCause): number =>
+  const budgetUsed = ({ service, downtime_s_per_year: downtime }: ServiceRootCauseRow): number =>
     downtime / (services.get(service)!.metrics.error_budget?.estimate || YEAR);
-  const order = (a: ServiceCause, b: ServiceCause): number =>
+  const order = (a: ServiceRootCauseRow, b: ServiceRootCauseRow): number =>
     rankOf(services.get(a.service)!) - rankOf(services.get(b.service)!) ||
     Number(entries.has(b.service)) - Number(entries.has(a.service)) ||
     budgetUsed(b) - budgetUsed(a);
@@ -104,7 +111,7 @@ function causeRows({ risks, causes, run }: Result, shown: readonly ServiceResult
   });
 }
 
-function storedRow(risk: Risk, service: ServiceResult): CauseRow {
+function storedRow(risk: RootCauseRiskRow, service: ServiceResult): CauseRow {
   return {
     risk,
     service,
@@ -118,7 +125,7 @@ function storedRow(risk: Risk, service: ServiceResult): CauseRow {
  * Returns a cause's outage rate, mean duration and total downtime. The rate and duration exclude outages
  * under a minute, such as elections, unless those account for most of the downtime.
  */
-function figuresOf(cause: ServiceCause): Pick<CauseRow, "rate" | "duration" | "downtime"> {
+function figuresOf(cause: ServiceRootCauseRow): Pick<CauseRow, "rate" | "duration" | "downtime"> {
   const { downtime_s_per_year: downtime, long_per_year: rate, long_duration_s: duration } = cause;
   if (rate * duration >= downtime / 2) return { rate, duration, downtime };
   return { rate: cause.per_year, duration: cause.duration_s, downtime };
@@ -130,7 +137,7 @@ function figuresOf(cause: ServiceCause): Pick<CauseRow, "rate" | "duration" | "d
  */
 function briefDowntime({ rate, duration, downtime }: CauseRow): number {
   const brief = downtime - rate * duration;
-  return brief > BRIEF_SHARE_MAX * downtime && downtime >= DOWNTIME_FLOOR ? brief : 0;
+  return brief > BRIEF_SHARE_MAX * downtime && downtime >= ANNUAL_DOWNTIME_FLOOR ? brief : 0;
 }
 
 function downtimeCell(row: CauseRow, keepsDigits: boolean): Cell {
@@ -138,8 +145,8 @@ function downtimeCell(row: CauseRow, keepsDigits: boolean): Cell {
   const brief = briefDowntime(row);
   const estimate =
     brief > 0
-      ? `${formatRoughValue(downtime - brief, TIME_SCALE)} + ${formatRoughValue(brief, TIME_SCALE)}`
-      : formatRoughValue(downtime, TIME_SCALE);
+      ? `${formatRoughValue(downtime - brief, DURATION_UNIT_SCALE)} + ${formatRoughValue(brief, DURATION_UNIT_SCALE)}`
+      : formatRoughValue(downtime, DURATION_UNIT_SCALE);
   return flooredDowntime(
     { estimate: downtime, lower: downtime, upper: downtime },
     { estimate, interval: "" },
@@ -152,7 +159,7 @@ const IN_YEARS: UnitScale = (seconds) => [seconds / YEAR, " y"];
 /** Formats the mean time between outages that occur at `rate` per year. */
 function recurrence(rate: number): string {
   if (rate < 1e-6) return "> 1,000,000 y";
-  return formatRoughValue(YEAR / rate, rate > 1.05 ? TIME_SCALE : IN_YEARS);
+  return formatRoughValue(YEAR / rate, rate > 1.05 ? DURATION_UNIT_SCALE : IN_YEARS);
 }
 
 /** A list of services that is longer than this many characters is cut to its first name. */
@@ -162,7 +169,7 @@ function otherServices({ risk, service }: CauseRow, shown: readonly ServiceResul
   const affected = new Set(risk.services.split("|"));
   const others = shown.flatMap((other) => (other !== service && affected.has(other.name) ? other.name : []));
   if (others.length === 0) return undefined;
-  const names = nameList(others, Infinity);
+  const names = formatAbridgedNameList(others, Infinity);
   const isShort = names.length <= NAMES_LENGTH_MAX || others.length === 1;
   return isShort ? names : `${others[0]} + ${others.length - 1} more`;
 }

@@ -1,23 +1,23 @@
 /** The results of a run as a few sentences that can be pasted into a message. */
 
-import type { FamilyValue } from "../../../metrics/definitions/metric.ts";
+import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import { overallVerdict } from "../../../metrics/definitions/service/thresholds.ts";
 import type { RunManifest } from "../../../metrics/estimates/manifest.ts";
-import type { Result, ServiceResult, SetResult } from "../../../metrics/estimates/result.ts";
+import type { Result, ServiceResult, ServiceSetResult } from "../../../metrics/estimates/result.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
 import {
   type Estimate,
+  formatCountWithNoun,
   formatDurationInterval,
   formatExactPercent,
   formatNumberInterval,
   formatShareOfTotal,
-  pluralize,
 } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
-import { formatSpan } from "../../../text/format/span.ts";
-import { quiet, type Section, section, text } from "../../document/document.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
+import { quietLine, type Section, section, text } from "../../document/document.ts";
 import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
 import { leadingServices } from "../services.ts";
 
@@ -28,7 +28,7 @@ const SERVICES_MAX = 6;
  */
 const CAUSES = { most: 3, enough: 0.7, least: 0.05 };
 
-export function sentencesSection(result: Result, prefix: string): Section | undefined {
+export function proseSummarySection(result: Result, prefix: string): Section | undefined {
   const { sets, run } = result;
   const single = leadingServices(result).filter(
     (service) => !sets.some((set) => set.services.includes(service)),
@@ -41,7 +41,9 @@ export function sentencesSection(result: Result, prefix: string): Section | unde
         .slice(0, SERVICES_MAX)
         .map((service) => serviceSentences(service, run, hasExplicitPrecision(run))),
       ...sets.map((set) => identicalServicesSentences(set, hasExplicitPrecision(run))),
-      quiet(`Ranges in parentheses are ${confidence} confidence intervals from ${replicationsText(run)}.`),
+      quietLine(
+        `Ranges in parentheses are ${confidence} confidence intervals from ${replicationsText(run)}.`,
+      ),
     ),
   );
 }
@@ -89,7 +91,7 @@ function lossSentence({
 
 /** Describes the mean downtime of a set of identical services, and how many of them meet their SLOs. */
 export function identicalServicesSentences(
-  { name, services, metrics }: SetResult,
+  { name, services, metrics }: ServiceSetResult,
   keepsDigits = false,
 ): string {
   const downtime = joinEstimateAndInterval(
@@ -106,10 +108,10 @@ export function identicalServicesSentences(
 
 /** Returns a text such as `400 replications of 1 year`. */
 export function replicationsText({ replications: { finished }, horizon_s, warm_up_s }: RunManifest): string {
-  return `${pluralize(finished, "replication")} of ${formatSpan(horizon_s - warm_up_s)}`;
+  return `${formatCountWithNoun(finished, "replication")} of ${formatPeriodLength(horizon_s - warm_up_s)}`;
 }
 
-function causeSentence(causes: readonly FamilyValue[]): string | undefined {
+function causeSentence(causes: readonly MetricFamilyValue[]): string | undefined {
   if (causes.length === 1) return `All observed downtime was caused by ${causeDisplayName(causes[0].of)}.`;
   const named: string[] = [];
   let sum = 0;

@@ -1,57 +1,66 @@
 /** The summary of a run, which opens the terminal output, the Markdown output and the HTML report. */
 
-import { hasRecoveryFigures, type Result, type ServiceResult } from "../../../metrics/estimates/result.ts";
+import {
+  hasDataLossOrRecoverySlo,
+  type Result,
+  type ServiceResult,
+} from "../../../metrics/estimates/result.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
-import { formatDayMinute } from "../../../text/format/day-time.ts";
+import { formatSimTimeToMinute } from "../../../text/format/day-time.ts";
 import { formatAvailability, formatDuration } from "../../../text/format/format.ts";
 import { formatChanceOrBound, formatRoughValue, UNITLESS_SCALE } from "../../../text/format/rough.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
   type Cell,
-  type Line,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   type TableBlock,
+  type TextLine,
   table,
   text,
   withNote,
 } from "../../document/document.ts";
 import { flooredAvailability, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { importGapsLine, uncertainCallsLine } from "../import-gaps.ts";
+import { importGapsLine, inferredCallsWarningLine } from "../import-gaps.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import {
   availabilityCell,
   degradedCell,
   downtimeCell,
   downtimeQuantileCell,
-  intervalNote,
+  intervalUncertaintyKindsNote,
   leadingServices,
-  metricsOnlyLine,
-  nameCell,
+  metricsOnlyFlagNote,
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
   SERVICES_ON_SCREEN,
   scriptDegradedCell,
   scriptDowntimeCell,
+  serviceNameCell,
   withConfidenceLevel,
 } from "../services.ts";
 import {
-  budgetCell,
+  highestErrorBudgetUseCell,
+  metSloBreachFrequencyLines,
   metSloLine,
-  metWindowAndRecoveryLines,
   missedOrUndecidedSloLines,
   qualifiedVerdictCell,
   sloHeadline,
   verdictCell,
 } from "../verdict.ts";
 import { assumedRecoveryLines } from "../warnings.ts";
-import { budgetCausesLine, budgetCausesTable, budgetRows, budgetTable } from "./budgets.ts";
+import {
+  errorBudgetCausesLine,
+  errorBudgetCausesTable,
+  errorBudgetRows,
+  errorBudgetTable,
+} from "./budgets.ts";
 import { degradedCauseLines } from "./degraded.ts";
-import { soleSloBudgetUsedText } from "./plausible-range.ts";
+import { closeCallErrorBudgetText } from "./plausible-range.ts";
 import { recoveryTable, scriptRecoveryTable } from "./recovery.ts";
 import { rootCausesTable } from "./root-causes.ts";
 import { intervalCoverageNote, measurementAdviceLines } from "./uncertainty.ts";
@@ -66,30 +75,30 @@ export interface RunSummaryLimits {
   readonly outages: number;
 }
 
-export const ONE_SCREEN: RunSummaryLimits = {
+export const ONE_SCREEN_SUMMARY_LIMITS: RunSummaryLimits = {
   services: SERVICES_ON_SCREEN,
   risks: 3,
   budgets: 2,
   outages: 10,
 };
-export const NO_LIMITS: RunSummaryLimits = {
+export const NO_SUMMARY_LIMITS: RunSummaryLimits = {
   services: Infinity,
   risks: Infinity,
   budgets: Infinity,
   outages: Infinity,
 };
-const IN_REPORT: RunSummaryLimits = { ...NO_LIMITS, services: 10, outages: 30 };
+const IN_REPORT: RunSummaryLimits = { ...NO_SUMMARY_LIMITS, services: 10, outages: 30 };
 
 /** Builds the summary of a run. `warnings` follow the tables, and the `closing` lines come last. */
 export function runSummary(
   result: Result,
   limits: RunSummaryLimits,
-  warnings: readonly Line[],
-  closing: readonly Line[] = [],
+  warnings: readonly TextLine[],
+  closing: readonly TextLine[] = [],
 ): Blocks {
   const services = leadingServices(result, limits.services);
   const omitted = omittedServicesLine(result.services.length - services.length, "listed by --full");
-  const notes = [...warnings, limits.services < Infinity && omitted, metricsOnlyLine(result)];
+  const notes = [...warnings, limits.services < Infinity && omitted, metricsOnlyFlagNote(result)];
   if (result.run.happened !== undefined) {
     const verdicts = [...scriptVerdicts(services), ...degradedCauseLines(services)];
     return [
@@ -97,7 +106,7 @@ export function runSummary(
       text(...verdicts, ...notes, SCRIPTED_FAULTS_NOTE, ...closing),
     ];
   }
-  const budgets = budgetRows(services);
+  const budgets = errorBudgetRows(services);
   const uncertainty = services.length === 0 ? [] : [intervalCoverageNote(result, services)];
   // To fit one screen, each service appears in either the recovery table or the yearly downtime table, not
   // both.
@@ -105,23 +114,26 @@ export function runSummary(
   return [
     withNote(availabilityTable(result, services), omittedCausesLine([result], services[0]?.name)),
     withNote(
-      yearTable(result, isShort ? services.filter((service) => !hasRecoveryFigures(service)) : services),
+      yearTable(
+        result,
+        isShort ? services.filter((service) => !hasDataLossOrRecoverySlo(service)) : services,
+      ),
       approximateYearsLine(services),
     ),
     recoveryTable(result, services, isShort),
     // Show the error-budget table in the full report, or if there are several SLOs. For a single SLO, the
     // verdict line already gives all figures.
     (budgets.length > 1 || limits.budgets === Infinity) &&
-      budgetTable(budgets.slice(0, limits.budgets), result.run),
-    limits.budgets === Infinity && budgetCausesTable(budgets, result.run),
+      errorBudgetTable(budgets.slice(0, limits.budgets), result.run),
+    limits.budgets === Infinity && errorBudgetCausesTable(budgets, result.run),
     rootCausesTable(result, services, limits.risks),
     text(
-      soleSloBudgetUsedText(result) === undefined && metSloLine(services),
+      closeCallErrorBudgetText(result) === undefined && metSloLine(services),
       ...missedOrUndecidedSloLines(services),
-      budgets.length > 0 && limits.budgets < Infinity && budgetCausesLine(budgets[0]),
-      budgets.length > limits.budgets && quiet("--full lists all error budgets."),
+      budgets.length > 0 && limits.budgets < Infinity && errorBudgetCausesLine(budgets[0]),
+      budgets.length > limits.budgets && quietLine("--full lists all error budgets."),
       ...degradedCauseLines(services),
-      uncertainCallsLine(result.run.diagnostics, services[0]?.name),
+      inferredCallsWarningLine(result.run.diagnostics, services[0]?.name),
       ...notes,
       ...uncertainty,
       ...measurementAdviceLines(result, services, !isShort),
@@ -143,7 +155,7 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
     const notes = text(
       ...scriptVerdicts(services),
       ...degradedCauseLines(services),
-      quiet(SCRIPTED_FAULTS_NOTE),
+      quietLine(SCRIPTED_FAULTS_NOTE),
     );
     const title = "Impact of the scripted faults";
     return section({ ...heading, title }, scriptTables(result, services, IN_REPORT), notes);
@@ -151,34 +163,34 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
   return section(
     { ...heading, title: sloHeadline(result.services) },
     table("SLO verdict, availability and error budget of each service", services, [
-      ["service", (service) => nameCell(result, service)],
+      ["service", (service) => serviceNameCell(result, service)],
       ["SLO", qualifiedVerdictCell],
       [numericColumn(withConfidenceLevel("availability", run)), availabilityCell],
       [numericColumn("downtime per year"), (service) => downtimeCell(service)],
       [numericColumn("degraded per year"), degradedCell],
-      [numericColumn("error budget used"), budgetCell],
+      [numericColumn("error budget used"), highestErrorBudgetUseCell],
     ]),
     text(
       omittedCausesLine([result], services[0]?.name),
       ...assumedRecoveryLines([result]),
-      uncertainCallsLine(run.diagnostics, services[0]?.name),
+      inferredCallsWarningLine(run.diagnostics, services[0]?.name),
       importGapsLine(run.diagnostics, "below"),
     ),
     text(
-      ...metWindowAndRecoveryLines(services),
+      ...metSloBreachFrequencyLines(services),
       ...missedOrUndecidedSloLines(services),
       ...degradedCauseLines(services),
       ...measurementAdviceLines(result, services, true),
       omitted,
-      metricsOnlyLine(result),
-      intervalNote([result], services),
+      metricsOnlyFlagNote(result),
+      intervalUncertaintyKindsNote([result], services),
     ),
   );
 }
 
 function availabilityTable(result: Result, services: readonly ServiceResult[]): TableBlock | undefined {
   return table("Availability of each service", services, [
-    ["service", (service) => nameCell(result, service)],
+    ["service", (service) => serviceNameCell(result, service)],
     [numericColumn(withConfidenceLevel("availability", result.run)), availabilityCell],
     [numericColumn("infrastructure only"), infrastructureCell],
     ["SLO", qualifiedVerdictCell],
@@ -189,8 +201,8 @@ function availabilityTable(result: Result, services: readonly ServiceResult[]): 
  * Returns the SLO lines of a scripted run: the error budget used by each windowed SLO that is met, and the
  * verdict of each SLO that is missed or undecided.
  */
-function scriptVerdicts(services: readonly ServiceResult[]): Line[] {
-  return [...metWindowAndRecoveryLines(services, false), ...missedOrUndecidedSloLines(services, false)];
+function scriptVerdicts(services: readonly ServiceResult[]): TextLine[] {
+  return [...metSloBreachFrequencyLines(services, false), ...missedOrUndecidedSloLines(services, false)];
 }
 
 /**
@@ -239,7 +251,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
   return [
     table("Impact of the scripted faults on each service", services, [
       ["service", ({ name }) => name],
-      [numericColumn(`downtime in ${formatSpan(run.horizon_s - run.warm_up_s)}`), scriptDowntimeCell],
+      [numericColumn(`downtime in ${formatPeriodLength(run.horizon_s - run.warm_up_s)}`), scriptDowntimeCell],
       [numericColumn("degraded"), scriptDegradedCell],
       [
         numericColumn("outages"),
@@ -253,7 +265,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
       "Outages in the first replication",
       happened.slice(0, limits.outages),
       [
-        ["start", ({ start_s }) => formatDayMinute(start_s)],
+        ["start", ({ start_s }) => formatSimTimeToMinute(start_s)],
         ["service", ({ service }) => service],
         [
           numericColumn("duration"),
@@ -265,6 +277,6 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
       ],
       { hasTitle: true },
     ),
-    text(happened.length > limits.outages && quiet("Later outages are in outages.arrow.")),
+    text(happened.length > limits.outages && quietLine("Later outages are in outages.arrow.")),
   ];
 }

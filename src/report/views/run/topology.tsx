@@ -4,16 +4,16 @@
  */
 import { renderToString } from "preact-render-to-string";
 import { engineMismatchNotice } from "../../../storage/provenance.ts";
-import { figure, list, quiet, type Section, section, text } from "../../document/document.ts";
-import type { RunPage } from "../../read/run-data.ts";
+import { figure, list, quietLine, type Section, section, text } from "../../document/document.ts";
+import type { RunPageData } from "../../read/run-data.ts";
 import { blastRadiusSentences } from "../../topology/blast-radius.ts";
 import { TopologyPicture } from "../../topology/picture.tsx";
-import { placementNote, untestedNote } from "../../topology/snapshot.ts";
+import { randomPlacementCaveat, untestedBlastRadiiCaveat } from "../../topology/snapshot.ts";
 
 const REFUSED =
   "The topology cannot be drawn, because the installed engine rejects a setting of this scenario. Run quorate validate scenario.yaml to see which.";
 
-export function topologySection({ snapshot, result }: RunPage, prefix: string): Section | undefined {
+export function topologySection({ snapshot, result }: RunPageData, prefix: string): Section | undefined {
   const heading = { id: `${prefix}site`, title: "Topology" };
   if (snapshot === undefined) return section(heading, text(REFUSED));
   const { plan, blastRadii, drawnFor } = snapshot;
@@ -33,13 +33,13 @@ export function topologySection({ snapshot, result }: RunPage, prefix: string): 
     heading,
     figure("The site at the start of a replication", () => renderToString(drawing)),
     text(
-      quiet(
-        `${placementNote(snapshot)} ${untestedNote(snapshot)} To watch the site live, run quorate play with the folder of this run.`
+      quietLine(
+        `${randomPlacementCaveat(snapshot)} ${untestedBlastRadiiCaveat(snapshot)} To watch the site live, run quorate play with the folder of this run.`
           .replace(/ +/g, " ")
           .trim(),
       ),
       engineMismatchNotice(result.run) !== undefined &&
-        quiet("This picture comes from the installed engine, not from the one that made the run."),
+        quietLine("This picture comes from the installed engine, not from the one that made the run."),
     ),
     section(
       {

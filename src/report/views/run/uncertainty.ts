@@ -6,20 +6,20 @@ import type { Result, ServiceResult } from "../../../metrics/estimates/result.ts
 import { isParameterUncertaintyDominant } from "../../../metrics/estimates/verdict-reason.ts";
 import type { ExplainedValue } from "../../../scenario/index.ts";
 import { formatWholePercent } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
 import {
   type Blocks,
   groupedTable,
-  type Line,
   numericColumn,
   type Section,
   section,
+  type TextLine,
 } from "../../document/document.ts";
 import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
-import { intervalNote, leadingServices, withConfidenceLevel } from "../services.ts";
+import { intervalUncertaintyKindsNote, leadingServices, withConfidenceLevel } from "../services.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
-import { parameterName } from "./parameter-name.ts";
+import { shortParameterName } from "./parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts";
 
 /**
@@ -30,7 +30,7 @@ export function measurementAdviceLines(
   result: Result,
   services: readonly ServiceResult[],
   isFull: boolean,
-): (Line | string | undefined)[] {
+): (TextLine | string | undefined)[] {
   return [...uncertainParameterLines(result, services), plausibleRangeLine(result, isFull)];
 }
 
@@ -38,14 +38,17 @@ export function measurementAdviceLines(
  * Says what the confidence intervals cover. Returns undefined if no parameter is uncertain and
  * `plausibleRangeLine` already says that they omit assumed values.
  */
-export function intervalCoverageNote(result: Result, services: readonly ServiceResult[]): Line | undefined {
+export function intervalCoverageNote(
+  result: Result,
+  services: readonly ServiceResult[],
+): TextLine | undefined {
   const isRepeated = result.run.unknowns === undefined && plausibleRangeLine(result) !== undefined;
-  return isRepeated ? undefined : intervalNote([result], services);
+  return isRepeated ? undefined : intervalUncertaintyKindsNote([result], services);
 }
 
 /** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
 function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
-  const byParameter = grouped(
+  const byParameter = groupByKey(
     services.filter(isParameterUncertaintyDominant),
     ({ each }) => each.doubt_share[0].of,
   );
@@ -81,7 +84,7 @@ function parameterSection(result: Result, most: number, prefix: string): Section
   return section(
     { id: `${prefix}uncertainty`, title: "Parameter uncertainty", fold: "screen" },
     groupedTable("Contribution of each uncertain parameter", groups, [
-      ["parameter", ({ of }) => parameterName(of)],
+      ["parameter", ({ of }) => shortParameterName(of)],
       [
         numericColumn("share of the variance"),
         ({ share }) => ({ estimate: formatWholePercent(share), interval: "", bar: share }),

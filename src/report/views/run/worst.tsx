@@ -5,28 +5,28 @@
 import type { VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import type { ReplayedOutage } from "../../../runner/replay/replay.ts";
-import { featuredService } from "../../../runner/replay/worst-case.ts";
-import type { WorstTimeline } from "../../../runner/replay/worst-timeline.ts";
+import { worstCaseServiceName } from "../../../runner/replay/worst-case.ts";
+import type { WorstCaseTimeline } from "../../../runner/replay/worst-timeline.ts";
 import { engineMismatchNotice } from "../../../storage/provenance.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { formatDayMinute } from "../../../text/format/day-time.ts";
+import { formatSimTimeToMinute } from "../../../text/format/day-time.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { returnPeriodText } from "../../../text/format/return-period.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import {
   type Blocks,
   type Figure,
   figure,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   table,
   text,
 } from "../../document/document.ts";
-import { type DownSpan, IncidentNarrative } from "../../narrative/incident-narrative.ts";
-import type { NarrativeLine, RunPage } from "../../read/run-data.ts";
+import { type DownSpan, IncidentNarrator } from "../../narrative/incident-narrative.ts";
+import type { NarrativeLine, RunPageData } from "../../read/run-data.ts";
 import { IncidentChart, timeScaleOf } from "../../timeline/close-up.tsx";
 import { TimelineOverview } from "../../timeline/overview.tsx";
 
@@ -43,9 +43,9 @@ const NOT_REPRODUCED =
 const SIMULATED_AGAIN =
   "This run did not store its worst timeline. A different engine version simulated it again; it has the stored outage, but other events may differ.";
 
-export function worstCaseSection(run: RunPage, prefix: string): Section | undefined {
+export function worstCaseSection(run: RunPageData, prefix: string): Section | undefined {
   const { timeline, isTimelineStored, narrative, result } = run;
-  if (featuredService(result) === undefined) return undefined;
+  if (worstCaseServiceName(result) === undefined) return undefined;
   const heading = { id: `${prefix}history`, title: "Worst case", fold: "screen" } as const;
   if (timeline === undefined) return section(heading, text(NOT_REPRODUCED));
   const { longest, apart, service } = timeline;
@@ -53,7 +53,7 @@ export function worstCaseSection(run: RunPage, prefix: string): Section | undefi
     { ...heading, summary: `An outage of ${service} that lasted ${formatDuration(longest.duration)}` },
     text(
       `${origin(timeline, result.run.horizon_s - result.run.warm_up_s)} It shows what can happen, not what to expect.`,
-      !isTimelineStored && engineMismatchNotice(result.run) !== undefined && quiet(SIMULATED_AGAIN),
+      !isTimelineStored && engineMismatchNotice(result.run) !== undefined && quietLine(SIMULATED_AGAIN),
     ),
     apart === undefined && overview(timeline),
     closeUp(timeline),
@@ -66,11 +66,11 @@ export function worstCaseSection(run: RunPage, prefix: string): Section | undefi
  * Returns a sentence that identifies the replication or branch of the worst timeline. `observed` is the
  * length of a replication without its warm-up, in seconds.
  */
-function origin(timeline: WorstTimeline, observed: number): string {
+function origin(timeline: WorstCaseTimeline, observed: number): string {
   const { service, replication, seed, branch, of, downtime, apart, longest } = timeline;
   const place = `${branch === undefined ? "" : `branch ${branch} of `}replication ${replication}, seed ${seed}`;
   return apart === undefined
-    ? `Of ${formatCount(of)} replications, ${service} had the most downtime in ${place}: ${formatDuration(downtime)} in ${formatSpan(observed)}.`
+    ? `Of ${formatCount(of)} replications, ${service} had the most downtime in ${place}: ${formatDuration(downtime)} in ${formatPeriodLength(observed)}.`
     : `${returnPeriodText(service, longest.duration, apart)} This one is in ${place}.`;
 }
 
@@ -82,23 +82,26 @@ function drawing(title: string, content: VNode): Figure {
   return figure(title, () => renderToString(content));
 }
 
-function overview({ outages, service, end }: WorstTimeline): Figure {
-  const rows = grouped(outages, (outage) => outage.service)
+function overview({ outages, service, end }: WorstCaseTimeline): Figure {
+  const rows = groupByKey(outages, (outage) => outage.service)
     .sort(([a], [b]) => Number(b === service) - Number(a === service))
     .slice(0, LANES.outages)
     .map(([name, found]) => ({ name, kind: "down" as const, spans: found.map(spanOf) }));
-  return drawing("All outages of the replication", <TimelineOverview rows={rows} horizon={end} until={end} />);
+  return drawing(
+    "All outages of the replication",
+    <TimelineOverview rows={rows} horizon={end} until={end} />,
+  );
 }
 
-function closeUp({ events, outages: allOutages, longest }: WorstTimeline): Blocks {
+function closeUp({ events, outages: allOutages, longest }: WorstCaseTimeline): Blocks {
   const { from, to } = spanOf(longest);
   const outages = allOutages.map(spanOf).filter((span) => span.from <= to && span.to >= from);
-  const tracks = [{ events, outages, faults: new IncidentNarrative(events).faults }];
-  const title = `The longest outage: ${formatDuration(longest.duration)}, starting on ${formatDayMinute(from)}`;
+  const tracks = [{ events, outages, faults: new IncidentNarrator(events).faults }];
+  const title = `The longest outage: ${formatDuration(longest.duration)}, starting on ${formatSimTimeToMinute(from)}`;
   return [
     drawing(title, <IncidentChart scale={timeScaleOf(tracks)} tracks={tracks} lanes={LANES} />),
     text(
-      quiet(
+      quietLine(
         "The time axis is stretched where events are dense. The shaded area counts unavailable instances.",
       ),
     ),
@@ -120,19 +123,21 @@ function eventTable(narrative: readonly NarrativeLine[], { start }: ReplayedOuta
       [
         [
           "time (since the outage began)",
-          ({ time, isNew }) => isNew && { estimate: formatDayMinute(time), interval: offset(time - start) },
+          ({ time, isNew }) =>
+            isNew && { estimate: formatSimTimeToMinute(time), interval: offset(time - start) },
         ],
         ["event", (line) => ({ estimate: line.text, interval: "", tone: TONES[line.tone] })],
       ],
       { hasTitle: true },
     ),
     text(
-      omitted > 0 && quiet(`${formatCount(omitted)} more events follow. quorate replay prints all of them.`),
+      omitted > 0 &&
+        quietLine(`${formatCount(omitted)} more events follow. quorate replay prints all of them.`),
     ),
   ];
 }
 
-function outageTable({ outages, outageCount, incidents }: WorstTimeline): Section | undefined {
+function outageTable({ outages, outageCount, incidents }: WorstCaseTimeline): Section | undefined {
   const byNumber = new Map(incidents.map((incident) => [incident.incident, incident]));
   const rows = outages
     .toSorted((a, b) => b.duration - a.duration)
@@ -146,7 +151,7 @@ function outageTable({ outages, outageCount, incidents }: WorstTimeline): Sectio
     { title, fold: "always" },
     table(title, rows, [
       ["service", ({ service }) => service],
-      ["start", ({ start }) => formatDayMinute(start)],
+      ["start", ({ start }) => formatSimTimeToMinute(start)],
       [
         numericColumn("duration"),
         ({ censored, duration }) => (censored ? "> " : "") + formatDuration(duration),

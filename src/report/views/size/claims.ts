@@ -2,16 +2,16 @@
  * Sentences on which VMs each design hosts, which failures it survives, and which inputs make the sizing
  * doubtful.
  */
-import { amountText } from "../../../analysis/size/amounts.ts";
+import { threeDigitNumberText } from "../../../analysis/size/amounts.ts";
 import type { FailureTestOutcome, SizedDesign, Sizing } from "../../../analysis/size/sizing.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { formatExactPercent, pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { formatCountWithNoun, formatExactPercent } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { refusalText } from "../../../text/format/refusal.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { placementRefusalPhrase } from "../../../text/format/refusal.ts";
 import { formatTerabytes } from "../../../warnings/wording/overload-catalog.ts";
-import { type Blocks, text, warn } from "../../document/document.ts";
+import { type Blocks, text, warningToneLine } from "../../document/document.ts";
 
 const NAMES_MAX = 3;
 
@@ -28,11 +28,11 @@ const OUTCOMES: Readonly<Record<NonNullable<FailureTestOutcome["cause"]>, string
  * Warns about each capacity check that today's estate does not pass even with all hosts up, which suggests
  * that the designs are too large.
  */
-export function currentEstateCheckWarnings({ today_fails: failed = [] }: Sizing): Blocks {
+export function currentEstateCapacityWarnings({ today_fails: failed = [] }: Sizing): Blocks {
   return text(
-    ...grouped(failed, ({ check }) => check).map(([check, same]) =>
-      warn(
-        `Today's estate fails the ${check} check in ${nameList(
+    ...groupByKey(failed, ({ check }) => check).map(([check, same]) =>
+      warningToneLine(
+        `Today's estate fails the ${check} check in ${formatAbridgedNameList(
           same.map(({ cluster }) => cluster),
           NAMES_MAX,
           " and ",
@@ -53,7 +53,7 @@ function merged(
   const all = designs.flatMap((design) =>
     [...new Set(clausesOf(design))].flatMap((clause) => (clause ? { clause, design } : [])),
   );
-  return grouped(all, ({ clause }) => clause).map(([clause, same]) =>
+  return groupByKey(all, ({ clause }) => clause).map(([clause, same]) =>
     same.length === designs.length
       ? clause[0].toUpperCase() + clause.slice(1)
       : `On ${joined(same.map(({ design }) => design.platform))}, ${clause}`,
@@ -62,12 +62,12 @@ function merged(
 
 function outcomeText(cause: keyof typeof OUTCOMES, [{ refusal }]: readonly FailureTestOutcome[]): string {
   if (refusal === undefined || refusal === "out of service") return OUTCOMES[cause];
-  return `${OUTCOMES[cause]} (the remaining hosts ${refusalText(refusal, true)})`;
+  return `${OUTCOMES[cause]} (the remaining hosts ${placementRefusalPhrase(refusal, true)})`;
 }
 
 function survivalClauses({ clusters }: SizedDesign, survives: boolean): string[] {
   const outcomes = clusters.flatMap(({ name, tried = [] }) =>
-    grouped(
+    groupByKey(
       tried.filter((each) => each.survives === survives),
       ({ cause }) => cause,
     ).map(([cause, same]) => ({
@@ -76,9 +76,9 @@ function survivalClauses({ clusters }: SizedDesign, survives: boolean): string[]
       lost: same.map(({ failure }) => (/^\d/.test(failure) ? failure : `a ${failure}`)).join(" or "),
     })),
   );
-  return grouped(outcomes, ({ outcome, lost }) => outcome + lost).map(([, same]) => {
+  return groupByKey(outcomes, ({ outcome, lost }) => outcome + lost).map(([, same]) => {
     const [{ outcome, lost }] = same;
-    const names = nameList(
+    const names = formatAbridgedNameList(
       same.map(({ name }) => name),
       NAMES_MAX,
       " and ",
@@ -95,8 +95,8 @@ function limitClauses({ clusters }: SizedDesign): (string | false)[] {
   const joined = clusters.flatMap(({ joined_by_patching = [] }) => joined_by_patching);
   return [
     joined.length > 0 &&
-      `patching breaks the anti-affinity rule of ${nameList(joined, NAMES_MAX, " and ")}, or stalls if the platform enforces it. One more host keeps the VMs apart.`,
-    fixed > 0 && `patching stops ${pluralize(fixed, "VM")} that cannot migrate.`,
+      `patching breaks the anti-affinity rule of ${formatAbridgedNameList(joined, NAMES_MAX, " and ")}, or stalls if the platform enforces it. One more host keeps the VMs apart.`,
+    fixed > 0 && `patching stops ${formatCountWithNoun(fixed, "VM")} that cannot migrate.`,
     ...clusters.map(
       ({ name, limit }) =>
         limit?.check === "patching" &&
@@ -124,8 +124,8 @@ function carriedClauses(
   ];
   return [
     all !== undefined &&
-      `the design carries ${amountText(sumBy(carried, ({ vms }) => vms))} of ${pluralize(all.vms, "VM")}${data > 0 ? ` and ${formatTerabytes(data)} of data` : ""}${growth > 0 ? `, plus ${formatExactPercent(growth)} growth` : ""}.`,
-    left.length > 0 && `these appliances stay behind: ${nameList(left, 6)}.`,
+      `the design carries ${threeDigitNumberText(sumBy(carried, ({ vms }) => vms))} of ${formatCountWithNoun(all.vms, "VM")}${data > 0 ? ` and ${formatTerabytes(data)} of data` : ""}${growth > 0 ? `, plus ${formatExactPercent(growth)} growth` : ""}.`,
+    left.length > 0 && `these appliances stay behind: ${formatAbridgedNameList(left, 6)}.`,
   ];
 }
 
@@ -142,7 +142,9 @@ export function sizingClaimLines({
   if (designs.length === 0) return undefined;
   const termsOf = ({ clusters }: SizedDesign): (string | false)[] => {
     const limits = clusters.flatMap(({ vcpu_limit }) => vcpu_limit ?? []);
-    const range = [...new Set([Math.min(...limits), Math.max(...limits)].map(amountText))].join(" to ");
+    const range = [...new Set([Math.min(...limits), Math.max(...limits)].map(threeDigitNumberText))].join(
+      " to ",
+    );
     return [
       limits.length > 0 &&
         `the limit after a failure is ${range} vCPUs per thread, with ${headroom > 0 ? `${formatExactPercent(headroom)} of` : "no"} headroom.`,
@@ -150,7 +152,7 @@ export function sizingClaimLines({
   };
   return text(
     ...merged(designs, (design) => [...survivalClauses(design, false), ...limitClauses(design)]).map(
-      (sentence) => warn(sentence),
+      (sentence) => warningToneLine(sentence),
     ),
     ...merged(designs, (design) => survivalClauses(design, true)),
     ...merged(designs, (design) => carriedClauses(design, growth)),
@@ -159,6 +161,6 @@ export function sizingClaimLines({
         "data on arrays stays there, unpriced. --storage own moves it to the hosts.",
     ]),
     ...merged(designs, termsOf),
-    ...unknown.map((sentence) => warn(sentence)),
+    ...unknown.map((sentence) => warningToneLine(sentence)),
   );
 }

@@ -5,24 +5,24 @@ import {
   type Sizing,
 } from "../../../analysis/size/sizing.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
-import { type Blocks, groupedTable, numericColumn, quiet, text } from "../../document/document.ts";
-import { downtimeText } from "../advise/phrases.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
+import { type Blocks, groupedTable, numericColumn, quietLine, text } from "../../document/document.ts";
+import { flooredYearlyDowntimeText } from "../advise/phrases.ts";
 
 type Figures = Omit<ComparedDowntime, "main_cause">;
 
 const SERVICES_MAX = 3;
 
 export function downtimeCell({ downtime_s_per_year: downtime }: Figures): string {
-  return downtimeText(downtime, formatRoughValue(downtime.estimate, TIME_SCALE));
+  return flooredYearlyDowntimeText(downtime, formatRoughValue(downtime.estimate, DURATION_UNIT_SCALE));
 }
 
 function signed(seconds: number): string {
-  return `${seconds > 0 ? "+" : "−"}${formatRoughValue(Math.abs(seconds), TIME_SCALE)}`;
+  return `${seconds > 0 ? "+" : "−"}${formatRoughValue(Math.abs(seconds), DURATION_UNIT_SCALE)}`;
 }
 
-export function changeCell({ change_s_per_year: change }: Figures): string | false {
+export function downtimeChangeCell({ change_s_per_year: change }: Figures): string | false {
   return change !== null && (isSignificantDowntimeChange(change) ? signed(change.estimate) : "similar");
 }
 
@@ -36,7 +36,7 @@ function causeText({ main_cause: main, change_s_per_year: change }: ComparedDown
 }
 
 /** Returns a sentence for each platform on why the downtime of an average VM changes. */
-export function averageVmCauseLines({ designs }: Sizing): Blocks {
+export function averageVmDowntimeReasons({ designs }: Sizing): Blocks {
   return text(
     ...designs.map(
       ({ platform, average_vm: vm }) =>
@@ -49,7 +49,10 @@ export function averageVmCauseLines({ designs }: Sizing): Blocks {
  * Builds the table of each service's downtime on each platform. Unless `isFull` is set, it lists only the
  * services whose downtime changes most.
  */
-export function serviceTable({ today, designs, services }: Sizing, isFull: boolean): Blocks {
+export function serviceDowntimeByPlatformTable(
+  { today, designs, services }: Sizing,
+  isFull: boolean,
+): Blocks {
   if (designs[0]?.services === undefined) return undefined;
   const changeIn = (rows: readonly ComparedDowntime[]): number =>
     Math.max(...rows.map((row) => (row.main_cause ? Math.abs(Number(row.change_s_per_year?.estimate)) : 0)));
@@ -66,12 +69,12 @@ export function serviceTable({ today, designs, services }: Sizing, isFull: boole
     groupedTable("The downtime of each service per year", shown, [
       ["service", ({ platform }) => platform],
       [numericColumn("downtime"), downtimeCell],
-      [numericColumn("change"), changeCell],
+      [numericColumn("change"), downtimeChangeCell],
       ["main cause of the change", causeText],
     ]),
     text(
       shown.length < groups.length &&
-        quiet(`--full shows ${pluralize(groups.length - shown.length, "more service")}.`),
+        quietLine(`--full shows ${formatCountWithNoun(groups.length - shown.length, "more service")}.`),
     ),
   ];
 }

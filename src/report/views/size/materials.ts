@@ -2,34 +2,34 @@
  * The tables of a design's bill of materials, its resource utilization and its reconciliation with today's
  * estate.
  */
-import { amountText, gibText } from "../../../analysis/size/amounts.ts";
+import { gibText, threeDigitNumberText } from "../../../analysis/size/amounts.ts";
 import type {
+  BillOfMaterialsHostLine,
   ClusterUtilization,
-  HostLine,
   ReconciliationRow,
   SizedDesign,
   Sizing,
 } from "../../../analysis/size/sizing.ts";
 import { sumBy } from "../../../statistics/sum.ts";
-import { formatCount, formatWholePercent, pluralize } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { formatCount, formatCountWithNoun, formatWholePercent } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { formatRoughValue } from "../../../text/format/rough.ts";
 import { formatTerabytes } from "../../../warnings/wording/overload-catalog.ts";
 import {
   type Blocks,
-  type ColumnOf,
   groupedTable,
   list,
   numericColumn,
   section,
+  type TableColumn,
   table,
   text,
 } from "../../document/document.ts";
 import { moneyScaleOf } from "../advise/phrases.ts";
 
-const SIZE_COLUMNS: readonly ColumnOf<HostLine>[] = [
-  [numericColumn("cores"), ({ cores }) => cores !== null && amountText(cores)],
+const SIZE_COLUMNS: readonly TableColumn<BillOfMaterialsHostLine>[] = [
+  [numericColumn("cores"), ({ cores }) => cores !== null && threeDigitNumberText(cores)],
   [numericColumn("memory"), ({ memory_bytes: bytes }) => bytes !== null && gibText(bytes)],
   [numericColumn("disk"), ({ disk_bytes: bytes }) => bytes > 0 && formatTerabytes(bytes)],
 ];
@@ -40,7 +40,7 @@ const SIZE_COLUMNS: readonly ColumnOf<HostLine>[] = [
  */
 export function hostsToBuyTable({ designs }: Sizing): Blocks {
   const rows = designs.flatMap(({ platform, clusters }) =>
-    grouped(
+    groupByKey(
       clusters.flatMap(({ materials = [], use }) => materials.map((line) => ({ ...line, use }))),
       (line) => String([line.role, ...SIZE_COLUMNS.map(([, cellOf]) => cellOf(line))]),
     ).map(([, same], i) => ({
@@ -66,14 +66,14 @@ export function hostsToBuyTable({ designs }: Sizing): Blocks {
   ]);
 }
 
-export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizing: Sizing): Blocks {
-  const costOf = ({ cost_per_year: cost }: Pick<HostLine, "cost_per_year">): string | false =>
+export function billOfMaterialsSection({ clusters, licenses = [] }: SizedDesign, sizing: Sizing): Blocks {
+  const costOf = ({ cost_per_year: cost }: Pick<BillOfMaterialsHostLine, "cost_per_year">): string | false =>
     cost !== null && formatRoughValue(cost, moneyScaleOf(sizing), 3);
   const use = (
     title: string,
     key: Exclude<keyof ClusterUtilization, "worst_failure">,
     format: (share: number) => string,
-  ): ColumnOf<SizedDesign["clusters"][number]> => [
+  ): TableColumn<SizedDesign["clusters"][number]> => [
     numericColumn(title),
     (cluster) =>
       Object.values(cluster.use?.[key] ?? {})
@@ -83,7 +83,7 @@ export function materialsSection({ clusters, licenses = [] }: SizedDesign, sizin
   ];
   const units = licenses.map(
     (line) =>
-      `${line.per === "TiB" ? `${formatCount(line.units)} TiB` : pluralize(line.units, line.per)}${costOf(line) ? ` (${costOf(line)})` : ""}`,
+      `${line.per === "TiB" ? `${formatCount(line.units)} TiB` : formatCountWithNoun(line.units, line.per)}${costOf(line) ? ` (${costOf(line)})` : ""}`,
   );
   return section(
     { title: "Bill of materials" },
@@ -133,12 +133,12 @@ export function reconciliationSection({ accounts = [] }: SizedDesign): Blocks {
     { title: "From today to the design" },
     groupedTable(
       "What is carried over, left behind and added",
-      grouped(accounts, ({ fate }) => fate).map(([fate, rows]) => ({ title: FATE_TITLES[fate], rows })),
+      groupByKey(accounts, ({ fate }) => fate).map(([fate, rows]) => ({ title: FATE_TITLES[fate], rows })),
       [
         ["item", ({ item }) => item],
         [numericColumn("hosts"), ({ hosts }) => hosts !== 0 && formatCount(hosts)],
-        [numericColumn("VMs"), ({ vms }) => vms !== 0 && amountText(vms)],
-        [numericColumn("vCPUs"), ({ vcpus }) => vcpus !== 0 && amountText(vcpus)],
+        [numericColumn("VMs"), ({ vms }) => vms !== 0 && threeDigitNumberText(vms)],
+        [numericColumn("vCPUs"), ({ vcpus }) => vcpus !== 0 && threeDigitNumberText(vcpus)],
         [numericColumn("memory"), ({ memory_bytes: bytes }) => bytes !== 0 && gibText(bytes)],
         [numericColumn("data"), ({ data_bytes: bytes }) => Math.abs(bytes) >= 1e9 && formatTerabytes(bytes)],
       ],

@@ -10,21 +10,21 @@ import {
 } from "../../../analysis/size/sizing.ts";
 import { PRODUCTION_SETUPS } from "../../../catalog/production.ts";
 import { TRANSLATION_NOTE_KINDS } from "../../../scenario/translation/draft.ts";
-import { SIZED_FILES } from "../../../storage/run-folder.ts";
+import { SIZE_OUTPUT_FILES } from "../../../storage/run-folder.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import {
   formatCount,
+  formatCountWithNoun,
   formatExactPercent,
   formatWholePercent,
-  pluralize,
 } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, TIME_SCALE } from "../../../text/format/rough.ts";
-import { shellWord } from "../../../text/shell-word.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
 import { formatTerabytes } from "../../../warnings/wording/overload-catalog.ts";
-import { type CostPoint, drawCosts } from "../../charts/cost-chart.ts";
+import { type CostChartPoint, drawDowntimeVersusCost } from "../../charts/cost-chart.ts";
 import {
   type Blocks,
   type Cell,
@@ -33,18 +33,23 @@ import {
   figure,
   list,
   numericColumn,
-  quiet,
+  quietLine,
   section,
   type Tone,
   table,
   text,
-  warn,
+  warningToneLine,
 } from "../../document/document.ts";
-import { downtimeText, moneyScaleOf } from "../advise/phrases.ts";
+import { flooredYearlyDowntimeText, moneyScaleOf } from "../advise/phrases.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
-import { currentEstateCheckWarnings, sizingClaimLines } from "./claims.ts";
-import { averageVmCauseLines, changeCell, downtimeCell, serviceTable } from "./downtimes.ts";
-import { hostsToBuyTable, materialsSection, reconciliationSection } from "./materials.ts";
+import { currentEstateCapacityWarnings, sizingClaimLines } from "./claims.ts";
+import {
+  averageVmDowntimeReasons,
+  downtimeCell,
+  downtimeChangeCell,
+  serviceDowntimeByPlatformTable,
+} from "./downtimes.ts";
+import { billOfMaterialsSection, hostsToBuyTable, reconciliationSection } from "./materials.ts";
 
 /** Returns the output of `quorate size`. `folder` is undefined if no results were written. */
 export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull: boolean): Document {
@@ -55,9 +60,11 @@ export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull:
     };
   const closing = text(
     !isFull && importGapsLine(sizing.diagnostics, "--full", sizing.services),
-    !isFull && quiet("The report and --full have the bills of materials, and what was left or assumed."),
+    !isFull && quietLine("The report and --full have the bills of materials, and what was left or assumed."),
     sizing.designs.length > 0 &&
-      quiet(`To check the designs: quorate compare ${shellWord(join(folder, SIZED_FILES.scenario))}`),
+      quietLine(
+        `To check the designs: quorate compare ${quoteForShell(join(folder, SIZE_OUTPUT_FILES.scenario))}`,
+      ),
   );
   return {
     title: conclusion(sizing),
@@ -82,7 +89,7 @@ export function sizingReport(sizing: Sizing): Document {
         text(
           `quorate ${quorate}, engine version ${engine}, seed ${seed}. Check the designs in the folder of this report:`,
         ),
-        code(`quorate compare ${SIZED_FILES.scenario} --out ../check`),
+        code(`quorate compare ${SIZE_OUTPUT_FILES.scenario} --out ../check`),
       ),
     ],
   };
@@ -108,12 +115,12 @@ function conclusion({ designs }: Sizing): string {
     joined(best.map(({ platform }) => PRODUCTION_SETUPS[platform]?.title ?? "The present platform")),
     best.length > 1 ? "" : "s",
   ];
-  if (designs.length === 1) return `${names} needs ${pluralize(hosts, "host")}`;
+  if (designs.length === 1) return `${names} needs ${formatCountWithNoun(hosts, "host")}`;
   if (safest.length < working.length)
-    return `${names} survive${s} the most failures, with ${pluralize(hosts, "host")}`;
+    return `${names} survive${s} the most failures, with ${formatCountWithNoun(hosts, "host")}`;
   if (verdict === null)
     return cost
-      ? `${names} cost${s} least, with ${pluralize(hosts, "host")}`
+      ? `${names} cost${s} least, with ${formatCountWithNoun(hosts, "host")}`
       : `${names} need${s} the fewest hosts: ${formatCount(hosts)}`;
   return `${names} ${isShown ? `meet${s}` : "may meet"} every SLO ${cost ? "at the lowest cost" : "with the fewest hosts"}`;
 }
@@ -128,7 +135,7 @@ function designTable(sizing: Sizing): Blocks {
     [numericColumn("hosts"), ({ hosts }) => formatCount(hosts)],
     ["limited by", limitingChecksText],
     [numericColumn(isByVm ? "VM downtime" : "downtime"), (design) => downtimeCell(figuresOf(design))],
-    [numericColumn("change"), (design) => changeCell(figuresOf(design))],
+    [numericColumn("change"), (design) => downtimeChangeCell(figuresOf(design))],
     [
       "SLO",
       ({ verdict }) =>
@@ -148,13 +155,13 @@ function leadsWithVm({ today, designs }: Sizing): boolean {
 
 function summary(sizing: Sizing, isFull: boolean): Blocks {
   return [
-    currentEstateCheckWarnings(sizing),
+    currentEstateCapacityWarnings(sizing),
     designTable(sizing),
     remarks(sizing),
-    averageVmCauseLines(sizing),
+    averageVmDowntimeReasons(sizing),
     hostsToBuyTable(sizing),
     sizingClaimLines(sizing),
-    serviceTable(sizing, isFull),
+    serviceDowntimeByPlatformTable(sizing, isFull),
     text(orderSentence(sizing.designs)),
   ];
 }
@@ -163,14 +170,18 @@ function remarks(sizing: Sizing): Blocks {
   const { designs, infeasible, unfinished, services, currency } = sizing;
   const subject = leadsWithVm(sizing)
     ? "an average VM"
-    : nameList(services, 3, " and ") + (services.length > 1 ? " together" : "");
+    : formatAbridgedNameList(services, 3, " and ") + (services.length > 1 ? " together" : "");
   return text(
-    unfinished.length > 0 && warn(`The sizing was interrupted before ${joined(unfinished)}.`),
-    ...infeasible.map(({ platform, reason }) => warn(`No number of hosts works on ${platform}. ${reason}`)),
+    unfinished.length > 0 && warningToneLine(`The sizing was interrupted before ${joined(unfinished)}.`),
+    ...infeasible.map(({ platform, reason }) =>
+      warningToneLine(`No number of hosts works on ${platform}. ${reason}`),
+    ),
     ...designs
       .filter(({ verdict }) => verdict === "missed")
       .map((design) =>
-        warn(`More hosts do not meet the SLO on ${design.platform}. ${causeSentences(design).join(" ")}`),
+        warningToneLine(
+          `More hosts do not meet the SLO on ${design.platform}. ${causeSentences(design).join(" ")}`,
+        ),
       ),
     `The downtime is that of ${subject}, per year, and rests on the scenario's failure rates.${currency ? " The cost is that of hosts and licenses, per year." : ""}`,
   );
@@ -193,7 +204,7 @@ function orderSentence(designs: readonly SizedDesign[]): string | false {
       pairs.length > 0 &&
         (weak.length === 0
           ? "The order by downtime holds across the plausible range of assumed values."
-          : `Assumed values could reverse the order by downtime of ${nameList(weak, 2, ", and of ")}.`),
+          : `Assumed values could reverse the order by downtime of ${formatAbridgedNameList(weak, 2, ", and of ")}.`),
       verdicts.length > 0 && `Assumed values could reverse the SLO verdict of ${joined(verdicts)}.`,
     ]
       .filter(Boolean)
@@ -202,7 +213,7 @@ function orderSentence(designs: readonly SizedDesign[]): string | false {
 }
 
 function causeSentences({ dominant }: SizedDesign): string[] {
-  return grouped(
+  return groupByKey(
     dominant.filter(({ share }) => share >= 0.05),
     ({ service }) => service,
   ).map(
@@ -220,14 +231,14 @@ function details(sizing: Sizing): Blocks {
       text(
         ...clusters.map(
           ({ name, hosts, limit, disk_bytes_per_host: disk }) =>
-            `${name} has ${pluralize(hosts, "host")}. One fewer fails the ${limit?.check} check. ${limit?.reason}${disk === null ? "" : ` Each host with data needs ${formatTerabytes(roundUpToThreeDigits(disk))} of raw disk.`}`,
+            `${name} has ${formatCountWithNoun(hosts, "host")}. One fewer fails the ${limit?.check} check. ${limit?.reason}${disk === null ? "" : ` Each host with data needs ${formatTerabytes(roundUpToThreeDigits(disk))} of raw disk.`}`,
         ),
-        `The downtime of the compared services is ${downtimeText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
+        `The downtime of the compared services is ${flooredYearlyDowntimeText(design.downtime_s_per_year)} a year, at ${formatExactPercent(sizing.confidence)} confidence.`,
         ...causeSentences(design),
         cost !== null &&
           `Hosts cost ${formatRoughValue(cost.hosts, scale, 3)} a year, and licenses ${formatRoughValue(cost.licenses, scale, 3)}.`,
       ),
-      materialsSection(design, sizing),
+      billOfMaterialsSection(design, sizing),
       reconciliationSection(design),
       TRANSLATION_NOTE_KINDS.map((kind) =>
         section(
@@ -258,9 +269,9 @@ function costFigure(sizing: Sizing): Blocks {
         hosts,
         cost_per_year: cost,
         downtime_s_per_year: { estimate, lower, upper },
-      }): CostPoint => ({
+      }): CostChartPoint => ({
         mark: platform,
-        label: `${platform}: ${pluralize(hosts, "host")}, ${downtimeText({ estimate, lower, upper }, formatRoughValue(estimate, TIME_SCALE))}`,
+        label: `${platform}: ${formatCountWithNoun(hosts, "host")}, ${flooredYearlyDowntimeText({ estimate, lower, upper }, formatRoughValue(estimate, DURATION_UNIT_SCALE))}`,
         cost: cost?.total ?? hosts,
         downtime: estimate,
         range: [lower ?? estimate, upper ?? estimate],
@@ -271,6 +282,6 @@ function costFigure(sizing: Sizing): Blocks {
   const description = points.map(({ label }) => label).join("; ");
   const axis = isPriced ? "cost per year" : "hosts";
   return figure(title, () =>
-    drawCosts({ id: "costs", title, description, points, axis, format, hasNames: true }),
+    drawDowntimeVersusCost({ id: "costs", title, description, points, axis, format, hasNames: true }),
   );
 }

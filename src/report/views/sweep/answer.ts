@@ -4,21 +4,25 @@ import type { StoredSelection } from "../../../analysis/sweep/manifest.ts";
 import { DEFAULT_INDIFFERENCE_SHARE } from "../../../analysis/sweep/selector.ts";
 import type { SloVerdict } from "../../../metrics/definitions/service/objective.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../../../metrics/definitions/service/objective.ts";
-import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import {
   formatCount,
+  formatCountWithNoun,
   formatDuration,
   formatExactPercent,
   formatMoney,
-  pluralize,
 } from "../../../text/format/format.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { formatRoughValue, joinEstimateAndInterval, TIME_SCALE } from "../../../text/format/rough.ts";
-import { formatSpan } from "../../../text/format/span.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughValue,
+  joinEstimateAndInterval,
+} from "../../../text/format/rough.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
 import type { Tone } from "../../document/document.ts";
-import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
-import { isBelowFloor, yearlyDowntimeCell } from "../floor.ts";
-import { designList, designName } from "./names.ts";
+import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
+import { isBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
+import { designListText, designName } from "./names.ts";
 
 export interface SweepAnswer {
   /** The first sentence is the conclusion. The others say how certain it is. */
@@ -33,7 +37,7 @@ export interface SweepAnswer {
 }
 
 /** Returns the conclusion of a sweep: which design is selected or best, and how certain that is. */
-export function sweepAnswerOf(data: SweepData): SweepAnswer {
+export function sweepAnswerOf(data: SweepReportData): SweepAnswer {
   const { selection, interrupted } = data.run;
   if (selection === undefined) return answerWithoutSelection(data);
   const { goal, selected, decided } = selection;
@@ -74,18 +78,22 @@ export function sweepAnswerOf(data: SweepData): SweepAnswer {
  * Returns whether a selection is undecided because of failures that were not observed, rather than because it
  * reached the replication limit.
  */
-function isInDoubt({ run }: SweepData, { decided, points }: StoredSelection, design: DesignResult): boolean {
+function isInDoubt(
+  { run }: SweepReportData,
+  { decided, points }: StoredSelection,
+  design: DesignResult,
+): boolean {
   if (decided || !run.diagnostics?.some(({ code }) => code === "unseen-failure")) return false;
   const isAtLimit = points.some(({ replications }) => replications >= run.replications.per_point);
   return !(isAtLimit || run.interrupted) || points[design.number].standing === "undecided";
 }
 
-function exclusionSentences({ run: { overloaded = [] } }: SweepData): string[] {
+function exclusionSentences({ run: { overloaded = [] } }: SweepReportData): string[] {
   if (overloaded.length === 0) return [];
   const [verb, pronoun] =
     overloaded.length === 1 ? ["is", "it cannot carry its"] : ["are", "they cannot carry their"];
   return [
-    `${pluralize(overloaded.length, "design")} ${verb} excluded, because ${pronoun} load after a failure.`,
+    `${formatCountWithNoun(overloaded.length, "design")} ${verb} excluded, because ${pronoun} load after a failure.`,
   ];
 }
 
@@ -93,7 +101,7 @@ function exclusionSentences({ run: { overloaded = [] } }: SweepData): string[] {
  * Returns " with enough capacity" if the sweep has overloaded designs, so that a sentence excludes them.
  * Otherwise returns an empty string.
  */
-function withCapacity({ run }: SweepData): string {
+function withCapacity({ run }: SweepReportData): string {
   return run.overloaded === undefined ? "" : " with enough capacity";
 }
 
@@ -103,7 +111,7 @@ function withCapacity({ run }: SweepData): string {
  * designs, with a missed SLO, with an undecided SLO, and with the largest share of its error budget used in
  * any design.
  */
-export function decidingServiceIndex({ designs, run }: SweepData): number {
+export function decidingServiceIndex({ designs, run }: SweepReportData): number {
   if (run.selection !== undefined) return Math.max(0, run.services.indexOf(run.selection.services[0]));
   const weights = run.services.map((_, service) => {
     const judged = designs
@@ -131,15 +139,18 @@ export function hasSlo({ services }: DesignResult): boolean {
 }
 
 /**
- * Returns whether downtimes below `DOWNTIME_FLOOR` must be printed in full, because one of the service's SLOs
- * or an indifference zone is below that floor.
+ * Returns whether downtimes below `ANNUAL_DOWNTIME_FLOOR` must be printed in full, because one of the
+ * service's SLOs or an indifference zone is below that floor.
  */
-export function needsSubFloorDigits({ run }: SweepData, { target, slos }: DesignService): boolean {
+export function needsDigitsBelowDowntimeFloor(
+  { run }: SweepReportData,
+  { target, slos }: DesignServiceResult,
+): boolean {
   const zones = run.selection?.indifference_s_per_year ?? [];
   return (
-    isBelowFloor(target) ||
-    slos.some(({ measure, limit }) => measure === "downtime" && isBelowFloor(1 - limit)) ||
-    zones.some((seconds) => seconds !== null && seconds < DOWNTIME_FLOOR)
+    isBelowDowntimeFloor(target) ||
+    slos.some(({ measure, limit }) => measure === "downtime" && isBelowDowntimeFloor(1 - limit)) ||
+    zones.some((seconds) => seconds !== null && seconds < ANNUAL_DOWNTIME_FLOOR)
   );
 }
 
@@ -154,14 +165,18 @@ export function sortedDesigns(designs: readonly DesignResult[], by: "cost" | num
   return designs.toSorted((a, b) => key(a) - key(b));
 }
 
-function cheapestSentences(data: SweepData, selection: StoredSelection, design?: DesignResult): string[] {
+function cheapestSentences(
+  data: SweepReportData,
+  selection: StoredSelection,
+  design?: DesignResult,
+): string[] {
   const { services, decided, points } = selection;
   const isSingle = services.length === 1 && data.designs.every((each) => each.services[0].slos.length <= 1);
-  const slos = `${isSingle ? "the SLO" : "all SLOs"} of ${nameList(services, 4)}`;
+  const slos = `${isSingle ? "the SLO" : "all SLOs"} of ${formatAbridgedNameList(services, 4)}`;
   const open = points.filter(({ standing }) => standing === "undecided").length;
   const certainty = decided
     ? `${guarantee(selection)} A design within ${marginText(data, selection)} (the indifference zone) may be judged either way.`
-    : `${pluralize(open, "design")} ${open === 1 ? "is" : "are"} undecided ${atLimit(data)}. Increase --replications or --indifference.`;
+    : `${formatCountWithNoun(open, "design")} ${open === 1 ? "is" : "are"} undecided ${atLimit(data)}. Increase --replications or --indifference.`;
   if (design === undefined)
     return [
       decided
@@ -177,7 +192,7 @@ function cheapestSentences(data: SweepData, selection: StoredSelection, design?:
 }
 
 function lowestDowntimeSentences(
-  data: SweepData,
+  data: SweepReportData,
   selection: StoredSelection,
   design?: DesignResult,
 ): string[] {
@@ -202,7 +217,7 @@ function lowestDowntimeSentences(
       ]
     : [
         `Design ${name} has the lowest downtime so far, but the selection is undecided. ${downtime}`,
-        `${pluralize(remaining, "design")} could still be the best ${atLimit(data)}. Increase --replications or --indifference (currently ${zone(selection)}).`,
+        `${formatCountWithNoun(remaining, "design")} could still be the best ${atLimit(data)}. Increase --replications or --indifference (currently ${zone(selection)}).`,
       ];
 }
 
@@ -218,7 +233,7 @@ function zone({ indifference_s_per_year: zones }: StoredSelection): string {
 /**
  * Describes the margin around an SLO's limit within which the selection accepts either verdict as correct.
  */
-function marginText({ designs }: SweepData, selection: StoredSelection): string {
+function marginText({ designs }: SweepReportData, selection: StoredSelection): string {
   const slos = designs.flatMap(({ services }) => services.flatMap((service) => service.slos));
   return [
     selection.indifference_s_per_year.some((seconds) => seconds !== null) &&
@@ -230,7 +245,7 @@ function marginText({ designs }: SweepData, selection: StoredSelection): string 
     .join(" or ");
 }
 
-function atLimit({ run }: SweepData): string {
+function atLimit({ run }: SweepReportData): string {
   return `at the limit of ${formatCount(run.replications.per_point)} replications per design`;
 }
 
@@ -244,10 +259,10 @@ function effort({ points }: StoredSelection): string {
   const range = least === most ? formatCount(most) : `${formatCount(least)} to ${formatCount(most)}`;
   const saved = Math.round(100 * (1 - total / (counts.length * most)));
   const saving = saved > 0 ? `, ${saved} % fewer than with ${formatCount(most)} for every design` : "";
-  return `The selection used ${pluralize(total, "replication")} (${range} per design)${saving}.`;
+  return `The selection used ${formatCountWithNoun(total, "replication")} (${range} per design)${saving}.`;
 }
 
-function answerWithoutSelection(data: SweepData): SweepAnswer {
+function answerWithoutSelection(data: SweepReportData): SweepAnswer {
   const judged = data.designs.filter(hasSlo);
   const met = judged.filter((design) => verdictOf(design) === "met");
   const overloaded = new Set(data.run.overloaded?.map(({ point }) => point));
@@ -282,7 +297,7 @@ function cheapestOf(designs: readonly DesignResult[]): DesignResult[] {
  * Returns the designs that tie for the lowest downtime. Sweeps from older releases store no ties. In those
  * sweeps, a design ties if its confidence interval overlaps the best design's interval.
  */
-function lowestOf(data: SweepData): DesignResult[] {
+function lowestOf(data: SweepReportData): DesignResult[] {
   const service = decidingServiceIndex(data);
   const sorted = sortedDesigns(data.designs, service);
   const stored = data.run.ties && new Set(data.run.ties[service].designs);
@@ -291,12 +306,12 @@ function lowestOf(data: SweepData): DesignResult[] {
   return sorted.filter((design) => stored?.has(design.number) ?? overlaps(design));
 }
 
-function tallySentence(data: SweepData, judged: readonly DesignResult[]): string {
+function tallySentence(data: SweepReportData, judged: readonly DesignResult[]): string {
   const having = (verdict: SloVerdict): number =>
     judged.filter((design) => verdictOf(design) === verdict).length;
   const [met, missed, open] = [having("met"), having("missed"), having("undecided")];
   const soFar = data.run.interrupted ? " simulated so far" : "";
-  const designs = `${pluralize(judged.length, "design")}${soFar}`;
+  const designs = `${formatCountWithNoun(judged.length, "design")}${soFar}`;
   if (met === judged.length && met > 1)
     return `${met === 2 ? `Both designs${soFar}` : `All ${designs}`} meet every SLO.`;
   const count = (number: number, singular: string, plural: string): string =>
@@ -312,19 +327,19 @@ function tallySentence(data: SweepData, judged: readonly DesignResult[]): string
   return `Of ${designs}, ${tally.join(", ")}.${remedy}`;
 }
 
-function cheapestSentence(data: SweepData, cheapest: readonly DesignResult[]): string {
+function cheapestSentence(data: SweepReportData, cheapest: readonly DesignResult[]): string {
   const cost = costText(data, cheapest[0]);
   return cheapest.length === 1
     ? `The cheapest${withCapacity(data)} that meets every SLO is design ${designName(data, cheapest[0])}. It costs ${cost}.`
-    : `The cheapest${withCapacity(data)} that meet every SLO are ${designList(data, cheapest)}. Each costs ${cost}.`;
+    : `The cheapest${withCapacity(data)} that meet every SLO are ${designListText(data, cheapest)}. Each costs ${cost}.`;
 }
 
-function lowestSentence(data: SweepData, lowest: readonly DesignResult[]): string {
+function lowestSentence(data: SweepReportData, lowest: readonly DesignResult[]): string {
   const soFar = data.run.interrupted ? " so far" : "";
   if (lowest.length === 1) return `Design ${designName(data, lowest[0])} has the lowest downtime${soFar}.`;
   const negligible = data.run.ties?.[decidingServiceIndex(data)].negligible_s_per_year;
-  const margin = negligible ? ` or under ${formatRoughValue(negligible, TIME_SCALE)} a year` : "";
-  const tied = lowest.length === data.designs.length ? "all designs" : designList(data, lowest);
+  const margin = negligible ? ` or under ${formatRoughValue(negligible, DURATION_UNIT_SCALE)} a year` : "";
+  const tied = lowest.length === data.designs.length ? "all designs" : designListText(data, lowest);
   return `The lowest downtime${soFar} is a tie between ${tied}, whose differences are uncertain${margin}.`;
 }
 
@@ -335,18 +350,19 @@ function verdictOf({ services }: DesignResult): SloVerdict {
   return verdicts.includes("undecided") ? "undecided" : "met";
 }
 
-function downtimeSentence(data: SweepData, { services }: DesignResult): string {
+function downtimeSentence(data: SweepReportData, { services }: DesignResult): string {
   const service = services[decidingServiceIndex(data)];
   const { name, downtime } = service;
-  const formatted = yearlyDowntimeCell(downtime, needsSubFloorDigits(data, service));
+  const formatted = yearlyDowntimeCell(downtime, needsDigitsBelowDowntimeFloor(data, service));
   if (downtime.estimate !== 0)
     return `The expected downtime of ${name} is ${joinEstimateAndInterval(formatted)} per year.`;
   const bound = formatted.interval === "" ? "" : ` (downtime ${formatted.interval} per year)`;
   return `No outage of ${name} was observed${bound}.`;
 }
 
-function costText({ run, currency }: SweepData, { cost = 0 }: DesignResult): string {
+function costText({ run, currency }: SweepReportData, { cost = 0 }: DesignResult): string {
   return (
-    formatMoney(cost, currency) + (run.cost === undefined ? "" : ` over ${formatSpan(run.cost.period_s)}`)
+    formatMoney(cost, currency) +
+    (run.cost === undefined ? "" : ` over ${formatPeriodLength(run.cost.period_s)}`)
   );
 }

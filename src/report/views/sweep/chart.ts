@@ -1,33 +1,33 @@
 /** The chart of a sweep's designs, grouped by the parameter that matters most. */
-import { DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import type { Estimate } from "../../../text/format/estimate.ts";
 import { formatCount } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
 import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
 import { type Figure, figure } from "../../document/document.ts";
-import type { DesignResult, SweepData } from "../../read/sweep.ts";
+import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { CHART_VERDICTS } from "../verdict.ts";
+import { CHART_TONE_BY_VERDICT } from "../verdict.ts";
 import {
   costsDiffer,
   decidingServiceIndex,
-  needsSubFloorDigits,
+  needsDigitsBelowDowntimeFloor,
   type SweepAnswer,
   sortedDesigns,
 } from "./answer.ts";
 import {
-  budgetText,
   commonAvailabilityTarget,
   costCell,
+  designSelectionStatusCell,
   designTable,
   downtimeCell,
-  selectionCell,
+  errorBudgetText,
   verdictCell,
   yearlyErrorBudgetOf,
 } from "./designs.ts";
-import { leadingParameter } from "./finding.ts";
+import { mostInfluentialParameterIndex } from "./finding.ts";
 import { parameterNames } from "./names.ts";
 
 const ROWS_MAX = 40;
@@ -49,7 +49,7 @@ interface ChartGroup {
  * Charts a service's downtime in each design. If there are more than `ROWS_MAX` designs, it shows those that
  * rank closest to the chosen design.
  */
-export function downtimeFigure(data: SweepData, answer: SweepAnswer, service: number): Figure {
+export function downtimeFigure(data: SweepReportData, answer: SweepAnswer, service: number): Figure {
   const isByCost = answer.goal === "cheapest" && answer.design !== undefined && costsDiffer(data.designs);
   const sorted = sortedDesigns(data.designs, isByCost ? "cost" : service);
   const centered = (answer.design === undefined ? 0 : sorted.indexOf(answer.design)) - ROWS_MAX / 2;
@@ -70,17 +70,17 @@ export function downtimeFigure(data: SweepData, answer: SweepAnswer, service: nu
   );
 }
 
-function groupsOf(data: SweepData, shown: readonly DesignResult[], service: number): ChartGroup[] {
+function groupsOf(data: SweepReportData, shown: readonly DesignResult[], service: number): ChartGroup[] {
   const names = parameterNames(data);
-  const parameter = leadingParameter(data, service);
-  const groups = parameter === undefined ? [] : grouped(shown, ({ values }) => values[parameter]);
+  const parameter = mostInfluentialParameterIndex(data, service);
+  const groups = parameter === undefined ? [] : groupByKey(shown, ({ values }) => values[parameter]);
   if (parameter === undefined || 2 * groups.length > shown.length)
     return [{ title: `Values of ${joined(names)}`, designs: shown }];
   return groups.map(([value, designs]) => ({ title: `${names[parameter]}=${value}`, designs, parameter }));
 }
 
 function drawDesigns(
-  data: SweepData,
+  data: SweepReportData,
   groups: readonly ChartGroup[],
   answer: SweepAnswer,
   service: number,
@@ -88,8 +88,10 @@ function drawDesigns(
 ): string | undefined {
   const designs = groups.flatMap((group) => group.designs);
   const results = designs.map(({ services }) => services[service]);
-  const floor = results.some((result) => needsSubFloorDigits(data, result)) ? 0 : DOWNTIME_FLOOR;
-  const { isLog, reach } = axisFor(
+  const floor = results.some((result) => needsDigitsBelowDowntimeFloor(data, result))
+    ? 0
+    : ANNUAL_DOWNTIME_FLOOR;
+  const { isLog, reach } = chooseDowntimeAxis(
     results.map(({ downtime }) => downtime),
     floor,
   );
@@ -105,7 +107,7 @@ function drawDesigns(
     }),
   );
   const slo = commonAvailabilityTarget(designs, service);
-  const reference = slo === undefined ? "error budget" : budgetText(slo);
+  const reference = slo === undefined ? "error budget" : errorBudgetText(slo);
   const isBudgetOff = results.some(
     ({ target }, i) => target !== undefined && rows[i].reference === undefined,
   );
@@ -126,7 +128,10 @@ function drawDesigns(
  * Chooses a linear or logarithmic axis for `downtimes`. `reach` is the largest error budget that can be drawn
  * without compressing the downtimes too much.
  */
-export function axisFor(downtimes: readonly Estimate[], floor: number): { isLog: boolean; reach: number } {
+export function chooseDowntimeAxis(
+  downtimes: readonly Estimate[],
+  floor: number,
+): { isLog: boolean; reach: number } {
   const estimates = downtimes.map(({ estimate }) => Math.max(floor, estimate)).filter((value) => value > 0);
   const isLog = Math.max(...estimates) > LINEAR_RATIO_MAX * Math.min(...estimates);
   const ends = downtimes.map(({ estimate, upper }) => (Number.isFinite(upper) ? upper : estimate));
@@ -146,14 +151,14 @@ function aboveFloor({ estimate, lower, upper }: Estimate, floor: number): Estima
 }
 
 function rowText(
-  data: SweepData,
+  data: SweepReportData,
   { title, parameter }: ChartGroup,
   design: DesignResult,
   { design: best, tied = [] }: SweepAnswer,
   service: number,
 ): Pick<IntervalRow, "group" | "label" | "value" | "detail" | "verdict"> {
   const result = design.services[service];
-  const status = selectionCell(data, design) ?? verdictCell(data, design, result);
+  const status = designSelectionStatusCell(data, design) ?? verdictCell(data, design, result);
   const isMarked = service === decidingServiceIndex(data) && (design === best || tied.includes(design));
   const mark = tied.length === 0 ? " (best)" : " (tie)";
   const values = design.values.flatMap((value, i) => (i === parameter ? [] : (value ?? "unchanged")));
@@ -166,6 +171,6 @@ function rowText(
     label: `${design.number}${isMarked ? mark : ""}: ${values.join(", ")}`,
     value: downtimeCell(data, result).estimate,
     detail: details.filter(Boolean).join(", ") || undefined,
-    verdict: result.verdict && CHART_VERDICTS[result.verdict],
+    verdict: result.verdict && CHART_TONE_BY_VERDICT[result.verdict],
   };
 }

@@ -7,31 +7,31 @@ import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
 import {
   formatCount,
+  formatCountWithNoun,
   formatDuration,
   formatExactPercent,
   formatMoney,
-  pluralize,
 } from "../../../text/format/format.ts";
 import { YEAR } from "../../../text/units.ts";
 import {
   type Blocks,
   type Cell,
-  type ColumnOf,
-  type Line,
   numericColumn,
-  quiet,
+  quietLine,
   section,
   type TableBlock,
+  type TableColumn,
+  type TextLine,
   table,
   text,
   withNote,
 } from "../../document/document.ts";
-import type { DesignResult, DesignService, SweepData } from "../../read/sweep.ts";
+import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { flooredAvailability, yearlyDowntimeCell } from "../floor.ts";
-import { shortDuration } from "../run/recovery.ts";
+import { durationWithoutInterval } from "../run/recovery.ts";
 import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
-import { VERDICTS } from "../verdict.ts";
-import { costsDiffer, needsSubFloorDigits, type SweepAnswer, sortedDesigns } from "./answer.ts";
+import { SLO_VERDICT_CELLS } from "../verdict.ts";
+import { costsDiffer, needsDigitsBelowDowntimeFloor, type SweepAnswer, sortedDesigns } from "./answer.ts";
 import { parameterNames } from "./names.ts";
 import { hasNonLongRunSlo, sloTables } from "./slos.ts";
 
@@ -42,9 +42,9 @@ export interface SweepViewLimits {
 }
 
 const STATUS_CELLS: Readonly<Record<SelectionStatus, Cell | string>> = {
-  meets: VERDICTS.met,
-  misses: { ...VERDICTS.missed, estimate: `SLO ${VERDICTS.missed.estimate}` },
-  undecided: { ...VERDICTS.undecided, interval: "too few replications" },
+  meets: SLO_VERDICT_CELLS.met,
+  misses: { ...SLO_VERDICT_CELLS.missed, estimate: `SLO ${SLO_VERDICT_CELLS.missed.estimate}` },
+  undecided: { ...SLO_VERDICT_CELLS.undecided, interval: "too few replications" },
   dropped: "more expensive",
   standing: "candidate",
   eliminated: "eliminated",
@@ -53,7 +53,7 @@ const STATUS_CELLS: Readonly<Record<SelectionStatus, Cell | string>> = {
 };
 
 /** Returns the tables of designs for each service. */
-export function designSections(data: SweepData, answer: SweepAnswer, limits: SweepViewLimits): Blocks {
+export function designSections(data: SweepReportData, answer: SweepAnswer, limits: SweepViewLimits): Blocks {
   if (data.designs.length === 0) return [];
   const sections = data.run.services.slice(0, limits.services).map((_, service) => {
     const { shown, note } = shortened(data, answer, service, limits.rows);
@@ -69,12 +69,17 @@ export function designSections(data: SweepData, answer: SweepAnswer, limits: Swe
 }
 
 /** Builds the summary's single table of designs for one service, shortened to about `rows` designs. */
-export function briefTable(data: SweepData, answer: SweepAnswer, service: number, rows: number): Blocks {
+export function briefDesignTable(
+  data: SweepReportData,
+  answer: SweepAnswer,
+  service: number,
+  rows: number,
+): Blocks {
   const { shown, note } = shortened(data, answer, service, rows);
-  const columns: ColumnOf<DesignResult>[] = [
+  const columns: TableColumn<DesignResult>[] = [
     ...designColumns(data),
     [numericColumn("cost"), (design) => costsDiffer(data.designs) && costCell(data, design)],
-    ["selection", (design) => withoutReason(selectionCell(data, design))],
+    ["selection", (design) => withoutReason(designSelectionStatusCell(data, design))],
     [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
     ["verdict", (design) => withoutReason(verdictCell(data, design, design.services[service]))],
     [
@@ -96,44 +101,48 @@ function withoutReason(cell: Cell | string | undefined): Cell | string | undefin
  * note that explains the omission.
  */
 function shortened(
-  { designs }: SweepData,
+  { designs }: SweepReportData,
   answer: SweepAnswer,
   service: number,
   rows: number,
-): { shown: readonly DesignResult[]; note: Line | false } {
+): { shown: readonly DesignResult[]; note: TextLine | false } {
   if (designs.length <= rows) return { shown: designs, note: false };
   const worst = Math.floor(rows / 4);
   const best = rows - worst;
   const isShown = (design: DesignResult, rank: number): boolean =>
     rank < best || rank >= designs.length - worst || design === answer.design;
   const note = `The table shows the ${best} designs with the lowest downtime and the ${worst} with the highest. All ${formatCount(designs.length)} are in ${SWEEP_FILE}.`;
-  return { shown: sortedDesigns(designs, service).filter(isShown), note: quiet(note) };
+  return { shown: sortedDesigns(designs, service).filter(isShown), note: quietLine(note) };
 }
 
-function serviceHeading({ designs, run }: SweepData, service: number): string {
+function serviceHeading({ designs, run }: SweepReportData, service: number): string {
   const name = run.services[service];
   const hasOthers = designs.some(({ services }) => hasNonLongRunSlo(services[service].slos));
   const slo = hasOthers ? undefined : commonAvailabilityTarget(designs, service);
-  if (slo !== undefined) return `${name}: SLO ${formatExactPercent(slo)}, ${budgetText(slo)} per year`;
+  if (slo !== undefined) return `${name}: SLO ${formatExactPercent(slo)}, ${errorBudgetText(slo)} per year`;
   const [words, ...others] = new Set(designs.map(({ services }) => sloText(services[service])));
   return words === undefined || others.length > 0 ? name : `${name}: SLO ${words}`;
 }
 
-function skippedLine({ designs, run }: SweepData): Line | false {
+function skippedLine({ designs, run }: SweepReportData): TextLine | false {
   const overloaded = run.selection === undefined ? 0 : (run.overloaded?.length ?? 0);
   const skipped = run.design.points - designs.length - overloaded;
   const reason = run.interrupted ? "before the interruption" : "(no cheaper than the chosen design)";
-  return skipped > 0 && quiet(`Not simulated ${reason}: ${pluralize(skipped, "design")}.`);
+  return skipped > 0 && quietLine(`Not simulated ${reason}: ${formatCountWithNoun(skipped, "design")}.`);
 }
 
 /** Returns a note that the services beyond the first `shown` are listed in `file`. */
-export function moreServicesLine({ run }: SweepData, shown: number, file: string): Line | false {
+export function moreServicesLine({ run }: SweepReportData, shown: number, file: string): TextLine | false {
   const rest = run.services.length - shown;
-  return rest > 0 && quiet(`See ${file} for ${pluralize(rest, "more service")}.`);
+  return rest > 0 && quietLine(`See ${file} for ${formatCountWithNoun(rest, "more service")}.`);
 }
 
 /** Returns a table of the first `limit` services of one design. */
-export function serviceTable(data: SweepData, design: DesignResult, limit: number): TableBlock | undefined {
+export function servicesOfDesignTable(
+  data: SweepReportData,
+  design: DesignResult,
+  limit: number,
+): TableBlock | undefined {
   return table(
     `Design ${design.number}`,
     design.services.slice(0, limit),
@@ -160,7 +169,7 @@ export function serviceTable(data: SweepData, design: DesignResult, limit: numbe
 }
 
 export function designTable(
-  data: SweepData,
+  data: SweepReportData,
   designs: readonly DesignResult[],
   service: number,
 ): TableBlock | undefined {
@@ -171,7 +180,7 @@ export function designTable(
   return table(`Results of ${data.run.services[service]} by design`, designs, [
     ...designColumns(data),
     [{ ...numericColumn("cost"), startsPart: true }, (design) => hasCosts && costCell(data, design)],
-    ["selection", (design) => selectionCell(data, design)],
+    ["selection", (design) => designSelectionStatusCell(data, design)],
     [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
     ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
     [
@@ -195,11 +204,11 @@ export function designTable(
 }
 
 /** Returns the columns of a design's number and of its parameter values. */
-function designColumns(data: SweepData): ColumnOf<DesignResult>[] {
+function designColumns(data: SweepReportData): TableColumn<DesignResult>[] {
   return [
     ["design", ({ number }) => String(number)],
     ...parameterNames(data).map(
-      (title, i): ColumnOf<DesignResult> => [
+      (title, i): TableColumn<DesignResult> => [
         { title, mayGroup: true },
         ({ values }) => values[i] ?? "unchanged",
       ],
@@ -211,7 +220,7 @@ function designColumns(data: SweepData): ColumnOf<DesignResult>[] {
  * Returns the column of replications per design. If the sweep has no selection and every design ran the
  * planned number, the column is left empty, so the table drops it.
  */
-function replicationsColumn({ designs, run }: SweepData): ColumnOf<DesignResult> {
+function replicationsColumn({ designs, run }: SweepReportData): TableColumn<DesignResult> {
   const isShown =
     run.selection !== undefined ||
     designs.some(({ replications }) => replications !== run.replications.per_point);
@@ -225,18 +234,22 @@ function replicationsColumn({ designs, run }: SweepData): ColumnOf<DesignResult>
  * Returns the SLO of a design for its row. The result is undefined if all designs have the same SLO, or if a
  * separate table lists the SLOs.
  */
-function ownSloText({ designs }: SweepData, { services }: DesignResult, service: number): string | undefined {
+function ownSloText(
+  { designs }: SweepReportData,
+  { services }: DesignResult,
+  service: number,
+): string | undefined {
   const own = sloText(services[service]);
   const isCommon = designs.every((design) => sloText(design.services[service]) === own);
   return isCommon || hasNonLongRunSlo(services[service].slos) ? undefined : own;
 }
 
-function degradedCell({ degraded }: DesignService): Cell | undefined {
+function degradedCell({ degraded }: DesignServiceResult): Cell | undefined {
   return degraded && yearlyDowntimeCell(degraded, false);
 }
 
 function recoveryTable(
-  data: SweepData,
+  data: SweepReportData,
   designs: readonly DesignResult[],
   service: number,
 ): TableBlock | false | undefined {
@@ -247,17 +260,17 @@ function recoveryTable(
     table(`Recovery time and data loss of ${data.run.services[service]} by design`, rows, [
       ["design", ({ design }) => String(design.number)],
       ...parameterNames(data).map(
-        (title, i): ColumnOf<Row> => [
+        (title, i): TableColumn<Row> => [
           { title, isOptional: true },
           ({ design }) => design.values[i] ?? "unchanged",
         ],
       ),
-      [numericColumn("p95 recovery time"), ({ recoveryTime }) => shortDuration(recoveryTime)],
+      [numericColumn("p95 recovery time"), ({ recoveryTime }) => durationWithoutInterval(recoveryTime)],
       [
         numericColumn(withConfidenceLevel("chance in a year", data.run), "data loss"),
         ({ lossChance }) => lossChance && formatRareChance(lossChance),
       ],
-      [numericColumn("mean", "data loss"), ({ meanLoss }) => shortDuration(meanLoss)],
+      [numericColumn("mean", "data loss"), ({ meanLoss }) => durationWithoutInterval(meanLoss)],
     ])
   );
 }
@@ -266,17 +279,17 @@ function recoveryTable(
  * Formats a design's SLO verdict. Returns undefined in a cheapest-design search, which has its own SLO test.
  */
 export function verdictCell(
-  { run }: SweepData,
+  { run }: SweepReportData,
   design: DesignResult,
-  { verdict }: DesignService,
+  { verdict }: DesignServiceResult,
 ): Cell | undefined {
   if (verdict === undefined || run.selection?.goal === "cheapest") return undefined;
-  if (verdict !== "undecided") return VERDICTS[verdict];
-  return { ...VERDICTS.undecided, interval: undecidedLabel(design.replications) };
+  if (verdict !== "undecided") return SLO_VERDICT_CELLS[verdict];
+  return { ...SLO_VERDICT_CELLS.undecided, interval: undecidedLabel(design.replications) };
 }
 
-export function selectionCell(
-  { run: { selection } }: SweepData,
+export function designSelectionStatusCell(
+  { run: { selection } }: SweepReportData,
   { number }: DesignResult,
 ): Cell | string | undefined {
   if (selection === undefined) return undefined;
@@ -284,19 +297,19 @@ export function selectionCell(
   return selection.decided ? { estimate: "selected", interval: "", tone: "good" } : "best so far";
 }
 
-export function downtimeCell(data: SweepData, service: DesignService): Cell {
-  return yearlyDowntimeCell(service.downtime, needsSubFloorDigits(data, service));
+export function downtimeCell(data: SweepReportData, service: DesignServiceResult): Cell {
+  return yearlyDowntimeCell(service.downtime, needsDigitsBelowDowntimeFloor(data, service));
 }
 
-function availabilityCell(data: SweepData, service: DesignService): Cell {
-  return flooredAvailability(service.availability, needsSubFloorDigits(data, service));
+function availabilityCell(data: SweepReportData, service: DesignServiceResult): Cell {
+  return flooredAvailability(service.availability, needsDigitsBelowDowntimeFloor(data, service));
 }
 
-export function costCell({ currency }: SweepData, { cost }: DesignResult): string | undefined {
+export function costCell({ currency }: SweepReportData, { cost }: DesignResult): string | undefined {
   return cost === undefined ? undefined : formatMoney(cost, currency);
 }
 
-function sloText({ slos, target }: DesignService): string | undefined {
+function sloText({ slos, target }: DesignServiceResult): string | undefined {
   if (slos.length > 0) return slos.map(({ words }) => words).join("; ");
   return target === undefined ? undefined : formatExactPercent(target);
 }
@@ -318,6 +331,6 @@ export function yearlyErrorBudgetOf(slo: number): number {
   return (1 - slo) * YEAR;
 }
 
-export function budgetText(slo: number): string {
+export function errorBudgetText(slo: number): string {
   return `error budget ${formatDuration(yearlyErrorBudgetOf(slo))}`;
 }

@@ -1,13 +1,13 @@
 /** Says which parameters of a sweep mattered, with the downtime at their values, and which did not. */
 import type { Estimate } from "../../../text/format/estimate.ts";
 import { formatWholePercent } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
-import type { DesignResult, SweepData } from "../../read/sweep.ts";
+import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { briefYearlyDowntime } from "../floor.ts";
-import { decidingServiceIndex, needsSubFloorDigits } from "./answer.ts";
+import { decidingServiceIndex, needsDigitsBelowDowntimeFloor } from "./answer.ts";
 import { parameterNames } from "./names.ts";
-import { largestEffectSentence, rankingOf } from "./sensitivity.ts";
+import { mostInfluentialParameterSentence, rankSweepParameters } from "./sensitivity.ts";
 
 /**
  * A parameter counts as minor if it explains less than this share of the variance, including all its
@@ -29,14 +29,15 @@ interface MainEffect extends Estimate {
  * Returns the opening sentences of a sweep's conclusion, which say which parameters mattered. Returns none
  * for a sweep with a selection, which has its own opening.
  */
-export function parameterFindingSentences(data: SweepData): string[] {
+export function parameterFindingSentences(data: SweepReportData): string[] {
   const { run, designs } = data;
   if (run.selection !== undefined || designs.length === 0) return [];
   const service = decidingServiceIndex(data);
-  const ranking = rankingOf(data, run.services[service]);
-  if (ranking !== undefined && ranking.measure !== "main_effect") return [largestEffectSentence(ranking)];
+  const ranking = rankSweepParameters(data, run.services[service]);
+  if (ranking !== undefined && ranking.measure !== "main_effect")
+    return [mostInfluentialParameterSentence(ranking)];
   const [first, ...others] = mainEffectsOf(data, service);
-  const range = `${run.services[service]} is down for ${downtimeRange(data, service)} a year`;
+  const range = `${run.services[service]} is down for ${downtimeRangeText(data, service)} a year`;
   if (first === undefined) return [`${range}.`];
   const isAllTied = run.ties?.[service].designs.length === designs.length;
   if (isAllTied || !Number.isFinite(first.upper)) return [`No parameter makes a clear difference: ${range}.`];
@@ -52,12 +53,12 @@ export function parameterFindingSentences(data: SweepData): string[] {
 }
 
 /** Returns the index of the parameter with the largest main effect, or undefined if there are none. */
-export function leadingParameter(data: SweepData, service: number): number | undefined {
+export function mostInfluentialParameterIndex(data: SweepReportData, service: number): number | undefined {
   return mainEffectsOf(data, service)[0]?.parameter;
 }
 
-function mainEffectsOf(data: SweepData, service: number): MainEffect[] {
-  const ranking = rankingOf(data, data.run.services[service]);
+function mainEffectsOf(data: SweepReportData, service: number): MainEffect[] {
+  const ranking = rankSweepParameters(data, data.run.services[service]);
   if (ranking?.measure !== "main_effect") return [];
   const names = data.run.parameters.map(({ name }) => name);
   return ranking.effects
@@ -69,12 +70,12 @@ function mainEffectsOf(data: SweepData, service: number): MainEffect[] {
  * Returns whether `parameter` takes more than one value across the designs. A sweep cannot show whether a
  * parameter with a single value matters.
  */
-function varies({ designs }: SweepData, parameter: number): boolean {
+function varies({ designs }: SweepReportData, parameter: number): boolean {
   return designs.some(({ values }) => values[parameter] !== designs[0].values[parameter]);
 }
 
-function downtimesAtValues(data: SweepData, service: number, parameter: number): string {
-  const means = grouped(data.designs, ({ values }) => values[parameter]).map(([value, designs]) => ({
+function downtimesAtValues(data: SweepReportData, service: number, parameter: number): string {
+  const means = groupByKey(data.designs, ({ values }) => values[parameter]).map(([value, designs]) => ({
     value,
     mean: meanDowntime(designs, service),
   }));
@@ -88,7 +89,7 @@ function downtimesAtValues(data: SweepData, service: number, parameter: number):
   return `${data.run.services[service]} is down for ${shown === means ? "" : "between "}${joined(items)}`;
 }
 
-function otherEffects(data: SweepData, service: number, effects: readonly MainEffect[]): string[] {
+function otherEffects(data: SweepReportData, service: number, effects: readonly MainEffect[]): string[] {
   const names = parameterNames(data);
   const isMinor = ({ parameter }: MainEffect): boolean => totalShare(data, service, parameter) < MINOR_SHARE;
   const sentence = (some: readonly MainEffect[], one: string, several: string): string[] => {
@@ -112,12 +113,12 @@ function otherEffects(data: SweepData, service: number, effects: readonly MainEf
  * Returns the total effect of `parameter` in a grid, including its interactions. This is the share of the
  * downtime's variance that remains when all other parameters are held fixed.
  */
-function totalShare({ designs }: SweepData, service: number, parameter: number): number {
+function totalShare({ designs }: SweepReportData, service: number, parameter: number): number {
   const squares = (some: readonly DesignResult[]): number => {
     const mean = meanDowntime(some, service).estimate;
     return some.reduce((sum, { services }) => sum + (services[service].downtime.estimate - mean) ** 2, 0);
   };
-  const alike = grouped(designs, ({ values }) => JSON.stringify(values.toSpliced(parameter, 1)));
+  const alike = groupByKey(designs, ({ values }) => JSON.stringify(values.toSpliced(parameter, 1)));
   return alike.reduce((sum, [, some]) => sum + squares(some), 0) / squares(designs);
 }
 
@@ -132,7 +133,7 @@ function meanDowntime(designs: readonly DesignResult[], service: number): Estima
 }
 
 /** Returns the lowest and the highest downtime of a service, as in "< 1 s to 7.6 min". */
-export function downtimeRange(data: SweepData, service: number): string {
+export function downtimeRangeText(data: SweepReportData, service: number): string {
   // A design without an outage is shown by its upper bound, which can exceed the estimates of the others.
   const shown = ({ estimate, upper }: Estimate): number =>
     estimate > 0 || !Number.isFinite(upper) ? estimate : upper;
@@ -147,8 +148,8 @@ export function downtimeRange(data: SweepData, service: number): string {
  * Formats a downtime for a sentence. If no outage was observed, it gives the upper bound instead of the
  * estimate.
  */
-function timeText(data: SweepData, service: number, downtime: Estimate): string {
-  const keeps = needsSubFloorDigits(data, data.designs[0].services[service]);
+function timeText(data: SweepReportData, service: number, downtime: Estimate): string {
+  const keeps = needsDigitsBelowDowntimeFloor(data, data.designs[0].services[service]);
   if (downtime.estimate > 0 || !Number.isFinite(downtime.upper))
     return briefYearlyDowntime(downtime, keeps).estimate;
   const { upper } = downtime;

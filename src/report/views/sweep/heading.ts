@@ -1,19 +1,19 @@
 /** The title, the conclusion and the setup of a sweep, which the terminal and the report share. */
-import { formatCount, formatExactPercent, pluralize } from "../../../text/format/format.ts";
-import { nameList } from "../../../text/format/name-list.ts";
-import { formatSpan } from "../../../text/format/span.ts";
-import { type Blocks, type Line, quiet, text } from "../../document/document.ts";
-import type { SweepData } from "../../read/sweep.ts";
+import { formatCount, formatCountWithNoun, formatExactPercent } from "../../../text/format/format.ts";
+import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
+import { formatPeriodLength } from "../../../text/format/span.ts";
+import { type Blocks, quietLine, type TextLine, text } from "../../document/document.ts";
+import type { SweepReportData } from "../../read/sweep.ts";
 import type { SweepAnswer } from "./answer.ts";
 import { parameterFindingSentences } from "./finding.ts";
 
 const TITLE_NAMES_MAX = 3;
 
 /** Returns the title that the scenarios share, or else their names. */
-export function titleOf({ run: { scenario, scenarios = [scenario] } }: SweepData): string {
+export function sharedScenarioTitle({ run: { scenario, scenarios = [scenario] } }: SweepReportData): string {
   if (scenarios.every(({ title }) => title === scenario.title)) return scenario.title;
   const names = scenarios.map(({ name }) => name);
-  return `Sweep of ${nameList(names, TITLE_NAMES_MAX, " and ")}`;
+  return `Sweep of ${formatAbridgedNameList(names, TITLE_NAMES_MAX, " and ")}`;
 }
 
 /**
@@ -21,7 +21,7 @@ export function titleOf({ run: { scenario, scenarios = [scenario] } }: SweepData
  * best.
  */
 export function sweepConclusionBlocks(
-  data: SweepData,
+  data: SweepReportData,
   { sentences: [first, ...others], tone }: SweepAnswer,
 ): Blocks {
   const finding = parameterFindingSentences(data);
@@ -33,7 +33,7 @@ export function sweepConclusionBlocks(
 }
 
 /** Describes in one line a sweep's number of designs, sampling plan, replications, horizon and seed. */
-export function setupText({ run, designs }: SweepData): string {
+export function sweepSetupText({ run, designs }: SweepReportData): string {
   const { design, replications, selection, scenario, scenarios = [] } = run;
   const size = formatCount(design.size ?? 0);
   const method = {
@@ -48,15 +48,15 @@ export function setupText({ run, designs }: SweepData): string {
   const variant = scenario.variant === undefined || !isCommon ? "" : ` of variant ${scenario.variant}`;
   const most = Math.max(replications.per_point, ...designs.map((each) => each.replications));
   const least = most > replications.per_point ? `${formatCount(replications.per_point)} to ` : "";
-  const each = `${selection === undefined ? least : "up to "}${pluralize(most, "replication")}`;
-  return `${pluralize(design.points, "design")}${variant} (${method}); ${each} of ${formatSpan(run.horizon_s - run.warm_up_s)} per design; seed ${run.seed}`;
+  const each = `${selection === undefined ? least : "up to "}${formatCountWithNoun(most, "replication")}`;
+  return `${formatCountWithNoun(design.points, "design")}${variant} (${method}); ${each} of ${formatPeriodLength(run.horizon_s - run.warm_up_s)} per design; seed ${run.seed}`;
 }
 
-export function multipleComparisonsNote({ run, designs }: SweepData): Line | false {
+export function multipleComparisonsNote({ run, designs }: SweepReportData): TextLine | false {
   return (
     run.selection === undefined &&
     designs.length > 1 &&
-    quiet(
+    quietLine(
       `The CIs are not adjusted for multiple comparisons; --select chooses a design with ${formatExactPercent(run.confidence)} confidence.`,
     )
   );

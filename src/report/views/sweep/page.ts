@@ -1,24 +1,29 @@
 /** The HTML report of a sweep. */
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { type Blocks, type Document, quiet, section, text } from "../../document/document.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { type Blocks, type Document, quietLine, section, text } from "../../document/document.ts";
 import type { StoredSweep } from "../../read/sweep.ts";
 import { importGapsSection } from "../import-gaps.ts";
-import { engineBanner } from "../warnings.ts";
+import { engineVersionMismatchWarning } from "../warnings.ts";
 import { decidingServiceIndex, sweepAnswerOf } from "./answer.ts";
 import { downtimeFigure } from "./chart.ts";
-import { designSections, moreServicesLine, type SweepViewLimits, serviceTable } from "./designs.ts";
-import { multipleComparisonsNote, setupText, sweepConclusionBlocks, titleOf } from "./heading.ts";
-import { overloadedSection } from "./overloaded.ts";
+import { designSections, moreServicesLine, type SweepViewLimits, servicesOfDesignTable } from "./designs.ts";
+import {
+  multipleComparisonsNote,
+  sharedScenarioTitle,
+  sweepConclusionBlocks,
+  sweepSetupText,
+} from "./heading.ts";
+import { overloadedDesignsSection } from "./overloaded.ts";
 import {
   mainCausesLine,
   makesComparisonUnfair,
   sweepOmittedCausesLine,
   sweepWarningLine,
-  warningsOf,
+  sweepWarningsExceptImportGaps,
 } from "./remarks.ts";
-import { designCommands, reproduceBlocks } from "./reproduce.ts";
-import { rankingOf, sensitivityFigure, sensitivitySections } from "./sensitivity.ts";
+import { designCommands, sweepReproductionBlocks } from "./reproduce.ts";
+import { rankSweepParameters, sensitivityFigure, sensitivitySections } from "./sensitivity.ts";
 
 const REPORT: SweepViewLimits = { services: 10, rows: 200 };
 
@@ -35,13 +40,13 @@ export function sweepReport(data: StoredSweep): Document {
   const first = decidingServiceIndex(data);
   const others = [...run.services.keys()].filter((service) => service !== first).slice(0, CHARTS_MAX - 1);
   const chartOf = (service: number): Blocks => {
-    const ranking = rankingOf(data, run.services[service]);
+    const ranking = rankSweepParameters(data, run.services[service]);
     if (ranking !== undefined && ranking.measure !== "main_effect") return sensitivityFigure(data, ranking);
     return designs.length > 0 && downtimeFigure(data, answer, service);
   };
-  const warnings = warningsOf(data);
+  const warnings = sweepWarningsExceptImportGaps(data);
   const blocks = [
-    engineBanner([run]),
+    engineVersionMismatchWarning([run]),
     section(
       {
         id: "answer",
@@ -55,13 +60,13 @@ export function sweepReport(data: StoredSweep): Document {
         ...warnings.filter(makesComparisonUnfair).map(sweepWarningLine),
       ),
       chartOf(first),
-      answer.design && !answer.tied?.length && serviceTable(data, answer.design, CHARTS_MAX),
+      answer.design && !answer.tied?.length && servicesOfDesignTable(data, answer.design, CHARTS_MAX),
       others.map(chartOf),
-      overloadedSection(data, REPORT.rows),
+      overloadedDesignsSection(data, REPORT.rows),
       text(
         moreServicesLine(data, CHARTS_MAX, `"All designs" or ${SWEEP_FILE}`),
         multipleComparisonsNote(data),
-        quiet(setupText(data)),
+        quietLine(sweepSetupText(data)),
       ),
     ),
     section(
@@ -74,7 +79,7 @@ export function sweepReport(data: StoredSweep): Document {
         id: "designs",
         title: "All designs",
         label: "Designs",
-        summary: `${pluralize(designs.length, "design")} simulated${designs.length > REPORT.rows ? `; ${REPORT.rows} are listed per service` : ""}`,
+        summary: `${formatCountWithNoun(designs.length, "design")} simulated${designs.length > REPORT.rows ? `; ${REPORT.rows} are listed per service` : ""}`,
         fold: "screen",
       },
       designSections(data, answer, REPORT),
@@ -100,8 +105,8 @@ export function sweepReport(data: StoredSweep): Document {
     ),
     section(
       { id: "reproduce", title: "Reproduce", summary: "Command, parameters and scenario", fold: "screen" },
-      reproduceBlocks(data),
+      sweepReproductionBlocks(data),
     ),
   ];
-  return { title: titleOf(data), blocks };
+  return { title: sharedScenarioTitle(data), blocks };
 }

@@ -1,20 +1,20 @@
 /** The section of a sweep's report that says how to run the sweep again. */
 
 import type { StoredParameter } from "../../../analysis/sweep/manifest.ts";
-import { rawText } from "../../../analysis/sweep/parse-parameters.ts";
+import { yamlValueText } from "../../../analysis/sweep/parse-parameters.ts";
 import { BASELINE_VARIANT_NAME } from "../../../analysis/sweep/scenarios.ts";
 import { scenarioFolders } from "../../../analysis/sweep/store.ts";
 import type { StoredRequest } from "../../../runner/checkpoints/request.ts";
 import { toFlowYaml } from "../../../scenario/schema/type.ts";
-import { provenanceOf } from "../../../storage/provenance.ts";
+import { completeProvenance } from "../../../storage/provenance.ts";
 import { SCENARIO_FILE } from "../../../storage/run-folder.ts";
-import { pluralize } from "../../../text/format/format.ts";
-import { shellWord } from "../../../text/shell-word.ts";
+import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
 import { type Blocks, code, list, section, table, text } from "../../document/document.ts";
 import type { StoredSweep } from "../../read/sweep.ts";
 
-export function reproduceBlocks({ run, request, scenario }: StoredSweep): Blocks {
-  const { quorate, engine } = provenanceOf(run);
+export function sweepReproductionBlocks({ run, request, scenario }: StoredSweep): Blocks {
+  const { quorate, engine } = completeProvenance(run);
   const command = request && commandOf(request);
   const lacking =
     request === undefined
@@ -64,19 +64,19 @@ export function designCommands({ run, request }: StoredSweep, service: string, l
     const settings = Object.entries({ ...own, ...design.changes });
     return [
       `quorate run ${files[index]}`,
-      ...(variant === undefined ? [] : [`--variant ${shellWord(variant)}`]),
-      ...settings.map(([path, value]) => `--set ${shellWord(`${path}=${toFlowYaml(value)}`)}`),
+      ...(variant === undefined ? [] : [`--variant ${quoteForShell(variant)}`]),
+      ...settings.map(([path, value]) => `--set ${quoteForShell(`${path}=${toFlowYaml(value)}`)}`),
       ...(method === "plain" ? ["--method plain"] : []),
-      `--seed ${shellWord(seed)} --out ../design-${number}`,
+      `--seed ${quoteForShell(seed)} --out ../design-${number}`,
     ].join(" ");
   });
   const rest = run.designs.length - commands.length;
   return [
     text("Run these commands in the results folder. This one explains the worst outage of design 0:"),
-    code(`quorate replay . --design 0 --worst ${shellWord(service)}`),
+    code(`quorate replay . --design 0 --worst ${quoteForShell(service)}`),
     text("Each of these is a new simulation of one design, with its root causes and a report of its own:"),
     commands.map((command) => code(command)),
-    text(rest > 0 && `run.json has the changes of ${pluralize(rest, "more design")}.`),
+    text(rest > 0 && `run.json has the changes of ${formatCountWithNoun(rest, "more design")}.`),
   ];
 }
 
@@ -112,9 +112,9 @@ function commandOf({
   ];
   return [
     ["quorate sweep", ...named, ...flags].join(" "),
-    ...set.map((parameter) => `--set ${shellWord(parameter)}`),
+    ...set.map((parameter) => `--set ${quoteForShell(parameter)}`),
     Object.entries(options)
-      .flatMap(([name, value]) => (value === undefined ? [] : `--${name} ${shellWord(String(value))}`))
+      .flatMap(([name, value]) => (value === undefined ? [] : `--${name} ${quoteForShell(String(value))}`))
       .join(" "),
   ].join(" \\\n  ");
 }
@@ -124,7 +124,9 @@ function scenarioArguments(scenarios: StoredRequest["scenarios"]): string[] | un
   if (scenarios.some(({ changes = {} }) => Object.keys(changes).some((path) => path !== "horizon")))
     return undefined;
   const variants = new Set(scenarios.map(({ variant }) => variant));
-  const options = [...variants].map((variant = BASELINE_VARIANT_NAME) => `--variant ${shellWord(variant)}`);
+  const options = [...variants].map(
+    (variant = BASELINE_VARIANT_NAME) => `--variant ${quoteForShell(variant)}`,
+  );
   if (variants.size === 1) return [...storedFiles(scenarios), ...(variants.has(undefined) ? [] : options)];
   return new Set(scenarios.map(({ sha256 }) => sha256)).size === 1 ? [SCENARIO_FILE, ...options] : undefined;
 }
@@ -132,11 +134,11 @@ function scenarioArguments(scenarios: StoredRequest["scenarios"]): string[] | un
 /** Returns the shell-quoted path of each scenario's copy in the results folder. */
 function storedFiles(scenarios: readonly { readonly name: string }[]): string[] {
   if (scenarios.length === 1) return [SCENARIO_FILE];
-  return scenarioFolders(scenarios).map((folder) => shellWord(`${folder}/${SCENARIO_FILE}`));
+  return scenarioFolders(scenarios).map((folder) => quoteForShell(`${folder}/${SCENARIO_FILE}`));
 }
 
 function valuesText(parameter: StoredParameter): string {
   if (!("values" in parameter)) return `${parameter.low} to ${parameter.high} (${parameter.scale} scale)`;
   const byPath = (value: unknown): unknown[] => (parameter.paths.length > 1 ? [value].flat() : [value]);
-  return parameter.values.map((value) => [...new Set(byPath(value).map(rawText))].join("+")).join(", ");
+  return parameter.values.map((value) => [...new Set(byPath(value).map(yamlValueText))].join("+")).join(", ");
 }

@@ -1,23 +1,31 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
 import type { Sensitivity, SensitivityMeasure } from "../../../analysis/sweep/sensitivity.ts";
 import { SENSITIVITY } from "../../../tables/tables.ts";
-import { type FormattedEstimate, formatDurationChange, pluralize } from "../../../text/format/format.ts";
-import { formatRoughInterval, joinEstimateAndInterval, TIME_SCALE } from "../../../text/format/rough.ts";
-import { drawIntervals, drawShares } from "../../charts/index.ts";
+import {
+  type FormattedEstimate,
+  formatCountWithNoun,
+  formatDurationChange,
+} from "../../../text/format/format.ts";
+import {
+  DURATION_UNIT_SCALE,
+  formatRoughInterval,
+  joinEstimateAndInterval,
+} from "../../../text/format/rough.ts";
+import { drawIntervals, drawShareBars } from "../../charts/index.ts";
 import {
   type Blocks,
   type Cell,
   type Figure,
   figure,
   numericColumn,
-  quiet,
+  quietLine,
   type Section,
   section,
   type TableBlock,
   table,
   text,
 } from "../../document/document.ts";
-import type { SweepData } from "../../read/sweep.ts";
+import type { SweepReportData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
 import { moreServicesLine, type SweepViewLimits } from "./designs.ts";
 import { parameterNames } from "./names.ts";
@@ -92,7 +100,7 @@ interface ParameterEffect extends Sensitivity {
 /**
  * Ranks the sweep parameters by their influence on `service`. Returns undefined without sensitivity measures.
  */
-export function rankingOf(data: SensitivityData, service: string): ParameterRanking | undefined {
+export function rankSweepParameters(data: SensitivityData, service: string): ParameterRanking | undefined {
   const rows = data.sensitivities.filter((row) => row.service === service);
   const method = METHODS.find(({ measure }) => rows.some((row) => row.measure === measure));
   if (method === undefined) return undefined;
@@ -113,7 +121,7 @@ export function rankingOf(data: SensitivityData, service: string): ParameterRank
 }
 
 /** Names the most influential sweep parameter, and says whether the runner-up could matter as much. */
-export function largestEffectSentence({
+export function mostInfluentialParameterSentence({
   service,
   term,
   measure,
@@ -127,34 +135,34 @@ export function largestEffectSentence({
   return isClose ? `${sentence} The CIs do not rule out that ${second.label} has a larger effect.` : sentence;
 }
 
-export function sensitivitySections(data: SweepData, limits: SweepViewLimits): Blocks {
+export function sensitivitySections(data: SweepReportData, limits: SweepViewLimits): Blocks {
   const sections = data.run.services
     .slice(0, limits.services)
-    .flatMap((_, service) => effectSection(data, service, limits.rows, service === 0) ?? []);
+    .flatMap((_, service) => parameterEffectsSection(data, service, limits.rows, service === 0) ?? []);
   return [sections, sections.length > 0 && text(moreServicesLine(data, limits.services, SENSITIVITY.file))];
 }
 
 /** Tabulates the largest `limit` effects on the service with the index `service`. */
-export function effectSection(
-  data: SweepData,
+export function parameterEffectsSection(
+  data: SweepReportData,
   service: number,
   limit: number,
   explains = true,
 ): Section | undefined {
-  const ranking = rankingOf(data, data.run.services[service]);
+  const ranking = rankSweepParameters(data, data.run.services[service]);
   if (ranking === undefined) return undefined;
   const rest = ranking.effects.length - limit;
   return section(
     { title: `Sensitivity of ${ranking.service}` },
-    effectTable(data, ranking, limit),
+    parameterEffectTable(data, ranking, limit),
     text(
-      explains && quiet(ranking.explanation),
-      rest > 0 && quiet(`See ${SENSITIVITY.file} for ${pluralize(rest, "smaller effect")}.`),
+      explains && quietLine(ranking.explanation),
+      rest > 0 && quietLine(`See ${SENSITIVITY.file} for ${formatCountWithNoun(rest, "smaller effect")}.`),
     ),
   );
 }
 
-export function sensitivityFigure(data: SweepData, ranking: ParameterRanking): Figure {
+export function sensitivityFigure(data: SweepReportData, ranking: ParameterRanking): Figure {
   const { service, term, measure, effects } = ranking;
   const shown = effects.slice(0, CHART_ROWS_MAX);
   const part = shown.length < effects.length ? `, the ${shown.length} largest of ${effects.length}` : "";
@@ -176,15 +184,15 @@ export function sensitivityFigure(data: SweepData, ranking: ParameterRanking): F
     })),
   };
   const draw = (): string | undefined =>
-    isShare ? drawShares(chart) : drawIntervals({ ...chart, scale: "duration", reference: "no effect" });
-  return figure(title, draw, effectTable(data, ranking, CHART_ROWS_MAX));
+    isShare ? drawShareBars(chart) : drawIntervals({ ...chart, scale: "duration", reference: "no effect" });
+  return figure(title, draw, parameterEffectTable(data, ranking, CHART_ROWS_MAX));
 }
 
 /**
  * Tabulates each parameter's effect. If an effect's confidence interval could not be computed, the effect may
  * be noise, so it gets no bar. `extra` is a further column, with its heading and its text for a parameter.
  */
-export function effectTable(
+export function parameterEffectTable(
   data: SensitivityData,
   ranking: ParameterRanking,
   limit: number,
@@ -217,7 +225,7 @@ function formatted(effect: Sensitivity): FormattedEstimate {
     ? { estimate: `${percent(estimate)} %`, interval: `${percent(lower)} … ${percent(upper)} %` }
     : measure === "change"
       ? formatDurationChange(effect)
-      : formatRoughInterval(effect, TIME_SCALE);
+      : formatRoughInterval(effect, DURATION_UNIT_SCALE);
   return hasInterval(effect) ? result : { ...result, interval: "too few outages for a CI" };
 }
 

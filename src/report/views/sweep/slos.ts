@@ -5,7 +5,7 @@
 
 import { formatRareChance } from "../../../text/format/chance.ts";
 import type { Estimate } from "../../../text/format/format.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import {
   formatChanceOrBound,
   formatRoughInterval,
@@ -15,15 +15,15 @@ import {
 import {
   type Blocks,
   type Cell,
-  type ColumnOf,
   numericColumn,
-  quiet,
+  quietLine,
+  type TableColumn,
   table,
   text,
 } from "../../document/document.ts";
-import type { DesignResult, DesignSlo, SweepData } from "../../read/sweep.ts";
+import type { DesignResult, DesignSlo, SweepReportData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { VERDICTS } from "../verdict.ts";
+import { SLO_VERDICT_CELLS } from "../verdict.ts";
 import { parameterNames } from "./names.ts";
 
 const BUDGET_USED: Readonly<Record<DesignSlo["measure"], string>> = {
@@ -45,12 +45,12 @@ interface SloRow {
  * Returns a table for each SLO of the service with index `service`, with a row for each design. Returns none
  * if the service has only long-run availability SLOs.
  */
-export function sloTables(data: SweepData, designs: readonly DesignResult[], service: number): Blocks {
+export function sloTables(data: SweepReportData, designs: readonly DesignResult[], service: number): Blocks {
   if (designs.every(({ services }) => !hasNonLongRunSlo(services[service].slos))) return [];
   const rows = designs.flatMap((design) =>
     design.services[service].slos.map((slo): SloRow => ({ design, slo })),
   );
-  const tables = grouped(rows, ({ slo }) => slo.words).map(([words, ofSlo]) => {
+  const tables = groupByKey(rows, ({ slo }) => slo.words).map(([words, ofSlo]) => {
     const [{ slo: first }] = ofSlo;
     const isTime = first.measure === "downtime" || first.measure === "degraded";
     const isRecovery = first.kind === "recovery";
@@ -61,7 +61,7 @@ export function sloTables(data: SweepData, designs: readonly DesignResult[], ser
       [
         ["design", ({ design }) => String(design.number)],
         ...parameterNames(data).map(
-          (name, i): ColumnOf<SloRow> => [
+          (name, i): TableColumn<SloRow> => [
             { title: name, isOptional: true },
             ({ design }) => design.values[i] ?? "unchanged",
           ],
@@ -86,7 +86,7 @@ export function sloTables(data: SweepData, designs: readonly DesignResult[], ser
     );
   });
   const isOpen = data.run.selection !== undefined && !data.run.selection.decided;
-  return [tables, isOpen && text(quiet(STRICTER_NOTE))];
+  return [tables, isOpen && text(quietLine(STRICTER_NOTE))];
 }
 
 /** Returns whether any of `slos` is not a long-run availability target. */
@@ -99,13 +99,13 @@ export function hasNonLongRunSlo(slos: readonly DesignSlo[]): boolean {
  * sequential test confirmed the design.
  */
 function verdictCell(
-  { run: { selection } }: SweepData,
+  { run: { selection } }: SweepReportData,
   { number }: DesignResult,
   { verdict }: DesignSlo,
 ): Cell {
   const isConfirmed =
     selection?.selected === number && (selection.decided || selection.points[number]?.standing === "meets");
-  return VERDICTS[isConfirmed && verdict === "undecided" ? "met" : verdict];
+  return SLO_VERDICT_CELLS[isConfirmed && verdict === "undecided" ? "met" : verdict];
 }
 
 function used(value: Estimate, limit: number): Estimate | undefined {

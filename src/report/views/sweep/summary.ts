@@ -1,23 +1,28 @@
 /** The result of a sweep in the terminal: one screen, or everything with `--full`. */
-import { formatDuration, formatExpectedCount, pluralize } from "../../../text/format/format.ts";
-import { shellWord } from "../../../text/shell-word.ts";
-import { type Blocks, type Document, type Line, quiet, text } from "../../document/document.ts";
-import type { SweepData } from "../../read/sweep.ts";
+import { formatCountWithNoun, formatDuration, formatExpectedCount } from "../../../text/format/format.ts";
+import { quoteForShell } from "../../../text/shell-word.ts";
+import { type Blocks, type Document, quietLine, type TextLine, text } from "../../document/document.ts";
+import type { SweepReportData } from "../../read/sweep.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { decidingServiceIndex, type SweepAnswer, sortedDesigns, sweepAnswerOf } from "./answer.ts";
-import { briefTable, designSections, type SweepViewLimits } from "./designs.ts";
-import { multipleComparisonsNote, setupText, sweepConclusionBlocks, titleOf } from "./heading.ts";
-import { overloadedSection } from "./overloaded.ts";
+import { briefDesignTable, designSections, type SweepViewLimits } from "./designs.ts";
 import {
-  firstWarningLines,
+  multipleComparisonsNote,
+  sharedScenarioTitle,
+  sweepConclusionBlocks,
+  sweepSetupText,
+} from "./heading.ts";
+import { overloadedDesignsSection } from "./overloaded.ts";
+import {
   mainCausesLine,
+  missedSloAndDegradedRemarks,
   otherServiceLines,
   sweepOmittedCausesLine,
   sweepWarningLine,
-  tableRemarks,
-  warningsOf,
+  sweepWarningLinesForOneScreen,
+  sweepWarningsExceptImportGaps,
 } from "./remarks.ts";
-import { effectSection, sensitivitySections } from "./sensitivity.ts";
+import { parameterEffectsSection, sensitivitySections } from "./sensitivity.ts";
 
 const ROWS_ON_SCREEN = 20;
 const OVERLOADED_ON_SCREEN = 6;
@@ -30,77 +35,81 @@ export interface SweepOutputOptions {
   readonly full?: boolean;
 }
 
-export function sweepSummary(data: SweepData, output: SweepOutputOptions): Document {
+export function sweepSummary(data: SweepReportData, output: SweepOutputOptions): Document {
   const answer = sweepAnswerOf(data);
   const blocks = [
     sweepConclusionBlocks(data, answer),
     output.full ? everything(data, answer) : oneScreen(data, answer),
     text(...closingLines(data, output)),
   ];
-  return { title: titleOf(data), blocks };
+  return { title: sharedScenarioTitle(data), blocks };
 }
 
 /**
  * Returns whether the output lists the individual designs. Morris and Sobol sweeps do not, because they
  * sample designs only to estimate sensitivity.
  */
-function listsDesigns({ run: { design }, designs }: SweepData): boolean {
+function listsDesigns({ run: { design }, designs }: SweepReportData): boolean {
   return designs.length > 0 && design.kind !== "morris" && design.kind !== "sobol";
 }
 
-function oneScreen(data: SweepData, answer: SweepAnswer): Blocks {
+function oneScreen(data: SweepReportData, answer: SweepAnswer): Blocks {
   const service = decidingServiceIndex(data);
   const { kind } = data.run.design;
   const remarks = listsDesigns(data)
-    ? [...tableRemarks(data, service), ...otherServiceLines(data, service), mainCausesLine(data, service)]
+    ? [
+        ...missedSloAndDegradedRemarks(data, service),
+        ...otherServiceLines(data, service),
+        mainCausesLine(data, service),
+      ]
     : [];
   return [
     // Grid and table sweeps omit this section, because their opening sentences already give the main effects.
-    kind !== "grid" && kind !== "table" && effectSection(data, service, ROWS_ON_SCREEN),
-    listsDesigns(data) && briefTable(data, answer, service, ROWS_ON_SCREEN),
-    overloadedSection(data, OVERLOADED_ON_SCREEN),
+    kind !== "grid" && kind !== "table" && parameterEffectsSection(data, service, ROWS_ON_SCREEN),
+    listsDesigns(data) && briefDesignTable(data, answer, service, ROWS_ON_SCREEN),
+    overloadedDesignsSection(data, OVERLOADED_ON_SCREEN),
     text(
       ...remarks,
       !listsDesigns(data) &&
         data.designs.length > 0 &&
         data.run.services.length > 1 &&
-        quiet(`--full lists ${pluralize(data.run.services.length - 1, "more service")}.`),
+        quietLine(`--full lists ${formatCountWithNoun(data.run.services.length - 1, "more service")}.`),
       sweepOmittedCausesLine(data, service),
       importGapsLine(data.run.diagnostics, "--full"),
-      ...firstWarningLines(data, service),
+      ...sweepWarningLinesForOneScreen(data, service),
     ),
   ];
 }
 
-function everything(data: SweepData, answer: SweepAnswer): Blocks {
+function everything(data: SweepReportData, answer: SweepAnswer): Blocks {
   const { replications, timing, services, diagnostics } = data.run;
-  const threads = `${timing.workers > 1 ? "up to " : ""}${pluralize(timing.workers, "thread")}`;
+  const threads = `${timing.workers > 1 ? "up to " : ""}${formatCountWithNoun(timing.workers, "thread")}`;
   return [
     listsDesigns(data) && designSections(data, answer, FULL),
-    overloadedSection(data, FULL.rows),
+    overloadedDesignsSection(data, FULL.rows),
     sensitivitySections(data, FULL),
     text(
       ...services.map((_, service) => sweepOmittedCausesLine(data, service)),
-      ...warningsOf(data).map(sweepWarningLine),
+      ...sweepWarningsExceptImportGaps(data).map(sweepWarningLine),
     ),
     importGapsSection(diagnostics),
     text(
       multipleComparisonsNote(data),
-      quiet(
-        `Simulated ${pluralize(replications.finished, "replication")} (${formatExpectedCount(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${threads}.`,
+      quietLine(
+        `Simulated ${formatCountWithNoun(replications.finished, "replication")} (${formatExpectedCount(timing.simulated_years)} years) in ${formatDuration(timing.wall_s)} on ${threads}.`,
       ),
     ),
   ];
 }
 
-function closingLines(data: SweepData, { folder, replaced }: SweepOutputOptions): Line[] {
+function closingLines(data: SweepReportData, { folder, replaced }: SweepOutputOptions): TextLine[] {
   const service = decidingServiceIndex(data);
   const worst = sortedDesigns(data.designs, service).at(-1);
   const hasOutages = worst !== undefined && worst.services[service].downtime.estimate > 0;
-  const replay = `quorate replay ${shellWord(folder)} --design ${worst?.number} --worst ${shellWord(data.run.services[service])}`;
+  const replay = `quorate replay ${quoteForShell(folder)} --design ${worst?.number} --worst ${quoteForShell(data.run.services[service])}`;
   return [
-    setupText(data),
+    sweepSetupText(data),
     `Results folder: ${folder}${replaced ? " (replaced an earlier result)" : ""}`,
     ...(hasOutages && !data.run.interrupted ? [`Next: ${replay}`] : []),
-  ].map(quiet);
+  ].map(quietLine);
 }

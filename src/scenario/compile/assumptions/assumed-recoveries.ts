@@ -2,12 +2,12 @@
  * Finds the manual recoveries, such as quorum restores and instance restarts, that a model assumes although
  * its scenario does not specify them.
  */
-import { isNever, valueAt as quantile } from "../../../kernel/distributions.ts";
+import { isNever, inverseTransformValue as quantile } from "../../../kernel/distributions.ts";
 import type { Model } from "../../../model/model.ts";
-import { Parts } from "../../../model/parts.ts";
+import { ComponentNumbering } from "../../../model/parts.ts";
 import type { AssumedRecovery } from "../../../model/uncertainty/assumptions.ts";
 import type { ResolvedScenario } from "../../load/load.ts";
-import { pathText, valueAt } from "../../paths.ts";
+import { formatKeyPath, valueAt } from "../../paths.ts";
 
 /**
  * Returns the manual recoveries that the model assumes by default. Returns none for a 0.1.0 scenario, whose
@@ -18,7 +18,7 @@ export function assumedRecoveries(resolved: ResolvedScenario, model: Model): Ass
 }
 
 function quorumRestores({ scenario }: ResolvedScenario, model: Model): AssumedRecovery[] {
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   return Object.entries(scenario.services ?? {}).flatMap(([service, { quorum = {} }]) =>
     Object.entries(quorum).flatMap(([name, { times }]) => {
       // Object identity shows which quorums use the built-in restore time, because the key `rebuild` replaces
@@ -30,14 +30,14 @@ function quorumRestores({ scenario }: ResolvedScenario, model: Model): AssumedRe
         subject: name,
         parts: own.map((index) => parts.of({ kind: "quorum", index })),
         wait: [quantile(times.patience, 0), quantile(times.patience, 1)] as const,
-        turnedOffBy: `${pathText(["services", service, "rebuild"])}: never`,
+        turnedOffBy: `${formatKeyPath(["services", service, "rebuild"])}: never`,
       };
     }),
   );
 }
 
 function manualRestarts({ written }: ResolvedScenario, model: Model): AssumedRecovery[] {
-  const parts = new Parts(model);
+  const parts = new ComponentNumbering(model);
   return model.clusters.flatMap(({ name, recovery, instances }) => {
     const path = ["clusters", name, "recovery"];
     if (recovery.by !== "operator" || isNever(recovery.operator) || valueAt(written, path) !== undefined)
@@ -51,7 +51,7 @@ function manualRestarts({ written }: ResolvedScenario, model: Model): AssumedRec
       kind: "restart" as const,
       subject: name,
       parts: restarted.map((index) => parts.of({ kind: "instance", index })),
-      turnedOffBy: `${pathText(path)}: none`,
+      turnedOffBy: `${formatKeyPath(path)}: none`,
     };
   });
 }

@@ -3,13 +3,13 @@
  * duration depends on those settings.
  */
 import type { PlausibleRange } from "../../../catalog/sourced-default.ts";
-import { type Distribution, mean, valueAt } from "../../../kernel/distributions.ts";
+import { type Distribution, inverseTransformValue, mean } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
-import type { Scaling } from "../../../model/uncertainty/assumptions.ts";
+import type { AssumptionScalingIndex } from "../../../model/uncertainty/assumptions.ts";
 import type { AssumedSetting, SettingDependence } from "../../../statistics/uncertainty/plausible-range.ts";
-import type { ScaledTime } from "../../../statistics/uncertainty/race.ts";
-import { parseUnit } from "../../../text/units.ts";
-import { type KeyPath, pathText } from "../../paths.ts";
+import type { SettingScaledDuration } from "../../../statistics/uncertainty/race.ts";
+import { parseNumberWithUnit } from "../../../text/units.ts";
+import { formatKeyPath, type KeyPath } from "../../paths.ts";
 import type { ExplainedValue } from "../../schema/config-node.ts";
 import { isRateKey } from "../../schema/rate-multiplier.ts";
 
@@ -25,40 +25,40 @@ const meanOf = (amount: Summand[0]): number => (typeof amount === "number" ? amo
 function quantilesOf(amount: Summand[0]): Float64Array {
   if (typeof amount === "number") return Float64Array.of(amount);
   const quantiles = Float64Array.from({ length: QUANTILES }, (_, i) =>
-    valueAt(amount, (i + 0.5) / QUANTILES),
+    inverseTransformValue(amount, (i + 0.5) / QUANTILES),
   );
   return quantiles.some(Number.isNaN) ? Float64Array.of(mean(amount)) : quantiles.sort();
 }
 
-export class AssumedSettings {
+export class AssumedSettingIndexer {
   readonly settings: AssumedSetting[] = [];
   readonly dependences: SettingDependence[] = [];
   readonly #assumed: ReadonlyMap<string, ExplainedValue>;
   readonly #settingAt = new Map<string, number>();
   readonly #assumptionOf = new Map<PlausibleRange, number>();
-  readonly #scalings = new Map<string, Scaling>();
+  readonly #scalings = new Map<string, AssumptionScalingIndex>();
 
   constructor(assumed: readonly ExplainedValue[]) {
     this.#assumed = new Map(assumed.map((value) => [value.path, value]));
   }
 
   has(path: KeyPath): boolean {
-    return this.#assumed.has(pathText(path));
+    return this.#assumed.has(formatKeyPath(path));
   }
 
   /**
-   * Returns the `Scaling` of a quantity that is proportional to the setting at `path`, or `NONE` if that
-   * setting is not an assumed value.
+   * Returns the `AssumptionScalingIndex` of a quantity that is proportional to the setting at `path`, or
+   * `NONE` if that setting is not an assumed value.
    */
-  of(path: KeyPath | undefined): Scaling {
+  of(path: KeyPath | undefined): AssumptionScalingIndex {
     return this.ofSum([1, path]);
   }
 
   /**
-   * Returns the `Scaling` of a sum, which records each assumed setting's share of the total. Infinite terms,
-   * such as a repair that never ends, are left out.
+   * Returns the `AssumptionScalingIndex` of a sum, which records each assumed setting's share of the total.
+   * Infinite terms, such as a repair that never ends, are left out.
    */
-  ofSum(...summands: readonly Summand[]): Scaling {
+  ofSum(...summands: readonly Summand[]): AssumptionScalingIndex {
     const terms = summands
       .map(([amount, path]) => [meanOf(amount), path] as const)
       .filter(([amount]) => amount > 0 && amount < Infinity);
@@ -76,7 +76,7 @@ export class AssumedSettings {
    * Converts a sum of durations into one of the two rivals in `CompetingDurations`: a list of its nonzero
    * terms, longest first, each with its assumed setting, mean and quantiles.
    */
-  timesOf(...summands: readonly Summand[]): ScaledTime[] {
+  timesOf(...summands: readonly Summand[]): SettingScaledDuration[] {
     return summands
       .filter(([amount]) => meanOf(amount) > 0)
       .map(([amount, path]) => ({
@@ -89,7 +89,7 @@ export class AssumedSettings {
   }
 
   #numberOf(path: KeyPath): number {
-    const name = pathText(path);
+    const name = formatKeyPath(path);
     const known = this.#settingAt.get(name);
     if (known !== undefined) return known;
     const { range, value } = this.#assumed.get(name)!;
@@ -97,7 +97,7 @@ export class AssumedSettings {
     this.#assumptionOf.set(range!, assumption);
     this.#settingAt.set(name, this.settings.length);
     const key = String(path.at(-1));
-    const chance = key === "chance" ? parseUnit(value, "percentage") : {};
+    const chance = key === "chance" ? parseNumberWithUnit(value, "percentage") : {};
     return (
       this.settings.push({
         name,

@@ -4,16 +4,16 @@ import { NONE } from "../../../kernel/none.ts";
 import type { CommonCause } from "../../../model/common-causes.ts";
 import type { FailureProcess } from "../../../model/failures.ts";
 import type { Model } from "../../../model/model.ts";
-import { Parts } from "../../../model/parts.ts";
+import { ComponentNumbering } from "../../../model/parts.ts";
 import type { ServiceData } from "../../../model/service-data.ts";
-import type { Part } from "../../../model/services.ts";
-import { partsOfTerms } from "../../../model/structure/terms.ts";
+import type { ComponentRef } from "../../../model/services.ts";
+import { directlyNeededComponents } from "../../../model/structure/terms.ts";
 import type {
-  Assumptions,
+  AssumptionScalingIndex,
+  AssumptionScalings,
   CascadeScalings,
   FailureScalings,
   RecoveryScalings,
-  Scaling,
   ServiceDataScalings,
 } from "../../../model/uncertainty/assumptions.ts";
 import type { ResolvedScenario } from "../../load/load.ts";
@@ -21,17 +21,17 @@ import { responseTimePath } from "../../load/task-response.ts";
 import type { KeyPath } from "../../paths.ts";
 import { RATE_KEYS } from "../../schema/rate-multiplier.ts";
 import type { Compilation } from "../compilation.ts";
-import { groupsOf } from "../groups.ts";
-import { AssumedSettings, type Summand } from "./assumed-settings.ts";
+import { instanceGroupsOf } from "../groups.ts";
+import { AssumedSettingIndexer, type Summand } from "./assumed-settings.ts";
 
 /** Returns the assumed rates and times of `model`, or undefined if no failure uses an assumed value. */
 export function compileAssumptions(
   { assumed, scenario }: ResolvedScenario,
   compilation: Compilation,
   model: Model,
-): Assumptions | undefined {
+): AssumptionScalings | undefined {
   if (assumed.length === 0 || scenario.only === "script") return undefined;
-  const tracer = new AssumptionCompiler(new AssumedSettings(assumed), compilation, model);
+  const tracer = new AssumptionCompiler(new AssumedSettingIndexer(assumed), compilation, model);
   const assumptions = tracer.compile();
   if (assumptions.settings.length === 0) return undefined;
   if (scenario.siteFactors === undefined) return assumptions;
@@ -44,23 +44,23 @@ export function compileAssumptions(
 const meanOf = (time: Distribution | undefined): number => (time === undefined ? 0 : mean(time));
 
 class AssumptionCompiler {
-  readonly #assumed: AssumedSettings;
+  readonly #assumed: AssumedSettingIndexer;
   readonly #compilation: Compilation;
   readonly #model: Model;
-  readonly #parts: Parts;
+  readonly #parts: ComponentNumbering;
   /** The scenario path of each failure process's failure mode, by the name of the process. */
   readonly #pathOf = new Map<string, KeyPath>();
 
-  constructor(assumed: AssumedSettings, compilation: Compilation, model: Model) {
+  constructor(assumed: AssumedSettingIndexer, compilation: Compilation, model: Model) {
     this.#assumed = assumed;
     this.#compilation = compilation;
     this.#model = model;
-    this.#parts = new Parts(model);
+    this.#parts = new ComponentNumbering(model);
     for (const { path, processes } of compilation.processGroups.values())
       for (const process of processes) this.#pathOf.set(model.processes[process].name, path);
   }
 
-  compile(): Assumptions {
+  compile(): AssumptionScalings {
     const { settings, dependences } = this.#assumed;
     const { firstInstance, firstQuorum } = this.#parts;
     return {
@@ -208,12 +208,14 @@ class AssumptionCompiler {
    * Returns the cluster of a host or instance. For a service or quorum, returns the cluster of the first host
    * or instance that it depends on. Returns undefined for a domain.
    */
-  #clusterOf({ kind, index }: Part): number | undefined {
+  #clusterOf({ kind, index }: ComponentRef): number | undefined {
     const { hosts, groups, instances } = this.#model;
     if (kind === "host") return hosts[index].cluster;
     if (kind === "instance") return groups[instances[index].group].cluster;
     if (kind === "domain") return undefined;
-    const first = partsOfTerms(this.#model, { kind, index }).find((part) => part.kind !== "domain");
+    const first = directlyNeededComponents(this.#model, { kind, index }).find(
+      (part) => part.kind !== "domain",
+    );
     return first && this.#clusterOf(first);
   }
 
@@ -247,10 +249,10 @@ class AssumptionCompiler {
   }
 
   /**
-   * Returns the `Scaling` of a generator's failures, weighting each failure mode in `demands` by its chance
-   * of occurring while `supply` is down.
+   * Returns the `AssumptionScalingIndex` of a generator's failures, weighting each failure mode in `demands`
+   * by its chance of occurring while `supply` is down.
    */
-  #standbyScaling(demands: readonly CommonCause[], supply: FailureProcess): Scaling {
+  #standbyScaling(demands: readonly CommonCause[], supply: FailureProcess): AssumptionScalingIndex {
     const chances = demands.flatMap(({ processes, probability, spread }): Summand[] => {
       const path = this.#pathOf.get(this.#model.processes[processes[0]].name);
       const inTime = spread === undefined ? 1 : Math.min(1, mean(supply.repair) / mean(spread));
@@ -290,7 +292,7 @@ class AssumptionCompiler {
     const { groups, clusters } = this.#model;
     const startFailures = new Map<string, { path: KeyPath; chance: number; repair: number }[]>();
     for (const cluster of Object.keys(scenario.clusters))
-      for (const { name, key, spec } of groupsOf(scenario, cluster)) {
+      for (const { name, key, spec } of instanceGroupsOf(scenario, cluster)) {
         const failures = Object.entries(spec.failures).flatMap(([failure, { atStart, repair }]) => {
           const path = ["clusters", cluster, "instances", key, "failures", failure];
           return atStart && !atStart.isAfterDiskTimeout
@@ -322,7 +324,7 @@ class AssumptionCompiler {
     });
   }
 
-  #restores(): Scaling[] {
+  #restores(): AssumptionScalingIndex[] {
     const pathOf = new Map<Distribution, KeyPath>();
     for (const [service, { quorum = {} }] of Object.entries(this.#compilation.scenario.services ?? {}))
       for (const [name, { times }] of Object.entries(quorum))

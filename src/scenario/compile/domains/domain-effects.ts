@@ -4,16 +4,20 @@
  * are slowed.
  */
 
-import type { Effect } from "../../../model/effects.ts";
-import { type Dependent, dependentsOf, passesEffect } from "../../../model/structure/dependents.ts";
-import type { EffectSpec } from "../../schema/effects.ts";
+import type { FailureEffect } from "../../../model/effects.ts";
+import {
+  dependentRequirementsByDomain,
+  propagatesFailureEffect,
+  type RequirementWithDependent,
+} from "../../../model/structure/dependents.ts";
+import type { FailureEffectSpec } from "../../schema/effects.ts";
 import type { Compilation } from "../compilation.ts";
-import { effectOf } from "../dependencies.ts";
+import { domainLossEffect } from "../dependencies.ts";
 import { reachableFrom } from "../reach.ts";
 import { withAncestorDomains } from "./domain-graph.ts";
 
 /** The failure effects that make a location unreachable from outside. */
-const UNREACHABLE: readonly (Effect | undefined)[] = ["cut-off", "partition"];
+const UNREACHABLE: readonly (FailureEffect | undefined)[] = ["cut-off", "partition"];
 
 export interface DomainEffects {
   /**
@@ -30,13 +34,13 @@ export interface DomainEffects {
    * The dependencies that carry the script line's effect, such as a slowdown, from the `impaired` domains to
    * other domains and hosts. For a slowed room, they lead to the racks and hosts inside it.
    */
-  readonly inside: readonly Dependent[];
+  readonly inside: readonly RequirementWithDependent[];
   /**
    * The dependencies that break for hosts elsewhere when the script makes a location unreachable. For
    * example, a host in room B loses a storage array in the unreachable room A. Empty if the script line makes
    * nothing unreachable.
    */
-  readonly outside: readonly Dependent[];
+  readonly outside: readonly RequirementWithDependent[];
 }
 
 /**
@@ -46,7 +50,7 @@ export interface DomainEffects {
 export function scriptedDomainEffects(
   compilation: Compilation,
   named: readonly number[],
-  effectSpec: EffectSpec | undefined,
+  effectSpec: FailureEffectSpec | undefined,
 ): DomainEffects {
   const { domains, hosts } = compilation;
   const impaired = named.filter(
@@ -54,12 +58,12 @@ export function scriptedDomainEffects(
   );
   const failed = named.filter((domain) => !impaired.includes(domain));
   if (impaired.length === 0) return { failed, impaired, inside: [], outside: [] };
-  const dependents = dependentsOf(domains, hosts);
-  const inside = new Set<Dependent>();
+  const dependents = dependentRequirementsByDomain(domains, hosts);
+  const inside = new Set<RequirementWithDependent>();
   for (const origin of impaired) {
     const next = (domain: number): number[] => {
       const passing = dependents[domain].filter(({ requirement }) =>
-        passesEffect(domains[origin], domains[domain], requirement),
+        propagatesFailureEffect(domains[origin], domains[domain], requirement),
       );
       for (const dependent of passing) inside.add(dependent);
       return passing.filter(({ owner }) => owner === "domain").map(({ subject }) => subject);
@@ -117,9 +121,9 @@ export function scriptedDomainEffects(
 function isUsualFailure(
   compilation: Compilation,
   domain: number,
-  { effect = "down", slow, diskLoss }: EffectSpec,
+  { effect = "down", slow, diskLoss }: FailureEffectSpec,
 ): boolean {
-  const usual = effectOf(compilation.domainSpecs[domain]);
+  const usual = domainLossEffect(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
   // A scripted `down` normally means that the domain fails with its own configured effect. The exception is a
   // location that also loses disks, such as a room on fire, whose hosts must stop even if its configured

@@ -1,5 +1,5 @@
 /** Traverses the graph of failure domains along their locations and dependencies. */
-import type { Domain, Requirement } from "../../../model/domains.ts";
+import type { Domain, DomainRequirement } from "../../../model/domains.ts";
 import { reachableFrom } from "../reach.ts";
 
 /**
@@ -17,13 +17,16 @@ export function withAncestorDomains(
  * Returns the domains that contain a component, nearest first. Domains that the component only depends on are
  * excluded.
  */
-export function locationsOf(domains: readonly Domain[], requirements: readonly Requirement[]): number[] {
-  const around = (of: readonly Requirement[]) => of.flatMap((each) => (each.isIn ? each.domains : []));
+export function locationsOf(
+  domains: readonly Domain[],
+  requirements: readonly DomainRequirement[],
+): number[] {
+  const around = (of: readonly DomainRequirement[]) => of.flatMap((each) => (each.isIn ? each.domains : []));
   return [...reachableFrom(around(requirements), (domain) => around(domains[domain].requirements))];
 }
 
 /** Returns all domains that contain `domain` or that it depends on, directly or indirectly. */
-export function ancestorsOf(domains: readonly Domain[], domain: number): Set<number> {
+export function ancestorDomainsOf(domains: readonly Domain[], domain: number): Set<number> {
   const outer = domainParentsLookup(domains);
   return reachableFrom(outer(domain), outer);
 }

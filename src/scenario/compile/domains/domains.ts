@@ -1,27 +1,27 @@
 /** Declares the failure domains of a scenario, with their locations, dependencies and failure processes. */
 import { mean } from "../../../kernel/distributions.ts";
-import type { Requirement } from "../../../model/domains.ts";
-import type { Effect } from "../../../model/effects.ts";
+import type { DomainRequirement } from "../../../model/domains.ts";
+import type { FailureEffect } from "../../../model/effects.ts";
 import { linkedSites } from "../../../model/sites.ts";
 import type { DomainSpec } from "../../schema/domains.ts";
-import { effectName } from "../../schema/effects.ts";
+import { failureEffectKeyword } from "../../schema/effects.ts";
 import { DOMAIN_KINDS } from "../../schema/kinds.ts";
 import type { Compilation } from "../compilation.ts";
-import { countOf, type DeclaredHost, hostsNamed } from "../counts.ts";
+import { type DeclaredHost, declaredItemCount, hostsOfGroupOrCluster } from "../counts.ts";
 import {
   dedupeRequirements,
-  effectOf,
+  domainLossEffect,
+  enclosingLocationIndexes,
   inheritedRequirementsOf,
   locationRequirement,
-  locationsOfMember,
   requirementsForNeeds,
 } from "../dependencies.ts";
-import { addProcesses } from "../failures/processes.ts";
-import { checkDepth } from "../limits.ts";
-import { type HostOrDomainMember, membersOf } from "../members.ts";
+import { addFailureProcesses } from "../failures/processes.ts";
+import { checkChainDepth } from "../limits.ts";
+import { expandHostOrDomainGroup, type HostOrDomainMember } from "../members.ts";
 import { groupIndicesBy } from "../positions-by.ts";
-import { ancestorsOf, domainParentsLookup, withAncestorDomains } from "./domain-graph.ts";
-import { checkLinkEnds, pairsBetween } from "./links.ts";
+import { ancestorDomainsOf, domainParentsLookup, withAncestorDomains } from "./domain-graph.ts";
+import { checkLinkEnds, linkedLocationPairs } from "./links.ts";
 
 /** The domains that one entry of the scenario creates. */
 interface DeclaredDomains {
@@ -73,39 +73,42 @@ export function addDomains(compilation: Compilation): void {
     "domains",
     declared.find(({ indices }) => indices.includes(index))?.name ?? "",
   ];
-  checkDepth(domains.length, domainParentsLookup(domains), pathOf);
+  checkChainDepth(domains.length, domainParentsLookup(domains), pathOf);
   for (const { name, indices } of declared) {
-    if (indices.some((index) => ancestorsOf(domains, index).has(index)))
+    if (indices.some((index) => ancestorDomainsOf(domains, index).has(index)))
       compilation.report(
         ["domains", name, "in"],
         "circular dependency: the domain is in itself, directly or indirectly",
       );
   }
   for (const { name, spec, indices } of declared)
-    for (const index of indices) addProcesses(compilation, "domain", index, name, spec, ["domains", name]);
+    for (const index of indices)
+      addFailureProcesses(compilation, "domain", index, name, spec, ["domains", name]);
 }
 
 /** Adds the domains of one scenario entry, still without locations or dependencies. */
 function declare(compilation: Compilation, name: string, spec: DomainSpec): DeclaredDomains {
   const { domains, names, domainSpecs, perHostDomains, scenario } = compilation;
   const { count, kind: level, per, start } = spec;
-  const hosts = per === undefined ? [] : hostsNamed(scenario, per.name);
+  const hosts = per === undefined ? [] : hostsOfGroupOrCluster(scenario, per.name);
   const numbers = (spec.in?.explicit ?? []).map(({ members }) => (typeof members === "number" ? members : 0));
-  const pairs = spec.between && pairsBetween(compilation, spec.between, ["domains", name, "between"]);
-  const total = countOf(scenario, spec) * (pairs?.length ?? 1);
+  const pairs = spec.between && linkedLocationPairs(compilation, spec.between, ["domains", name, "between"]);
+  const total = declaredItemCount(scenario, spec) * (pairs?.length ?? 1);
   if (pairs !== undefined) compilation.limits.take("domains", total - (count ?? 1), ["domains", name]);
   const isSingle =
     count === undefined &&
     per === undefined &&
     (pairs?.length ?? numbers.reduce((sum, n) => sum + n, 0)) <= 1;
-  const members = membersOf(total, spec.in, (number) => (isSingle ? name : `${name}-${number}`));
+  const members = expandHostOrDomainGroup(total, spec.in, (number) =>
+    isSingle ? name : `${name}-${number}`,
+  );
   checkEffects(compilation, name, spec);
-  const { effect } = effectOf(spec);
+  const { effect } = domainLossEffect(spec);
   const indices = members.map((member) => {
     domainSpecs.push(spec);
     const starts = mean(start) > 0 && { start };
     const place = DOMAIN_KINDS[level].isPlace && { isPlace: true as const };
-    const { slow } = effectOf(spec);
+    const { slow } = domainLossEffect(spec);
     const link = pairs && {
       between: pairs[Math.floor(member.index / (count ?? 1))],
       ...(slow && { slowsTo: slow.network }),
@@ -160,7 +163,7 @@ function addLocations(
   members.forEach((member, i) => {
     const isCounted = count !== undefined || per !== undefined;
     const canHold = (domain: number) => canDependOn(compilation, spec, domain, ["down"]);
-    const inside = locationsOfMember(compilation, places, member, isCounted, canHold);
+    const inside = enclosingLocationIndexes(compilation, places, member, isCounted, canHold);
     const requirements = inside.map((domain) => locationRequirement(compilation, domain));
     addRequirements(compilation, name, indices[i], requirements);
   });
@@ -175,15 +178,15 @@ function addLocations(
 function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: DeclaredDomains): void {
   const { kind, needs = [], count = 1 } = spec;
   if (DOMAIN_KINDS[kind].isPlace) return;
-  const { effect } = effectOf(spec);
+  const { effect } = domainLossEffect(spec);
   indices.forEach((index, i) => {
     const host = hosts[Math.floor(i / count)];
     const inside =
       host === undefined
         ? compilation.domains[index].requirements.flatMap((required) => required.domains)
-        : locationsOfMember(compilation, host.places, host.member, true);
+        : enclosingLocationIndexes(compilation, host.places, host.member, true);
     const places = withAncestorDomains(compilation, inside);
-    const effects: Effect[] = effect === "stall" ? ["down", "cut-off"] : ["down"];
+    const effects: FailureEffect[] = effect === "stall" ? ["down", "cut-off"] : ["down"];
     const direct = requirementsForNeeds(compilation, needs, places, [], (domain) =>
       canDependOn(compilation, spec, domain, effects),
     );
@@ -209,9 +212,9 @@ function canDependOn(
   { domainSpecs }: Compilation,
   spec: DomainSpec,
   domain: number,
-  effects: readonly Effect[],
+  effects: readonly FailureEffect[],
 ): boolean {
-  return domainSpecs[domain] !== spec && effects.includes(effectOf(domainSpecs[domain]).effect);
+  return domainSpecs[domain] !== spec && effects.includes(domainLossEffect(domainSpecs[domain]).effect);
 }
 
 /**
@@ -222,7 +225,7 @@ function addRequirements(
   compilation: Compilation,
   name: string,
   domain: number,
-  requirements: readonly Requirement[],
+  requirements: readonly DomainRequirement[],
 ): void {
   const { domains } = compilation;
   for (const { effect, domains: outer } of requirements) {
@@ -230,7 +233,7 @@ function addRequirements(
     const quotedName = JSON.stringify(domains[outer[0]].name);
     compilation.report(
       ["domains", name],
-      `a domain cannot depend on ${quotedName}, whose failure has the effect ${effectName(effect)}; add networks and storage to the "needs" of the hosts instead`,
+      `a domain cannot depend on ${quotedName}, whose failure has the effect ${failureEffectKeyword(effect)}; add networks and storage to the "needs" of the hosts instead`,
     );
   }
   for (const required of requirements) domains[domain].requirements.push(required);

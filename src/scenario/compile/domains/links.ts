@@ -1,5 +1,5 @@
 /** Compiles the links between sites, and the dependencies of hosts on equipment across a link. */
-import type { Requirement } from "../../../model/domains.ts";
+import type { DomainRequirement } from "../../../model/domains.ts";
 import { enclosingSite, LINKED_SITES_MAX, linkedSites, siteOfDomain } from "../../../model/sites.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
@@ -12,7 +12,7 @@ export type SitePair = readonly [number, number];
  * the first name matches is paired with every location that the second matches. Otherwise, all matched
  * locations are paired with each other.
  */
-export function pairsBetween(
+export function linkedLocationPairs(
   compilation: Compilation,
   between: readonly NameAtPath[],
   path: KeyPath,
@@ -66,13 +66,13 @@ export function checkLinkEnds(compilation: Compilation, links: readonly number[]
  * Returns a host's requirements on inter-site links: one for each of `needs` whose storage or network exists
  * only at another site. Losing the links has the same effect as losing that equipment.
  */
-export function linkRequirements(
+export function interSiteLinkRequirements(
   { domains, sites }: Compilation,
-  needs: readonly Requirement[],
-): Requirement[] {
+  needs: readonly DomainRequirement[],
+): DomainRequirement[] {
   const home = sites.length === 0 ? -1 : enclosingSite(domains, needs, sites);
   if (home < 0) return [];
-  return needs.flatMap(({ effect, domains: needed }): Requirement[] => {
+  return needs.flatMap(({ effect, domains: needed }): DomainRequirement[] => {
     if (effect === "down" || effect === "slow") return [];
     const [there, ...others] = new Set(needed.map((domain) => siteOfDomain(domains, domain, sites)));
     if (there === home || others.length > 0) return [];

@@ -4,16 +4,16 @@
  * take over.
  */
 import { mean } from "../../../kernel/distributions.ts";
-import type { Requirement } from "../../../model/domains.ts";
+import type { DomainRequirement } from "../../../model/domains.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
 
 /**
  * Models backup power: the time that generators take to start, and the chance that a generator or battery
  * fails when it is needed. Call this after hosts and services have been added.
  */
-export function addStandbys(compilation: Compilation): void {
+export function addBackupPower(compilation: Compilation): void {
   const { domains, hosts, services, domainSpecs } = compilation;
-  const needs: Pick<Requirement, "domains" | "batteries">[] = [
+  const needs: Pick<DomainRequirement, "domains" | "batteries">[] = [
     ...[...domains, ...hosts].flatMap(({ requirements }) => requirements),
     ...services.flatMap(({ terms }) =>
       terms.map(({ parts }) => ({

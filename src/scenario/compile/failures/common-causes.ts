@@ -6,12 +6,12 @@
 import { exponential, isExponential, mean } from "../../../kernel/distributions.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { CommonCauseModelSpec } from "../../schema/common-causes.ts";
-import { type Compilation, NEVER, type ProcessGroup } from "../compilation.ts";
-import { checkAllInDomain, domainMatcher, sharedDomainKinds } from "../dependencies.ts";
-import { ancestorsOf } from "../domains/domain-graph.ts";
+import { type Compilation, type FailureProcessGroup, NEVER } from "../compilation.ts";
+import { checkGroupingByDomain, domainKindsCoveringAll, domainMatcher } from "../dependencies.ts";
+import { ancestorDomainsOf } from "../domains/domain-graph.ts";
 import { groupIndicesBy } from "../positions-by.ts";
 
-type SharedGroup = ProcessGroup & { readonly hits: CommonCauseModelSpec };
+type SharedGroup = FailureProcessGroup & { readonly hits: CommonCauseModelSpec };
 
 /** The components that one common cause can fail together. */
 interface CommonCauseGroup {
@@ -219,14 +219,14 @@ function commonCauseGroups(
   const matches = domainMatcher(compilation, among);
   const enclosing = processes.map((process) => {
     const { owner, subject } = compilation.processes[process];
-    return [...(owner === "host" ? domainsOfHost[subject] : ancestorsOf(domains, subject))];
+    return [...(owner === "host" ? domainsOfHost[subject] : ancestorDomainsOf(domains, subject))];
   });
   const placesOf = enclosing.map((indices) => indices.filter(matches));
   const at = [...path, "among"];
   const first = placesOf.map(([place]) => place);
   const ambiguous = placesOf.filter((places) => places.length > 1).length;
-  checkAllInDomain(compilation, first, among, at, "members", () =>
-    sharedDomainKinds(compilation, enclosing, true),
+  checkGroupingByDomain(compilation, first, among, at, "members", () =>
+    domainKindsCoveringAll(compilation, enclosing, true),
   );
   if (ambiguous > 0)
     compilation.report(at, `${ambiguous} of ${placesOf.length} members are in more than one ${among}`);

@@ -13,12 +13,12 @@ import {
 } from "../../../kernel/distributions.ts";
 import type { FailureOwnerKind, FailureProcess } from "../../../model/failures.ts";
 import { crashFlagFor } from "../../../model/failures.ts";
-import { type KeyPath, pathText } from "../../paths.ts";
-import type { FailureSpec } from "../../schema/failures.ts";
+import { formatKeyPath, type KeyPath } from "../../paths.ts";
+import type { FailureModeSpec } from "../../schema/failures.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
 
 interface FailureSettings {
-  readonly failures: Readonly<Record<string, FailureSpec>>;
+  readonly failures: Readonly<Record<string, FailureModeSpec>>;
   readonly age?: number;
   /** For an instance, the time from a guest crash until the platform resets it, in seconds. */
   readonly resetsAfter?: Distribution;
@@ -28,7 +28,7 @@ interface FailureSettings {
  * Adds a failure process for each failure mode of the component that the scenario describes at `path`.
  * `kind`, such as "host", "rack" or "worker", is the first word of each cause's name.
  */
-export function addProcesses(
+export function addFailureProcesses(
   compilation: Compilation,
   owner: FailureOwnerKind,
   subject: number,
@@ -84,9 +84,9 @@ export function addProcesses(
       diskLoss,
       warning,
     });
-    const group = processGroups.get(pathText(at)) ?? { path: at, spec, failure, cause, processes: [] };
+    const group = processGroups.get(formatKeyPath(at)) ?? { path: at, spec, failure, cause, processes: [] };
     group.processes.push(index);
-    processGroups.set(pathText(at), group);
+    processGroups.set(formatKeyPath(at), group);
   }
 }
 
@@ -96,7 +96,7 @@ export function addProcesses(
  * check cannot detect it.
  */
 function resetOf(
-  { noticed = fixed(0), tested }: FailureSpec,
+  { noticed = fixed(0), tested }: FailureModeSpec,
   resetsAfter: Distribution,
 ): Partial<FailureProcess> {
   if (tested !== undefined) return { resetBy: "people" };
@@ -114,7 +114,7 @@ function resetOf(
 function renewalOf(
   compilation: Compilation,
   owner: FailureOwnerKind,
-  { lifetime, isAgeing, aged, renewed }: FailureSpec,
+  { lifetime, isAgeing, aged, renewed }: FailureModeSpec,
   path: KeyPath,
 ): FailureProcess["renewed"] {
   if (lifetime === undefined || isNever(lifetime) || isAgeing || renewed === "repair") return undefined;

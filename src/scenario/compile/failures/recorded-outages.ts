@@ -3,11 +3,11 @@
  * named in the log gets its own source of failures in the model.
  */
 
-import type { Trace } from "../../../model/traces.ts";
+import type { OutageTrace } from "../../../model/traces.ts";
 import { DAY } from "../../../text/units.ts";
-import type { OutageRecord } from "../../load/outage-record.ts";
-import { componentNamesInLog, outagesByPart } from "../../logs/outages.ts";
-import { logNameTranslator, partFinder } from "../../logs/part-names.ts";
+import type { ScenarioOutageLog } from "../../load/outage-record.ts";
+import { componentNamesInOutageLog, outagesByComponent } from "../../logs/outages.ts";
+import { componentIndexFinder, outageLogNameTranslator } from "../../logs/part-names.ts";
 import { quoteFirstNames } from "../../logs/problems.ts";
 import type { Compilation } from "../compilation.ts";
 
@@ -20,10 +20,13 @@ const NAME_MAX = 500;
  * Converts the scenario's outage log, if it has one, to the host and domain outages that the simulation
  * replays. Call this after all hosts and domains have been added.
  */
-export function compileOutageLog(compilation: Compilation, record: OutageRecord | undefined): Trace[] {
+export function compileOutageLog(
+  compilation: Compilation,
+  record: ScenarioOutageLog | undefined,
+): OutageTrace[] {
   if (record === undefined) return [];
   const { name, spec, log, from, until } = record;
-  const { byPart, unknown } = outagesByPart(log, placeFinder(compilation, record));
+  const { byPart, unknown } = outagesByComponent(log, placeFinder(compilation, record));
   if (unknown.length > 0 && spec.others === undefined) {
     const subjectText =
       unknown.length === 1 ? "1 name in the log does" : `${unknown.length} names in the log do`;
@@ -68,17 +71,17 @@ export function compileOutageLog(compilation: Compilation, record: OutageRecord 
  * list of all hosts followed by all domains. Also reports an error for each invalid alias in the scenario
  * setting `script.names`.
  */
-function placeFinder(compilation: Compilation, { spec, log }: OutageRecord) {
+function placeFinder(compilation: Compilation, { spec, log }: ScenarioOutageLog) {
   const { hosts, domains, names } = compilation;
-  const find = partFinder([...hosts, ...domains].map(({ name }) => name));
+  const find = componentIndexFinder([...hosts, ...domains].map(({ name }) => name));
   const placeOf = (name: string) => {
     // The name of a group with a single host refers to that host.
     const group = names.indicesOf(name, ["host"]);
     return find(name) ?? (group.length === 1 ? group[0] : undefined);
   };
   const aliases = spec.names ?? {};
-  const keyOf = logNameTranslator(Object.fromEntries(Object.keys(aliases).map((key) => [key, key])));
-  const used = new Set(componentNamesInLog(log).map(keyOf));
+  const keyOf = outageLogNameTranslator(Object.fromEntries(Object.keys(aliases).map((key) => [key, key])));
+  const used = new Set(componentNamesInOutageLog(log).map(keyOf));
   for (const [key, target] of Object.entries(aliases)) {
     const path = ["script", "names", key];
     if (!used.has(key))
@@ -92,7 +95,7 @@ function placeFinder(compilation: Compilation, { spec, log }: OutageRecord) {
         `${JSON.stringify(target)} refers to several components; name a single host or domain`,
       );
   }
-  const renamed = logNameTranslator(aliases);
+  const renamed = outageLogNameTranslator(aliases);
   return (name: string) => (name.length > NAME_MAX ? undefined : placeOf(renamed(name)));
 }
 

@@ -10,7 +10,7 @@ import { type Compilation, NEVER } from "../compilation.ts";
 import { nearestDomains } from "../dependencies.ts";
 import { withAncestorDomains } from "../domains/domain-graph.ts";
 import { candidatesWithKeywords } from "../name-suggestions.ts";
-import type { NameMatch, PartKind } from "../names.ts";
+import type { ComponentKind, NameMatch } from "../names.ts";
 import { groupIndicesBy } from "../positions-by.ts";
 import { failureOwnersLabel } from "./common-causes.ts";
 
@@ -20,7 +20,7 @@ import { failureOwnersLabel } from "./common-causes.ts";
  * failure is an operator error and is compiled with that change instead. Call this after all failure modes
  * have been compiled.
  */
-export function addTriggers(compilation: Compilation): void {
+export function addFailureTriggers(compilation: Compilation): void {
   for (const { path, cause, processes, spec } of compilation.processGroups.values()) {
     const { trigger } = spec;
     if (trigger === undefined) continue;
@@ -74,7 +74,7 @@ function resolveTrigger(compilation: Compilation, when: NameAtPath): NameMatch |
   const { names, scenario } = compilation;
   const isHardware = names.has(when.name, ["domain", "host"]);
   const kindsText = "domain, host, host group, instance, cluster or change";
-  const kinds: PartKind[] = isHardware ? ["domain", "host"] : ["domain", "host", "instance"];
+  const kinds: ComponentKind[] = isHardware ? ["domain", "host"] : ["domain", "host", "instance"];
   if (names.has(when.name, kinds)) return names.find(when, kinds, kindsText);
   const changes = Object.keys(scenario.changes ?? {});
   compilation.reportUnknown(when.path, kindsText, when.name, () =>

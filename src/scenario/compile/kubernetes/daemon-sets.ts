@@ -1,10 +1,10 @@
 /** Gives each DaemonSet one replica for each of its nodes. */
 import type { Scenario } from "../../schema/scenario.ts";
-import type { GroupSpec } from "../../schema/workloads.ts";
+import type { AnyInstanceGroupSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
-import { hostsAt } from "../rules.ts";
+import { resolveHostsAndDomains } from "../rules.ts";
 
-const isDaemonSet = ({ workload }: GroupSpec): boolean => workload?.kind === "DaemonSet";
+const isDaemonSet = ({ workload }: AnyInstanceGroupSpec): boolean => workload?.kind === "DaemonSet";
 
 export function hasDaemonSets({ clusters }: Scenario): boolean {
   return Object.values(clusters).some(({ instances = {} }) => Object.values(instances).some(isDaemonSet));
@@ -14,16 +14,20 @@ export function hasDaemonSets({ clusters }: Scenario): boolean {
  * Returns a copy of the scenario in which each DaemonSet has one replica for each node on which it may run.
  * Call this after the clusters have been added to `compilation`.
  */
-export function withDaemonCounts(compilation: Compilation): Scenario {
+export function withDaemonSetReplicaCounts(compilation: Compilation): Scenario {
   const { scenario } = compilation;
   const clusters = compilation.clusters.map(({ name, hosts }) => {
     const scope = { cluster: name, hosts, closed: [] };
-    const groups = Object.entries<GroupSpec>(scenario.clusters[name].instances ?? {}).map(([key, spec]) => {
-      if (!isDaemonSet(spec)) return [key, spec];
-      const named = spec.in?.only?.flatMap((place) => hostsAt(compilation, scope, place)?.hosts ?? []);
-      const count = new Set(named).size || hosts.length;
-      return [key, { ...spec, count, workload: { ...spec.workload, count } }];
-    });
+    const groups = Object.entries<AnyInstanceGroupSpec>(scenario.clusters[name].instances ?? {}).map(
+      ([key, spec]) => {
+        if (!isDaemonSet(spec)) return [key, spec];
+        const named = spec.in?.only?.flatMap(
+          (place) => resolveHostsAndDomains(compilation, scope, place)?.hosts ?? [],
+        );
+        const count = new Set(named).size || hosts.length;
+        return [key, { ...spec, count, workload: { ...spec.workload, count } }];
+      },
+    );
     return [name, { ...scenario.clusters[name], instances: Object.fromEntries(groups) }];
   });
   return { ...scenario, clusters: Object.fromEntries(clusters) };

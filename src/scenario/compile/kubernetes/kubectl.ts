@@ -1,12 +1,12 @@
 /** Compiles the script entries that act on the nodes and pods of a Kubernetes cluster. */
 import { fixed } from "../../../kernel/distributions.ts";
-import type { ScriptedAction } from "../../../model/kubernetes.ts";
+import type { ScriptedKubernetesAction } from "../../../model/kubernetes.ts";
 import type { ScriptedEvent } from "../../../model/script.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
 import type { ScriptEvent } from "../../schema/script.ts";
 import type { Compilation } from "../compilation.ts";
-import type { NameMatch, PartKind } from "../names.ts";
+import type { ComponentKind, NameMatch } from "../names.ts";
 
 const NODES = { kinds: ["host"], words: "node or node group" } as const;
 const PODS = { kinds: ["instance"], words: "workload or replica" } as const;
@@ -25,7 +25,7 @@ const ACTIONS = {
   undo: { ...PODS, options: [] },
 } as const satisfies Record<
   string,
-  { kinds: readonly PartKind[]; words: string; options: readonly string[] }
+  { kinds: readonly ComponentKind[]; words: string; options: readonly string[] }
 >;
 
 export type KubectlKey = keyof typeof ACTIONS;
@@ -37,7 +37,7 @@ export const KUBECTL_KEYS = Object.keys(ACTIONS) as KubectlKey[];
  * Compiles the script entry at `index`, whose action is `key`, into a scripted event. Returns undefined if
  * the entry is invalid. `causeOf` returns the root cause for the entry's targets.
  */
-export function compileKubectl(
+export function compileKubectlEvent(
   compilation: Compilation,
   line: ScriptEvent,
   index: number,
@@ -75,7 +75,7 @@ export function compileKubectl(
     );
     return { ...event, processes };
   }
-  const action: ScriptedAction = {
+  const action: ScriptedKubernetesAction = {
     kind: actionKind(key, kind),
     cluster,
     subjects,
@@ -86,7 +86,10 @@ export function compileKubectl(
   return { ...event, processes: [], action };
 }
 
-function actionKind(key: Exclude<KubectlKey, "unready">, kind: PartKind): ScriptedAction["kind"] {
+function actionKind(
+  key: Exclude<KubectlKey, "unready">,
+  kind: ComponentKind,
+): ScriptedKubernetesAction["kind"] {
   if (key === "delete") return kind === "host" ? "delete-node" : "delete-pod";
   return key === "outOfService" ? "out-of-service" : key;
 }

@@ -1,16 +1,16 @@
 /** Resolves the topology keys of a Kubernetes cluster to node labels, failure domains or hypervisors. */
 import { NONE } from "../../../kernel/none.ts";
-import { NODE_TOPOLOGY, type Topology } from "../../../model/kubernetes.ts";
+import { PER_NODE_TOPOLOGY_NAME, type TopologyLabel } from "../../../model/kubernetes.ts";
 import type { LocationSpec } from "../../schema/places.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
 import type { Compilation } from "../compilation.ts";
-import { domainMatcher, sharedDomainKinds } from "../dependencies.ts";
+import { domainKindsCoveringAll, domainMatcher } from "../dependencies.ts";
 
 const HYPERVISOR = "hypervisor";
 
 /** Collects the topologies that the workloads and the node controller of one cluster use. */
-export class Topologies {
-  readonly all: Topology[] = [];
+export class TopologyCollector {
+  readonly all: TopologyLabel[] = [];
   readonly #compilation: Compilation;
   readonly #nodes: readonly number[];
   /** Maps each node label that the scenario sets to its values, keyed by the node's host index. */
@@ -29,7 +29,7 @@ export class Topologies {
 
   /** Returns the index of the topology with one domain per node. */
   ofNodes(): number {
-    return this.#indexOf(NODE_TOPOLOGY);
+    return this.#indexOf(PER_NODE_TOPOLOGY_NAME);
   }
 
   /** Returns the index of the topology `key`, or -1 if no node has such a label or domain. */
@@ -44,8 +44,8 @@ export class Topologies {
     const unplaced = ends.filter((end) => end === undefined).length;
     if (unplaced === ends.length) {
       const physical = [...this.#sources(key).keys()].map((host) => compilation.domainsOfHost[host]);
-      const kinds = sharedDomainKinds(compilation, physical);
-      const known = [NODE_TOPOLOGY, HYPERVISOR, ...this.#labels.keys(), ...kinds];
+      const kinds = domainKindsCoveringAll(compilation, physical);
+      const known = [PER_NODE_TOPOLOGY_NAME, HYPERVISOR, ...this.#labels.keys(), ...kinds];
       compilation.reportUnknown(path, "node label or domain kind", key, known);
     } else if (unplaced > 0 && !this.#labels.has(key))
       compilation.report(
@@ -96,7 +96,7 @@ export class Topologies {
   #valuesOf(key: string): (host: number) => string | number | undefined {
     const { hosts, domainsOfHost } = this.#compilation;
     const labeled = this.#labels.get(key);
-    if (key === NODE_TOPOLOGY) return (host) => host;
+    if (key === PER_NODE_TOPOLOGY_NAME) return (host) => host;
     if (labeled !== undefined) return (host) => labeled.get(host);
     if (key === HYPERVISOR) return (host) => (hosts[host].nestedIn === undefined ? host : undefined);
     const matches = domainMatcher(this.#compilation, key);

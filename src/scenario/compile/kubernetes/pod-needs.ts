@@ -1,11 +1,11 @@
 /** Compiles what pods need in order to start and to serve. */
 
-import type { StartNeed, Workload } from "../../../model/kubernetes.ts";
+import type { PodStartDependency, Workload } from "../../../model/kubernetes.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
-import type { GroupSpec } from "../../schema/workloads.ts";
+import type { AnyInstanceGroupSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
-import { groupsOf } from "../groups.ts";
+import { instanceGroupsOf } from "../groups.ts";
 import { reachableFrom } from "../reach.ts";
 
 /**
@@ -15,8 +15,8 @@ import { reachableFrom } from "../reach.ts";
 export function addPodNeeds(compilation: Compilation): void {
   const { scenario } = compilation;
   const specs = Object.keys(scenario.clusters).flatMap((cluster) =>
-    groupsOf(scenario, cluster).map(({ key, spec }) => ({
-      spec: spec as GroupSpec,
+    instanceGroupsOf(scenario, cluster).map(({ key, spec }) => ({
+      spec: spec as AnyInstanceGroupSpec,
       path: ["clusters", cluster, "instances", key],
     })),
   );
@@ -30,7 +30,7 @@ export function addPodNeeds(compilation: Compilation): void {
       ),
       ...needs
         .flatMap((name) => agentsOf(compilation, group, name))
-        .map((agent): StartNeed => ({ ...agent, isForServing: true })),
+        .map((agent): PodStartDependency => ({ ...agent, isForServing: true })),
     ];
     if (startNeeds.length > 0) change(compilation, group, { startNeeds });
     if (servesItself(compilation, group))
@@ -60,7 +60,7 @@ function needsOf(
   group: number,
   name: NameAtPath,
   isForNewPods: boolean,
-): StartNeed[] {
+): PodStartDependency[] {
   const { names } = compilation;
   if (!names.has(name.name, ["service", "domain"]) && names.has(name.name, ["instance"]))
     return agentsOf(compilation, group, name).map((agent) => ({ ...agent, isForNewPods }));
@@ -72,7 +72,7 @@ function needsOf(
  * Returns a dependency on each pod of the DaemonSet `name`. Reports an error unless `name` is another
  * DaemonSet of the same cluster, with a pod on every node that the workload `group` may use.
  */
-function agentsOf(compilation: Compilation, group: number, name: NameAtPath): StartNeed[] {
+function agentsOf(compilation: Compilation, group: number, name: NameAtPath): PodStartDependency[] {
   const { names, groups, instances, clusters, hosts, limits } = compilation;
   const { cluster, workload } = groups[group];
   const pods = names.find(name, ["instance"], "DaemonSet")?.indices ?? [];
@@ -88,7 +88,7 @@ function agentsOf(compilation: Compilation, group: number, name: NameAtPath): St
   }
   limits.take("ties", pods.length, name.path);
   const agents = pods.map(
-    (index): StartNeed => ({
+    (index): PodStartDependency => ({
       kind: "instance",
       index,
       isForNewPods: false,

@@ -8,11 +8,11 @@ import {
   type Workload,
   type WorkloadSet,
 } from "../../../model/kubernetes.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
 import type { PodRuleSpec, WorkloadSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
-import type { Topologies } from "./node-labels.ts";
+import type { TopologyCollector } from "./node-labels.ts";
 
 /**
  * The maxSkew of the default topology spread constraints, which kube-scheduler applies to a pod that
@@ -30,13 +30,13 @@ interface SelectedPods {
 export class PodRuleCompiler {
   readonly #compilation: Compilation;
   readonly #cluster: number;
-  readonly #topologies: Topologies;
+  readonly #topologies: TopologyCollector;
   readonly #zone: number;
   readonly #selections = new Map<string, SelectedPods>();
   readonly #repelling: { group: number; constraint: PodConstraint }[] = [];
   readonly #budgets = new Map<WorkloadSet, DisruptionBudget>();
 
-  constructor(compilation: Compilation, cluster: number, topologies: Topologies, zone: number) {
+  constructor(compilation: Compilation, cluster: number, topologies: TopologyCollector, zone: number) {
     this.#compilation = compilation;
     this.#cluster = cluster;
     this.#topologies = topologies;
@@ -84,8 +84,8 @@ export class PodRuleCompiler {
     };
     for (const [among, shared] of this.#budgets)
       for (const group of among) change(group, ({ budget = shared }) => ({ budget }));
-    for (const [selected = [], rules] of grouped(this.#repelling, ({ constraint }) => constraint.among))
-      for (const [, same] of grouped(
+    for (const [selected = [], rules] of groupByKey(this.#repelling, ({ constraint }) => constraint.among))
+      for (const [, same] of groupByKey(
         rules,
         ({ constraint }) => `${constraint.topology} ${constraint.isRequired}`,
       )) {

@@ -1,5 +1,5 @@
 /** Compiles the settings of a Kubernetes cluster and of its workloads. */
-import { neededByClusterManagement } from "../../../engine/mechanisms/recovery/management-needs.ts";
+import { managementDependencyFlags } from "../../../engine/mechanisms/recovery/management-needs.ts";
 import type { Distribution } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
@@ -12,11 +12,11 @@ import {
 import type { Model } from "../../../model/model.ts";
 import type { KeyPath } from "../../paths.ts";
 import type { ClusterSpec } from "../../schema/clusters.ts";
-import type { GroupSpec, WorkloadSpec } from "../../schema/workloads.ts";
+import type { AnyInstanceGroupSpec, WorkloadSpec } from "../../schema/workloads.ts";
 import type { Compilation } from "../compilation.ts";
-import { groupsOf } from "../groups.ts";
-import { ruleName } from "../rules.ts";
-import { Topologies } from "./node-labels.ts";
+import { instanceGroupsOf } from "../groups.ts";
+import { placementRuleName } from "../rules.ts";
+import { TopologyCollector } from "./node-labels.ts";
 import { PodRuleCompiler } from "./pod-rules.ts";
 
 /** The default of both `maxSurge` and `maxUnavailable` in a Deployment. */
@@ -43,7 +43,7 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
   const spec = scenario.clusters[name];
   const hasPods = spec.on.name === "kubernetes";
   if (!hasPods && (recovery.nodeGrace === Infinity || recovery.whenSilent !== "evict")) return;
-  const topologies = new Topologies(compilation, cluster);
+  const topologies = new TopologyCollector(compilation, cluster);
   const zone = spec.zone === undefined ? topologies.find("zone") : topologies.require(spec.zone);
   const nodes = { gracePeriod: recovery.nodeGrace, topologies: topologies.all, zone };
   clusters[cluster] = { ...clusters[cluster], nodes, ...(hasPods && { kubernetes: settingsOf(spec) }) };
@@ -52,14 +52,14 @@ export function addWorkloads(compilation: Compilation, cluster: number): void {
   const pins = new Map(rules.map((rule) => [rule.name, rule.allowed]));
   const podRules = new PodRuleCompiler(compilation, cluster, topologies, zone);
   const first = instances[clusters[cluster].instances[0]]?.group ?? 0;
-  groupsOf(scenario, name).forEach(({ key, spec: groupSpec }, i) => {
-    const written = (groupSpec as GroupSpec).workload as WorkloadSpec;
+  instanceGroupsOf(scenario, name).forEach(({ key, spec: groupSpec }, i) => {
+    const written = (groupSpec as AnyInstanceGroupSpec).workload as WorkloadSpec;
     const group = groups[first + i];
     const path = ["clusters", name, "instances", key];
     // The scheduler keeps a count for each workload on each node, so those counts are charged against the
     // model's size limit.
     compilation.limits.take("ties", hosts.length / 10, path);
-    const allowed = pins.get(ruleName(group.name, "in"));
+    const allowed = pins.get(placementRuleName(group.name, "in"));
     const policy = String(spec.platform.values["node-down-pod-deletion-policy"]);
     const isOnLonghorn = (groupSpec.storage ?? spec.storage).name === "longhorn";
     const isReleased = isOnLonghorn && policy.includes(written.kind.toLowerCase());
@@ -116,7 +116,7 @@ function addNodeResources({ hosts, names }: Compilation, cluster: string, spec: 
  */
 export function withStaticPods(model: Model): Model {
   if (!model.groups.some(({ workload }) => workload !== undefined)) return model;
-  const isNeeded = neededByClusterManagement(model);
+  const isNeeded = managementDependencyFlags(model);
   const needed = new Set(
     model.instances.flatMap(({ group }, instance) => (isNeeded[instance] === 1 ? group : [])),
   );

@@ -1,6 +1,6 @@
 /** Adds assumed calls from each entry point to the other services of its application. */
 import type { Service } from "../../../model/services.ts";
-import { grouped } from "../../../text/format/grouped.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { reachableFrom } from "../reach.ts";
 
 /** The maximum number of assumed calls for one entry point. An import uses the same limit. */
@@ -25,7 +25,7 @@ export function withAssumedCalls(
   const memberships = applications.flatMap((names = [], index) =>
     required.has(index) ? [] : names.map((name) => ({ name, index })),
   );
-  const partsOf = new Map(grouped(memberships, ({ name }) => name));
+  const partsOf = new Map(groupByKey(memberships, ({ name }) => name));
   return services.map((service, index) => {
     if (service.role !== "entry") return service;
     const { calls = [] } = service;

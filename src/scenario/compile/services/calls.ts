@@ -4,7 +4,7 @@
  * depend on the lead.
  */
 import { cyclesOf } from "../../../kernel/cycles.ts";
-import type { Part, Service, Term } from "../../../model/services.ts";
+import type { ComponentRef, Service, ServiceRequirement } from "../../../model/services.ts";
 import type { ServiceSpec } from "../../schema/services.ts";
 import type { Compilation } from "../compilation.ts";
 
@@ -27,8 +27,11 @@ export function callsOf(
   });
 }
 
-/** Returns whether a service's requirement (`Term`) lists only services and needs all of them to be up. */
-export function isAllOfServicesTerm({ need, parts }: Term): boolean {
+/**
+ * Returns whether a service's requirement (`ServiceRequirement`) lists only services and needs all of them to
+ * be up.
+ */
+export function needsAllListedServices({ need, parts }: ServiceRequirement): boolean {
   return need === parts.length && parts.every(({ kind }) => kind === "service");
 }
 
@@ -36,14 +39,17 @@ export function isAllOfServicesTerm({ need, parts }: Term): boolean {
  * Returns `services` with each required call added to the caller's requirements (`terms`). A cycle of calls
  * is merged into one lead service.
  */
-export function withCalls(compilation: Compilation, services: readonly Service[]): readonly Service[] {
+export function withCallsAsRequirements(
+  compilation: Compilation,
+  services: readonly Service[],
+): readonly Service[] {
   if (!services.some(({ calls }) => calls)) return services;
   const called = services.map(({ calls = [] }) =>
     calls.flatMap(({ service, isOptional }) => (isOptional ? [] : service)),
   );
-  const own = services.map(({ terms }) => terms.filter((term) => !isAllOfServicesTerm(term)));
+  const own = services.map(({ terms }) => terms.filter((term) => !needsAllListedServices(term)));
   const edges = services.map(({ terms }, i) => [
-    ...terms.filter(isAllOfServicesTerm).flatMap(({ parts }) => parts.map(({ index }) => index)),
+    ...terms.filter(needsAllListedServices).flatMap(({ parts }) => parts.map(({ index }) => index)),
     ...called[i],
   ]);
   const leads = new Map<number, number>();
@@ -71,7 +77,7 @@ export function withCalls(compilation: Compilation, services: readonly Service[]
       );
   }
   return services.map((service, i) => {
-    const parts = [...new Set(edges[i])].map((index): Part => ({ kind: "service", index }));
+    const parts = [...new Set(edges[i])].map((index): ComponentRef => ({ kind: "service", index }));
     return {
       ...service,
       ...(leads.has(i) && { cycleLead: leads.get(i) }),

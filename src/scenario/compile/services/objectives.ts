@@ -3,14 +3,14 @@ import { secondsWithinHours } from "../../../model/hours.ts";
 import { isScriptOnly } from "../../../model/injection/without-random-faults.ts";
 import type { Model } from "../../../model/model.ts";
 import {
-  type BudgetObjective,
-  ownLongRunObjective,
+  type ErrorBudgetSlo,
+  explicitLongRunTarget,
   type RecoveryObjective,
   type Service,
   type ServiceObjectives,
 } from "../../../model/services.ts";
 import { DAY, YEAR } from "../../../text/units.ts";
-import { hasOwnBudget, type ObjectiveSpec } from "../../schema/objectives.ts";
+import { needsOwnErrorBudget, type ObjectiveSpec } from "../../schema/objectives.ts";
 import type { Compilation } from "../compilation.ts";
 
 /** Compiles the SLOs of `service` from `specs`, the items under its scenario key `objective`. */
@@ -22,14 +22,14 @@ export function compileObjectives(
   const targets = specs.flatMap(({ downtime }) => downtime ?? []);
   const problem = targets.map((slo) => horizonProblem(compilation, slo)).find(Boolean);
   if (problem !== undefined) compilation.report(["services", service, "objective"], problem);
-  const plain = targets.filter((slo) => !hasOwnBudget(slo));
+  const plain = targets.filter((slo) => !needsOwnErrorBudget(slo));
   const yearly = plain.flatMap(({ availability, longest, years }) =>
     years === undefined ? [] : [{ availability, longest, years }],
   );
   const longRun = plain.find(({ years }) => years === undefined) ?? targets.find(limitsMeanOfAllDowntime);
   const budgets = targets
-    .filter(hasOwnBudget)
-    .map((slo): BudgetObjective => (slo === longRun ? { ...slo, setsObjective: true } : slo));
+    .filter(needsOwnErrorBudget)
+    .map((slo): ErrorBudgetSlo => (slo === longRun ? { ...slo, setsObjective: true } : slo));
   const degraded = specs.find((spec) => spec.degraded !== undefined)?.degraded;
   const recovery = specs.flatMap((spec) => spec.recovery ?? []);
   return {
@@ -73,11 +73,11 @@ export function checkRecoveryObjectives(compilation: Compilation, model: Model):
   }
 }
 
-function limitsMeanOfAllDowntime({ windows, years, hours, excludesMaintenance }: BudgetObjective): boolean {
+function limitsMeanOfAllDowntime({ windows, years, hours, excludesMaintenance }: ErrorBudgetSlo): boolean {
   return windows === undefined && years === undefined && hours === undefined && !excludesMaintenance;
 }
 
-function horizonProblem({ scenario }: Compilation, slo: BudgetObjective): string | undefined {
+function horizonProblem({ scenario }: Compilation, slo: ErrorBudgetSlo): string | undefined {
   const { horizon, warmUp } = scenario;
   if (slo.years !== undefined && horizon - warmUp < YEAR)
     return `"years" requires at least one simulated year after the warm-up; specify horizon: ${1 + Math.ceil(warmUp / YEAR)}y`;
@@ -94,17 +94,17 @@ function horizonProblem({ scenario }: Compilation, slo: BudgetObjective): string
  * RTOs and RPOs by whole replications. A script does not say how often its faults occur, so a mean over the
  * horizon would be arbitrary.
  */
-export function withScriptOnlySlos(model: Model): Model {
-  const isAffected = ({ window, windows, years }: BudgetObjective): boolean =>
+export function withSlosAdaptedToScriptedRun(model: Model): Model {
+  const isAffected = ({ window, windows, years }: ErrorBudgetSlo): boolean =>
     window !== undefined && windows === undefined && years === undefined;
   if (!isScriptOnly(model)) return model;
   const services = model.services.map((service) =>
     service.budgets?.some(isAffected)
       ? {
           ...service,
-          objective: ownLongRunObjective(service),
+          objective: explicitLongRunTarget(service),
           budgets: service.budgets.map(
-            ({ setsObjective: _, ...slo }): BudgetObjective =>
+            ({ setsObjective: _, ...slo }): ErrorBudgetSlo =>
               isAffected(slo) ? { ...slo, isScripted: true } : slo,
           ),
         }

@@ -1,14 +1,14 @@
 /** Compiles the data of services: primaries with their standbys, failover and backups. */
 import { BACKUP_DEFAULTS, FAILOVER_MANAGER_POLICIES } from "../../../catalog/failover.ts";
 import { fixed } from "../../../kernel/distributions.ts";
-import type { Failover, ServiceData } from "../../../model/service-data.ts";
-import type { Part, Term } from "../../../model/services.ts";
+import type { FailoverSettings, ServiceData } from "../../../model/service-data.ts";
+import type { ComponentRef, ServiceRequirement } from "../../../model/services.ts";
 import { ConfigNode, ReadContext } from "../../schema/config-node.ts";
 import type { NameAtPath } from "../../schema/reference.ts";
-import { backup as backupType } from "../../schema/service-data.ts";
+import { backupSchemaType as backupType } from "../../schema/service-data.ts";
 import type { ServiceSpec } from "../../schema/services.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
-import type { PartKind } from "../names.ts";
+import type { ComponentKind } from "../names.ts";
 
 /** The maximum number of members of a replicated service, counting the primary and its standbys. */
 const MEMBERS_MAX = 100;
@@ -19,7 +19,7 @@ const ASSUMED_BACKUP = new ConfigNode(new ReadContext(), ["backup"], undefined, 
 );
 
 /** The placeholder failover settings for a service without standbys, which never fails over. */
-const NO_FAILOVER: Failover = {
+const NO_FAILOVER: FailoverSettings = {
   takes: NEVER,
   isAutomatic: true,
   crew: -1,
@@ -35,9 +35,9 @@ const NO_FAILOVER: Failover = {
 /** Looks up the components that `name` refers to within one service's definition. */
 export type ComponentLookup = (
   name: NameAtPath,
-  kinds: readonly PartKind[],
+  kinds: readonly ComponentKind[],
   kindsText: string,
-) => readonly Part[];
+) => readonly ComponentRef[];
 
 /** Returns the primary of the service `key`, followed by its standbys. */
 export function primaryAndStandbysOf(
@@ -45,7 +45,7 @@ export function primaryAndStandbysOf(
   key: string,
   { primary = [], standbys = [], failover }: ServiceSpec,
   partsNamed: ComponentLookup,
-): Part[] {
+): ComponentRef[] {
   const groups = [...primary, ...standbys].map((name) =>
     partsNamed(name, ["service", "instance", "host"], "instance group, host or service"),
   );
@@ -75,11 +75,14 @@ export function compileServiceData(
   compilation: Compilation,
   service: number,
   spec: ServiceSpec,
-  { members, terms }: { readonly members: readonly Part[]; readonly terms: readonly Term[] },
+  {
+    members,
+    terms,
+  }: { readonly members: readonly ComponentRef[]; readonly terms: readonly ServiceRequirement[] },
   partsNamed: ComponentLookup,
 ): ServiceData | undefined {
   const { stores, groups, instances } = compilation;
-  const lags = ({ kind, index }: Part): boolean => {
+  const lags = ({ kind, index }: ComponentRef): boolean => {
     const store = kind === "instance" ? stores[groups[instances[index].group].store] : undefined;
     return store?.kind === "replicated" && store.replication !== undefined;
   };
@@ -99,7 +102,7 @@ function failoverOf(
   compilation: Compilation,
   { failover }: ServiceSpec,
   partsNamed: ComponentLookup,
-): Failover {
+): FailoverSettings {
   if (failover === undefined) return NO_FAILOVER;
   const {
     takes,
@@ -154,7 +157,7 @@ export function withFailoverApiDependency(
   const { management, kubernetes } = clusters[groups[instances[first.index].group].cluster];
   const usesApi = kubernetes !== undefined && management >= 0 && (isOperator || locks.length === 0);
   if (!usesApi || dependsOn(management, data.service)) return data;
-  const api: Part = { kind: "service", index: management };
+  const api: ComponentRef = { kind: "service", index: management };
   const others = needs.filter(({ kind, index }) => kind !== api.kind || index !== api.index);
   return { ...data, failover: { ...data.failover, needs: [api, ...others], locks: [api] } };
 }

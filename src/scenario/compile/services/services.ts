@@ -2,18 +2,18 @@
 
 import { cyclesOf } from "../../../kernel/cycles.ts";
 import type { Quorum } from "../../../model/quorums.ts";
-import type { Part, Service, Term } from "../../../model/services.ts";
-import type { Reference } from "../../schema/reference.ts";
+import type { ComponentRef, Service, ServiceRequirement } from "../../../model/services.ts";
+import type { ComponentReference } from "../../schema/reference.ts";
 import type { ServiceSpec } from "../../schema/services.ts";
 import type { Compilation } from "../compilation.ts";
-import { addProcesses } from "../failures/processes.ts";
+import { addFailureProcesses } from "../failures/processes.ts";
 import { expandedServiceNames } from "../groups.ts";
-import { checkDepth } from "../limits.ts";
-import type { Names, PartKind } from "../names.ts";
+import { checkChainDepth } from "../limits.ts";
+import type { ComponentKind, ScenarioNameTable } from "../names.ts";
 import { groupIndicesBy } from "../positions-by.ts";
 import { reachableFrom } from "../reach.ts";
 import { withAssumedCalls } from "./applications.ts";
-import { callsOf, isAllOfServicesTerm, withCalls } from "./calls.ts";
+import { callsOf, needsAllListedServices, withCallsAsRequirements } from "./calls.ts";
 import { compileObjectives } from "./objectives.ts";
 import {
   type ComponentLookup,
@@ -66,7 +66,7 @@ export function addServices(compilation: Compilation): void {
   const declared = expanded.map((service, index) =>
     compileService(compilation, service, index, declaredQuorums),
   );
-  const services = withCalls(
+  const services = withCallsAsRequirements(
     compilation,
     withAssumedCalls(
       declared,
@@ -81,7 +81,7 @@ export function addServices(compilation: Compilation): void {
     compilation.data.map(({ service, failover }) => [service, servicesAmong(failover.needs)]),
   );
   const next = (service: number) => [...needed[service], ...(locks.get(service) ?? [])];
-  checkDepth(expanded.length, next, (service) => ["services", expanded[service].key]);
+  checkChainDepth(expanded.length, next, (service) => ["services", expanded[service].key]);
   const circular = new Set(cyclesOf(expanded.map((_, service) => next(service))).flat());
   expanded.forEach(({ key, spec }, service) => {
     if (circular.has(service) || next(service).includes(service))
@@ -109,7 +109,7 @@ export function addServices(compilation: Compilation): void {
           '"tested" applies only to a standby service; specify coldStandby: true, or use "noticed" instead',
           true,
         );
-    addProcesses(compilation, "service", service, key, { failures }, ["services", key]);
+    addFailureProcesses(compilation, "service", service, key, { failures }, ["services", key]);
   });
 }
 
@@ -161,7 +161,7 @@ function compileService(
   declaredQuorums: readonly DeclaredQuorum[],
 ): Service {
   const { names } = compilation;
-  const quorumTerms = declaredQuorums.flatMap(({ service }, i): Term[] =>
+  const quorumTerms = declaredQuorums.flatMap(({ service }, i): ServiceRequirement[] =>
     service === current ? [{ need: 1, parts: [{ kind: "quorum", index: i }] }] : [],
   );
   const { needs = [], quorum, primary, count, coldStandby, role } = current.spec;
@@ -207,7 +207,7 @@ function compileService(
  * Returns the services of the model, with `failsItself` set on those that have failure modes of their own.
  * Call this after all failure modes have been compiled.
  */
-export function finishedServices({ services, processes }: Compilation): Service[] {
+export function servicesWithSelfFailureFlags({ services, processes }: Compilation): Service[] {
   const failing = new Set(
     processes
       .filter(({ owner }) => owner === "service")
@@ -218,7 +218,7 @@ export function finishedServices({ services, processes }: Compilation): Service[
   );
 }
 
-function servicesAmong(parts: readonly Part[]): number[] {
+function servicesAmong(parts: readonly ComponentRef[]): number[] {
   return parts.filter(({ kind }) => kind === "service").map(({ index }) => index);
 }
 
@@ -229,7 +229,7 @@ const MEMBER_KINDS_TEXT = "instance group, host group or domain";
  * instances, only those are searched. Otherwise failure domains are too, because a domain can stand in for a
  * voter that is not modeled, such as a quorum device or witness.
  */
-function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[] {
+function memberKinds(names: ScenarioNameTable, { names: memberNames }: ComponentReference): ComponentKind[] {
   const isModeled = memberNames.every((name) => names.has(name, ["instance", "host"]));
   return isModeled ? ["instance", "host"] : ["instance", "host", "domain"];
 }
@@ -238,14 +238,22 @@ function memberKinds(names: Names, { names: memberNames }: Reference): PartKind[
  * Returns `reference` with its names pointed at this service's own instance groups. For example, `db` becomes
  * `tenant-1-db` if that group exists. The scenario key `per` creates such a group for each service.
  */
-function scopedToService(names: Names, { prefix }: ExpandedService, reference: Reference): Reference {
+function scopedToService(
+  names: ScenarioNameTable,
+  { prefix }: ExpandedService,
+  reference: ComponentReference,
+): ComponentReference {
   const scoped = reference.names.map((name) =>
     names.has(`${prefix}${name}`, ["instance"]) ? `${prefix}${name}` : name,
   );
   return { ...reference, names: scoped };
 }
 
-function termOf(names: Names, service: ExpandedService, reference: Reference): Term[] {
+function termOf(
+  names: ScenarioNameTable,
+  service: ExpandedService,
+  reference: ComponentReference,
+): ServiceRequirement[] {
   const kindsText = "service, instance group, host, cluster or domain";
   const found = names.parts(
     scopedToService(names, service, reference),
@@ -260,8 +268,8 @@ function termOf(names: Names, service: ExpandedService, reference: Reference): T
  * Merges all requirements of the form "all of these other services must be up" into one, and puts it first in
  * the list.
  */
-function mergeServiceTerms(terms: readonly Term[]): Term[] {
-  const parts = terms.filter(isAllOfServicesTerm).flatMap((term) => term.parts);
-  const others = terms.filter((term) => !isAllOfServicesTerm(term));
+function mergeServiceTerms(terms: readonly ServiceRequirement[]): ServiceRequirement[] {
+  const parts = terms.filter(needsAllListedServices).flatMap((term) => term.parts);
+  const others = terms.filter((term) => !needsAllListedServices(term));
   return parts.length === 0 ? others : [{ need: parts.length, parts }, ...others];
 }

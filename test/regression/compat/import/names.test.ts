@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { importEstate } from "../../../../src/import/import.ts";
-import { partNames } from "../../../../src/model/parts.ts";
+import { allComponentNames } from "../../../../src/model/parts.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 import { mapValues } from "../../../../src/scenario/paths.ts";
 import { quorate } from "../../../end-to-end/quorate.ts";
@@ -29,7 +29,7 @@ function namesIn(estate: string) {
       hosts: Object.keys(hosts).sort(),
       instances: Object.keys(instances).sort(),
     })),
-    parts: partNames(compile(resolved)).toSorted(),
+    parts: allComponentNames(compile(resolved)).toSorted(),
   };
 }
 

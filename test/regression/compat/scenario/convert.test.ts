@@ -1,8 +1,8 @@
 /** Converting a scenario of 0.1.0 to the current language preserves its model and its comments. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
-import { convert } from "../../../../src/compat/scenario/convert.ts";
+import { legacyConversionToolsFor } from "../../../../src/cli/input/language.ts";
+import { convertLegacyScenario } from "../../../../src/compat/scenario/convert.ts";
 import { compile, parseScenario, parseYamlMap } from "../../../../src/scenario/index.ts";
 
 const OLD = `# Two racks.
@@ -43,10 +43,10 @@ services:
 const converted = convertedOf(OLD);
 
 function convertedOf(text: string): string {
-  return convert(
+  return convertLegacyScenario(
     text,
     parseYamlMap(text, "shop.yaml").data,
-    converterFunctionsFor("test/regression/compat/scenario/fixtures/shop.yaml"),
+    legacyConversionToolsFor("test/regression/compat/scenario/fixtures/shop.yaml"),
   );
 }
 

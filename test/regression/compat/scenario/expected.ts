@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { stringify } from "yaml";
-import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
-import { convert } from "../../../../src/compat/scenario/convert.ts";
+import { legacyConversionToolsFor } from "../../../../src/cli/input/language.ts";
+import { convertLegacyScenario } from "../../../../src/compat/scenario/convert.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { compile, parseScenario, parseYamlMap } from "../../../../src/scenario/index.ts";
 import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
@@ -83,7 +83,10 @@ function converted(changes: Record<string, unknown>): { lost: string[]; fields: 
   const cached = conversionCache.get(key);
   if (cached !== undefined) return cached;
   const data = applyOverrides(parseYamlMap(TEXT, FILE).data, changes);
-  const text = convert(stringify(data), data, { ...converterFunctionsFor(FILE), meaningOf: () => undefined });
+  const text = convertLegacyScenario(stringify(data), data, {
+    ...legacyConversionToolsFor(FILE),
+    meaningOf: () => undefined,
+  });
   const lost = /^# Not carried over: (.*)/.exec(text)?.[1].split(", ") ?? [];
   const fields = text.includes("# Needs editing") ? {} : fieldsOf(compile(parseScenario(text, FILE)));
   conversionCache.set(key, { lost, fields });

@@ -7,7 +7,7 @@ import { describe, expect, test } from "vitest";
 import { editableSettingsOf } from "../../../../src/analysis/interactive/editable-settings.ts";
 import { exportYaml } from "../../../../src/analysis/interactive/export-yaml.ts";
 import { quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
-import { baselineValuesOf, checkPaths } from "../../../../src/analysis/sweep/points.ts";
+import { baselineValuesOf, checkParameterPathsExist } from "../../../../src/analysis/sweep/points.ts";
 import { loadScenario } from "../../../../src/index.ts";
 import { compile, parseScenario, parseVariants, ScenarioError } from "../../../../src/scenario/index.ts";
 import { scenarioWarnings } from "../../../../src/warnings/warnings.ts";
@@ -230,7 +230,7 @@ test("a sweep accepts old paths, including those that the file leaves at their d
     "quorums.etcd.heartbeat",
   ];
   const parameters = paths.map((name) => ({ name, paths: [name], values: [] }));
-  checkPaths(parameters, open());
+  checkParameterPathsExist(parameters, open());
   expect(baselineValuesOf(parameters, open()).map((value) => value?.text)).toEqual([
     "10m",
     "15s",

@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { converterFunctionsFor } from "../../../../src/cli/input/language.ts";
-import { convert } from "../../../../src/compat/scenario/convert.ts";
+import { legacyConversionToolsFor } from "../../../../src/cli/input/language.ts";
+import { convertLegacyScenario } from "../../../../src/compat/scenario/convert.ts";
 import { compile, parseScenario, parseYamlMap } from "../../../../src/scenario/index.ts";
 
 const FILE = "shop.yaml";
@@ -167,10 +167,10 @@ const VARIANTS: Record<string, Variant> = {
   ],
 };
 
-const language = converterFunctionsFor(FILE);
+const language = legacyConversionToolsFor(FILE);
 
 function convertedOf(text: string, targetLanguage = language): string {
-  return convert(text, parseYamlMap(text, FILE).data, targetLanguage);
+  return convertLegacyScenario(text, parseYamlMap(text, FILE).data, targetLanguage);
 }
 
 const withVariants = (variants: string) => `${OLD}variants:\n${variants}`;

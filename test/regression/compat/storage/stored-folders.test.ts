@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
 import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { readRows } from "../../../../src/storage/read-rows.ts";
-import { OUTAGES, TABLES } from "../../../../src/tables/tables.ts";
+import { OUTAGES, RESULT_TABLES } from "../../../../src/tables/tables.ts";
 import { resultIn } from "../../../end-to-end/endurance/folders.ts";
 import { quorate } from "../../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
@@ -53,7 +53,7 @@ describe.each(RELEASES)("with folders written by $release,", ({ release, format,
 
   test("the migrations supply every column of the current tables", async () => {
     const read = ["run", "compare", "sweep", "contingency"].flatMap((folder) =>
-      TABLES.filter(({ file }) => existsSync(inFolder(folder, file))).map(async (table) => {
+      RESULT_TABLES.filter(({ file }) => existsSync(inFolder(folder, file))).map(async (table) => {
         const path = inFolder(folder, table.file);
         expect(await readRows(path, table)).toHaveLength(tableIn(path).numRows);
       }),

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { advisedFiles } from "../../../../src/analysis/advise/advised-scenario.ts";
+import { advisedScenarioFileTexts } from "../../../../src/analysis/advise/advised-scenario.ts";
 import { candidateChangesTo } from "../../../../src/analysis/advise/candidates.ts";
-import { CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
-import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
-import { SearchFindings } from "../../../../src/analysis/advise/findings.ts";
+import { CHANGE_CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
+import { PatchedDesign } from "../../../../src/analysis/advise/design.ts";
+import { AdviceSearchState } from "../../../../src/analysis/advise/findings.ts";
 import type { MeasuredChange } from "../../../../src/analysis/advise/screening.ts";
 import { meanDifference } from "../../../../src/analysis/designs/figures.ts";
 import type { Model } from "../../../../src/model/model.ts";
@@ -11,13 +11,13 @@ import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { WEAK_SITES } from "../../../support/weak-sites.ts";
 
 /** Returns the models of advised.yaml and of its variant "current", after the first change of `entry`. */
-function roundTrip(baseline: SiteDesign, entry: string) {
-  const findings = new SearchFindings();
+function roundTrip(baseline: PatchedDesign, entry: string) {
+  const findings = new AdviceSearchState();
   findings.plan = candidateChangesTo(
     baseline,
-    CATALOG.filter(({ id }) => id === entry),
+    CHANGE_CATALOG.filter(({ id }) => id === entry),
   ).slice(0, 1) as MeasuredChange[];
-  const { "advised.yaml": text, ...files } = Object.fromEntries(advisedFiles(findings, baseline));
+  const { "advised.yaml": text, ...files } = Object.fromEntries(advisedScenarioFileTexts(findings, baseline));
   const [advised, current] = [undefined, "current"].map((variant) =>
     compile(parseScenario(text, "advised.yaml", {}, files, variant)),
   );
@@ -32,7 +32,7 @@ const content = ({ name: _name, title: _title, unknowns, ...model }: Model) => (
 test.each(Object.entries(WEAK_SITES))(
   "advised.yaml has the model with %s, and a variant with the model before",
   (entry, site) => {
-    const baseline = SiteDesign.baseline(parseScenario(site, "site.yaml"));
+    const baseline = PatchedDesign.baseline(parseScenario(site, "site.yaml"));
     const { advised, current, planned } = roundTrip(baseline, entry);
     expect(content(advised)).toEqual(content(planned));
     expect(content(current)).toEqual(content(baseline.model));
@@ -52,7 +52,7 @@ domains:
 script: {file: logs/past.csv, from: 2025-01-01, until: 2026-01-01}
 services: {orders: {needs: db}}
 variants: {larger: {clusters.prod.hosts.esx.count: 3}}`;
-  const baseline = SiteDesign.baseline(parseScenario(text, "site.yaml", {}, files, "larger"));
+  const baseline = PatchedDesign.baseline(parseScenario(text, "site.yaml", {}, files, "larger"));
   const { advised, current } = roundTrip(baseline, "isolation-response");
   expect(advised.clusters[0].recovery.isolationResponse).toBe("power-off");
   expect(current.unknowns?.inputs).toHaveLength(1);

@@ -6,9 +6,9 @@ import { describe, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { candidateChangesTo } from "../../../../src/analysis/advise/candidates.ts";
 import { quoteForPowerShell } from "../../../../src/analysis/advise/catalog/commands/powercli.ts";
-import { CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
-import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
-import { singlePointsRemovedBy } from "../../../../src/analysis/advise/single-points.ts";
+import { CHANGE_CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
+import { PatchedDesign } from "../../../../src/analysis/advise/design.ts";
+import { singlePointsOfFailureRemovedBy } from "../../../../src/analysis/advise/single-points.ts";
 import { mean } from "../../../../src/kernel/distributions.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
@@ -18,11 +18,11 @@ import { WEAK_SITES } from "../../../support/weak-sites.ts";
 import { domainsOfHost, useImport } from "../../import/imported.ts";
 
 const designOf = (text: string, changes: Record<string, unknown> = {}) =>
-  SiteDesign.baseline(parseScenario(text, "site.yaml", changes));
-const changesOf = (design: SiteDesign, id?: string) =>
+  PatchedDesign.baseline(parseScenario(text, "site.yaml", changes));
+const changesOf = (design: PatchedDesign, id?: string) =>
   candidateChangesTo(
     design,
-    CATALOG.filter((entry) => id === undefined || entry.id === id),
+    CHANGE_CATALOG.filter((entry) => id === undefined || entry.id === id),
   );
 
 /** A site to which most entries apply. */
@@ -69,22 +69,22 @@ const CHANGES = VARIANTS.flatMap((variant) => changesOf(designOf(LAX, variant)))
 
 test("each entry is one file, and applies to some site", () => {
   const files = readdirSync("src/analysis/advise/catalog", { recursive: true }).map((path) => basename(path));
-  expect(CATALOG.filter(({ id }) => !files.includes(`${id}.ts`))).toEqual([]);
+  expect(CHANGE_CATALOG.filter(({ id }) => !files.includes(`${id}.ts`))).toEqual([]);
   expect(new Set(CHANGES.map(({ candidate }) => candidate.entry.id))).toEqual(
-    new Set(CATALOG.map(({ id }) => id)),
+    new Set(CHANGE_CATALOG.map(({ id }) => id)),
   );
 });
 
 test("docs/reference/advice.md lists every entry with its kind", () => {
   const page = readFileSync("docs/reference/advice.md", "utf8");
   expect(
-    CATALOG.filter(({ id, kind }) => !page.includes(`| \`${id}\` | ${kind}`)).map(({ id }) => id),
+    CHANGE_CATALOG.filter(({ id, kind }) => !page.includes(`| \`${id}\` | ${kind}`)).map(({ id }) => id),
   ).toEqual([]);
 });
 
 test("docs/reference/advice.md gives the worst case of every entry", () => {
   const [section] = /## The worst case.*?\n## /s.exec(readFileSync("docs/reference/advice.md", "utf8"));
-  expect(CATALOG.map(({ id }) => id).filter((id) => !section.includes(`\n| \`${id}\` |`))).toEqual([]);
+  expect(CHANGE_CATALOG.map(({ id }) => id).filter((id) => !section.includes(`\n| \`${id}\` |`))).toEqual([]);
 });
 
 test.each([
@@ -392,7 +392,7 @@ describe("entries apply by the structure of the site", () => {
   ])("a second array removes the single point of failure of %j", (changes) => {
     const [change] = changesOf(designOf(LAX, changes), "second-array");
     expect(change.after.model.causes.join()).not.toContain("software");
-    expect(singlePointsRemovedBy(change)).toContainEqual(
+    expect(singlePointsOfFailureRemovedBy(change)).toContainEqual(
       expect.objectContaining({ kind: "array", of: "etcd" }),
     );
   });
@@ -414,7 +414,7 @@ test.each([
   "longhorn-pod-deletion",
   "replicated-storage",
 ])("%s says that the node must be fenced and off first", (id) => {
-  const { precondition } = CATALOG.find((entry) => entry.id === id);
+  const { precondition } = CHANGE_CATALOG.find((entry) => entry.id === id);
   expect(precondition).toMatch(/must be off first/);
   expect(precondition).toMatch(/fenc/i);
 });

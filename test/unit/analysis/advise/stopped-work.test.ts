@@ -3,13 +3,13 @@
 import { expect, test } from "vitest";
 import { candidateChangesTo } from "../../../../src/analysis/advise/candidates.ts";
 import { podReplicas } from "../../../../src/analysis/advise/catalog/kubernetes/pod-replicas.ts";
-import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
+import { PatchedDesign } from "../../../../src/analysis/advise/design.ts";
 import { findBlockedOperations } from "../../../../src/analysis/advise/stopped-work.ts";
 import { advise, parseScenario as load } from "../../../../src/index.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
 import { ciTest } from "../../../support/cases.ts";
 
-const designOf = (text: string) => SiteDesign.baseline(parseScenario(text, "site.yaml"));
+const designOf = (text: string) => PatchedDesign.baseline(parseScenario(text, "site.yaml"));
 
 const pods = (nodes: number, web: string, more = "") => `
 clusters:

@@ -1,12 +1,12 @@
 /** Checks which workloads the catalog duplicates or restarts. */
 import { describe, expect, test } from "vitest";
-import { advisedFiles } from "../../../../src/analysis/advise/advised-scenario.ts";
+import { advisedScenarioFileTexts } from "../../../../src/analysis/advise/advised-scenario.ts";
 import { candidateChangesTo } from "../../../../src/analysis/advise/candidates.ts";
-import { CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
-import { SiteDesign } from "../../../../src/analysis/advise/design.ts";
-import { SearchFindings } from "../../../../src/analysis/advise/findings.ts";
+import { CHANGE_CATALOG } from "../../../../src/analysis/advise/catalog/index.ts";
+import { PatchedDesign } from "../../../../src/analysis/advise/design.ts";
+import { AdviceSearchState } from "../../../../src/analysis/advise/findings.ts";
 import { unreplicatedWorkloadsIn } from "../../../../src/analysis/advise/unreplicated.ts";
-import { changesBetween } from "../../../../src/import/changes.ts";
+import { changesBetweenImports } from "../../../../src/import/changes.ts";
 import { outdatedAdviceWarning } from "../../../../src/report/views/advise/unreplicated.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
 import { NODES } from "../../../slow/advice-commands/objects.ts";
@@ -32,7 +32,7 @@ function estateOf(
 
 /** Adds bad releases of each workload, so that the entries for updates apply. */
 function designOf(text, overrides = {}, files = {}) {
-  const design = SiteDesign.baseline(parseScenario(text, "site.yaml", overrides, files));
+  const design = PatchedDesign.baseline(parseScenario(text, "site.yaml", overrides, files));
   const to = design.model.groups.filter(({ workload }) => workload).map(({ name }) => name);
   const failures = { bad: { chance: "5%", repair: "2h" } };
   return design.with({ changes: { releases: { to, every: "7d", failures } } });
@@ -45,7 +45,7 @@ const byHand = (keys, name = "app") =>
   designOf(`clusters: {k: {platform: kubernetes, hosts: {node: 5}, instances: {${name}: {${keys}}}}}
 services: {site: {needs: 1 of ${name}}}`);
 
-const candidatesOf = (design) => candidateChangesTo(design, CATALOG).map(({ candidate }) => candidate);
+const candidatesOf = (design) => candidateChangesTo(design, CHANGE_CATALOG).map(({ candidate }) => candidate);
 /** Returns the entries whose commands change a Deployment or StatefulSet. */
 const touching = (design) => [
   ...new Set(
@@ -152,7 +152,7 @@ describe("an imported workload", () => {
 
   test("keeps its evidence in an anonymous estate and in advised.yaml", async () => {
     const { baseline } = overlaid(await estateOf({ container: { image: "redis" } }, true));
-    const advised = designOf(advisedFiles(new SearchFindings(), baseline).get("advised.yaml"));
+    const advised = designOf(advisedScenarioFileTexts(new AdviceSearchState(), baseline).get("advised.yaml"));
     expect([baseline, advised].map(reasonOf)).toEqual(["store", "store"]);
   });
 });
@@ -174,7 +174,9 @@ describe("an estate of 0.4.0", () => {
   });
 
   test("does not differ from a new import of the same export", async () => {
-    expect(changesBetween(overlaid(await old()), overlaid(await estateOf({ replicas: 2 })))).toEqual([]);
+    expect(changesBetweenImports(overlaid(await old()), overlaid(await estateOf({ replicas: 2 })))).toEqual(
+      [],
+    );
   });
 });
 

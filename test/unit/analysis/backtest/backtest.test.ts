@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { outageStatistics } from "../../../../src/scenario/logs/statistics.ts";
-import { zoneCalled } from "../../../../src/scenario/logs/zones.ts";
+import { timeZoneNamed } from "../../../../src/scenario/logs/zones.ts";
 import { DAY, HOUR, YEAR } from "../../../../src/text/units.ts";
 import { nightlyTest } from "../../../support/cases.ts";
 import { range } from "../../scenario/logs/prometheus.ts";
@@ -150,7 +150,7 @@ test("applies working hours according to the weekday and time zone in which the 
   const people = "people: {staff: {hours: Mon..Fri 08:00..18:00, response: 1m}}";
   const model = modelOf(plainSite("10d", people, "repair: 30m"));
   const longest = (from: number, zone = "UTC") => {
-    const period = { from: MONDAY + from, until: MONDAY + from + 6 * HOUR, zone: zoneCalled(zone) };
+    const period = { from: MONDAY + from, until: MONDAY + from + 6 * HOUR, zone: timeZoneNamed(zone) };
     return runBacktest(model, csvOf([["esx-01", from, from + HOUR]]), period).figure("hosts", "median")
       .expected.upper;
   };

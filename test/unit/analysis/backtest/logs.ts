@@ -1,21 +1,21 @@
 /** Test helpers that generate outage logs and run backtests without worker threads. */
 import {
   type BacktestOptions,
-  testLogAgainstSimulation,
+  testOutageLogAgainstSimulation,
 } from "../../../../src/analysis/backtest/backtest.ts";
-import { mapLogToModel } from "../../../../src/analysis/backtest/observation.ts";
+import { mapOutageLogToModel } from "../../../../src/analysis/backtest/observation.ts";
 import { backtestSetupOf } from "../../../../src/analysis/backtest/replications.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { partNames } from "../../../../src/model/parts.ts";
+import { allComponentNames } from "../../../../src/model/parts.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { UTC } from "../../../../src/scenario/logs/zones.ts";
 import { sampledModel } from "../../../../src/scenario/uncertainty/sampled-model.ts";
-import { parameterSampleOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
-import { grouped } from "../../../../src/text/format/grouped.ts";
+import { parameterSampleIndexOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
+import { groupByKey } from "../../../../src/text/format/grouped.ts";
 import { YEAR } from "../../../../src/text/units.ts";
-import { BacktestSimulator, type SimulatedLog } from "../../../../workers/backtest-task.ts";
+import { BacktestSimulator, type SimulatedOutageLogStatistics } from "../../../../workers/backtest-task.ts";
 
 /** The start of the test logs, Monday, 6 January 2025, in seconds since the Unix epoch. */
 export const MONDAY = Date.UTC(2025, 0, 6) / 1000;
@@ -40,7 +40,7 @@ export function csvOf(rows: readonly Row[]): string {
  * services. Each year uses a new parameter sample. The model must have no planned work.
  */
 export function logGenerator(model: Model): (year: number) => Row[] {
-  const names = partNames(model);
+  const names = allComponentNames(model);
   const instances = new Set(model.instances.map(({ name }) => name));
   let rows: [string, number, number][] = [];
   const simulationOf = (sampledModel: Model) =>
@@ -72,15 +72,15 @@ export function runBacktest(
   model: Model,
   text: string,
   overrides: Partial<BacktestOptions> = {},
-  reused?: readonly SimulatedLog[],
+  reused?: readonly SimulatedOutageLogStatistics[],
 ) {
   const options = { names: {}, shortest: 60, seed: "1", zone: UTC, workers: 1, ...overrides };
-  const observation = mapLogToModel(model, readLog(text, { namedBy: "command" }), options);
+  const observation = mapOutageLogToModel(model, parseOutageLog(text, { namedBy: "command" }), options);
   const simulator = new BacktestSimulator(backtestSetupOf(model, observation, options));
   const replications = Array.from({ length: overrides.histories ?? 200 }, (_, i) => i);
   const histories =
-    reused ?? grouped(replications, parameterSampleOf).flatMap(([, batch]) => simulator.run(batch));
-  const result = testLogAgainstSimulation(observation, histories);
+    reused ?? groupByKey(replications, parameterSampleIndexOf).flatMap(([, batch]) => simulator.run(batch));
+  const result = testOutageLogAgainstSimulation(observation, histories);
   const figure = (subject: string, measure: string) => {
     const found = result.subjects
       .find(({ name }) => name === subject)
@@ -103,7 +103,7 @@ export function countAlarms(
   logsPerSimulation = 1,
 ): number {
   const draw = logGenerator(truth);
-  let histories: readonly SimulatedLog[] | undefined;
+  let histories: readonly SimulatedOutageLogStatistics[] | undefined;
   let count = 0;
   for (let year = 0; year < years; year++) {
     const result = runBacktest(

@@ -3,7 +3,7 @@
  * components.
  */
 import { describe, expect, it } from "vitest";
-import { ContingencyRecord } from "../../../../src/analysis/contingency/record.ts";
+import { ContingencyAccumulator } from "../../../../src/analysis/contingency/record.ts";
 import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { contingencyModel } from "../../../../src/model/injection/contingency.ts";
 import type { Model } from "../../../../src/model/model.ts";
@@ -207,7 +207,7 @@ describe("sequential failures", () => {
 
   it("count as a sustained outage if any order causes one, and otherwise with the longest recovery time", () => {
     const part = (name: string) => ({ kind: "hosts", name, family: "hosts" }) as const;
-    const record = new ContingencyRecord([part("a"), part("b"), part("c")], ["api"]);
+    const record = new ContingencyAccumulator([part("a"), part("b"), part("c")], ["api"]);
     const sets = Int32Array.of(0, 1, 1, 0, 0, 2, 2, 0, 1, 2, 2, 1);
     const effects = Uint8Array.of(2, 1, 1, 1, 1, 2);
     const seconds = Float64Array.of(10, 50, 7, 3, 90, 20);

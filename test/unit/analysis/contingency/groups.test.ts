@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { groupFailureSets } from "../../../../src/analysis/contingency/groups.ts";
 import {
-  countSets,
+  countCombinationsOrPermutations,
   failureCombinations,
   failureSetKey,
   properSubsets,
@@ -35,7 +35,7 @@ describe("component sets", () => {
     for (const inSequence of [false, true]) {
       for (let count = 0; count < 9; count++) {
         expect([...failureCombinations(count, size, inSequence)]).toHaveLength(
-          countSets(count, size, inSequence),
+          countCombinationsOrPermutations(count, size, inSequence),
         );
       }
     }

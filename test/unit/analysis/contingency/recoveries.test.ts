@@ -9,9 +9,9 @@ import { contingencyModel } from "../../../../src/model/injection/contingency.ts
 import { disastersOf } from "../../../../src/model/injection/disasters.ts";
 import type { Model } from "../../../../src/model/model.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
-import { recoverySection } from "../../../../src/report/views/recoveries.ts";
+import { disasterRecoverySection } from "../../../../src/report/views/recoveries.ts";
 import { DAY, HOUR } from "../../../../src/text/units.ts";
-import { type RecoverySetup, RecoverySimulator } from "../../../../workers/recovery-task.ts";
+import { type DisasterRecoverySetup, DisasterRecoverySimulator } from "../../../../workers/recovery-task.ts";
 import { type Fragment, modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 
 const MINUTE = 60;
@@ -22,10 +22,10 @@ const RESTART = 88;
 /** The seconds that the operators of the test cluster take to respond. */
 const RESPONSE = HOUR;
 
-function tableOf(model: Model, replications = 1, times: Partial<RecoverySetup> = {}) {
+function tableOf(model: Model, replications = 1, times: Partial<DisasterRecoverySetup> = {}) {
   const timing = { at: HOUR, isSpread: false, duration: DAY, ...times };
   const setup = { model, disasters: disastersOf(model), seed: "test", ...timing };
-  const simulator = new RecoverySimulator(setup);
+  const simulator = new DisasterRecoverySimulator(setup);
   const results = Array.from({ length: replications }, (_, replication) => simulator.run(replication));
   const table = summarizeRecoveries(setup, results);
   const row = (loss: string, each = "down", service = "app"): DisasterRecoveryRow => {
@@ -167,7 +167,7 @@ describe("a mirrored pair of arrays", () => {
 });
 
 describe("a primary with a standby in the other site", () => {
-  const database = (settings: Fragment, replications = 1, times: Partial<RecoverySetup> = {}) => {
+  const database = (settings: Fragment, replications = 1, times: Partial<DisasterRecoverySetup> = {}) => {
     const app = { primary: ["esx-01", "esx-03"], replication: "synchronous", ...settings };
     return tableOf(twoSites({ instances: undefined }, { services: { app } }), replications, times);
   };
@@ -238,7 +238,7 @@ test("a service with only a backup loses data only if its site is destroyed", ()
 
 describe("the printed table", () => {
   const printed = (model: Model) => {
-    const blocks = [recoverySection(tableOf(model).table, { at: HOUR, apart: 0, duration: DAY })];
+    const blocks = [disasterRecoverySection(tableOf(model).table, { at: HOUR, apart: 0, duration: DAY })];
     return renderTerminal({ title: "Test", blocks }, { width: 80, colors: picocolors.createColors(false) });
   };
   const primary = { primary: ["esx-01", "esx-03"], replication: "synchronous" };

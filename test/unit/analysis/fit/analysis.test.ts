@@ -6,9 +6,9 @@ import {
   MIN_FAILURES_TO_COMPARE_FITS,
 } from "../../../../src/analysis/fit/analysis.ts";
 import {
-  durationText,
   failureModeYamlLines,
   scenarioDistribution,
+  scenarioDurationText,
 } from "../../../../src/analysis/fit/fragment.ts";
 import type { ObservedTimes } from "../../../../src/analysis/fit/observed.ts";
 import {
@@ -19,7 +19,7 @@ import {
   mean,
   weibull,
 } from "../../../../src/kernel/distributions.ts";
-import { verdictText } from "../../../../src/report/views/fit/verdict.ts";
+import { fitVerdictText } from "../../../../src/report/views/fit/verdict.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { Draws, lifetimesOf } from "../../statistics/fit/data.ts";
 
@@ -114,7 +114,7 @@ describe("the scenario snippet", () => {
     [3 * 86_400, "3d"],
     [4 * 365 * 86_400, "4y"],
   ])("formats %d s as %s", (seconds, text) => {
-    expect(durationText(seconds, 4)).toBe(text);
+    expect(scenarioDurationText(seconds, 4)).toBe(text);
   });
 });
 
@@ -126,7 +126,7 @@ describe("the verdict", () => {
     ] as const) {
       const analysis = fitAndRecommend(drawn(truth, 400, exponential(4 * HOUR)), OPTIONS);
       expect(analysis.verdict).toMatchObject({ kind: "fits", take: { family: { name } } });
-      expect(verdictText(analysis)).toMatch(/fits best: it has the lowest AIC and passes/);
+      expect(fitVerdictText(analysis)).toMatch(/fits best: it has the lowest AIC and passes/);
     }
   });
 
@@ -179,7 +179,7 @@ describe("the verdict", () => {
   test("falls back to the exponential when there are too few failures to rank families", () => {
     const analysis = fitAndRecommend(observed([1, 2, 3, 5, 8, 13, 21, 34, 55].map((h) => h * HOUR)), OPTIONS);
     expect(analysis.verdict).toMatchObject({ kind: "too-few", take: { family: { name: "exponential" } } });
-    expect(verdictText(analysis)).toContain(
+    expect(fitVerdictText(analysis)).toContain(
       `at least ${MIN_FAILURES_TO_COMPARE_FITS} failures, but the data have 9`,
     );
   });
@@ -188,7 +188,7 @@ describe("the verdict", () => {
     const analysis = fitAndRecommend(observed([], [10 * HOUR, 20 * HOUR]), OPTIONS);
     expect(analysis.verdict.kind).toBe("nothing-ended");
     expect(analysis.meanBound?.lower).toBeCloseTo((30 * HOUR) / -Math.log(0.05), 6);
-    expect(verdictText(analysis)).toMatch(/mean is above 10 h 1 min/);
+    expect(fitVerdictText(analysis)).toMatch(/mean is above 10 h 1 min/);
   });
 
   test("handles a single failure, equal durations and durations that are all 0", () => {
@@ -243,7 +243,7 @@ describe("a fit to five years of data", () => {
   test("proposes an exponential when a decreasing hazard extrapolates to a mean of thousands of years", () => {
     const { analysis, lines } = proposed([0.001, 0.002, 0.01, 0.02, 0.05, 0.1, 0.2, 0.4, 0.8, 1.5, 3, 4], 48);
     expect(analysis.fits[0].mean.estimate).toBeGreaterThan(10_000 * YEAR);
-    expect(verdictText(analysis)).toMatch(/far longer than any observed/);
+    expect(fitVerdictText(analysis)).toMatch(/far longer than any observed/);
     // There are 12 failures in 250 years of operation.
     expect(lines[0]).toMatch(/^lifetime: \{exponential: \{unknown: 13\.\d+y\.\.34\.\d+y\}\}$/);
   });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { isRepairColumn, type SpecifiedColumns } from "../../../../src/analysis/fit/columns.ts";
+import { isRepairColumn, type SpecifiedDurationColumns } from "../../../../src/analysis/fit/columns.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
-import { unitOfName } from "../../../../src/scenario/logs/lengths.ts";
+import { timeUnitImpliedByColumn } from "../../../../src/scenario/logs/lengths.ts";
 
-const read = (text: string, columns: SpecifiedColumns = {}, unit?: string) =>
+const read = (text: string, columns: SpecifiedDurationColumns = {}, unit?: string) =>
   readDurations(text, columns, unit);
 
 test("reads durations, censoring flags and counts from the specified columns, in the specified unit", () => {
@@ -42,7 +42,7 @@ describe("the column name", () => {
     // The suffix could mean minutes, months or meters.
     ["ttf_m", undefined],
   ])("%s implies the unit %s", (name, unit) => {
-    expect(unitOfName(name)).toBe(unit);
+    expect(timeUnitImpliedByColumn(name)).toBe(unit);
   });
 
   test.each([

@@ -1,13 +1,13 @@
 /** Tests that time without monitoring samples is excluded from a fit. All times are in hours. */
 import { expect, test } from "vitest";
-import { type Fleet, fitInputFromOutageLog } from "../../../../src/analysis/fit/outages.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
+import { fitInputFromOutageLog, type ObservedFleet } from "../../../../src/analysis/fit/outages.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { HOUR } from "../../../../src/text/units.ts";
 import { MARCH, range } from "../../scenario/logs/prometheus.ts";
 
-function read(instances: Record<string, string>, fleet: Fleet = {}) {
+function read(instances: Record<string, string>, fleet: ObservedFleet = {}) {
   const { observed, notes } = fitInputFromOutageLog(
-    readLog(range(instances, HOUR), { namedBy: "command" }),
+    parseOutageLog(range(instances, HOUR), { namedBy: "command" }),
     fleet,
   );
   const [lifetime, repair] = observed.map(({ ended, censored }) =>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { FitInput } from "../../../../src/analysis/fit/observed.ts";
-import { type Fleet, fitInputFromOutageLog } from "../../../../src/analysis/fit/outages.ts";
+import { fitInputFromOutageLog, type ObservedFleet } from "../../../../src/analysis/fit/outages.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 import { lognormal, sample, weibull } from "../../../../src/kernel/distributions.ts";
-import { Streams } from "../../../../src/kernel/streams.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
+import { RandomStreams } from "../../../../src/kernel/streams.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { DISTRIBUTION_FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import { parseIsoTime } from "../../../../src/text/iso-time.ts";
 import { range } from "../../scenario/logs/prometheus.ts";
@@ -14,10 +14,10 @@ const HOUR = 3600;
 
 function read(
   text: string,
-  fleet: Omit<Fleet, "from" | "until"> & { from?: string; until?: string } = {},
+  fleet: Omit<ObservedFleet, "from" | "until"> & { from?: string; until?: string } = {},
 ): FitInput {
   const [from, until] = [fleet.from, fleet.until].map((time) => parseIsoTime(time ?? "")?.seconds);
-  return fitInputFromOutageLog(readLog(text, { namedBy: "command" }), { ...fleet, from, until });
+  return fitInputFromOutageLog(parseOutageLog(text, { namedBy: "command" }), { ...fleet, from, until });
 }
 
 function hours(reading: FitInput, key: "lifetime" | "repair") {
@@ -139,7 +139,7 @@ describe("95 % intervals fitted to 200 logs drawn from known distributions", () 
 
   /** Returns a log of 12 hosts over three years, with times rounded to the minute. */
   function log(index: number): { text: string; parts: number } {
-    const streams = new Streams(new StateArrays(), ["life", "repair"]);
+    const streams = new RandomStreams(new StateArrays(), ["life", "repair"]);
     const begin = Date.UTC(2023, 0, 1) / 1000;
     const end = Date.UTC(2026, 0, 1) / 1000;
     const at = (time: number) => `${new Date(Math.round(time / 60) * 60_000).toISOString().slice(0, 16)}Z`;

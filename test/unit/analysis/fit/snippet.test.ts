@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { fitAndRecommend } from "../../../../src/analysis/fit/analysis.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
-import { appearanceOf } from "../../../../src/report/terminal/appearance.ts";
+import { terminalAppearanceOf } from "../../../../src/report/terminal/appearance.ts";
 import { fitView } from "../../../../src/report/views/fit/fit.ts";
 import { quorate, writeScenario } from "../../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
@@ -32,7 +32,7 @@ function printedSnippet(column: string, ended: readonly number[], censored: read
   const rows = [...ended.map((days) => `${days},0`), ...censored.map((days) => `${days},1`)];
   const reading = readDurations(`${column},censored\n${rows.join("\n")}`, {}, "d");
   const analyses = reading.observed.map((observed) => fitAndRecommend(observed, OPTIONS));
-  const style = appearanceOf({ isTTY: false, columns: 80 });
+  const style = terminalAppearanceOf({ isTTY: false, columns: 80 });
   const view = fitView(reading, analyses, { ...OPTIONS, file: "log.csv", fragment: undefined, width: 80 });
   const output = renderTerminal(view, style);
   expect(output.split("\n").filter(({ length }) => length > 80)).toEqual([]);

@@ -7,17 +7,17 @@ import { expect, test } from "vitest";
 import {
   faultsDivergeAt,
   type InjectedFault,
+  nextUnusedActionTimeMs,
   scriptEntriesOf,
   scriptSecondsFromMilliseconds,
-  untiedActionTimeAfter,
-  withFault,
+  withInjectedFault,
 } from "../../../../src/analysis/interactive/injected-faults.ts";
-import { Recorder } from "../../../../src/analysis/interactive/recorder.ts";
-import { StateLog } from "../../../../src/analysis/interactive/state-log.ts";
+import { PlaybackRecorder } from "../../../../src/analysis/interactive/recorder.ts";
+import { SiteStateHistory } from "../../../../src/analysis/interactive/state-log.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { IncidentNarrative } from "../../../../src/report/narrative/incident-narrative.ts";
-import { overviewOf } from "../../../../src/runner/replay/replay.ts";
+import { IncidentNarrator } from "../../../../src/report/narrative/incident-narrative.ts";
+import { simulateReplayOverview } from "../../../../src/runner/replay/replay.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 import { modelOf } from "../../../behaviour/timelines/scenario-builders.ts";
 import { cases, nightlyTest } from "../../../support/cases.ts";
@@ -42,8 +42,8 @@ type FaultRequests = typeof faultRequests extends fc.Arbitrary<infer T> ? T : ne
  * Injects the requested faults in order as a user would: looks ahead, tries a different fault, and undoes it.
  */
 function play(model: Model, requests: FaultRequests) {
-  const recorder = new Recorder(model, REPLICATION);
-  const tape = new StateLog(recorder.opening.moment);
+  const recorder = new PlaybackRecorder(model, REPLICATION);
+  const tape = new SiteStateHistory(recorder.opening.moment);
   let { events } = recorder.opening;
   let faults: InjectedFault[] = [];
   let until = 0;
@@ -70,18 +70,21 @@ function play(model: Model, requests: FaultRequests) {
     const verb = how === "maintain" && canBeDrained ? "maintain" : "fail";
     const [before, fault] = [
       faults,
-      { verb, part, lasts, at: untiedActionTimeAfter(second, faults) } as const,
+      { verb, part, lasts, at: nextUnusedActionTimeMs(second, faults) } as const,
     ];
     change([...before, { verb: "fail", part: model.hosts[0].name, at: fault.at + 5000 }]);
     change([...before, fault]);
     if (how === "mend")
       change([
         ...before,
-        { ...fault, repairedAfter: untiedActionTimeAfter(second + (lasts ?? 1e7) / 2000, faults) - fault.at },
+        {
+          ...fault,
+          repairedAfter: nextUnusedActionTimeMs(second + (lasts ?? 1e7) / 2000, faults) - fault.at,
+        },
       ]);
   }
   change(faults);
-  return { faults, tape, story: new IncidentNarrative(events) };
+  return { faults, tape, story: new IncidentNarrator(events) };
 }
 
 /**
@@ -95,7 +98,7 @@ function expectAsScripted(modelWith: (script: unknown[]) => Model, requests: Fau
   const watched = story.outages
     .filter(({ from, to }) => Math.min(to, model.horizon) > from)
     .map(({ part, from, to }) => `${part} ${from} ${Math.min(to, model.horizon) - from}`);
-  const { outages } = overviewOf(scripted, REPLICATION);
+  const { outages } = simulateReplayOverview(scripted, REPLICATION);
   expect(watched.sort()).toEqual(
     outages
       .filter(({ duration }) => duration > 0)
@@ -151,13 +154,13 @@ nightlyTest.each(SITES)("an interactive session matches its script on %s %s", (n
 test("a forecast matches what then happens if nothing else fails", () => {
   const { text } = loadScenario("scenarios/opencenter-vsphere.yaml").source;
   const model = compile(parseScenario(text, "t.yaml", { only: "script", horizon: "5d" }));
-  const recorder = new Recorder(model, REPLICATION);
+  const recorder = new PlaybackRecorder(model, REPLICATION);
   for (const part of ["rack-1", "tor-2", "array", "prod/vcenter-1"]) {
     const fault = { verb: "fail", part, at: 86_400_001, lasts: 7_200_000 } as const;
     recorder.setFaults([]);
     const [ahead] = recorder.lookAhead(scriptSecondsFromMilliseconds(fault.at), [fault], 4 * 86_400);
     recorder.setFaults([fault]);
-    const { outages } = new IncidentNarrative(recorder.record(0, Infinity).events);
+    const { outages } = new IncidentNarrator(recorder.record(0, Infinity).events);
     expect(ahead.length).toBeGreaterThan(0);
     model.services.forEach(({ name }, index) => {
       const down = outages.reduce(
@@ -175,9 +178,9 @@ test("a forecast contains no random failures", () => {
     clusters: { c: { platform: "plain", hosts: { host: { count: 2, failures } } } },
     services: { any: { needs: "1 of host" } },
   });
-  expect(new Recorder(model, REPLICATION).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6)).toEqual([
-    [],
-  ]);
+  expect(
+    new PlaybackRecorder(model, REPLICATION).lookAhead(0, [{ verb: "fail", part: "c/host-01" }], 1e6),
+  ).toEqual([[]]);
 });
 
 test("a forecast includes the repair of current faults, but no later faults", () => {
@@ -185,7 +188,7 @@ test("a forecast includes the repair of current faults, but no later faults", ()
     clusters: { c: { platform: "plain", hosts: { host: { count: 2 } } } },
     services: { any: { needs: "1 of host" } },
   });
-  const recorder = new Recorder(model, REPLICATION);
+  const recorder = new PlaybackRecorder(model, REPLICATION);
   recorder.setFaults([
     { verb: "fail", part: "c/host-01", at: 1000, repairedAfter: 99_000 },
     { verb: "fail", part: "c/host-01", at: 200_000 },
@@ -203,5 +206,5 @@ test("a new fault replaces only the faults of the same component that begin whil
     lasts: 10_000,
   });
   const kept = [fault("a", 1), fault("b", 25), fault("a", 31)];
-  expect(withFault([...kept, fault("a", 25)], fault("a", 20))).toEqual([...kept, fault("a", 20)]);
+  expect(withInjectedFault([...kept, fault("a", 25)], fault("a", 20))).toEqual([...kept, fault("a", 20)]);
 });

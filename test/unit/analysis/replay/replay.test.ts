@@ -6,8 +6,12 @@ import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { eventFilter, partsNamed } from "../../../../src/runner/replay/filter.ts";
-import { eventsOf, overviewOf, type ReplayedEvent } from "../../../../src/runner/replay/replay.ts";
+import { componentNamesMatching, eventFilter } from "../../../../src/runner/replay/filter.ts";
+import {
+  type ReplayedEvent,
+  replayEvents,
+  simulateReplayOverview,
+} from "../../../../src/runner/replay/replay.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { OUTAGES } from "../../../../src/tables/tables.ts";
 import {
@@ -37,7 +41,7 @@ function scenarioFile(spec: string): Model {
 
 function allEvents(site: Model, seed = "story", replication = 0): readonly ReplayedEvent[] {
   const filter = eventFilter(site, { from: 0, to: site.horizon });
-  return eventsOf(site, { seed, replication }, filter, site.horizon, ALL).events;
+  return replayEvents(site, { seed, replication }, filter, site.horizon, ALL).events;
 }
 
 /**
@@ -82,7 +86,7 @@ describe("the replay of a scripted timeline", () => {
       "3600 process repaired: prod/a-01 (host crash) after 3600 #0",
       "3600 host back: prod/a-01 after 3600 #0",
     ]);
-    expect(overviewOf(site, { seed: "story", replication: 0 })).toMatchObject({
+    expect(simulateReplayOverview(site, { seed: "story", replication: 0 })).toMatchObject({
       services: [{ name: "all", downtime: 88, outages: 1 }],
       outages: [{ service: "all", start: T, duration: 88, censored: false, incident: 0, contributing: [] }],
       incidents: [
@@ -153,7 +157,7 @@ describe("the replay of a scripted timeline", () => {
       "7295 instance running: prod/vm-2 at prod/b-01 after 7295 #0",
       "7295 service up: one after 3695 #1",
     ]);
-    expect(overviewOf(site, { seed: "story", replication: 0 }).outages).toMatchObject([
+    expect(simulateReplayOverview(site, { seed: "story", replication: 0 }).outages).toMatchObject([
       { incident: 1, contributing: [0] },
     ]);
   });
@@ -238,7 +242,7 @@ describe("a replay", () => {
       const batch = simulation.take().find(({ table }) => table === OUTAGES.name);
       const column = (column: string) =>
         batch?.columns[OUTAGES.columns.findIndex((c) => c.name === column)] ?? [];
-      const { outages, services } = overviewOf(site, { seed, replication });
+      const { outages, services } = simulateReplayOverview(site, { seed, replication });
       const sorted = (rows: string[]) => rows.sort();
       expect(
         sorted(
@@ -268,7 +272,7 @@ describe("a replay", () => {
 
   it('has a "service up" event with the matching duration for every outage that ended', () => {
     const site = scenarioFile("openstack-reference");
-    const { outages } = overviewOf(site, { seed: "1", replication: 1 });
+    const { outages } = simulateReplayOverview(site, { seed: "1", replication: 1 });
     const ups = allEvents(site, "1", 1).filter(({ event }) => event === "service up");
     expect(ups.length).toBeGreaterThan(15);
     const key = (service: string, duration: number | undefined) => `${service} ${duration}`;
@@ -285,7 +289,7 @@ describe("the event filter", () => {
   const site = scenarioFile("same-workload");
   const everything = allEvents(site, "1", 0);
   const kept = (wanted: Partial<Parameters<typeof eventFilter>[1]>, limit = ALL) =>
-    eventsOf(
+    replayEvents(
       site,
       { seed: "1", replication: 0 },
       eventFilter(site, { from: 0, to: site.horizon, ...wanted }),
@@ -329,7 +333,7 @@ describe("the event filter", () => {
   it("keeps every event up to the time at which the simulation stops", () => {
     const { time } = everything[20];
     const filter = eventFilter(site, { from: 0, to: time });
-    const { events } = eventsOf(site, { seed: "1", replication: 0 }, filter, time, ALL);
+    const { events } = replayEvents(site, { seed: "1", replication: 0 }, filter, time, ALL);
     expect(events.filter((event) => event.time <= time)).toEqual(
       everything.filter((event) => event.time <= time),
     );
@@ -361,6 +365,6 @@ describe("the name", () => {
     ["prod/worker-1.", []],
     ["(", []],
   ])("%s resolves to the matching components", (name, parts) => {
-    expect(partsNamed(site, name).sort()).toEqual([...parts].sort());
+    expect(componentNamesMatching(site, name).sort()).toEqual([...parts].sort());
   });
 });

@@ -5,7 +5,7 @@ import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
 import { TableWriter } from "../../../../src/storage/table-writer.ts";
-import { ColumnLog } from "../../../../src/tables/column-log.ts";
+import { TableRowCollector } from "../../../../src/tables/column-log.ts";
 import { OUTAGES } from "../../../../src/tables/tables.ts";
 import { YEAR } from "../../../support/simulator.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
@@ -24,7 +24,7 @@ const MODEL = compile(
  * returns the worst outage of the service "api". The other service's outages are twice as long.
  */
 function runWith(outages: readonly (readonly [number, number])[]) {
-  const log = new ColumnLog(OUTAGES);
+  const log = new TableRowCollector(OUTAGES);
   for (const [i, [hours, weight]] of outages.entries()) {
     for (const service of [0, 1]) {
       const row = log.add();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { InputDifferences } from "../../../../src/analysis/study/design-inputs.ts";
+import { VaryingInputCollector } from "../../../../src/analysis/study/design-inputs.ts";
 import { designsTable } from "../../../../src/analysis/study/designs-table.ts";
 import { ALL_PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
 import { parseScenario } from "../../../../src/scenario/index.ts";
@@ -11,7 +11,7 @@ services: {api: {needs: vm}}`;
 
 /** Returns the type and the cells of each column, for designs that are given by their changes. */
 function columnsOf(...designs: Record<string, unknown>[]) {
-  const inputs = new InputDifferences();
+  const inputs = new VaryingInputCollector();
   for (const changes of designs) inputs.add(parseScenario(SITE, "site.yaml", changes).values);
   const keys = designs.map((_, i) => ({ variant: `d${i}` }));
   const { table, rows } = designsTable(keys, inputs.varying());

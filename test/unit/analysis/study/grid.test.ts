@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { gridOf } from "../../../../src/analysis/study/grid.ts";
+import { fullGridParametersOf } from "../../../../src/analysis/study/grid.ts";
 
 /** Returns the paths of each parameter. Values are separated by spaces, and "-" is a missing one. */
 function pathsOf(inputs: Record<string, string>) {
@@ -7,7 +7,7 @@ function pathsOf(inputs: Record<string, string>) {
     path,
     values: text.split(" ").map((value) => (value === "-" ? undefined : value)),
   }));
-  return gridOf(varying)?.map(({ paths }) => paths.join("+"));
+  return fullGridParametersOf(varying)?.map(({ paths }) => paths.join("+"));
 }
 
 test("every combination, in any order and spelling, is a grid", () => {

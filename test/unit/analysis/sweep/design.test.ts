@@ -1,16 +1,16 @@
 import { describe, expect, test } from "vitest";
 import {
   createDesignMatrix,
-  overridesOfPoint,
-  pointText,
-  type SweepPlan,
-  sweepPlanRowCount,
+  type DesignGenerationMethod,
+  designChangesText,
+  designMatrixRowCount,
+  overridesOfDesign,
 } from "../../../../src/analysis/sweep/design.ts";
 import {
-  type Parameter,
   type ParameterRange,
   type ParameterValue,
   quantityOf,
+  type SweepParameter,
 } from "../../../../src/analysis/sweep/parameter.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";
 
@@ -19,17 +19,17 @@ const value = (raw: string | number): ParameterValue => ({
   raw: [raw],
   quantity: quantityOf(raw),
 });
-const list = (name: string, ...values: (string | number)[]): Parameter => ({
+const list = (name: string, ...values: (string | number)[]): SweepParameter => ({
   name,
   paths: [name],
   values: values.map(value),
 });
-const range = (name: string, more: Partial<ParameterRange>): Parameter => ({
+const range = (name: string, more: Partial<ParameterRange>): SweepParameter => ({
   name,
   paths: [name],
   values: { low: 0, high: 1, unit: "", isWhole: false, isLogarithmic: false, ...more },
 });
-const design = (plan: SweepPlan, ...parameters: Parameter[]) =>
+const design = (plan: DesignGenerationMethod, ...parameters: SweepParameter[]) =>
   createDesignMatrix(plan, parameters, sweepRandom("1", "design"));
 const numbersOf = (points: readonly (readonly (ParameterValue | undefined)[])[], parameter = 0) =>
   points.map((point) => point[parameter]?.quantity?.value);
@@ -50,26 +50,26 @@ describe("a grid", () => {
 test("a one-at-a-time plan simulates the baseline, then each listed value and both ends of a range", () => {
   const parameters = [list("a", 1, 2), range("b", { low: 5, high: 9, unit: "h" })];
   const { points } = createDesignMatrix({ kind: "one-at-a-time" }, parameters, Math.random);
-  expect(points.map((point) => pointText(parameters, point))).toEqual([
+  expect(points.map((point) => designChangesText(parameters, point))).toEqual([
     "baseline",
     "a=1",
     "a=2",
     "b=5h",
     "b=9h",
   ]);
-  expect(overridesOfPoint(parameters, points[4])).toEqual({ b: "9h" });
+  expect(overridesOfDesign(parameters, points[4])).toEqual({ b: "9h" });
 });
 
 test("paths that are set together each get their listed value, or share the value of a range", () => {
   const option: ParameterValue = { text: "4h+25 kUSD/y", raw: ["4h", "25 kUSD/y"] };
   const paths = ["mttr", "amount"];
-  expect(overridesOfPoint([{ name: "mttr", paths, values: [option] }], [option])).toEqual({
+  expect(overridesOfDesign([{ name: "mttr", paths, values: [option] }], [option])).toEqual({
     mttr: "4h",
     amount: "25 kUSD/y",
   });
   const both = { ...range("n", { low: 3, high: 3.5 }), paths };
   const { points } = createDesignMatrix({ kind: "one-at-a-time" }, [both], Math.random);
-  expect(overridesOfPoint([both], points[2])).toEqual({ mttr: 3.5, amount: 3.5 });
+  expect(overridesOfDesign([both], points[2])).toEqual({ mttr: 3.5, amount: 3.5 });
 });
 
 describe("a Latin hypercube", () => {
@@ -117,7 +117,7 @@ test("Morris and Sobol plans merge rows with the same values into one point", ()
     { kind: "sobol", size: 10 },
   ] as const) {
     const { points, rows, positions } = design(plan, ...parameters);
-    expect(rows.length).toBe(sweepPlanRowCount(plan, parameters));
+    expect(rows.length).toBe(designMatrixRowCount(plan, parameters));
     expect(positions.length).toBe(rows.length);
     expect(points.length).toBe(4);
     for (const [row, at] of positions.entries()) {

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { shortNames } from "../../../../src/analysis/sweep/names.ts";
-import { parseParameters } from "../../../../src/analysis/sweep/parse-parameters.ts";
+import { shortestDistinctPathNames } from "../../../../src/analysis/sweep/names.ts";
+import { parseSweepParameters } from "../../../../src/analysis/sweep/parse-parameters.ts";
 import { UsageError } from "../../../../src/usage-error.ts";
 
-const parseOne = (text: string) => parseParameters([text])[0];
+const parseOne = (text: string) => parseSweepParameters([text])[0];
 const rawOf = (text: string) => {
   const { values } = parseOne(text);
   return "low" in values ? values : values.map(({ raw }) => raw[0]);
@@ -98,21 +98,30 @@ test.each([
   [["replications=5"], "use --replications"],
   [["a.__proto__.b=5"], `"__proto__" cannot be set`],
 ])("rejects %j with the message: %s", (texts, message) => {
-  expect(() => parseParameters(texts)).toThrow(UsageError);
-  expect(() => parseParameters(texts)).toThrow(message);
+  expect(() => parseSweepParameters(texts)).toThrow(UsageError);
+  expect(() => parseSweepParameters(texts)).toThrow(message);
 });
 
 test("shortens parameter names to their last two keys, or more if those are ambiguous", () => {
-  expect(shortNames(["clusters.a.hosts.count", "services.api.objective", "seed"])).toEqual([
+  expect(shortestDistinctPathNames(["clusters.a.hosts.count", "services.api.objective", "seed"])).toEqual([
     "hosts.count",
     "api.objective",
     "seed",
   ]);
-  expect(shortNames(["clusters.a.hosts.count", "clusters.b.hosts.count"])).toEqual([
+  expect(shortestDistinctPathNames(["clusters.a.hosts.count", "clusters.b.hosts.count"])).toEqual([
     "a.hosts.count",
     "b.hosts.count",
   ]);
-  expect(shortNames(["clusters.a.platform", "clusters.a.cost"])).toEqual(["platform", "a.cost"]);
-  expect(shortNames(["clusters.a.platform", "clusters.b.platform"])).toEqual(["a.platform", "b.platform"]);
-  expect(shortNames(["hosts.count", "a.hosts.count"])).toEqual(["hosts.count", "a.hosts.count"]);
+  expect(shortestDistinctPathNames(["clusters.a.platform", "clusters.a.cost"])).toEqual([
+    "platform",
+    "a.cost",
+  ]);
+  expect(shortestDistinctPathNames(["clusters.a.platform", "clusters.b.platform"])).toEqual([
+    "a.platform",
+    "b.platform",
+  ]);
+  expect(shortestDistinctPathNames(["hosts.count", "a.hosts.count"])).toEqual([
+    "hosts.count",
+    "a.hosts.count",
+  ]);
 });

@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
-import { pilotedPoints, SweepPilots } from "../../../../src/analysis/sweep/pilots.ts";
-import { initialBranchPlan, scalePlan } from "../../../../src/engine/rare-events/branch-plan.ts";
-import { sourceClasses } from "../../../../src/engine/rare-events/source-classes.ts";
+import { designsToPilot, SweepPilots } from "../../../../src/analysis/sweep/pilots.ts";
+import { initialBranchPlan, scaleBranchPlan } from "../../../../src/engine/rare-events/branch-plan.ts";
+import { forcibleFailureClasses } from "../../../../src/engine/rare-events/source-classes.ts";
 import { modelFor } from "../../../support/simulate.ts";
 
 const piloted = (structures, plan = { kind: "grid" }) =>
-  pilotedPoints({ structures, design: { plan } }, [...structures.keys()]);
+  designsToPilot({ structures, design: { plan } }, [...structures.keys()]);
 
 describe("the designs with a pilot", () => {
   test("are the first, the middle and the last, and the first of each other structure", () => {
@@ -37,7 +37,7 @@ services: {api: {needs: 2 of ${needs}}}
   );
 
 const model = siteWith(", instances: {vm: {count: 3}}", "vm");
-const plan = initialBranchPlan(sourceClasses(model), model);
+const plan = initialBranchPlan(forcibleFailureClasses(model), model);
 const effect = {
   service: "api",
   measure: "downtime",
@@ -52,8 +52,8 @@ describe("a design", () => {
     [..."abcdabde"],
     new Map([
       [0, { plan: { ...plan, effects: [effect] } }],
-      [1, { plan: scalePlan(plan, 2) }],
-      [2, { plan: scalePlan(plan, 0.1), isNegligible: true }],
+      [1, { plan: scaleBranchPlan(plan, 2) }],
+      [2, { plan: scaleBranchPlan(plan, 0.1), isNegligible: true }],
       [3, { plan, isUnprobed: true }],
     ]),
   );

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { PointRecord, REPLICATION_GROUPS } from "../../../../src/analysis/sweep/point-record.ts";
+import { DesignAccumulator, REPLICATION_GROUP_COUNT } from "../../../../src/analysis/sweep/point-record.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
-import { runTask } from "../../../../workers/task.ts";
+import { runReplicationTask } from "../../../../workers/task.ts";
 import { STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { uniforms } from "../../statistics/random.ts";
 
@@ -26,10 +26,10 @@ function resultOf(withRareOutages: boolean, sizes: readonly number[], confidence
     { name: "second", index: 1, objective: 0.999 },
     { name: "first", index: 0, objective: Number.NaN },
   ];
-  const record = new PointRecord(services, MODEL);
+  const record = new DesignAccumulator(services, MODEL);
   let from = 0;
   for (const size of sizes) {
-    const result = runTask(() => simulator, { seed: "1", from, to: from + size });
+    const result = runReplicationTask(() => simulator, { seed: "1", from, to: from + size });
     if (!result.ok) throw new Error(result.message);
     record.add(result.value);
     from += size;
@@ -62,7 +62,7 @@ test("group means average the replications with the same number modulo GROUPS, w
   const [whole, batched] = [resultOf(true, [100]), resultOf(true, [7, 1, 50, 42])];
   expect(batched).toEqual(whole);
   expect([...whole.groupCounts]).toEqual(
-    Array.from({ length: REPLICATION_GROUPS }, (_, g) => (g < 10 ? 4 : 3)),
+    Array.from({ length: REPLICATION_GROUP_COUNT }, (_, g) => (g < 10 ? 4 : 3)),
   );
   const groupOutages = [12, 42, 72].map((r) => outagesOf(r, true).filter(({ service }) => service === 0));
   const sum = groupOutages.flat().reduce((total, { duration }) => total + duration, 0);

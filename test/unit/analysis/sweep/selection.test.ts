@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import type { SweepCandidate } from "../../../../src/analysis/sweep/candidates.ts";
-import { createSelector } from "../../../../src/analysis/sweep/selection.ts";
-import type { Selector } from "../../../../src/analysis/sweep/selector.ts";
+import type { SweepDesignSummary } from "../../../../src/analysis/sweep/candidates.ts";
+import { createDesignSelector } from "../../../../src/analysis/sweep/selection.ts";
+import type { DesignSelector } from "../../../../src/analysis/sweep/selector.ts";
 import { downtimeFraction, meanDowntimeFraction, uniforms } from "../../statistics/random.ts";
 
 const YEAR = 8760 * 3600;
@@ -16,13 +16,18 @@ interface TestDesign {
   readonly services: readonly { readonly objective: number; readonly mtbf: number; readonly mttr: number }[];
 }
 
-const candidateOf = ({ cost, services }: TestDesign): SweepCandidate => ({
+const candidateOf = ({ cost, services }: TestDesign): SweepDesignSummary => ({
   services: services.map(({ objective }, i) => ({ name: `s${i}`, objective })),
   ...(cost !== undefined && { cost: { total: cost, currency: "EUR", period: YEAR } }),
 });
 
 /** Runs a selection to its end. All designs get the same uniform variates, as with common random numbers. */
-function run(designs: readonly TestDesign[], seed: string, indifference?: number, maximum = 5000): Selector {
+function run(
+  designs: readonly TestDesign[],
+  seed: string,
+  indifference?: number,
+  maximum = 5000,
+): DesignSelector {
   const watched = designs[0].services.map((_, i) => `s${i}`);
   const options = { confidence: 0.9, maximum, indifference };
   const shares = designs.map(({ services }) => services.map((): number[] => []));
@@ -34,7 +39,7 @@ function run(designs: readonly TestDesign[], seed: string, indifference?: number
     sloValues: (service: number) => Float64Array.from(byService[service]),
   }));
   const eligible = [...designs.keys()].filter((design) => !designs[design].isOverloaded);
-  const selector = createSelector(
+  const selector = createDesignSelector(
     { candidates: designs.map(candidateOf), services: watched, eligible, observations },
     options,
   );

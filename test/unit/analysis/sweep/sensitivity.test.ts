@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import {
   createDesignMatrix,
+  type DesignGenerationMethod,
   type DesignMatrix,
-  type SweepPlan,
 } from "../../../../src/analysis/sweep/design.ts";
-import { type Parameter, quantityOf } from "../../../../src/analysis/sweep/parameter.ts";
-import { PointRecord, type PointResult } from "../../../../src/analysis/sweep/point-record.ts";
+import { quantityOf, type SweepParameter } from "../../../../src/analysis/sweep/parameter.ts";
+import { DesignAccumulator, type SweepDesignResult } from "../../../../src/analysis/sweep/point-record.ts";
 import { sweepRandom } from "../../../../src/analysis/sweep/random.ts";
 import { sensitivityOf } from "../../../../src/analysis/sweep/sensitivity.ts";
-import { runTask } from "../../../../workers/task.ts";
+import { runReplicationTask } from "../../../../workers/task.ts";
 import { StubSimulator, YEAR } from "../../../support/simulator.ts";
 
-const parameters: Parameter[] = ["a", "b"].map((name) => ({
+const parameters: SweepParameter[] = ["a", "b"].map((name) => ({
   name,
   paths: [name],
   values: [1, 2, 3].map((raw) => ({ text: `${raw}`, raw: [raw], quantity: quantityOf(raw) })),
@@ -23,22 +23,22 @@ const MODEL = { services: [{}], causes: [], warmUp: 0, horizon: YEAR };
  * Returns a result for each point of a design. Yearly downtime in seconds is 1000 a + 100 b (5000 at the
  * baseline), plus the replication number.
  */
-function resultsOf({ points }: DesignMatrix, replications: (point: number) => number): PointResult[] {
+function resultsOf({ points }: DesignMatrix, replications: (point: number) => number): SweepDesignResult[] {
   return points.map(([a, b], point) => {
     const downtime =
       a === undefined && b === undefined
         ? 5000
         : 1000 * (a?.quantity?.value ?? 4) + 100 * (b?.quantity?.value ?? 10);
     const simulator = new StubSimulator((replication) => [{ duration: downtime + replication, cause: 0 }]);
-    const record = new PointRecord([{ name: "api", index: 0, objective: Number.NaN }], MODEL);
-    const result = runTask(() => simulator, { seed: "1", from: 0, to: replications(point) });
+    const record = new DesignAccumulator([{ name: "api", index: 0, objective: Number.NaN }], MODEL);
+    const result = runReplicationTask(() => simulator, { seed: "1", from: 0, to: replications(point) });
     if (!result.ok) throw new Error(result.message);
     record.add(result.value);
     return record.result(0.95);
   });
 }
 
-function measure(plan: SweepPlan, replications: (point: number) => number, asked = 40) {
+function measure(plan: DesignGenerationMethod, replications: (point: number) => number, asked = 40) {
   const design = createDesignMatrix(plan, parameters, sweepRandom("1", "design"));
   const points = resultsOf(design, replications);
   const isComplete = points.map((point) => point.replications === asked);

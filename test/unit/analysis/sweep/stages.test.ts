@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { candidateOf, reportedServicesAt } from "../../../../src/analysis/sweep/candidates.ts";
-import { PointRecord } from "../../../../src/analysis/sweep/point-record.ts";
-import { secondStageSize } from "../../../../src/analysis/sweep/stages.ts";
+import { reportedServicesOfDesign, summarizeSweepDesign } from "../../../../src/analysis/sweep/candidates.ts";
+import { DesignAccumulator } from "../../../../src/analysis/sweep/point-record.ts";
+import { twoStageReplicationTotal } from "../../../../src/analysis/sweep/stages.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { nightlyTest } from "../../../support/cases.ts";
@@ -23,13 +23,16 @@ services: {web: {needs: host, objective: ${objective}}}
   );
   const simulation = new Simulation(model);
   return Array.from({ length: runs }, (_, seed) => {
-    const record = new PointRecord(reportedServicesAt(candidateOf(model), ["web"]), summarizeModel(model));
+    const record = new DesignAccumulator(
+      reportedServicesOfDesign(summarizeSweepDesign(model), ["web"]),
+      summarizeModel(model),
+    );
     for (let size = FIRST; ; ) {
       const from = record.replications;
       for (let replication = from; replication < size; replication++) simulation.run(`${seed}`, replication);
       record.add({ batches: simulation.take(), events: 0, from, to: size });
       const result = record.result(0.95);
-      size = secondStageSize(record, result, FIRST, 0.95);
+      size = twoStageReplicationTotal(record, result, FIRST, 0.95);
       if (size === record.replications) return { size, verdict: result.services[0].thresholds[0].verdict };
     }
   });
@@ -48,7 +51,7 @@ test.each([
 test("a verdict that is only just decided gets the second stage too", () => {
   const decided = { services: [{ thresholds: [{ verdict: "met" }] }] };
   const record = { replications: FIRST, hasOpenVerdict: (confidence) => confidence > 0.99 };
-  expect(secondStageSize(record, decided, FIRST, 0.95)).toBe(4 * FIRST);
+  expect(twoStageReplicationTotal(record, decided, FIRST, 0.95)).toBe(4 * FIRST);
 });
 
 nightlyTest('a design at its budget is called "met" in at most 2.75 % of sweeps', () => {

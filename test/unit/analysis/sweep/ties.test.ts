@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tieOf } from "../../../../src/analysis/sweep/ties.ts";
+import { lowestDowntimeTieOf } from "../../../../src/analysis/sweep/ties.ts";
 import { YEAR } from "../../../../src/text/units.ts";
 
 const GROUPS = 30;
@@ -17,7 +17,7 @@ function design(mean, { swing = 0, slo = undefined, groups = GROUPS, upper = mea
   return { replications: groups, services: [service], groupCounts: new Float64Array(groups).fill(1) };
 }
 
-const tied = (...designs) => tieOf(designs, 0, 0.95).designs;
+const tied = (...designs) => lowestDowntimeTieOf(designs, 0, 0.95).designs;
 
 // The standard error of the difference is swing / sqrt(29), and t is 2.045, so the margin is 0.38 swing.
 test.each([

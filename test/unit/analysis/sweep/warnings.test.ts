@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { structureKey } from "../../../../src/analysis/sweep/structure-key.ts";
+import { modelStructureKey } from "../../../../src/analysis/sweep/structure-key.ts";
 import { designWarnings } from "../../../../src/analysis/sweep/warnings.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 
@@ -44,7 +44,7 @@ test("designs share a structure if only their failure rates, repair times or SLO
   const text = `domains: {rack: 2}
 clusters: {prod: {platform: vsphere, hosts: {host: {count: 4, in: rack}}, instances: {vm: 3}}}
 services: {api: {quorum: {etcd: vm}, objective: 99%}}`;
-  const keyWith = (changes) => structureKey(compile(parseScenario(text, "site.yaml", changes)));
+  const keyWith = (changes) => modelStructureKey(compile(parseScenario(text, "site.yaml", changes)));
   const same = [
     { "clusters.prod.hosts.host.failures.crash.mtbf": "3y" },
     { "domains.rack.failures.outage.repair": "3d" },

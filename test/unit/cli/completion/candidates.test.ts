@@ -3,7 +3,7 @@ import { Argument, Command, Option } from "commander";
 import { beforeEach, expect, test } from "vitest";
 import { FIELD_DATA } from "../../../../src/catalog/field-data/index.ts";
 import { ALL_PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
-import { candidatesFor } from "../../../../src/cli/completion/candidates.ts";
+import { completionsFor } from "../../../../src/cli/completion/candidates.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
 const PLATFORM_NAMES = ALL_PLATFORMS.map(({ name }) => name);
@@ -51,7 +51,7 @@ function program(): Command {
  * path.
  */
 async function complete(line: string): Promise<readonly string[] | string> {
-  const found = await candidatesFor(program(), line.split(" "));
+  const found = await completionsFor(program(), line.split(" "));
   return typeof found === "string" ? found : found.map(({ text }) => text);
 }
 
@@ -61,8 +61,11 @@ test("offers commands and options with their descriptions, except hidden ones", 
   expect(await complete("do -")).toEqual(
     "-o --out --worst --variant --platform --no-report -k --kind -h --help".split(" "),
   );
-  expect(await candidatesFor(program(), [""])).toContainEqual({ text: "do", description: "does it" });
-  expect(await candidatesFor(program(), ["do", "-"])).toContainEqual({ text: "--out", description: "where" });
+  expect(await completionsFor(program(), [""])).toContainEqual({ text: "do", description: "does it" });
+  expect(await completionsFor(program(), ["do", "-"])).toContainEqual({
+    text: "--out",
+    description: "where",
+  });
   expect(await complete("unknown ")).toEqual([]);
 });
 

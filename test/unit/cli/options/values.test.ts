@@ -3,8 +3,8 @@ import {
   parseDurationText,
   parsePercentage,
   parseReplications,
+  parseResultTableNames,
   parseSeed,
-  parseTables,
 } from "../../../../src/cli/options/values.ts";
 
 test("parses valid option values", () => {
@@ -14,7 +14,7 @@ test("parses valid option values", () => {
   expect(parsePercentage("99.5 %")).toBe(0.995);
   expect(parseDurationText("90d")).toBe("90d");
   expect(parseSeed("Ω 7")).toBe("Ω 7");
-  expect(parseTables("migrations")).toEqual(["migrations"]);
+  expect(parseResultTableNames("migrations")).toEqual(["migrations"]);
 });
 
 test.each(["0", "-1", "2.5", "1e99", "many", "", " "])("rejects %j as a number of replications", (text) => {
@@ -36,5 +36,5 @@ test("rejects an invalid duration, seed or table name and explains what is expec
   expect(() => parseDurationText("0s")).toThrow("longer than 0");
   expect(() => parseSeed("")).toThrow("1 to 200 characters");
   expect(() => parseSeed("a\nb")).toThrow("one line");
-  expect(() => parseTables("outages")).toThrow("migrations");
+  expect(() => parseResultTableNames("outages")).toThrow("migrations");
 });

@@ -1,7 +1,7 @@
 /** Checks that every starter scenario runs as written, and is short. */
 import { describe, expect, test } from "vitest";
 import { ALL_PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
-import { starterText } from "../../../../src/cli/starters/starter.ts";
+import { starterScenarioYaml } from "../../../../src/cli/starters/starter.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { scenarioWarnings } from "../../../../src/warnings/warnings.ts";
 import { simulate, totals } from "../../../support/simulate.ts";
@@ -11,7 +11,7 @@ const parsed = (text: string, variant?: string) => parseScenario(text, "site.yam
 describe.each(ALL_PLATFORMS.map((platform) => [platform.name, platform] as const))(
   "the starter for %s",
   (name, platform) => {
-    const text = starterText(platform, "site.yaml");
+    const text = starterScenarioYaml(platform, "site.yaml");
 
     test("runs on that platform, and every service is more than 99 % available", () => {
       const { scenario } = parsed(text);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { DirtyParts } from "../../../../src/engine/attribution/dirty-parts.ts";
+import { DirtyComponentSet } from "../../../../src/engine/attribution/dirty-parts.ts";
 
 /** Empties `dirty`, and returns its components in ascending order, or "all". */
-function drain(dirty: DirtyParts): number[] | "all" {
+function drain(dirty: DirtyComponentSet): number[] | "all" {
   const isAll = dirty.takeAll();
   const parts: number[] = [];
   for (let part = dirty.take(); part >= 0; part = dirty.take()) parts.push(part);
@@ -10,7 +10,7 @@ function drain(dirty: DirtyParts): number[] | "all" {
 }
 
 test("a rollback adds the components that changed since its own mark, even if they were read since", () => {
-  const dirty = new DirtyParts(5);
+  const dirty = new DirtyComponentSet(5);
   dirty.mark();
   dirty.add(1);
   expect(drain(dirty)).toBe("all");
@@ -24,7 +24,7 @@ test("a rollback adds the components that changed since its own mark, even if th
 });
 
 test("a rollback adds all components if all changed since the mark", () => {
-  const dirty = new DirtyParts(5);
+  const dirty = new DirtyComponentSet(5);
   dirty.mark();
   dirty.addAll();
   drain(dirty);

@@ -1,7 +1,13 @@
 /** Tests the lifecycle of an instance by calling the mechanism directly. */
 import { describe, expect, it } from "vitest";
-import { Instances } from "../../../../src/engine/mechanisms/instances.ts";
-import { HOST_DOWN, LOST, OFF, RUNNING, STARTING } from "../../../../src/engine/state/phases.ts";
+import { InstanceLifecycle } from "../../../../src/engine/mechanisms/instances.ts";
+import {
+  HOST_DOWN,
+  INSTANCE_LOST,
+  INSTANCE_OFF,
+  INSTANCE_RUNNING,
+  INSTANCE_STARTING,
+} from "../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../src/kernel/distributions.ts";
 import { type TinyGroup, TinySimulation, tinyModel } from "./tiny-model.ts";
 
@@ -21,7 +27,7 @@ function twoInstances(group: Partial<TinyGroup> = {}) {
     told.push(`${simulation.now} ${instance} running`);
     instances.refresh(instance);
   };
-  const instances = new Instances(simulation.context);
+  const instances = new InstanceLifecycle(simulation.context);
   simulation.seal([]);
   return { simulation, instances, told, state: simulation.state };
 }
@@ -30,11 +36,11 @@ describe("an instance", () => {
   it("runs and becomes available only after its start time", () => {
     const { simulation, instances, told, state } = twoInstances();
     instances.startOn(0, B, 0);
-    expect([state.phase[0], state.hostOf[0], state.available[0]]).toEqual([STARTING, B, 0]);
+    expect([state.phase[0], state.hostOf[0], state.available[0]]).toEqual([INSTANCE_STARTING, B, 0]);
     simulation.run(59);
     expect(told).toEqual([]);
     simulation.run(60);
-    expect([state.phase[0], state.available[0]]).toEqual([RUNNING, 1]);
+    expect([state.phase[0], state.available[0]]).toEqual([INSTANCE_RUNNING, 1]);
     expect(told).toEqual(["60 0 running", "60 0 up"]);
   });
 
@@ -44,7 +50,7 @@ describe("an instance", () => {
     simulation.run(30);
     instances.lose(0);
     simulation.run(100);
-    expect(state.phase[0]).toBe(LOST);
+    expect(state.phase[0]).toBe(INSTANCE_LOST);
     expect(told).toEqual(["30 0 lost"]);
   });
 
@@ -60,7 +66,7 @@ describe("an instance", () => {
     instances.startOn(0, B, 0);
     expect(state.reservedMemory[B]).toBe(10);
     simulation.run(60);
-    expect(state.phase[0]).toBe(RUNNING);
+    expect(state.phase[0]).toBe(INSTANCE_RUNNING);
   });
 
   it("is lost exactly once with its host, whether running or starting", () => {
@@ -71,7 +77,7 @@ describe("an instance", () => {
     instances.loseAllOn(A);
     instances.loseAllOn(A);
     expect(told.toSorted()).toEqual(["0 0 down", "0 0 lost", "0 0 up", "0 1 lost"]);
-    expect([...state.phase]).toEqual([LOST, LOST]);
+    expect([...state.phase]).toEqual([INSTANCE_LOST, INSTANCE_LOST]);
   });
 
   it("that is powered off on purpose has the phase OFF instead of LOST", () => {
@@ -79,7 +85,7 @@ describe("an instance", () => {
     instances.beginOn(0, A);
     instances.refresh(0);
     instances.powerOff(0);
-    expect(state.phase[0]).toBe(OFF);
+    expect(state.phase[0]).toBe(INSTANCE_OFF);
     expect(told).toEqual(["0 0 up", "0 0 down", "0 0 lost"]);
   });
 

@@ -3,7 +3,7 @@
  * each mechanism in isolation.
  */
 
-import type { Context } from "../../../../src/engine/mechanisms/context.ts";
+import type { MechanismContext } from "../../../../src/engine/mechanisms/context.ts";
 import { connectListeners, type EventHandlers } from "../../../../src/engine/mechanisms/dispatcher.ts";
 import { EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 import {
@@ -12,33 +12,33 @@ import {
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { FailureOnDemandChances } from "../../../../src/engine/state/chances.ts";
 import { CurrentSamplePath } from "../../../../src/engine/state/path.ts";
-import { RUNNING } from "../../../../src/engine/state/phases.ts";
+import { INSTANCE_RUNNING } from "../../../../src/engine/state/phases.ts";
 import { ClusterState } from "../../../../src/engine/state/state.ts";
 import { fixed } from "../../../../src/kernel/distributions.ts";
 import { Engine } from "../../../../src/kernel/engine.ts";
 import { runUntil } from "../../../../src/kernel/event-loop.ts";
 import type { Cluster } from "../../../../src/model/clusters.ts";
 import type { Host } from "../../../../src/model/hosts.ts";
-import type { DemandProfile, InstanceGroup } from "../../../../src/model/instances.ts";
+import type { CpuDemandProfile, InstanceGroup } from "../../../../src/model/instances.ts";
 import type { Model } from "../../../../src/model/model.ts";
-import { Parts } from "../../../../src/model/parts.ts";
+import { ComponentNumbering } from "../../../../src/model/parts.ts";
 import type { AdmissionPolicy } from "../../../../src/model/policies/admission.ts";
 import type { MaintenancePolicy } from "../../../../src/model/policies/maintenance.ts";
 import type { MigrationPolicy } from "../../../../src/model/policies/migration.ts";
 import type { PlacementPolicy } from "../../../../src/model/policies/placement.ts";
 import type { RebalancingPolicy } from "../../../../src/model/policies/rebalancing.ts";
-import type { Rule } from "../../../../src/model/rules.ts";
+import type { PlacementRule } from "../../../../src/model/rules.ts";
 import { FailureSourceNumbers } from "../../../../src/model/source-numbers.ts";
 
 export type TinyGroup = Partial<Omit<InstanceGroup, "demand">> & {
   readonly count: number;
-  readonly demand?: Partial<DemandProfile>;
+  readonly demand?: Partial<CpuDemandProfile>;
 };
 
 export interface TinyCluster {
   readonly hosts: readonly Partial<Host>[];
   readonly groups: readonly TinyGroup[];
-  readonly rules?: readonly Rule[];
+  readonly rules?: readonly PlacementRule[];
   readonly admission?: Partial<AdmissionPolicy>;
   readonly migration?: Partial<MigrationPolicy>;
   readonly rebalancing?: Partial<RebalancingPolicy>;
@@ -280,7 +280,7 @@ export class TinySimulation {
   readonly engine = new Engine();
   readonly model: Model;
   readonly state: ClusterState;
-  readonly context: Context;
+  readonly context: MechanismContext;
   readonly recorded: Recorded = { migrations: [], incidents: [], demand: [], maintenance: [] };
   /**
    * The handlers to which every event is forwarded. Tests assign the ones that they need to wire mechanisms
@@ -295,7 +295,7 @@ export class TinySimulation {
       model,
       engine: this.engine,
       state: this.state,
-      parts: new Parts(model),
+      parts: new ComponentNumbering(model),
       sources: new FailureSourceNumbers(model),
       path: new CurrentSamplePath(this.engine.arrays),
       events: new Events(),
@@ -318,7 +318,7 @@ export class TinySimulation {
     this.engine.streams.reseed(seed, 0);
     hosts.forEach((host, instance) => {
       this.state.attach(instance, host);
-      this.state.setPhase(instance, RUNNING);
+      this.state.setPhase(instance, INSTANCE_RUNNING);
     });
   }
 
@@ -364,12 +364,12 @@ export class TinySimulation {
  * hosts of a pin rule.
  */
 export function hostRule(
-  kind: Rule["kind"],
+  kind: PlacementRule["kind"],
   must: boolean,
   instances: readonly number[],
   hosts: number,
   allowed: readonly number[] = [],
-): Rule {
+): PlacementRule {
   return {
     name: `${kind} ${instances.join(" ")}`,
     kind,

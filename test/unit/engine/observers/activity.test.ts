@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import {
-  COMPLETED,
   MAINTENANCE_MIGRATION,
+  MIGRATION_COMPLETED,
+  MIGRATION_TIMED_OUT,
   REBALANCING_MIGRATION,
-  TIMED_OUT,
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { ACTIVITY_COUNTERS, ActivityObserver } from "../../../../src/engine/observers/activity.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
@@ -57,10 +57,10 @@ describe("the activity observer", () => {
 
   it("counts all migrations, failed migrations and rebalancing moves", () => {
     const { activity, end } = setUp();
-    activity.migrationEnded(0, 0, 0, REBALANCING_MIGRATION, COMPLETED);
-    activity.migrationEnded(0, 0, 0, REBALANCING_MIGRATION, TIMED_OUT);
-    activity.migrationEnded(0, 0, 0, MAINTENANCE_MIGRATION, TIMED_OUT);
-    activity.migrationEnded(0, 0, 0, MAINTENANCE_MIGRATION, TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, REBALANCING_MIGRATION, MIGRATION_COMPLETED);
+    activity.migrationEnded(0, 0, 0, REBALANCING_MIGRATION, MIGRATION_TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, MAINTENANCE_MIGRATION, MIGRATION_TIMED_OUT);
+    activity.migrationEnded(0, 0, 0, MAINTENANCE_MIGRATION, MIGRATION_TIMED_OUT);
     expect(end()).toMatchObject({ migrations: 4, migrations_failed: 3, rebalancing_moves: 2 });
   });
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "vitest";
 import { AvailabilityObserver } from "../../../../src/engine/observers/availability.ts";
-import { RuleViolations } from "../../../../src/engine/observers/rule-violations.ts";
+import { RuleViolationObserver } from "../../../../src/engine/observers/rule-violations.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 import { attributionOf } from "./observer-setup.ts";
 import { rowsOf } from "./rows.ts";
@@ -19,7 +19,7 @@ function setUp(warmUp: number, horizon: number) {
     context,
     incidents,
     blame,
-    new RuleViolations(context, incidents),
+    new RuleViolationObserver(context, incidents),
   );
   engine.seal();
   incidents.begin();

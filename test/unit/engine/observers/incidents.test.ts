@@ -1,6 +1,6 @@
 /** Tests what incidents record as lost and when they end, by calling the observer at known times. */
 import { describe, expect, it } from "vitest";
-import type { Incidents } from "../../../../src/engine/observers/incidents.ts";
+import type { IncidentObserver } from "../../../../src/engine/observers/incidents.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 import { incidentsOf } from "./observer-setup.ts";
 import { rowsOf } from "./rows.ts";
@@ -39,10 +39,10 @@ describe("an incident", () => {
 
   it("ends when its last host, connection, instance or service is back", () => {
     const backs = {
-      host: (incidents: Incidents) => incidents.hostReturned(0),
-      connection: (incidents: Incidents) => incidents.hostReconnected(1),
-      instance: (incidents: Incidents) => incidents.instanceRunning(2),
-      service: (incidents: Incidents) => incidents.serviceBack(0),
+      host: (incidents: IncidentObserver) => incidents.hostReturned(0),
+      connection: (incidents: IncidentObserver) => incidents.hostReconnected(1),
+      instance: (incidents: IncidentObserver) => incidents.instanceRunning(2),
+      service: (incidents: IncidentObserver) => incidents.serviceBack(0),
     };
     for (const last of Object.keys(backs)) {
       const { incidents, at, open, end } = setUp();

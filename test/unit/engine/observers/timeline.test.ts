@@ -2,8 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { timelineDictionaries } from "../../../../src/engine/timeline/names.ts";
 import { TIMELINE_EVENTS } from "../../../../src/engine/timeline/table.ts";
-import { Timeline } from "../../../../src/engine/timeline/timeline.ts";
-import { Parts } from "../../../../src/model/parts.ts";
+import { TimelineRecorder } from "../../../../src/engine/timeline/timeline.ts";
+import { ComponentNumbering } from "../../../../src/model/parts.ts";
 import { TIMELINE } from "../../../../src/tables/tables.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 import { TinySimulation } from "../mechanisms/tiny-model.ts";
@@ -18,9 +18,9 @@ const MODEL = modelOf({
 
 describe("the timeline omits", () => {
   /** Returns each row that `call` produces, as "<event> <duration>". */
-  function rowsAfter(call: (timeline: Timeline) => void): string[] {
+  function rowsAfter(call: (timeline: TimelineRecorder) => void): string[] {
     const { context, engine } = new TinySimulation(MODEL);
-    const timeline = new Timeline(context);
+    const timeline = new TimelineRecorder(context);
     engine.seal();
     call(timeline);
     const { rows, columns } = timeline.take();
@@ -32,7 +32,7 @@ describe("the timeline omits", () => {
   }
 
   it("an up event for a component that was never down or is already up", () => {
-    const { firstQuorum, firstService } = new Parts(MODEL);
+    const { firstQuorum, firstService } = new ComponentNumbering(MODEL);
     expect(
       rowsAfter((timeline) => {
         timeline.partChanged(firstService, true);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   CapacityIndex,
-  EXCLUDED_FROM_SEARCH,
+  EXCLUDED_HOST_CAPACITY,
   fitsInto,
   type HostFilter,
   HostSearch,
@@ -33,7 +33,7 @@ function scan(
   let best = -1;
   free.forEach((host, position) => {
     const isCandidate =
-      host.cpu >= cpu - 1e-6 && host.memory >= memory - 1e-6 && host.score > EXCLUDED_FROM_SEARCH;
+      host.cpu >= cpu - 1e-6 && host.memory >= memory - 1e-6 && host.score > EXCLUDED_HOST_CAPACITY;
     if (!isCandidate || !accepts(position)) return;
     if (best < 0 || host.score > free[best].score) best = position;
   });
@@ -48,9 +48,9 @@ const free = fc.oneof(
   {
     weight: 1,
     arbitrary: fc.constant({
-      cpu: EXCLUDED_FROM_SEARCH,
-      memory: EXCLUDED_FROM_SEARCH,
-      score: EXCLUDED_FROM_SEARCH,
+      cpu: EXCLUDED_HOST_CAPACITY,
+      memory: EXCLUDED_HOST_CAPACITY,
+      score: EXCLUDED_HOST_CAPACITY,
     }),
   },
 );
@@ -112,7 +112,7 @@ describe("the capacity index", () => {
     index.update(1, 4, 0, 0.5);
     expect(best(index, 4, 1, ACCEPT_ALL)).toBe(-1);
     expect(best(index, 4, 0, ACCEPT_ALL)).toBe(1);
-    index.update(1, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH);
+    index.update(1, EXCLUDED_HOST_CAPACITY, EXCLUDED_HOST_CAPACITY, EXCLUDED_HOST_CAPACITY);
     expect(best(index, 0, 0, ACCEPT_ALL)).toBe(-1);
   });
 
@@ -139,7 +139,7 @@ describe("the capacity index", () => {
     const index = new CapacityIndex(arrays, upTo(4));
     index.update(2, 1, 1, 1);
     const snapshot = arrays.snapshot();
-    index.update(2, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH, EXCLUDED_FROM_SEARCH);
+    index.update(2, EXCLUDED_HOST_CAPACITY, EXCLUDED_HOST_CAPACITY, EXCLUDED_HOST_CAPACITY);
     index.update(0, 1, 1, 1);
     arrays.restore(snapshot);
     expect(best(index, 1, 1, ACCEPT_ALL)).toBe(2);

@@ -4,21 +4,21 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Placement } from "../../../../src/engine/mechanisms/placement/placement.ts";
+import { HostSelector } from "../../../../src/engine/mechanisms/placement/placement.ts";
 import { checkInvariants } from "../../../../src/engine/state/invariants.ts";
-import { LOST, RUNNING } from "../../../../src/engine/state/phases.ts";
+import { INSTANCE_LOST, INSTANCE_RUNNING } from "../../../../src/engine/state/phases.ts";
 import { hasFreeCapacity, type Placed } from "../../../validation/oracles/placement.ts";
 import { type TinyCluster, type TinyGroup, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
 function setUp(cluster: TinyCluster) {
   const simulation = new TinySimulation(tinyModel(cluster));
-  const placement = new Placement(simulation.context);
+  const placement = new HostSelector(simulation.context);
   simulation.seal([]);
   const { numa } = simulation.state;
   if (numa === undefined) throw new Error("nodes should matter here");
   const put = (instance: number, host: number) => {
     simulation.state.attach(instance, host);
-    simulation.state.setPhase(instance, RUNNING);
+    simulation.state.setPhase(instance, INSTANCE_RUNNING);
   };
   return { simulation, placement, numa, put, state: simulation.state };
 }
@@ -223,7 +223,7 @@ describe("after any sequence of moves", () => {
             const target = state.targetOf[instance];
             if (kind === "take" && target < 0 && at >= 0) {
               state.detach(instance);
-              state.setPhase(instance, LOST);
+              state.setPhase(instance, INSTANCE_LOST);
             }
             if (kind === "release") state.releaseTarget(instance);
             if (kind === "switch" && target >= 0) state.switchToTarget(instance);

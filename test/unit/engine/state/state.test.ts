@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { checkInvariants } from "../../../../src/engine/state/invariants.ts";
-import { HOST_DOWN, LOST, RUNNING, STARTING } from "../../../../src/engine/state/phases.ts";
+import {
+  HOST_DOWN,
+  INSTANCE_LOST,
+  INSTANCE_RUNNING,
+  INSTANCE_STARTING,
+} from "../../../../src/engine/state/phases.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
 const HOSTS = 4;
@@ -44,11 +49,11 @@ describe("the cluster state", () => {
           const target = state.targetOf[instance];
           if (kind === "attach" && at < 0) {
             state.attach(instance, host);
-            state.setPhase(instance, RUNNING);
+            state.setPhase(instance, INSTANCE_RUNNING);
           }
           if (kind === "detach" && target < 0) {
             state.detach(instance);
-            state.setPhase(instance, LOST);
+            state.setPhase(instance, INSTANCE_LOST);
           }
           if (kind === "reserve" && at >= 0 && target < 0 && host !== at) state.reserveTarget(instance, host);
           if (kind === "release") state.releaseTarget(instance);
@@ -107,21 +112,21 @@ describe("the invariant check", () => {
   const broken = (change: (simulation: TinySimulation) => void) => {
     const simulation = setUp();
     simulation.state.attach(0, 0);
-    simulation.state.setPhase(0, RUNNING);
+    simulation.state.setPhase(0, INSTANCE_RUNNING);
     checkInvariants(simulation.context);
     change(simulation);
     return () => checkInvariants(simulation.context);
   };
 
   it.each<[string, (simulation: TinySimulation) => void, RegExp]>([
-    ["runs nowhere", ({ state }) => state.phase.fill(STARTING, 1, 2), /runs nowhere/],
+    ["runs nowhere", ({ state }) => state.phase.fill(INSTANCE_STARTING, 1, 2), /runs nowhere/],
     ["runs on a host that is down", ({ state }) => state.hostPhase.fill(HOST_DOWN, 0, 1), /which is not up/],
     ["available though lost", ({ state }) => state.available.fill(1, 3, 4), /available but does not run/],
     ["migrated to where it is", ({ state }) => state.reserveTarget(0, 0), /to where it is/],
     [
       "migrated though it does not run",
       ({ state }) => {
-        state.setPhase(0, STARTING);
+        state.setPhase(0, INSTANCE_STARTING);
         state.reserveTarget(0, 1);
       },
       /being migrated but does not run/,
@@ -139,7 +144,7 @@ describe("the invariant check", () => {
     simulation.seal([0]);
     expect(() => checkInvariants(simulation.context)).not.toThrow();
     simulation.state.attach(1, 0);
-    simulation.state.setPhase(1, RUNNING);
+    simulation.state.setPhase(1, INSTANCE_RUNNING);
     expect(() => checkInvariants(simulation.context)).toThrow(/more memory reserved/);
   });
 });

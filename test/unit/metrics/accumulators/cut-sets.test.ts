@@ -1,7 +1,7 @@
 /** Tests the minimal cut sets derived from outages and the failures that contributed to them. */
 import { expect, test } from "vitest";
-import { CutSets } from "../../../../src/metrics/accumulators/cut-sets.ts";
-import { ColumnLog } from "../../../../src/tables/column-log.ts";
+import { CutSetAccumulator } from "../../../../src/metrics/accumulators/cut-sets.ts";
+import { TableRowCollector } from "../../../../src/tables/column-log.ts";
 import { CHAINS } from "../../../../src/tables/tables.ts";
 
 /**
@@ -9,9 +9,9 @@ import { CHAINS } from "../../../../src/tables/tables.ts";
  * failed. Every failure has cause 0.
  */
 function setsOf(outages: readonly (readonly [hours: number, parts: readonly number[]])[]) {
-  const sets = new CutSets();
+  const sets = new CutSetAccumulator();
   for (const [hours, parts] of outages) {
-    const log = new ColumnLog(CHAINS);
+    const log = new TableRowCollector(CHAINS);
     for (const [incident, failed] of parts.entries()) {
       for (const [step, part] of [failed, 100].entries()) {
         const row = log.add();

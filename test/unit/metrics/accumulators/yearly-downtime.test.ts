@@ -1,27 +1,27 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { YearlyDowntime } from "../../../../src/metrics/accumulators/yearly-downtime.ts";
+import { YearlyDowntimeAccumulator } from "../../../../src/metrics/accumulators/yearly-downtime.ts";
 
 const DAY = 86_400;
 const YEAR = 365 * DAY;
 
-describe("YearlyDowntime", () => {
+describe("YearlyDowntimeAccumulator", () => {
   test("splits an outage that spans several years at the year boundaries", () => {
-    const yearly = new YearlyDowntime(30 * DAY, 4 * YEAR);
+    const yearly = new YearlyDowntimeAccumulator(30 * DAY, 4 * YEAR);
     yearly.addReplication();
     yearly.addOutage(30 * DAY + YEAR - DAY, YEAR + 3 * DAY);
     expect([...yearly.values()]).toEqual([DAY, YEAR, 2 * DAY, 0]);
   });
 
   test("adds nothing to the next year if an outage ends exactly at the boundary", () => {
-    const yearly = new YearlyDowntime(0, 2 * YEAR);
+    const yearly = new YearlyDowntimeAccumulator(0, 2 * YEAR);
     yearly.addReplication();
     yearly.addOutage(YEAR - DAY, DAY);
     expect([...yearly.values()]).toEqual([DAY, 0]);
   });
 
   test("ignores the time after the last whole year", () => {
-    const yearly = new YearlyDowntime(0, 2.5 * YEAR);
+    const yearly = new YearlyDowntimeAccumulator(0, 2.5 * YEAR);
     expect(yearly.years).toBe(2);
     yearly.addReplication();
     yearly.addOutage(2 * YEAR - 10, 0.5 * YEAR);
@@ -29,7 +29,7 @@ describe("YearlyDowntime", () => {
   });
 
   test("records no years for a replication shorter than a year", () => {
-    const yearly = new YearlyDowntime(0, YEAR - 1);
+    const yearly = new YearlyDowntimeAccumulator(0, YEAR - 1);
     yearly.addReplication();
     yearly.addOutage(5, DAY);
     expect(yearly.years).toBe(0);
@@ -37,11 +37,11 @@ describe("YearlyDowntime", () => {
   });
 
   test("does not lose a year to rounding of the observed time", () => {
-    expect(new YearlyDowntime(0.1 * YEAR, 1.1 * YEAR - 0.1 * YEAR - 1e-6).years).toBe(1);
+    expect(new YearlyDowntimeAccumulator(0.1 * YEAR, 1.1 * YEAR - 0.1 * YEAR - 1e-6).years).toBe(1);
   });
 
   test("keeps only the first replications' years beyond the limit", () => {
-    const yearly = new YearlyDowntime(0, 2 * YEAR, 5);
+    const yearly = new YearlyDowntimeAccumulator(0, 2 * YEAR, 5);
     for (let replication = 1; replication <= 4; replication++) {
       yearly.addReplication();
       yearly.addOutage(YEAR, replication);
@@ -61,7 +61,7 @@ describe("YearlyDowntime", () => {
       fc.array(gaps, { maxLength: 4 }),
       sizes,
       (replications, { warmUp, observed }) => {
-        const yearly = new YearlyDowntime(warmUp * unit, observed * unit);
+        const yearly = new YearlyDowntimeAccumulator(warmUp * unit, observed * unit);
         const expected: number[] = [];
         for (const periods of replications) {
           yearly.addReplication();

@@ -3,14 +3,14 @@ import {
   type CostAndNines,
   type CostPerNine,
   costPerNine,
-  costsPerNine,
+  costsPerNineOverCheapest,
 } from "../../../../src/analysis/compare/cost-per-nine.ts";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { costTotals } from "../../../../src/metrics/definitions/cost.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
-import type { Cost } from "../../../../src/model/cost.ts";
+import type { CostModel } from "../../../../src/model/cost.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
@@ -34,7 +34,7 @@ clusters: {site: {platform: plain, hosts: {host: {count: 20}}, cost: ${others}}}
   expect(cost && costTotals(cost)).toEqual(totals);
 });
 
-function recordOf(years: readonly (readonly StubOutage[])[], cost?: Cost): RunAccumulator {
+function recordOf(years: readonly (readonly StubOutage[])[], cost?: CostModel): RunAccumulator {
   const services = ["api", "web"].map((name) => ({ name, objective: Number.NaN }));
   const record = new RunAccumulator({
     services,
@@ -56,7 +56,7 @@ const down = (service: number, hours: number) => ({ service, duration: hours * H
 /** Twenty years in which both services have the same downtime: 1 h, 2 h, 3 h and so on. */
 const TOGETHER = Array.from({ length: 20 }, (_, year) => [down(0, 1 + year), down(1, 1 + year)]);
 
-const costWith = (perHour: readonly number[]): Cost => ({
+const costWith = (perHour: readonly number[]): CostModel => ({
   currency: "USD",
   period: 3 * YEAR,
   items: [{ name: "licences", total: 900, optional: false }],
@@ -168,7 +168,12 @@ describe("cost per nine gained", () => {
       down(0, 1 + (year % 3)),
       down(1, 5 + (year % 3)),
     ]);
-    const costs = costsPerNine([resultOf(seldom, 500), resultOf([]), resultOf(often), resultOf(often, 200)]);
+    const costs = costsPerNineOverCheapest([
+      resultOf(seldom, 500),
+      resultOf([]),
+      resultOf(often),
+      resultOf(often, 200),
+    ]);
     const kinds = costs.map(({ service, results }) => [service, ...results.map((result) => result?.kind)]);
     expect(kinds).toEqual([
       ["api", "more", undefined, undefined, "cheapest"],
@@ -179,6 +184,6 @@ describe("cost per nine gained", () => {
     // values.
     const mean = (least: number) => (14 * least + 13 * (least + 1) + 13 * (least + 2)) / 40;
     expect(more.value.estimate).toBeCloseTo(300 / Math.log10(mean(100) / mean(1)), 6);
-    expect(costsPerNine([resultOf(often, 1)])).toEqual([]);
+    expect(costsPerNineOverCheapest([resultOf(often, 1)])).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
-import { ColumnLog } from "../../../../src/tables/column-log.ts";
+import { TableRowCollector } from "../../../../src/tables/column-log.ts";
 import { ACTIVITY } from "../../../../src/tables/tables.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
@@ -23,7 +23,7 @@ function platformOf(rows: readonly Partial<Record<(typeof ACTIVITY.columns)[numb
     horizon: 2 * YEAR,
   });
   const simulator = new StubSimulator(() => []);
-  const activity = new ColumnLog(ACTIVITY);
+  const activity = new TableRowCollector(ACTIVITY);
   rows.forEach((cells, replication) => {
     simulator.run("", replication);
     const row = activity.add();

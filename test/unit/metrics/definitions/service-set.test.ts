@@ -10,10 +10,10 @@ import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts"
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
 import type { Blocks } from "../../../../src/report/document/document.ts";
-import { renderBlocks } from "../../../../src/report/document/terminal.ts";
+import { renderBlocksForTerminal } from "../../../../src/report/document/terminal.ts";
 import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { identicalServicesSentences } from "../../../../src/report/views/run/sentences.ts";
-import { ONE_SCREEN, runSummary } from "../../../../src/report/views/run/summary.ts";
+import { ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "../../../../src/report/views/run/summary.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 
@@ -113,14 +113,14 @@ describe("three identical tenant services on four hosts", () => {
     } as unknown as RunManifest;
     const result = { run: manifest, ...estimates };
     const render = (blocks: Blocks): string =>
-      renderBlocks(blocks, { colors: pc.createColors(false), width: 200 });
+      renderBlocksForTerminal(blocks, { colors: pc.createColors(false), width: 200 });
     const namesIn = (text: string): string[] => [...new Set(text.match(/\btenant-\w+/g))];
 
     it("are represented by the worst one on the first screen", () => {
       const [worst] = set.services.toSorted(
         (a, b) => a.metrics.availability.estimate - b.metrics.availability.estimate,
       );
-      const summary = render(runSummary(result, ONE_SCREEN, []));
+      const summary = render(runSummary(result, ONE_SCREEN_SUMMARY_LIMITS, []));
       expect(namesIn(summary)).toEqual([worst.name, "tenant-all", "tenant-most"]);
       expect(summary).toContain("2 more services are listed by --full.");
     });

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { verdictOf } from "../../../../src/metrics/definitions/service/objective.ts";
+import { availabilitySloVerdict } from "../../../../src/metrics/definitions/service/objective.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { metricRows } from "../../../../src/metrics/estimates/metric-rows.ts";
 import { smallSampleWarnings } from "../../../../src/metrics/estimates/warnings.ts";
@@ -253,12 +253,12 @@ test("decides an objective only if the whole interval is on one side of it", () 
     observations: 20,
     method: "",
   };
-  expect(verdictOf(interval, 0.98)).toBe("met");
-  expect(verdictOf(interval, 0.981)).toBe("undecided");
-  expect(verdictOf(interval, 0.995)).toBe("undecided");
-  expect(verdictOf(interval, 0.996)).toBe("missed");
+  expect(availabilitySloVerdict(interval, 0.98)).toBe("met");
+  expect(availabilitySloVerdict(interval, 0.981)).toBe("undecided");
+  expect(availabilitySloVerdict(interval, 0.995)).toBe("undecided");
+  expect(availabilitySloVerdict(interval, 0.996)).toBe("missed");
   // Fewer than 20 observations decide nothing, whatever the interval.
-  expect(verdictOf({ ...interval, observations: 19 }, 0.98)).toBe("undecided");
+  expect(availabilitySloVerdict({ ...interval, observations: 19 }, 0.98)).toBe("undecided");
 });
 
 test("estimates no services from zero replications", () => {

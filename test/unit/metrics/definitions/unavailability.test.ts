@@ -3,11 +3,11 @@ import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import type { SloVerdict } from "../../../../src/metrics/definitions/service/objective.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
-import type { Part } from "../../../../src/model/services.ts";
+import type { ComponentRef } from "../../../../src/model/services.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { exponential, uniforms } from "../../statistics/random.ts";
 
-const HOSTS: Part[] = [0, 1, 2].map((index) => ({ kind: "host", index }));
+const HOSTS: ComponentRef[] = [0, 1, 2].map((index) => ({ kind: "host", index }));
 
 /** A thousand years. In every tenth year, the first service is down for 4 to 10 h. */
 const THOUSAND_YEARS = Array.from({ length: 1000 }, (_, year): StubOutage[] =>

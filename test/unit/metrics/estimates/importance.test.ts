@@ -1,9 +1,9 @@
 /** Checks the confidence intervals of importance measures against numerical derivatives. */
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
-import { importanceFor } from "../../../../src/metrics/estimates/importance.ts";
+import { componentImportanceRows } from "../../../../src/metrics/estimates/importance.ts";
 import { studentQuantile } from "../../../../src/statistics/distributions.ts";
-import { ColumnLog } from "../../../../src/tables/column-log.ts";
+import { TableRowCollector } from "../../../../src/tables/column-log.ts";
 import { PARTS } from "../../../../src/tables/tables.ts";
 import { STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
@@ -30,7 +30,7 @@ test("the interval of risk achievement worth matches the delta method applied to
     horizon: YEAR,
   });
   const simulator = new StubSimulator((replication) => [{ duration: ROWS[replication][0], cause: 0 }]);
-  const parts = new ColumnLog(PARTS);
+  const parts = new TableRowCollector(PARTS);
   ROWS.forEach(([, failed_s, critical_s, direct_s, contributing_s], replication) => {
     simulator.run("", replication);
     for (const cells of [{ service: -1 }, { service: 0, critical_s, direct_s, contributing_s }]) {
@@ -40,7 +40,7 @@ test("the interval of risk achievement worth matches the delta method applied to
     }
   });
   record.add([...simulator.take().filter(({ table }) => table !== PARTS.name), parts.take()]);
-  const [row] = importanceFor(0, record, 0.95);
+  const [row] = componentImportanceRows(0, record, 0.95);
 
   const n = ROWS.length;
   const totals = ROWS[0].map((_, column) => ROWS.reduce((sum, cells) => sum + cells[column], 0));

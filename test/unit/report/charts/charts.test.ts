@@ -4,9 +4,14 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { drawIntervals, drawShares, drawSurvival, drawYears } from "../../../../src/report/charts/index.ts";
-import { DARK, LIGHT } from "../../../../src/report/charts/theme.ts";
-import { widthOf } from "../../../../src/report/svg/text.ts";
+import {
+  drawIntervals,
+  drawOutageSurvivalCurves,
+  drawShareBars,
+  drawYearlyDowntimeChart,
+} from "../../../../src/report/charts/index.ts";
+import { DARK_PALETTE, LIGHT_PALETTE } from "../../../../src/report/charts/theme.ts";
+import { textWidthUpperBound } from "../../../../src/report/svg/text.ts";
 import { HOSTILE, read } from "./read-chart.ts";
 import { allElements, parseXml, type XmlElement } from "./strict-xml.ts";
 
@@ -29,14 +34,14 @@ function drawAll(names: readonly string[], id: string): Record<string, string> {
       axis: c,
       reference: a,
     }),
-    shares: drawShares({ ...words, id: `${id}-shares`, rows, axis: c }),
-    survival: drawSurvival({
+    shares: drawShareBars({ ...words, id: `${id}-shares`, rows, axis: c }),
+    survival: drawOutageSurvivalCurves({
       ...words,
       id: `${id}-survival`,
       axis: c,
       curves: names.map((name) => ({ label: name, detail: name, points })),
     }),
-    years: drawYears({
+    years: drawYearlyDowntimeChart({
       ...words,
       id: `${id}-years`,
       budget: 60,
@@ -79,7 +84,11 @@ describe.each(plain)("the %s chart", (_, chart) => {
   });
 
   test("uses only the page's theme colors", () => {
-    const known = new Set(["none", "currentColor", ...Object.keys(LIGHT).map((name) => `var(--${name})`)]);
+    const known = new Set([
+      "none",
+      "currentColor",
+      ...Object.keys(LIGHT_PALETTE).map((name) => `var(--${name})`),
+    ]);
     const used = allElements(parseXml(chart)).flatMap(({ attributes }) =>
       ["fill", "stroke"].flatMap((name) => attributes.get(name) ?? []),
     );
@@ -98,7 +107,7 @@ describe.each([...plain, ...Object.entries(drawAll(LONG, "a"))])("the %s chart",
   test("keeps all text within the canvas, without overlaps", () => {
     for (const { texts, width: canvas } of Object.values(read(chart))) {
       const boxes = texts.map(({ text, x, y, anchor, size, isBold }) => {
-        const width = widthOf(text, { size, isBold });
+        const width = textWidthUpperBound(text, { size, isBold });
         const left = x - { start: 0, middle: width / 2, end: width }[anchor];
         return { text, left, right: left + width, top: y - size / 2, bottom: y + size / 2 };
       });
@@ -141,12 +150,12 @@ test("two sets of charts on one page have unique element ids that begin with the
 });
 
 test("the light and dark themes define the same colors", () => {
-  expect(Object.keys(DARK)).toEqual(Object.keys(LIGHT));
+  expect(Object.keys(DARK_PALETTE)).toEqual(Object.keys(LIGHT_PALETTE));
 });
 
 describe.each([
-  ["light", LIGHT],
-  ["dark", DARK],
+  ["light", LIGHT_PALETTE],
+  ["dark", DARK_PALETTE],
 ])("in the %s theme", (_, colors) => {
   test.each(["ink", "quiet", "accent", "good", "bad", "warn"])(
     "%s has a contrast of at least 4.5 as text",

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { IntervalChart } from "../../../../src/report/charts/index.ts";
 import { drawIntervals } from "../../../../src/report/charts/index.ts";
-import { widthOf } from "../../../../src/report/svg/text.ts";
+import { textWidthUpperBound } from "../../../../src/report/svg/text.ts";
 import { axisFrom, type Drawing, find, HOSTILE, numbers, read, textAt } from "./read-chart.ts";
 import { allElements, type XmlElement } from "./strict-xml.ts";
 
@@ -252,7 +252,7 @@ function checkDrawing(drawing: Drawing): void {
     expect(Number(place)).toBeLessThanOrEqual(Math.max(width, height) + 1);
   }
   for (const { text, x, anchor, size } of texts) {
-    const textWidth = widthOf(text, { size });
+    const textWidth = textWidthUpperBound(text, { size });
     const left = anchor === "start" ? x : anchor === "end" ? x - textWidth : x - textWidth / 2;
     expect(left).toBeGreaterThan(-30);
     expect(left + textWidth).toBeLessThan(width + 30);
@@ -260,6 +260,9 @@ function checkDrawing(drawing: Drawing): void {
   const axis = texts.filter(({ text, y }) => /^[−\d]/.test(text) && y > height - 44 && y < height - 20);
   const ends = axis
     .sort((a, b) => a.x - b.x)
-    .map(({ text, x, size }) => [x - widthOf(text, { size }) / 2, x + widthOf(text, { size }) / 2]);
+    .map(({ text, x, size }) => [
+      x - textWidthUpperBound(text, { size }) / 2,
+      x + textWidthUpperBound(text, { size }) / 2,
+    ]);
   for (const [i, [from]] of ends.slice(1).entries()) expect(from).toBeGreaterThan(ends[i][1]);
 }

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { drawShares } from "../../../../src/report/charts/index.ts";
+import { drawShareBars } from "../../../../src/report/charts/index.ts";
 import { axisFrom, find, numbers, read, textAt } from "./read-chart.ts";
 
 const CHART = {
@@ -15,7 +15,7 @@ const ROWS = [
 ];
 
 test("bars run from zero to their share, and whiskers between their bounds, in both drawings", () => {
-  for (const drawing of Object.values(read(drawShares({ ...CHART, rows: ROWS })))) {
+  for (const drawing of Object.values(read(drawShareBars({ ...CHART, rows: ROWS })))) {
     const toPx = axisFrom(drawing, ["0 %", 0], ["100 %", 1]);
     const bars = find(drawing, "rect", { fill: "var(--bar)" });
     expect(bars).toHaveLength(3);
@@ -35,7 +35,7 @@ test("bars run from zero to their share, and whiskers between their bounds, in b
 });
 
 test("labels are on the left and shares on the right, and details appear only in the wide drawing", () => {
-  const { wide, narrow } = read(drawShares({ ...CHART, rows: ROWS }));
+  const { wide, narrow } = read(drawShareBars({ ...CHART, rows: ROWS }));
   expect(textAt(wide, "hosts")).toMatchObject({ x: 0, anchor: "start" });
   expect(textAt(wide, "25 %").x).toBeGreaterThan(textAt(wide, "100 %").x);
   expect(textAt(wide, "20 … 30 %").y).toBe(textAt(wide, "25 %").y);
@@ -47,7 +47,7 @@ test("labels are on the left and shares on the right, and details appear only in
 
 test("the axis is scaled so that small shares fill the available width", () => {
   const rows = [{ label: "a", estimate: 0.02, lower: 0.01, upper: 0.03, value: "2 %" }];
-  const { wide } = read(drawShares({ ...CHART, rows }));
+  const { wide } = read(drawShareBars({ ...CHART, rows }));
   const toPx = axisFrom(wide, ["0 %", 0], ["1 %", 0.01]);
   const [x, width] = numbers(find(wide, "rect")[0], "x", "width");
   expect(Math.abs(x + width - toPx(0.02))).toBeLessThan(0.2);
@@ -56,18 +56,18 @@ test("the axis is scaled so that small shares fill the available width", () => {
 
 test("draws zero shares and clamps open bounds to the axis, but returns undefined without a valid row", () => {
   const zero = { label: "a", estimate: 0, lower: 0, upper: 0, value: "0 %" };
-  const none = read(drawShares({ ...CHART, rows: [zero] })).wide;
+  const none = read(drawShareBars({ ...CHART, rows: [zero] })).wide;
   expect(find(none, "rect")).toHaveLength(1);
   textAt(none, "100 %");
   const open = { ...zero, estimate: 0.5, lower: null, upper: null };
-  const { wide } = read(drawShares({ ...CHART, rows: [open] }));
+  const { wide } = read(drawShareBars({ ...CHART, rows: [open] }));
   const toPx = axisFrom(wide, ["0 %", 0], ["100 %", 1]);
   const [whisker] = find(wide, "line", { stroke: "var(--ink)" }).map((line) => numbers(line, "x1", "x2"));
   expect(Math.abs(whisker[0] - toPx(0))).toBeLessThan(0.2);
   expect(Math.abs(whisker[1] - toPx(1))).toBeLessThan(0.2);
   const beyond = { ...open, lower: -0.2, upper: 1.3 };
-  const same = find(read(drawShares({ ...CHART, rows: [beyond] })).wide, "line", { stroke: "var(--ink)" });
+  const same = find(read(drawShareBars({ ...CHART, rows: [beyond] })).wide, "line", { stroke: "var(--ink)" });
   expect(numbers(same[0], "x1", "x2")).toEqual(whisker);
-  expect(drawShares({ ...CHART, rows: [] })).toBeUndefined();
-  expect(drawShares({ ...CHART, rows: [{ ...zero, estimate: Number.NaN }] })).toBeUndefined();
+  expect(drawShareBars({ ...CHART, rows: [] })).toBeUndefined();
+  expect(drawShareBars({ ...CHART, rows: [{ ...zero, estimate: Number.NaN }] })).toBeUndefined();
 });

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, test } from "vitest";
-import { drawSurvival, drawYears } from "../../../../src/report/charts/index.ts";
+import { drawOutageSurvivalCurves, drawYearlyDowntimeChart } from "../../../../src/report/charts/index.ts";
 import { corners, type Drawing, find, numbers, type Point, read, textAt } from "./read-chart.ts";
 
 const LABELS = { id: "curve", title: "A curve", description: "As told." };
@@ -40,7 +40,7 @@ describe("the survival chart", () => {
   ];
 
   test("steps down to the remaining share at each outage duration, in both drawings", () => {
-    const chart = drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] });
+    const chart = drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] });
     for (const drawing of Object.values(read(chart))) {
       const { x, y } = scales(drawing, ["1 min", 60], ["1 h", 3600], ["100 %", 1]);
       const [curve] = lines(drawing);
@@ -55,7 +55,9 @@ describe("the survival chart", () => {
   });
 
   test("draws the confidence band between the bounds", () => {
-    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] }));
+    const { wide } = read(
+      drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] }),
+    );
     const { y } = scales(wide, ["1 min", 60], ["1 h", 3600], ["100 %", 1]);
     const [band] = find(wide, "path", { fill: "var(--series-1)" }).map(corners);
     const heights = new Set(band.map((corner) => corner.y));
@@ -66,19 +68,19 @@ describe("the survival chart", () => {
 
   test("reserves no legend space for an unlabeled curve", () => {
     const height = (label: string) =>
-      read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label, points }] })).wide.height;
+      read(drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves: [{ label, points }] })).wide.height;
     expect(height("")).toBeLessThan(height("a name"));
   });
 
   test("draws no band if any point lacks bounds", () => {
     const curves = [{ label: "", points: [...points, { x: 6000, share: 0 }] }];
-    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves }));
+    const { wide } = read(drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves }));
     expect(find(wide, "path", { fill: "var(--series-1)" })).toHaveLength(0);
   });
 
   test("gives twelve curves distinct line styles, which the legend repeats", () => {
     const curves = Array.from({ length: 12 }, (_, i) => ({ label: `variant ${i}`, points }));
-    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves }));
+    const { wide } = read(drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves }));
     const styleOf = ({ attributes }: { attributes: ReadonlyMap<string, string> }) =>
       `${attributes.get("stroke")} ${attributes.get("stroke-dasharray")}`;
     const drawn = find(wide, "path", { fill: "none" }).map(styleOf);
@@ -98,7 +100,9 @@ describe("the survival chart", () => {
 
   test("simplifies 20,000 points to a short path without moving a step by more than a pixel", () => {
     const many = Array.from({ length: 20_000 }, (_, i) => ({ x: 1 + i * 3, share: 1 - (i + 1) / 20_000 }));
-    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points: many }] }));
+    const { wide } = read(
+      drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves: [{ label: "", points: many }] }),
+    );
     const { x, y } = scales(wide, ["1 min", 60], ["1 h", 3600], ["100 %", 1]);
     const [curve] = lines(wide);
     expect(curve.length).toBeLessThan(1500);
@@ -113,11 +117,11 @@ describe("the survival chart", () => {
 
   test("draws a single duration, but nothing if no duration is above zero", () => {
     const singlePoint = (x: number) => [{ label: "a", points: [{ x, share: 0 }] }];
-    expect(lines(read(drawSurvival({ ...LABELS, axis: AXIS, curves: singlePoint(42) })).wide)).toHaveLength(
-      1,
-    );
+    expect(
+      lines(read(drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves: singlePoint(42) })).wide),
+    ).toHaveLength(1);
     for (const curves of [[], [{ label: "a", points: [] }], singlePoint(0)]) {
-      expect(drawSurvival({ ...LABELS, axis: AXIS, curves })).toBeUndefined();
+      expect(drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves })).toBeUndefined();
     }
   });
 
@@ -126,7 +130,9 @@ describe("the survival chart", () => {
       { x, share: 0.5 },
       { x: x * 1.01, share: 0 },
     ];
-    const { wide } = read(drawSurvival({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] }));
+    const { wide } = read(
+      drawOutageSurvivalCurves({ ...LABELS, axis: AXIS, curves: [{ label: "", points }] }),
+    );
     expect(wide.texts.filter(({ y }) => y > wide.height - 40 && y < wide.height - 20).length).toBeGreaterThan(
       1,
     );
@@ -139,7 +145,7 @@ describe("the chart of yearly downtime", () => {
   const downtimes = Array.from({ length: 100 }, (_, i) => (i % 25 < 18 ? 0 : i % 25 < 23 ? 600 : 36_000));
 
   test("starts at the share of years with downtime, and steps down at each value", () => {
-    const chart = drawYears({ ...LABELS, variants: [{ label: "", downtimes }], budget: 3600 });
+    const chart = drawYearlyDowntimeChart({ ...LABELS, variants: [{ label: "", downtimes }], budget: 3600 });
     for (const drawing of Object.values(read(chart))) {
       const { x, y } = scales(drawing, ["10 min", 600], ["1 h", 3600], ["30 %", 0.3]);
       const [curve] = lines(drawing);
@@ -151,7 +157,9 @@ describe("the chart of yearly downtime", () => {
   });
 
   test("states how many years had no downtime or breached the SLO, and draws the error budget as a line", () => {
-    const { wide } = read(drawYears({ ...LABELS, variants: [{ label: "", downtimes }], budget: 3600 }));
+    const { wide } = read(
+      drawYearlyDowntimeChart({ ...LABELS, variants: [{ label: "", downtimes }], budget: 3600 }),
+    );
     textAt(wide, "no downtime in 72 % of years, SLO breached in 8 of 100 years");
     const { x } = scales(wide, ["10 min", 600], ["12 h", 43_200], ["30 %", 0.3]);
     const [budget] = find(wide, "line", { stroke: "var(--ink)" });
@@ -161,13 +169,13 @@ describe("the chart of yearly downtime", () => {
 
   test("counts a year that uses exactly the whole budget as meeting the SLO", () => {
     const variants = [{ label: "", downtimes: [3600, 3601, 0, 0] }];
-    const { wide } = read(drawYears({ ...LABELS, variants, budget: 3600 }));
+    const { wide } = read(drawYearlyDowntimeChart({ ...LABELS, variants, budget: 3600 }));
     textAt(wide, "no downtime in 2 of 4 years, SLO breached in 1 of 4 years");
   });
 
   test("states when every year had downtime but none breached the SLO", () => {
     const { wide } = read(
-      drawYears({ ...LABELS, variants: [{ label: "", downtimes: [1, 2, 3] }], budget: 3600 }),
+      drawYearlyDowntimeChart({ ...LABELS, variants: [{ label: "", downtimes: [1, 2, 3] }], budget: 3600 }),
     );
     textAt(wide, "downtime in all 3 years, SLO breached in none of 3 years");
     expect(lines(wide)).toHaveLength(1);
@@ -176,7 +184,7 @@ describe("the chart of yearly downtime", () => {
   });
 
   test("draws no budget line if the error budget is zero", () => {
-    const chart = drawYears({ ...LABELS, variants: [{ label: "", downtimes }], budget: 0 });
+    const chart = drawYearlyDowntimeChart({ ...LABELS, variants: [{ label: "", downtimes }], budget: 0 });
     expect(find(read(chart).wide, "line", { stroke: "var(--ink)" })).toHaveLength(0);
   });
 
@@ -187,7 +195,7 @@ describe("the chart of yearly downtime", () => {
     [40, 300, "no downtime in 87 % of years"],
   ])("describes %d of %d years with downtime as: %s", (down, years, text) => {
     const downtimes = Float64Array.from({ length: years }, (_, i) => (i < down ? 60 : 0));
-    textAt(read(drawYears({ ...LABELS, variants: [{ label: "", downtimes }] })).wide, text);
+    textAt(read(drawYearlyDowntimeChart({ ...LABELS, variants: [{ label: "", downtimes }] })).wide, text);
   });
 
   test("keeps a variant without downtime at zero beside one with downtime", () => {
@@ -196,7 +204,7 @@ describe("the chart of yearly downtime", () => {
       { label: "bad", downtimes: [0, 50, 0] },
       { label: "not simulated for a year", downtimes: [] },
     ];
-    const { wide } = read(drawYears({ ...LABELS, variants }));
+    const { wide } = read(drawYearlyDowntimeChart({ ...LABELS, variants }));
     const { y } = scales(wide, ["30 s", 30], ["1 min", 60], ["30 %", 0.3]);
     const [good] = lines(wide);
     expect(good.every((corner) => Math.abs(corner.y - y(0)) < 0.2)).toBe(true);
@@ -205,7 +213,7 @@ describe("the chart of yearly downtime", () => {
 
   test("is not drawn if there are no years, or none with downtime", () => {
     for (const variants of [[], [{ label: "", downtimes: [] }], [{ label: "", downtimes: [0, 0] }]]) {
-      expect(drawYears({ ...LABELS, variants, budget: 3600 })).toBeUndefined();
+      expect(drawYearlyDowntimeChart({ ...LABELS, variants, budget: 3600 })).toBeUndefined();
     }
   });
 });

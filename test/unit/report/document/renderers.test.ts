@@ -11,11 +11,11 @@ import {
   section,
   table,
   text,
-  warn,
+  warningToneLine,
 } from "../../../../src/report/document/document.ts";
 import { renderHtml } from "../../../../src/report/document/html.tsx";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
-import { renderBlocks, renderTerminal } from "../../../../src/report/document/terminal.ts";
+import { renderBlocksForTerminal, renderTerminal } from "../../../../src/report/document/terminal.ts";
 
 const styleFor = (width: number) => ({ colors: pc.createColors(false), width });
 const widest = (output: string) => Math.max(...output.split("\n").map(({ length }) => length));
@@ -36,7 +36,11 @@ const DOCUMENT = {
   title: "Site",
   blocks: [
     SERVICES,
-    section({ id: "more", title: "More", fold: "screen" }, text("Fine.", warn("Careful.")), list(["one"])),
+    section(
+      { id: "more", title: "More", fold: "screen" },
+      text("Fine.", warningToneLine("Careful.")),
+      list(["one"]),
+    ),
     section({ id: "empty", title: "Empty" }, false, [undefined]),
     figure("Chart", () => "<svg></svg>", code("quorate run")),
   ],
@@ -61,13 +65,13 @@ More
   });
 
   test("drops optional columns before it moves an interval below its estimate", () => {
-    expect(renderBlocks(SERVICES, styleFor(34))).toContain("api       4.0 h (3.9 … 4.2)  10 h\n");
-    expect(renderBlocks(SERVICES, styleFor(28))).toMatch(/api +4\.0 h +10 h\n +\(3\.9 … 4\.2\)\n/);
+    expect(renderBlocksForTerminal(SERVICES, styleFor(34))).toContain("api       4.0 h (3.9 … 4.2)  10 h\n");
+    expect(renderBlocksForTerminal(SERVICES, styleFor(28))).toMatch(/api +4\.0 h +10 h\n +\(3\.9 … 4\.2\)\n/);
   });
 
   test("continues a wide table below itself and repeats the first column", () => {
     const columns = Array.from({ length: 12 }, (_, i) => [`c${i}`, () => `99.999999999${i} %`] as const);
-    const output = renderBlocks(
+    const output = renderBlocksForTerminal(
       table("Wide", ["api"], [["service", (name) => name], ...columns]),
       styleFor(80),
     );
@@ -91,7 +95,7 @@ More
             ["c", ([, , , d]) => d],
           ],
         );
-        const output = renderBlocks(block, styleFor(width));
+        const output = renderBlocksForTerminal(block, styleFor(width));
         expect(widest(output)).toBeLessThanOrEqual(width);
         expect(digits(output)).toBe(digits(items.flat().join("")));
       }),

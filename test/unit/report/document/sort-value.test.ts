@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sortValue } from "../../../../src/report/document/sort-value.ts";
+import { numericSortKey } from "../../../../src/report/document/sort-value.ts";
 
 test.each([
   [
@@ -24,10 +24,10 @@ test.each([
   [["30m", "4h", "2d"]],
   [["9", "10", "1,000"]],
 ])("%j is in ascending order", (texts) => {
-  const values = texts.map(sortValue);
+  const values = texts.map(numericSortKey);
   for (let i = 1; i < values.length; i++) expect(values[i], texts[i]).toBeGreaterThan(values[i - 1]!);
 });
 
 test.each(["none seen", "rack-2", "2 of 3", ""])("%j is no amount", (text) => {
-  expect(sortValue(text)).toBeUndefined();
+  expect(numericSortKey(text)).toBeUndefined();
 });

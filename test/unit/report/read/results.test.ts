@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
-import { readResults } from "../../../../src/report/read/results.ts";
-import type { RunData } from "../../../../src/report/read/run-data.ts";
+import { readResultsForReport } from "../../../../src/report/read/results.ts";
+import type { RunReportData } from "../../../../src/report/read/run-data.ts";
 import { writeReport } from "../../../../src/report/write.ts";
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
@@ -14,8 +14,8 @@ import { runInto, TWO_OF_THREE } from "../write-run.ts";
 const inFolder = useTemporaryFolder();
 const FOUR_HOSTS = TWO_OF_THREE.replace("count: 3", "count: 4");
 
-async function readSingleRun(folder: string): Promise<RunData> {
-  const results = await readResults(folder);
+async function readSingleRun(folder: string): Promise<RunReportData> {
+  const results = await readResultsForReport(folder);
   if (results.kind !== "run") throw new Error("not a run");
   return results.run;
 }
@@ -66,7 +66,7 @@ describe("a run read from its folder", () => {
 describe("a folder of several runs", () => {
   test("is read without differences if the runs were not compared", async () => {
     for (const name of ["a", "b"]) await runInto(inFolder(name), TWO_OF_THREE, { name });
-    const results = await readResults(inFolder());
+    const results = await readResultsForReport(inFolder());
     if (results.kind !== "several") throw new Error("one run");
     expect(results.runs.map(({ result }) => result.run.scenario.name)).toEqual(["a", "b"]);
     expect(results.differences).toBeUndefined();
@@ -74,7 +74,7 @@ describe("a folder of several runs", () => {
 
   test("is read with the stored differences if it is a comparison", async () => {
     const finished = await compareInto(inFolder("c"), { a: TWO_OF_THREE, four: FOUR_HOSTS });
-    const results = await readResults(inFolder("c"));
+    const results = await readResultsForReport(inFolder("c"));
     if (results.kind !== "several") throw new Error("one run");
     const records = finished.map(({ accumulator }) => accumulator);
     expect(results.differences).toEqual(compareVariants(records, 0.95));
@@ -133,7 +133,7 @@ describe("reading invalid results", () => {
   ])("fails with a one-line ResultsError for: %s", async (_, damage, message) => {
     cpSync(intact, inFolder("run"), { recursive: true });
     damage(inFolder("run"));
-    const error = await readResults(inFolder("run")).catch((reason: unknown) => reason);
+    const error = await readResultsForReport(inFolder("run")).catch((reason: unknown) => reason);
     expect(error).toBeInstanceOf(Error);
     expect((error as Error).name).toBe("ResultsError");
     expect((error as Error).message).toMatch(message);
@@ -152,10 +152,12 @@ describe("reading invalid results", () => {
     edit(inFolder("c"), (run) =>
       Object.assign((run.variants as { folder: string }[])[0], { folder: "../c2" }),
     );
-    await expect(readResults(inFolder("c"))).rejects.toThrow("does not list ..");
+    await expect(readResultsForReport(inFolder("c"))).rejects.toThrow("does not list ..");
     edit(inFolder("c"), (run) => Object.assign((run.variants as { folder: string }[])[0], { folder: ".." }));
-    await expect(readResults(inFolder("c"))).rejects.toThrow("does not list ..");
+    await expect(readResultsForReport(inFolder("c"))).rejects.toThrow("does not list ..");
     edit(inFolder("c"), (run) => Object.assign(run, { variants: [] }));
-    await expect(readResults(inFolder("c"))).rejects.toThrow("no variant of this comparison was finished");
+    await expect(readResultsForReport(inFolder("c"))).rejects.toThrow(
+      "no variant of this comparison was finished",
+    );
   });
 });

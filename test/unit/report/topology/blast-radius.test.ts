@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { needsOf, tightestConditionOf } from "../../../../src/playground/margin.ts";
+import { kOfNConditionsOfService, tightestConditionOf } from "../../../../src/playground/margin.ts";
 import { statusLines } from "../../../../src/report/narrative/status.ts";
 import { blastRadiusSentences, worsenedBlastRadii } from "../../../../src/report/topology/blast-radius.ts";
-import { snapshotOf } from "../../../../src/report/topology/snapshot.ts";
+import { simulateTopologySnapshot } from "../../../../src/report/topology/snapshot.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 
 /**
@@ -22,7 +22,7 @@ const model = modelOf({
   services: { api: { quorum: { etcd: "vm" } } },
   script: [{ at: "10m", fail: "rack-1", for: "1h" }],
 });
-const snapshotAt = (time: number) => snapshotOf(model, { seed: "1", replication: 0 }, time);
+const snapshotAt = (time: number) => simulateTopologySnapshot(model, { seed: "1", replication: 0 }, time);
 
 test("initially only the array is a single point of failure, even though a rack is about to fail", () => {
   const { plan, blastRadii } = snapshotAt(590);
@@ -33,7 +33,7 @@ test("initially only the array is a single point of failure, even though a rack 
 
 test("the quorum has no margin while a rack is down", () => {
   const { plan, moment } = snapshotAt(660);
-  expect(tightestConditionOf(needsOf(plan, 0), moment)).toMatchObject({
+  expect(tightestConditionOf(kOfNConditionsOfService(plan, 0), moment)).toMatchObject({
     have: 2,
     need: 2,
     what: "etcd members",

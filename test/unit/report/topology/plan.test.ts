@@ -1,9 +1,13 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Model } from "../../../../src/model/model.ts";
-import type { Box } from "../../../../src/report/topology/boxes.ts";
+import type { TopologyBox } from "../../../../src/report/topology/boxes.ts";
 import { shortCodesFor } from "../../../../src/report/topology/names.ts";
-import { abbreviationsOf, layOutSite, visibleParts } from "../../../../src/report/topology/plan.ts";
+import {
+  abbreviationExamples,
+  layOutTopology,
+  visibleDomainsAndHosts,
+} from "../../../../src/report/topology/plan.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
 
 function site(domains: string, hosts: string, count = 4): Model {
@@ -16,7 +20,7 @@ function site(domains: string, hosts: string, count = 4): Model {
  * if it is redundant, or with "?" if no host needs it. Parentheses enclose a box, and a number counts its
  * hosts.
  */
-function layoutText(model: Model, { bars, boxes, hosts }: Box = layOutSite(model).site): string {
+function layoutText(model: Model, { bars, boxes, hosts }: TopologyBox = layOutTopology(model).site): string {
   const name = (domain: number) => model.domains[domain]?.name ?? "";
   return [
     ...bars.map(
@@ -68,18 +72,18 @@ test.each([
 });
 
 test("a thousand hosts are hidden until their box is expanded", () => {
-  const plan = layOutSite(site("room: 2", "in: room", 1000));
-  expect(visibleParts(plan).map((part) => plan.names[part])).toEqual(["room-1", "room-2"]);
-  expect(visibleParts(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
+  const plan = layOutTopology(site("room: 2", "in: room", 1000));
+  expect(visibleDomainsAndHosts(plan).map((part) => plan.names[part])).toEqual(["room-1", "room-2"]);
+  expect(visibleDomainsAndHosts(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
 });
 
 test("every domain and physical host of every example scenario is in the layout", () => {
-  const within = (box: Box): Box[] => [box, ...box.boxes.flatMap(within)];
+  const within = (box: TopologyBox): TopologyBox[] => [box, ...box.boxes.flatMap(within)];
   for (const file of readdirSync("scenarios").filter((name) => name.endsWith(".yaml"))) {
-    const plan = layOutSite(compile(loadScenario(`scenarios/${file}`)));
+    const plan = layOutTopology(compile(loadScenario(`scenarios/${file}`)));
     const { model, parts, dedicatedDomains, fullNames } = plan;
     const placed = [
-      ...visibleParts(plan, new Set(within(plan.site))),
+      ...visibleDomainsAndHosts(plan, new Set(within(plan.site))),
       ...dedicatedDomains.flat().map((domain) => parts.firstDomain + domain),
     ];
     const expected = [...model.domains, ...model.hosts.filter(({ nestedIn }) => nestedIn === undefined)];
@@ -90,7 +94,9 @@ test("every domain and physical host of every example scenario is in the layout"
 });
 
 test("the legend explains one abbreviation for each group of labeled instances", () => {
-  expect(abbreviationsOf(layOutSite(compile(loadScenario("scenarios/opencenter-vsphere.yaml"))))).toEqual([
+  expect(
+    abbreviationExamples(layOutTopology(compile(loadScenario("scenarios/opencenter-vsphere.yaml")))),
+  ).toEqual([
     { label: "cp1", name: "control-plane-1" },
     { label: "vc1", name: "vcenter-1" },
   ]);

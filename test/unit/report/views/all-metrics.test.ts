@@ -2,7 +2,7 @@ import pc from "picocolors";
 import { describe, expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
-import { renderBlocks } from "../../../../src/report/document/terminal.ts";
+import { renderBlocksForTerminal } from "../../../../src/report/document/terminal.ts";
 import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
@@ -28,7 +28,9 @@ function section(hours: readonly number[], objective: number, { width = 80, hori
   });
   record.add(simulator.take());
   const result = { ...estimateRun(record, 0.95), run: { confidence: 0.95, method: { kind: "fixed" } } };
-  return renderBlocks(allMetricsSection(result), { colors: pc.createColors(false), width }).split("\n");
+  return renderBlocksForTerminal(allMetricsSection(result), { colors: pc.createColors(false), width }).split(
+    "\n",
+  );
 }
 
 const row = (lines: readonly string[], label: string) =>

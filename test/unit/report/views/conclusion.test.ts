@@ -1,7 +1,10 @@
 import { expect, it } from "vitest";
 import type { Difference } from "../../../../src/analysis/compare/comparison.ts";
 import type { ServiceResult } from "../../../../src/metrics/estimates/result.ts";
-import { conclusionsOf, servicesNeverDown } from "../../../../src/report/views/compare/conclusion.ts";
+import {
+  downtimeConclusionsByService,
+  servicesNeverDown,
+} from "../../../../src/report/views/compare/conclusion.ts";
 
 const MINUTE = 60;
 /** An empty set of never-down services, meaning that every service had an outage. */
@@ -38,7 +41,8 @@ function difference(
   };
 }
 
-const sentences = (...differences: Difference[]) => conclusionsOf(differences, NONE)[0].sentences;
+const sentences = (...differences: Difference[]) =>
+  downtimeConclusionsByService(differences, NONE)[0].sentences;
 
 it("names the better of two variants in either order, with the interval stated in its favor", () => {
   const minutes = [-70, -41, -12] as const;
@@ -72,7 +76,7 @@ it("reports two variants that were identical in all replications", () => {
 
 it("reports a service that was never down, without asking for more replications", () => {
   const pairs = [difference("b", "a", "alike"), difference("c", "a", "alike"), difference("c", "b", "alike")];
-  expect(conclusionsOf(pairs, new Set(["api"]))).toEqual([
+  expect(downtimeConclusionsByService(pairs, new Set(["api"]))).toEqual([
     {
       service: "api",
       kind: "none",
@@ -98,7 +102,7 @@ it("names the best of several only when it beats every other", () => {
     difference("c", "a", "undecided", { minutes: [-5, 1, 6], replications_needed: 900 }),
     difference("c", "b", "worse", { minutes: [12, 42, 71] }),
   ];
-  expect(conclusionsOf(pairs, NONE)[0]).toMatchObject({ kind: "best", best: "b" });
+  expect(downtimeConclusionsByService(pairs, NONE)[0]).toMatchObject({ kind: "best", best: "b" });
   expect(sentences(...pairs)[0]).toBe(
     "b is the best of 3: its downtime per year is 41 min (12 … 70) less than a and 42 min (12 … 71) less than c, with 95 % confidence.",
   );
@@ -110,7 +114,7 @@ it("lists the worse variants and the undecided pairs when none is best", () => {
     difference("c", "a", "better", { minutes: [-80, -45, -14] }),
     difference("c", "b", "undecided", { minutes: [-9, -4, 2], replications_needed: 900 }),
   ];
-  const [conclusion] = conclusionsOf(pairs, NONE);
+  const [conclusion] = downtimeConclusionsByService(pairs, NONE);
   expect(conclusion.kind).toBe("some");
   expect(conclusion.best).toBeUndefined();
   expect(conclusion.sentences).toEqual([
@@ -138,7 +142,7 @@ it("draws a separate conclusion for each service", () => {
     difference("b", "a", "alike", { service: "workers" }),
     difference("b", "a", "worse", { service: "workers", metric: "outages_per_year" }),
   ];
-  expect(conclusionsOf(pairs, NONE).map(({ service, kind }) => [service, kind])).toEqual([
+  expect(downtimeConclusionsByService(pairs, NONE).map(({ service, kind }) => [service, kind])).toEqual([
     ["api", "best"],
     ["workers", "none"],
   ]);

@@ -1,11 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { shareOfOutagesLongerThan } from "../../../../src/report/views/run/durations.ts";
-import { shareOver } from "../../../../src/report/views/run/years.ts";
+import { shareOfValuesAbove } from "../../../../src/report/views/run/years.ts";
 
 describe("the shares in report tables", () => {
   test("count only the years whose downtime is strictly above a limit", () => {
     const years = Float64Array.of(0, 0, 60, 3600);
-    expect([0, 59, 60, 3600, 1e9].map((limit) => shareOver(years, limit))).toEqual([0.5, 0.5, 0.25, 0, 0]);
+    expect([0, 59, 60, 3600, 1e9].map((limit) => shareOfValuesAbove(years, limit))).toEqual([
+      0.5, 0.5, 0.25, 0, 0,
+    ]);
   });
 
   test("count the outages that last longer than x, before, at and after each step of the curve", () => {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Result } from "../../../../src/metrics/estimates/result.ts";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
-import { validateViews } from "../../../../src/report/views/validate.ts";
-import { firstWarnings, warningLines } from "../../../../src/report/views/warnings.ts";
+import { validationOutput } from "../../../../src/report/views/validate.ts";
+import { warningLines, warningLinesForOneScreen } from "../../../../src/report/views/warnings.ts";
 import { toWarning, type Warning } from "../../../../src/warnings/warning.ts";
 
 /** Returns the warning lines of the scenarios s1, s2 and so on, which have the given warnings. */
@@ -96,7 +96,7 @@ test("validate prints a warning that files share after the last file, and the ot
     notes: [],
     diagnostics: [unused(i === 1 ? "attic" : "lab", file)],
   }));
-  const [a, b, c, shared] = validateViews(files).map(renderMarkdown);
+  const [a, b, c, shared] = validationOutput(files).map(renderMarkdown);
   expect(a + c).not.toContain("Nothing is in");
   expect(b).toContain("b.yaml:3:5 domains: Nothing is in attic");
   expect(shared).toContain("In a.yaml, c.yaml: line 3:5 domains: Nothing is in lab");
@@ -109,7 +109,7 @@ test("keeps an interruption on a screen that has room for only one warning", () 
     toWarning({ code: "interrupted", parts: [], figures: { finished: 117, asked: 600 } }),
   ];
   const runs = [{ run: { scenario: { name: "s1" }, diagnostics } }] as unknown as Result[];
-  expect(firstWarnings(warningLines(runs, "varied"), 2).map(({ text }) => text)).toEqual([
+  expect(warningLinesForOneScreen(warningLines(runs, "varied"), 2).map(({ text }) => text)).toEqual([
     expect.stringMatching(/^The run was interrupted after 117 of 600 replications\./),
   ]);
 });

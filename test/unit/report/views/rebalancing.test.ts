@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { recommendationsOf } from "../../../../src/report/views/compare/recommendation.ts";
+import { rebalancingRecommendations } from "../../../../src/report/views/compare/recommendation.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { compared } from "./compared.ts";
 
@@ -44,7 +44,7 @@ describe("variants that differ in rebalancing", () => {
     expect(change("unmet_cpu_share", "t2")?.estimate).toBeCloseTo(-1 / 6, 3);
     expect((change("degraded_per_year", "t2")?.estimate ?? 0) / YEAR).toBeCloseTo(-1, 2);
     expect(change("degraded_per_year", "t1")?.verdict).toBe("alike");
-    expect(recommendationsOf(result)).toEqual([
+    expect(rebalancingRecommendations(result)).toEqual([
       { variant: "t2", among: ["base", "t1", "t2", "t5"], adequate: ["t2", "t5"], is_settled: true },
     ]);
     expect(title).toBe("Variant t2 has the recommended rebalancing setting");
@@ -53,18 +53,18 @@ describe("variants that differ in rebalancing", () => {
 
   it("recommend no rebalancing where there is no contention", async () => {
     const result = await compared(inFolder(), site(4, drs(5)), 12);
-    expect(recommendationsOf(result)).toMatchObject([{ variant: "base", adequate: ["base", "t5"] }]);
+    expect(rebalancingRecommendations(result)).toMatchObject([{ variant: "base", adequate: ["base", "t5"] }]);
   });
 
   it("do not recommend an overloaded variant for lack of replications", async () => {
     const result = await compared(inFolder(), site(6, drs(3)), 2);
-    expect(recommendationsOf(result)).toMatchObject([{ variant: "t3", is_settled: false }]);
+    expect(rebalancingRecommendations(result)).toMatchObject([{ variant: "t3", is_settled: false }]);
   });
 
   it("get no recommendation if their hosts differ too", async () => {
     const variant = "other: {clusters.site.rebalancing: drs, clusters.site.hosts.host.count: 3}";
     const result = await compared(inFolder(), site(6, variant), 12);
-    expect(recommendationsOf(result)).toEqual([]);
+    expect(rebalancingRecommendations(result)).toEqual([]);
     expect(result.text).toContain("stun time");
   });
 });

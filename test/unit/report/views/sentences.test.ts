@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { FamilyValue } from "../../../../src/metrics/definitions/metric.ts";
-import type { Objective } from "../../../../src/metrics/definitions/service/objective.ts";
+import type { MetricFamilyValue } from "../../../../src/metrics/definitions/metric.ts";
+import type { AvailabilitySloWithVerdict } from "../../../../src/metrics/definitions/service/objective.ts";
 import type { RunManifest } from "../../../../src/metrics/estimates/manifest.ts";
 import type { ServiceResult } from "../../../../src/metrics/estimates/result.ts";
 import {
@@ -9,7 +9,7 @@ import {
   serviceSentences,
 } from "../../../../src/report/views/run/sentences.ts";
 import {
-  budgetCell,
+  highestErrorBudgetUseCell,
   metSloLine,
   missedOrUndecidedSloLines,
   sloHeadline,
@@ -25,10 +25,10 @@ function interval(estimate: number, lower: number, upper: number): Interval {
 
 interface ServiceFields {
   readonly name?: string;
-  readonly objective?: Objective;
+  readonly objective?: AvailabilitySloWithVerdict;
   readonly thresholds?: ServiceResult["thresholds"];
   readonly metrics?: Partial<ServiceResult["metrics"]>;
-  readonly causes?: readonly FamilyValue[];
+  readonly causes?: readonly MetricFamilyValue[];
 }
 
 /** Returns the result of a service whose unavailability is `down`, with the bounds `lower` and `upper`. */
@@ -58,11 +58,14 @@ const MANIFEST = {
   replications: { asked: 400, finished: 400 },
 } as RunManifest;
 
-const objective = (verdict: Objective["verdict"]): Objective => ({ availability: 0.999, verdict });
+const objective = (verdict: AvailabilitySloWithVerdict["verdict"]): AvailabilitySloWithVerdict => ({
+  availability: 0.999,
+  verdict,
+});
 
 /** Returns the result of a service with a 99.9 % SLO, whose error budget is a thousandth of the year. */
 function withSlo(
-  verdict: Objective["verdict"],
+  verdict: AvailabilitySloWithVerdict["verdict"],
   [down, lower, upper]: number[],
   fields: ServiceFields = {},
   runs = 100,
@@ -81,7 +84,11 @@ function withSlo(
 describe("a verdict", () => {
   test("gives the share of the error budget that the downtime uses", () => {
     const met = withSlo("met", [4.6e-4, 4.4e-4, 4.8e-4]);
-    expect(budgetCell(met)).toMatchObject({ estimate: "46 %", interval: "44 … 48", tone: "good" });
+    expect(highestErrorBudgetUseCell(met)).toMatchObject({
+      estimate: "46 %",
+      interval: "44 … 48",
+      tone: "good",
+    });
     expect(metSloLine([met])?.text).toBe(
       "api meets its 99.9 % SLO on average, using 46 % of the error budget.",
     );
@@ -109,7 +116,7 @@ describe("a verdict", () => {
   });
 
   test("gives an upper bound on the error budget if no outage was observed", () => {
-    expect(budgetCell(withSlo("met", [0, 0, 2e-4]))?.estimate).toBe("< 20 %");
+    expect(highestErrorBudgetUseCell(withSlo("met", [0, 0, 2e-4]))?.estimate).toBe("< 20 %");
   });
 
   test("names the service that is closest to its limit if several SLOs are met", () => {
@@ -188,7 +195,7 @@ describe("the summary in sentences", () => {
 
   test("names root causes until they explain most of the downtime", () => {
     const cause = (of: string, share: number) => ({ of, value: interval(share, share - 0.04, share + 0.04) });
-    const named = (...causes: FamilyValue[]) => sentences({ causes }).slice(FIRST.length + 1);
+    const named = (...causes: MetricFamilyValue[]) => sentences({ causes }).slice(FIRST.length + 1);
     expect(named(cause("power", 0.75), cause("disk", 0.25))).toBe(
       "The main root cause is power (75 % of the downtime).",
     );

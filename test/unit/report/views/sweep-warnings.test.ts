@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { firstWarningLines } from "../../../../src/report/views/sweep/remarks.ts";
+import { sweepWarningLinesForOneScreen } from "../../../../src/report/views/sweep/remarks.ts";
 
 const warning = (code, message, designs) => ({ code, message, designs, parts: ["other"], figures: {} });
 
@@ -8,7 +8,7 @@ const FILLERS = ["A.", "B.", "C."].map((message) => warning("unused-domain", mes
 
 function shown(...diagnostics) {
   const data = { run: { diagnostics, services: ["api"] }, designs: [{}, {}] };
-  return firstWarningLines(data, 0).map(({ text }) => text);
+  return sweepWarningLinesForOneScreen(data, 0).map(({ text }) => text);
 }
 
 test("a full screen still shows a recovery that only some designs assume", () => {

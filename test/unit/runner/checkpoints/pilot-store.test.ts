@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeEach, expect, test, vi } from "vitest";
-import { CLAIM_EXPIRY_MS, Claim } from "../../../../src/runner/checkpoints/claim.ts";
+import { CLAIM_EXPIRY_MS, WorkClaim } from "../../../../src/runner/checkpoints/claim.ts";
 import { type PilotChoice, PilotStore } from "../../../../src/runner/checkpoints/pilot-store.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
@@ -56,7 +56,7 @@ test.each([
 
 test("a claim from another host lasts while it changes, and then only one process takes it over", () => {
   const write = (beats: number) => writeFileSync(inFolder("unfinished", "ab.1.claim"), `far 1 ${beats}\n`);
-  const claims = [0, 1].map(() => new Claim(inFolder("unfinished"), "ab"));
+  const claims = [0, 1].map(() => new WorkClaim(inFolder("unfinished"), "ab"));
   const tryAt = (now: number) => claims.map((claim) => claim.tryTake(now));
   write(0);
   expect(tryAt(0)).toEqual([false, false]);
@@ -71,7 +71,7 @@ test("a claim from another host lasts while it changes, and then only one proces
 test("the holder keeps its claim for as long as the pilot takes", () => {
   vi.useFakeTimers();
   try {
-    const [holder, other] = [0, 1].map(() => new Claim(inFolder("unfinished"), "ab"));
+    const [holder, other] = [0, 1].map(() => new WorkClaim(inFolder("unfinished"), "ab"));
     expect(holder.tryTake(0)).toBe(true);
     for (let now = 0; now <= 3 * CLAIM_EXPIRY_MS; now += CLAIM_EXPIRY_MS) {
       expect(other.tryTake(now)).toBe(false);
@@ -85,7 +85,7 @@ test("the holder keeps its claim for as long as the pilot takes", () => {
 
 test("the claim of a process that has exited on this host is taken over at once", () => {
   writeFileSync(inFolder("unfinished", "ab.1.claim"), `${hostname()} 4999999 3\n`);
-  const claim = new Claim(inFolder("unfinished"), "ab");
+  const claim = new WorkClaim(inFolder("unfinished"), "ab");
   expect(claim.tryTake(0)).toBe(true);
   claim.release();
 });

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
-import { defaultWorkers } from "../../../../src/runner/pool/default-workers.ts";
+import { defaultWorkerCount } from "../../../../src/runner/pool/default-workers.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -22,11 +22,11 @@ function workersWith(mounts: string, groups: string, files: Record<string, strin
     mkdirSync(dirname(inFolder(name)), { recursive: true });
     writeFileSync(inFolder(name), text);
   }
-  return defaultWorkers(16, inFolder());
+  return defaultWorkerCount(16, inFolder());
 }
 
 test("a system without control groups uses every core", () => {
-  expect(defaultWorkers(16, inFolder())).toBe(16);
+  expect(defaultWorkerCount(16, inFolder())).toBe(16);
 });
 
 test.each([

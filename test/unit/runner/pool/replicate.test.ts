@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { replicate } from "../../../../src/runner/pool/replicate.ts";
-import { rowsOf } from "../../../../src/tables/batch-rows.ts";
+import { deliverReplicationsInOrder } from "../../../../src/runner/pool/replicate.ts";
+import { taskRowsForTable } from "../../../../src/tables/batch-rows.ts";
 import { REPLICATIONS } from "../../../../src/tables/tables.ts";
 import type { ReplicationBatch } from "../../../../workers/task.ts";
 import { LocalRunner, StubSimulator } from "../../../support/simulator.ts";
@@ -8,19 +8,21 @@ import { LocalRunner, StubSimulator } from "../../../support/simulator.ts";
 const withoutOutages = () => new StubSimulator(() => []);
 
 function replicationsOf(batch: ReplicationBatch): number[] {
-  return [...rowsOf(batch.batches, REPLICATIONS).columns.replication];
+  return [...taskRowsForTable(batch.batches, REPLICATIONS).columns.replication];
 }
 
 const range = (first: number, end: number) => Array.from({ length: end - first }, (_, i) => first + i);
 
-describe("replicate", () => {
+describe("deliverReplicationsInOrder", () => {
   test.each([undefined, 1, 3, 100])(
     "delivers each replication once and in order (batch size %s)",
     async (batchSize) => {
       const seen: number[] = [];
       const deliver = (batch: ReplicationBatch) => seen.push(...replicationsOf(batch));
       const runner = new LocalRunner(withoutOutages, 3);
-      const count = await replicate(runner, { seed: "s", first: 5, count: 40 }, deliver, { batchSize });
+      const count = await deliverReplicationsInOrder(runner, { seed: "s", first: 5, count: 40 }, deliver, {
+        batchSize,
+      });
       expect(count).toBe(40);
       expect(seen).toEqual(range(5, 45));
     },
@@ -42,7 +44,12 @@ describe("replicate", () => {
       if (seen.length === 3) setTimeout(() => stop.abort(), 5);
     };
     const options = { batchSize: 1, signal: stop.signal };
-    const count = await replicate(runner, { seed: "s", first: 0, count: 1000 }, deliver, options);
+    const count = await deliverReplicationsInOrder(
+      runner,
+      { seed: "s", first: 0, count: 1000 },
+      deliver,
+      options,
+    );
     expect(seen).toEqual([0, 1, 2]);
     expect(count).toBe(3);
     expect(runner.tasks.length).toBeLessThan(1000);
@@ -54,9 +61,14 @@ describe("replicate", () => {
         if (replication === 11) throw new Error("broken");
         return [];
       });
-    const run = replicate(new LocalRunner(failing), { seed: "s", first: 0, count: 20 }, () => {}, {
-      batchSize: 4,
-    });
+    const run = deliverReplicationsInOrder(
+      new LocalRunner(failing),
+      { seed: "s", first: 0, count: 20 },
+      () => {},
+      {
+        batchSize: 4,
+      },
+    );
     await expect(run).rejects.toThrow("broken");
   });
 });

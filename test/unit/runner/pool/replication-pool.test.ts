@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, onTestFinished, test } from "vitest";
 import { sampledPlacements } from "../../../../src/engine/failure-tests/sampled-placements.ts";
 import { initialBranchPlan } from "../../../../src/engine/rare-events/branch-plan.ts";
-import { sourceClasses } from "../../../../src/engine/rare-events/source-classes.ts";
+import { forcibleFailureClasses } from "../../../../src/engine/rare-events/source-classes.ts";
 import { ReplicationPool } from "../../../../src/runner/pool/replication-pool.ts";
 import { ThreadCountEstimator, WORK_PER_THREAD } from "../../../../src/runner/pool/thread-count.ts";
-import { eventsOf, overviewOf } from "../../../../src/runner/replay/replay.ts";
-import { pathRequest } from "../../../../src/runner/replay/sample-path.ts";
+import { replayEvents, simulateReplayOverview } from "../../../../src/runner/replay/replay.ts";
+import { samplePathRequest } from "../../../../src/runner/replay/sample-path.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { recordPath } from "../../../../workers/sample-paths.ts";
+import { recordSamplePath } from "../../../../workers/sample-paths.ts";
 
 const modelWith = (mtbf: string) =>
   compile(
@@ -53,7 +53,7 @@ describe("the number of threads", () => {
   });
 
   test("does not expect probes or a run to cost as much as the pilot before them", () => {
-    const plan = initialBranchPlan(sourceClasses(model), model);
+    const plan = initialBranchPlan(forcibleFailureClasses(model), model);
     const count = new ThreadCountEstimator([model]);
     count.observe({ ...taskOf(0, 1), model: 0, plan, isTuning: true }, WORK_PER_THREAD / 40);
     const pilot = { ...taskOf(0, 50), model: 0, plan, isTuning: true };
@@ -131,12 +131,12 @@ describe("a pool", () => {
       const pooled = modelWith(mtbf);
       const path = { seed: "1", replication: 3 };
       const recorded = await open(pooled).record(
-        pathRequest({ model: pooled, seed: "1", plan: undefined }, 3),
+        samplePathRequest({ model: pooled, seed: "1", plan: undefined }, 3),
       );
       if (recorded?.rows === undefined) return expect.unreachable();
-      expect(overviewOf(pooled, recorded)).toEqual(overviewOf(pooled, path));
+      expect(simulateReplayOverview(pooled, recorded)).toEqual(simulateReplayOverview(pooled, path));
       const [read, simulated] = [recorded, path].map((source) =>
-        eventsOf(pooled, source, () => true, Infinity, 50),
+        replayEvents(pooled, source, () => true, Infinity, 50),
       );
       expect(read.events).toHaveLength(50);
       expect(read).toEqual(simulated);
@@ -145,7 +145,7 @@ describe("a pool", () => {
 
 test("a path with too many events to record is simulated again", () => {
   const path = { seed: "1", replication: 0 };
-  const recorded = recordPath(model, path, 10);
+  const recorded = recordSamplePath(model, path, 10);
   expect(recorded.rows).toBeUndefined();
-  expect(overviewOf(model, recorded)).toEqual(overviewOf(model, path));
+  expect(simulateReplayOverview(model, recorded)).toEqual(simulateReplayOverview(model, path));
 });

@@ -1,13 +1,15 @@
 import { expect, test } from "vitest";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 import { incompleteLists } from "../../../../src/import/files/pages.ts";
-import { outagesByPart } from "../../../../src/scenario/logs/outages.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
+import { outagesByComponent } from "../../../../src/scenario/logs/outages.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 
 const read = (text: string) =>
-  readLog(text.replace(/@(\d)/g, "2026-01-10T0$1:00:00Z"), { namedBy: "command" });
+  parseOutageLog(text.replace(/@(\d)/g, "2026-01-10T0$1:00:00Z"), { namedBy: "command" });
 const hoursIn = (text: string) =>
-  [...outagesByPart(read(text), String).byPart.values()].flat().map(({ start, end }) => (end - start) / 3600);
+  [...outagesByComponent(read(text), String).byPart.values()]
+    .flat()
+    .map(({ start, end }) => (end - start) / 3600);
 
 test.each([
   "severity,host,start,end\nAverage,a,@1,@2\nHigh,b,@1,@3\nAverage,,,",

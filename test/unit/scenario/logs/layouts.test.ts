@@ -1,15 +1,16 @@
 import { describe, expect, test } from "vitest";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
-import { parseLogDuration } from "../../../../src/scenario/logs/lengths.ts";
-import { componentNamesInLog } from "../../../../src/scenario/logs/outages.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
-import type { LogTableOptions } from "../../../../src/scenario/logs/table.ts";
+import { parseOutageLogDuration } from "../../../../src/scenario/logs/lengths.ts";
+import { componentNamesInOutageLog } from "../../../../src/scenario/logs/outages.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
+import type { OutageLogTableOptions } from "../../../../src/scenario/logs/table.ts";
 import { parseCsv } from "../../../../src/text/csv.ts";
 
-type Options = Partial<LogTableOptions>;
+type Options = Partial<OutageLogTableOptions>;
 
 const MAY = Date.UTC(2024, 4, 1) / 1000;
-const read = (text: string, options: Options = {}) => readLog(text, { namedBy: "command", ...options });
+const read = (text: string, options: Options = {}) =>
+  parseOutageLog(text, { namedBy: "command", ...options });
 const notes = (text: string, options: Options = {}) => read(text, options).notes.join("\n");
 
 /** Returns each outage as its component, its start in minutes since May 1, 2024, and its minutes. */
@@ -56,7 +57,7 @@ test.each([
   ["01:05", "no unit"],
   ["-5m", "invalid"],
 ])("the duration %s is parsed as %s", (text, seconds) => {
-  expect(parseLogDuration(text, undefined)).toBe(seconds);
+  expect(parseOutageLogDuration(text, undefined)).toBe(seconds);
 });
 
 test("an end that has only a time of day may be on the next day", () => {
@@ -109,26 +110,24 @@ describe("the names of components", () => {
     ["{'display_value': 'kvm1', 'link': 'https://x/1', 'active': True}", ["kvm1"], /^$/],
   ])("in the CSV cell %s are %j", (cell, names, note) => {
     const text = `host,start,end\n"${cell}",1h,2h`;
-    expect(componentNamesInLog(read(text))).toEqual(names);
+    expect(componentNamesInOutageLog(read(text))).toEqual(names);
     expect(notes(text)).toMatch(note);
   });
 
   test("are never split in JSON", () => {
-    expect(componentNamesInLog(read(json({ host: "a1, a2" }, { host: ["b; c", { name: "d|e" }] })))).toEqual([
-      "a1, a2",
-      "b; c",
-      "d|e",
-    ]);
+    expect(
+      componentNamesInOutageLog(read(json({ host: "a1, a2" }, { host: ["b; c", { name: "d|e" }] }))),
+    ).toEqual(["a1, a2", "b; c", "d|e"]);
   });
 
   test("are distinguished by ID or group", () => {
     const service = (id: string) => ({ service: { id, summary: "Login" } });
-    expect(componentNamesInLog(read(json(service("P1"), service("P2"), service("P1"))))).toEqual([
+    expect(componentNamesInOutageLog(read(json(service("P1"), service("P2"), service("P1"))))).toEqual([
       "Login (P1)",
       "Login (P2)",
     ]);
     const csv = "component,group,start,end\nAsia,DNS,1h,2h\nAsia,CDN,3h,4h\nAPI,CDN,5h,6h";
-    expect(componentNamesInLog(read(csv))).toEqual(["DNS/Asia", "CDN/Asia", "API"]);
+    expect(componentNamesInOutageLog(read(csv))).toEqual(["DNS/Asia", "CDN/Asia", "API"]);
     const incident = (id: string) => ({
       started_at: at("02:00"),
       resolved_at: at("03:00"),
@@ -137,16 +136,15 @@ describe("the names of components", () => {
         { affected_components: [{ code: id, name: `${id} - Asia`, new_status: "major_outage" }] },
       ],
     });
-    expect(componentNamesInLog(read(JSON.stringify({ incidents: ["DNS", "CDN"].map(incident) })))).toEqual([
-      "DNS - Asia",
-      "CDN - Asia",
-    ]);
+    expect(
+      componentNamesInOutageLog(read(JSON.stringify({ incidents: ["DNS", "CDN"].map(incident) }))),
+    ).toEqual(["DNS - Asia", "CDN - Asia"]);
   });
 
   test("are the IDs of ServiceNow references that have no display value", () => {
     const value = "ab".repeat(16);
     const text = json({ cmdb_ci: { link: `https://x/${value}`, value } });
-    expect(componentNamesInLog(read(text))).toEqual([value]);
+    expect(componentNamesInOutageLog(read(text))).toEqual([value]);
     expect(notes(text)).toMatch(/sysparm_display_value=true/);
   });
 });

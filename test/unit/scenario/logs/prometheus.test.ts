@@ -1,19 +1,19 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { LogOptions } from "../../../../src/scenario/logs/log.ts";
-import { outagesByPart } from "../../../../src/scenario/logs/outages.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
+import type { OutageLogOptions } from "../../../../src/scenario/logs/log.ts";
+import { outagesByComponent } from "../../../../src/scenario/logs/outages.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { nightlyTest } from "../../../support/cases.ts";
 import { MARCH, range, rangeResponse, series } from "./prometheus.ts";
 
 const HOUR = 3600;
 
-const read = (text: string, options: Partial<LogOptions> = {}) =>
-  readLog(text, { namedBy: "command", ...options });
-const notes = (text: string, options: Partial<LogOptions> = {}) => read(text, options).notes.join("\n");
+const read = (text: string, options: Partial<OutageLogOptions> = {}) =>
+  parseOutageLog(text, { namedBy: "command", ...options });
+const notes = (text: string, options: Partial<OutageLogOptions> = {}) => read(text, options).notes.join("\n");
 
 /** Returns each outage in a log as its component, start and end, in minutes since March 1, 2026. */
-const outages = (text: string, options: Partial<LogOptions> = {}) =>
+const outages = (text: string, options: Partial<OutageLogOptions> = {}) =>
   read(text, options).entries.map(({ part, start, end }) => [part, (start - MARCH) / 60, (end - MARCH) / 60]);
 
 const up = (labels: Record<string, string>, samples: string, step = 60) =>
@@ -46,7 +46,7 @@ describe("a host with several series", () => {
   });
 
   test("is combined across the names that denote it", () => {
-    const { byPart, notes } = outagesByPart(
+    const { byPart, notes } = outagesByComponent(
       read(range({ a: "1110011", "a.example.com": "1000001" })),
       () => 0,
     );
@@ -73,7 +73,7 @@ describe("a host with several series", () => {
     const fast = up({ instance: "a:1" }, `${"1".repeat(12)}${"0".repeat(12)}${"1".repeat(16)}`, 15);
     const text = rangeResponse(fast, shifted(up({ instance: "a:2" }, "1110001111"), 30.004));
     expect(outages(text)).toEqual([["a", 3.5, 6]]);
-    expect(outagesByPart(read(text), (name) => name).notes).toEqual([]);
+    expect(outagesByComponent(read(text), (name) => name).notes).toEqual([]);
   });
 
   test("is up at a sample if any series is, and unobserved if none has the sample", () => {
@@ -229,7 +229,7 @@ nightlyTest("the row limit counts runs of equal samples, not samples", () => {
 test("no end is estimated for an open outage if no outage has ended", () => {
   const log = read("host,start,end\na,0h,1h\n");
   const entries = [0, 100, 200].map((hour) => ({ part: "a", start: hour * HOUR, end: Infinity, cause: "" }));
-  expect(outagesByPart({ ...log, entries }, (name) => name).byPart.get("a")).toEqual([entries[0]]);
+  expect(outagesByComponent({ ...log, entries }, (name) => name).byPart.get("a")).toEqual([entries[0]]);
 });
 
 test("a note questions an unnamed series that is always 1, as aggregated alerts are", () => {

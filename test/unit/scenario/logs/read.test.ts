@@ -1,18 +1,18 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { LogOptions } from "../../../../src/scenario/logs/log.ts";
-import { componentNamesInLog, outagesByPart } from "../../../../src/scenario/logs/outages.ts";
-import { partFinder } from "../../../../src/scenario/logs/part-names.ts";
-import { LogError } from "../../../../src/scenario/logs/problems.ts";
-import { readLog } from "../../../../src/scenario/logs/read.ts";
+import type { OutageLogOptions } from "../../../../src/scenario/logs/log.ts";
+import { componentNamesInOutageLog, outagesByComponent } from "../../../../src/scenario/logs/outages.ts";
+import { componentIndexFinder } from "../../../../src/scenario/logs/part-names.ts";
+import { OutageLogError } from "../../../../src/scenario/logs/problems.ts";
+import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { decodeText } from "../../../../src/text/decode.ts";
 import { MARCH, range, rangeResponse, series } from "./prometheus.ts";
 
-const read = (text: string, options: Partial<LogOptions> = {}) =>
-  readLog(text, { namedBy: "command", ...options });
+const read = (text: string, options: Partial<OutageLogOptions> = {}) =>
+  parseOutageLog(text, { namedBy: "command", ...options });
 
 /** Returns each outage in a log as its component, start and end, in minutes since March 1, 2026. */
-const outages = (text: string, options: Partial<LogOptions> = {}) =>
+const outages = (text: string, options: Partial<OutageLogOptions> = {}) =>
   read(text, options).entries.map(({ part, start, end }) => [part, (start - MARCH) / 60, (end - MARCH) / 60]);
 
 describe("the same two outages, one of them ongoing,", () => {
@@ -122,7 +122,7 @@ describe("in a ticket export,", () => {
 
   test("a row can name several components in one cell or in repeated columns, and optionally a service instead", () => {
     const text = 'Component/s,Component/s,Service,start,end\n"a, b",c,api,1h,2h\n,,api,3h,4h';
-    expect(componentNamesInLog(read(text))).toEqual(["a", "b", "c"]);
+    expect(componentNamesInOutageLog(read(text))).toEqual(["a", "b", "c"]);
     expect(read(text, { withServices: true }).entries.map(({ part }) => part)).toEqual([
       "a",
       "b",
@@ -222,7 +222,7 @@ describe("in a Prometheus response,", () => {
 
 test("overlapping tickets are merged into one outage, and a ticket that was left open gets a typical duration", () => {
   const rows = ["a,0h,2h", "a,0h,2h", "a,10h,", "a,50h,", "a,51h,52h", "a,90h,", "a,91h,"];
-  const { byPart, notes } = outagesByPart(read(`host,start,end\n${rows.join("\n")}`), (name) => name);
+  const { byPart, notes } = outagesByComponent(read(`host,start,end\n${rows.join("\n")}`), (name) => name);
   expect(byPart.get("a")?.map(({ start, end }) => [start / 3600, end / 3600])).toEqual([
     [0, 2],
     [10, 12],
@@ -243,9 +243,9 @@ test.each([
   ["kvm1", 4],
   ["kvm01", 5],
 ])("the name %s resolves to the component with index %s", (name, index) => {
-  expect(partFinder(["prod/esx-07", "kubernetes-api", "a/node-1", "b/node-1", "kvm1", "kvm01"])(name)).toBe(
-    index,
-  );
+  expect(
+    componentIndexFinder(["prod/esx-07", "kubernetes-api", "a/node-1", "b/node-1", "kvm1", "kvm01"])(name),
+  ).toBe(index);
 });
 
 test("UTF-16 in either byte order, Windows-1252 and UTF-8 are decoded", () => {
@@ -263,9 +263,9 @@ test("UTF-16 in either byte order, Windows-1252 and UTF-8 are decoded", () => {
 describe("reading gives either a log or a short LogError", () => {
   function tryToRead(text: string): void {
     try {
-      outagesByPart(read(text), partFinder(["esx-01"]));
+      outagesByComponent(read(text), componentIndexFinder(["esx-01"]));
     } catch (error) {
-      if (!(error instanceof LogError)) throw error;
+      if (!(error instanceof OutageLogError)) throw error;
       expect(error.message.length).toBeLessThan(1500);
     }
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { impliedDateOrder, parseTime } from "../../../../src/scenario/logs/times.ts";
-import { zoneCalled, zonedTimeToEpoch } from "../../../../src/scenario/logs/zones.ts";
+import { impliedDateOrder, parseLoggedTimestamp } from "../../../../src/scenario/logs/times.ts";
+import { timeZoneNamed, zonedTimeToEpoch } from "../../../../src/scenario/logs/zones.ts";
 
 const at = (iso: string) => Date.parse(iso) / 1000;
 
@@ -30,14 +30,14 @@ test.each([
   "1772374500000",
   "1772374500000000000",
 ])("%s is parsed as 2026-03-01 14:15 UTC", (text) => {
-  expect(parseTime(text, "us")?.seconds).toBe(at("2026-03-01T14:15Z"));
+  expect(parseLoggedTimestamp(text, "us")?.seconds).toBe(at("2026-03-01T14:15Z"));
 });
 
 test("12 AM and 12 PM, day-first dates, dates without a time, and elapsed times are parsed", () => {
-  expect(parseTime("3/1/26 12:05 AM", "us")?.seconds).toBe(at("2026-03-01T00:05Z"));
-  expect(parseTime("3/1/26 12:05 PM", "european")?.seconds).toBe(at("2026-01-03T12:05Z"));
-  expect(parseTime("20260301", "us")).toMatchObject({ seconds: at("2026-03-01"), kind: "day" });
-  expect(parseTime("36h", "us")).toMatchObject({ seconds: 36 * 3600, kind: "passed" });
+  expect(parseLoggedTimestamp("3/1/26 12:05 AM", "us")?.seconds).toBe(at("2026-03-01T00:05Z"));
+  expect(parseLoggedTimestamp("3/1/26 12:05 PM", "european")?.seconds).toBe(at("2026-01-03T12:05Z"));
+  expect(parseLoggedTimestamp("20260301", "us")).toMatchObject({ seconds: at("2026-03-01"), kind: "day" });
+  expect(parseLoggedTimestamp("36h", "us")).toMatchObject({ seconds: 36 * 3600, kind: "passed" });
 });
 
 test.each([
@@ -53,7 +53,7 @@ test.each([
   "-1h",
   "day",
 ])("%j is not a valid time", (text) => {
-  expect(parseTime(text, "us")).toBeUndefined();
+  expect(parseLoggedTimestamp(text, "us")).toBeUndefined();
 });
 
 test.each([
@@ -72,7 +72,7 @@ describe("the time zone of a log", () => {
   const inZone = (name: string, wall: string, notBefore?: number) =>
     zonedTimeToEpoch(
       { seconds: at(`${wall}Z`), hasZone: false },
-      zoneCalled(name) ?? (() => Number.NaN),
+      timeZoneNamed(name) ?? (() => Number.NaN),
       notBefore,
     );
 
@@ -97,6 +97,6 @@ describe("the time zone of a log", () => {
   });
 
   test.each(["", "Berlin", "Europe/Atlantis", "XST"])("is unknown if it is named %j", (name) => {
-    expect(zoneCalled(name)).toBeUndefined();
+    expect(timeZoneNamed(name)).toBeUndefined();
   });
 });

@@ -2,10 +2,10 @@
 import { parse } from "yaml";
 import type { Problem } from "../../../../src/scenario/index.ts";
 import {
+  formatKeyPath,
   isMap,
   type KeyPath,
-  parsePath,
-  pathText,
+  parseKeyPath,
   type RawMap,
   valueAt,
 } from "../../../../src/scenario/paths.ts";
@@ -146,7 +146,7 @@ function rename(parent: RawMap, key: string, word: string): void {
  */
 export function followed(scenario: RawMap, problem: Problem): Followed[] {
   if (problem.path === "") return [];
-  const path = parsePath(problem.path);
+  const path = parseKeyPath(problem.path);
   if (valueAt(scenario, path) === undefined) return [];
   const isKey = /^(unknown key|a space is missing|this key is from version 0\.1\.0)/;
   return (isKey.test(problem.message) ? forKey : forValue)(scenario, path, problem.message);
@@ -189,13 +189,13 @@ function overlaps(first: string, second: string): boolean {
  */
 export function faultsOf(scenario: RawMap, problem: Problem): string[] {
   return followed(scenario, problem).flatMap(
-    ({ text, scenario: next, at = parsePath(problem.path), isKeyOnly }) => {
-      const head = `${problem.path}: ${JSON.stringify(valueAt(scenario, parsePath(problem.path)))} -> ${problem.message} -> [${text}]`;
+    ({ text, scenario: next, at = parseKeyPath(problem.path), isKeyOnly }) => {
+      const head = `${problem.path}: ${JSON.stringify(valueAt(scenario, parseKeyPath(problem.path)))} -> ${problem.message} -> [${text}]`;
       if (JSON.stringify(next) === JSON.stringify(scenario)) return [`${head} is what was written`];
       const errors = errorsOf(next).filter(({ path, message }) =>
         isKeyOnly
-          ? path === pathText(at) && message.startsWith("unknown key")
-          : overlaps(path, pathText(at)) && !CONFLICTS.some((conflict) => conflict.test(message)),
+          ? path === formatKeyPath(at) && message.startsWith("unknown key")
+          : overlaps(path, formatKeyPath(at)) && !CONFLICTS.some((conflict) => conflict.test(message)),
       );
       return errors.map(({ path, message }) => `${head} is rejected: ${path}: ${message}`);
     },

@@ -1,7 +1,10 @@
 /** Generates plausible mistakes at every key of a scenario. */
 
 import { isMap, type KeyPath, type RawMap, valueAt } from "../../../../src/scenario/paths.ts";
-import { EXAMPLE_LINE_HINTS, KEY_SYNONYMS } from "../../../../src/scenario/schema/key-suggestions.ts";
+import {
+  KEY_SYNONYMS,
+  UNKNOWN_KEYS_BY_EXAMPLE_LINE,
+} from "../../../../src/scenario/schema/key-suggestions.ts";
 import { edited } from "./follow.ts";
 
 export interface Mistake {
@@ -75,7 +78,7 @@ const OLD_KEYS: RawMap = {
   reservation: { cpu: "4GHz" },
 };
 
-const OTHER_WORDS = [...Object.values(KEY_SYNONYMS), ...Object.values(EXAMPLE_LINE_HINTS)].flat();
+const OTHER_WORDS = [...Object.values(KEY_SYNONYMS), ...Object.values(UNKNOWN_KEYS_BY_EXAMPLE_LINE)].flat();
 
 /** Matches the keys of maps whose entries have user-chosen names, so that any key inside them is valid. */
 const BY_NAME = /^(people|domains|clusters|hosts|instances|failures|services|changes|pools|quorum)$/;

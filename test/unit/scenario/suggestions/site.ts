@@ -5,11 +5,11 @@
 
 import { parse } from "yaml";
 import {
-  collectOrThrow,
   compile,
   type Problem,
   parseScenario,
   parseVariants,
+  runAllOrThrowProblems,
   ScenarioError,
 } from "../../../../src/scenario/index.ts";
 import { applyOverrides } from "../../../../src/scenario/load/overrides.ts";
@@ -114,7 +114,7 @@ function errorsIn(scenario: RawMap): readonly Problem[] {
     const scenarios = needsText
       ? parseVariants(JSON.stringify(scenario), "s.yaml")
       : [parseScenario("{}", "s.yaml", scenario, FILES)];
-    collectOrThrow(scenarios.map((resolved) => () => compile(resolved)));
+    runAllOrThrowProblems(scenarios.map((resolved) => () => compile(resolved)));
     return [];
   } catch (error) {
     if (error instanceof ScenarioError) return error.problems;

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { mean } from "../../../../src/kernel/distributions.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { parseRange } from "../../../../src/scenario/uncertainty/range.ts";
+import { parseUncertainRange } from "../../../../src/scenario/uncertainty/range.ts";
 import { sampledModel } from "../../../../src/scenario/uncertainty/sampled-model.ts";
 
 const site = (hosts: string) =>
@@ -21,7 +21,7 @@ test.each([
   ["100..900", "fit", 100, 900, ""],
   ["0.5x..3x software-default", "failures", 0.5, 3, "x software-default"],
 ])("the range %s of %s has its bounds as the 5th and 95th percentiles", (text, key, lower, upper, unit) => {
-  const range = parseRange(text, [key]);
+  const range = parseUncertainRange(text, [key]);
   expect([range.at(0.05) / lower, range.at(0.95) / upper, range.unit]).toEqual([
     expect.closeTo(1, 4),
     expect.closeTo(1, 4),
@@ -30,7 +30,7 @@ test.each([
 });
 
 test("a sampled probability stays below 100 %", () => {
-  expect(parseRange("10%..99%", ["chance"]).at(0.995)).toBeLessThan(100);
+  expect(parseUncertainRange("10%..99%", ["chance"]).at(0.995)).toBeLessThan(100);
 });
 
 test.each([

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { discrepancy } from "../../../../src/statistics/fit/anderson-darling.ts";
+import { measureFitDiscrepancy } from "../../../../src/statistics/fit/anderson-darling.ts";
 import { exponential } from "../../../../src/statistics/fit/exponential.ts";
 import type { DistributionFamily } from "../../../../src/statistics/fit/family.ts";
 import { DISTRIBUTION_FAMILIES, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
@@ -20,7 +20,7 @@ test.each([
     const data = lifetimesOf(BALL_BEARINGS.ended);
     const { fits } = fitFamilies(data, 0.95);
     const fit = fits.find(({ family }) => family.name === name);
-    const found = discrepancy(data, family(name), fit?.point ?? { spread: 0, location: 0 });
+    const found = measureFitDiscrepancy(data, family(name), fit?.point ?? { spread: 0, location: 0 });
     expect(found.statistic).toBeCloseTo(statistic, 6);
     expect(found.distance).toBeCloseTo(distance, 6);
   },
@@ -41,7 +41,7 @@ test("matches the formula of D'Agostino and Stephens (1986, section 4.7) under t
   for (const [i, value] of z.entries()) {
     expected -= ((2 * i + 1) * (Math.log(value) - Math.log(1 - value))) / n + 2 * Math.log(1 - value);
   }
-  const found = discrepancy(data, exponential, { spread: 0, location: 0 });
+  const found = measureFitDiscrepancy(data, exponential, { spread: 0, location: 0 });
   expect(found.statistic).toBeCloseTo(expected, 10);
 });
 
@@ -80,7 +80,7 @@ test("matches numerical integration of its definition when censoring times vary"
     variance += increment;
     largest = Math.max(largest, Math.abs(difference));
   }
-  const found = discrepancy(data, exponential, { spread: 0, location: Math.log(mean) });
+  const found = measureFitDiscrepancy(data, exponential, { spread: 0, location: Math.log(mean) });
   expect(found.statistic).toBeCloseTo(allTimes.length * integral, 4);
   expect(found.distance).toBeCloseTo(largest, 5);
 });

@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
 import { exponential, gamma, lognormal, weibull } from "../../../../src/kernel/distributions.ts";
-import { condensedLikelihood } from "../../../../src/statistics/fit/condensed.ts";
-import type { DistributionFamily, ParameterPoint } from "../../../../src/statistics/fit/family.ts";
-import { DISTRIBUTION_FAMILIES, fitFamilies, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import { approximateLogLikelihood } from "../../../../src/statistics/fit/condensed.ts";
+import type { DistributionFamily, LogScaleParameters } from "../../../../src/statistics/fit/family.ts";
+import {
+  DISTRIBUTION_FAMILIES,
+  fitFamilies,
+  maximumLikelihoodEstimate,
+} from "../../../../src/statistics/fit/fit.ts";
 import { sum } from "../../../../src/statistics/sum.ts";
 import { Draws, lifetimesOf } from "./data.ts";
 
@@ -19,10 +23,10 @@ test.each([
   ["rounded", lifetimesOf(drawn(3000, exponential(4)).ended.map(Math.ceil), [3, 3, 3, 40])],
 ])("the condensed likelihood ratio of %s lifetimes matches the sum over all of them", (_, data) => {
   for (const family of DISTRIBUTION_FAMILIES) {
-    const point = maximumLikelihood(family, data) as ParameterPoint;
-    const exact = (at: ParameterPoint) =>
+    const point = maximumLikelihoodEstimate(family, data) as LogScaleParameters;
+    const exact = (at: LogScaleParameters) =>
       sum(family.logDensity(data.logEnded, at)) + sum(family.logSurvival(data.logCensored, at));
-    const condensed = condensedLikelihood(family, data, point);
+    const condensed = approximateLogLikelihood(family, data, point);
     const step = 2 / Math.sqrt(data.ended.length);
     const at = { spread: point.spread + step, location: point.location + step * family.logTimeScale(point) };
     expect((condensed(point) - condensed(at)) / (exact(point) - exact(at))).toBeCloseTo(1, 5);
@@ -40,7 +44,7 @@ test("a hundred times as many lifetimes need less than twice as many evaluations
       },
     };
     const point = { spread: 0, location: 0 };
-    condensedLikelihood(counting, drawn(n, exponential(1)), point)(point);
+    approximateLogLikelihood(counting, drawn(n, exponential(1)), point)(point);
     return count;
   };
   expect(evaluations(100_000)).toBeLessThan(2 * evaluations(1000));

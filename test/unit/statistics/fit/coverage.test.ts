@@ -10,7 +10,7 @@ import {
   lognormal,
   weibull,
 } from "../../../../src/kernel/distributions.ts";
-import type { FamilyName } from "../../../../src/statistics/fit/family.ts";
+import type { DistributionFamilyName } from "../../../../src/statistics/fit/family.ts";
 import { DISTRIBUTION_FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 import { nightlyTest } from "../../../support/cases.ts";
@@ -22,7 +22,7 @@ const SETS = 300;
 const BAND = 4 * Math.sqrt((0.95 * 0.05) / SETS);
 
 interface Case {
-  readonly family: FamilyName;
+  readonly family: DistributionFamilyName;
   readonly distribution: Distribution;
   readonly spread: number;
   readonly location: number;

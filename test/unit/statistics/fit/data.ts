@@ -1,7 +1,7 @@
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
 import { type Distribution, sample } from "../../../../src/kernel/distributions.ts";
-import { Streams } from "../../../../src/kernel/streams.ts";
-import { type Lifetimes, lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
+import { RandomStreams } from "../../../../src/kernel/streams.ts";
+import { createLifetimeSample, type LifetimeSample } from "../../../../src/statistics/fit/lifetimes.ts";
 
 /** A data set of lifetimes for which estimates have been published. */
 export interface PublishedLifetimes {
@@ -43,8 +43,8 @@ export const SHOCK_ABSORBERS: PublishedLifetimes = {
   ],
 };
 
-export function lifetimesOf(ended: Iterable<number>, censored: Iterable<number> = []): Lifetimes {
-  return lifetimes(Float64Array.from(ended), Float64Array.from(censored));
+export function lifetimesOf(ended: Iterable<number>, censored: Iterable<number> = []): LifetimeSample {
+  return createLifetimeSample(Float64Array.from(ended), Float64Array.from(censored));
 }
 
 /**
@@ -52,7 +52,7 @@ export function lifetimesOf(ended: Iterable<number>, censored: Iterable<number> 
  * variates.
  */
 export class Draws {
-  readonly #streams = new Streams(new StateArrays(), ["lifetime", "censoring", "uniform"]);
+  readonly #streams = new RandomStreams(new StateArrays(), ["lifetime", "censoring", "uniform"]);
 
   /** Reseeds the streams for data set number `index` of the test `name`. */
   seed(name: string, index: number): void {
@@ -71,7 +71,7 @@ export class Draws {
    * Draws `n` lifetimes. If `censoring` is specified, each is right-censored at a time drawn from that
    * distribution.
    */
-  sample(n: number, distribution: Distribution, censoring?: Distribution): Lifetimes {
+  sample(n: number, distribution: Distribution, censoring?: Distribution): LifetimeSample {
     const ended: number[] = [];
     const censored: number[] = [];
     for (let i = 0; i < n; i++) {

@@ -7,26 +7,26 @@ import {
   lognormal,
   weibull,
 } from "../../../../src/kernel/distributions.ts";
-import type { FamilyName, ParameterPoint } from "../../../../src/statistics/fit/family.ts";
-import { DISTRIBUTION_FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import type { DistributionFamilyName, LogScaleParameters } from "../../../../src/statistics/fit/family.ts";
+import { DISTRIBUTION_FAMILIES, maximumLikelihoodEstimate } from "../../../../src/statistics/fit/fit.ts";
 import { type GoodnessOfFit, goodnessOfFit } from "../../../../src/statistics/fit/goodness-of-fit.ts";
-import type { Lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
+import type { LifetimeSample } from "../../../../src/statistics/fit/lifetimes.ts";
 import { cases } from "../../../support/cases.ts";
 import { Draws, lifetimesOf } from "./data.ts";
 
 const SIMULATIONS = 99;
 
-function fitted(name: FamilyName, { spread, location }: ParameterPoint): Distribution {
+function fitted(name: DistributionFamilyName, { spread, location }: LogScaleParameters): Distribution {
   if (name === "exponential") return exponential(Math.exp(location));
   if (name === "weibull") return weibull(Math.exp(spread), Math.exp(location));
   if (name === "lognormal") return lognormal(Math.exp(location), Math.exp(spread));
   return gamma(Math.exp(spread), Math.exp(location));
 }
 
-function testFit(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit {
+function testFit(name: DistributionFamilyName, data: LifetimeSample, seed: string): GoodnessOfFit {
   const family = DISTRIBUTION_FAMILIES.find((candidate) => candidate.name === name);
   if (family === undefined) throw new Error(name);
-  const point = maximumLikelihood(family, data);
+  const point = maximumLikelihoodEstimate(family, data);
   if (point === undefined) throw new Error("no estimate");
   const distribution = fitted(name, point);
   const draws = new Draws();
@@ -41,7 +41,7 @@ function testFit(name: FamilyName, data: Lifetimes, seed: string): GoodnessOfFit
  * the family `name`.
  */
 function pValues(
-  name: FamilyName,
+  name: DistributionFamilyName,
   sets: number,
   n: number,
   distribution: Distribution,
@@ -64,7 +64,7 @@ describe("under the null hypothesis", () => {
       error: Math.sqrt((level * (1 - level)) / sets),
     }));
 
-  test.each<[FamilyName, Distribution, Distribution?]>([
+  test.each<[DistributionFamilyName, Distribution, Distribution?]>([
     ["weibull", weibull(1.5, 10), fixed(6)],
     ["exponential", exponential(10)],
     ["weibull", weibull(0.7, 10)],
@@ -78,7 +78,7 @@ describe("under the null hypothesis", () => {
 
   // Under heavy censoring, p-values cluster slightly toward the middle: 3.3 to 3.7 % of 1,500 data sets had p
   // <= 5 % (docs/methods/statistics.md).
-  test.each<[FamilyName, Distribution, Distribution]>([
+  test.each<[DistributionFamilyName, Distribution, Distribution]>([
     ["lognormal", lognormal(10, 1), exponential(15)],
     ["gamma", gamma(2, 5), exponential(12)],
     ["weibull", weibull(1.5, 10), exponential(5)],

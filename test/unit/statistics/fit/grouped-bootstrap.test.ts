@@ -10,26 +10,26 @@ import {
 } from "../../../../src/kernel/distributions.ts";
 import type {
   DistributionFamily,
-  FamilyName,
-  ParameterPoint,
+  DistributionFamilyName,
+  LogScaleParameters,
 } from "../../../../src/statistics/fit/family.ts";
-import { DISTRIBUTION_FAMILIES, maximumLikelihood } from "../../../../src/statistics/fit/fit.ts";
+import { DISTRIBUTION_FAMILIES, maximumLikelihoodEstimate } from "../../../../src/statistics/fit/fit.ts";
 import { goodnessOfFit, ungroupedBootstrap } from "../../../../src/statistics/fit/goodness-of-fit.ts";
 import { GroupedBootstrap } from "../../../../src/statistics/fit/grouped-bootstrap.ts";
-import type { Lifetimes } from "../../../../src/statistics/fit/lifetimes.ts";
+import type { LifetimeSample } from "../../../../src/statistics/fit/lifetimes.ts";
 import { nightlyTest } from "../../../support/cases.ts";
 import { Draws, lifetimesOf } from "./data.ts";
 
-function drawn(set: number, ...parameters: Parameters<Draws["sample"]>): Lifetimes {
+function drawn(set: number, ...parameters: Parameters<Draws["sample"]>): LifetimeSample {
   const draws = new Draws();
   draws.seed("grouped data", set);
   return draws.sample(...parameters);
 }
 
 /** Fits the family `name` to `data`, and returns the fit with the random draws for its bootstrap. */
-function fitted(name: FamilyName, data: Lifetimes, seed = "bootstrap") {
+function fitted(name: DistributionFamilyName, data: LifetimeSample, seed = "bootstrap") {
   const family = DISTRIBUTION_FAMILIES.find((candidate) => candidate.name === name) as DistributionFamily;
-  const point = maximumLikelihood(family, data) as ParameterPoint;
+  const point = maximumLikelihoodEstimate(family, data) as LogScaleParameters;
   const distribution = distributionOf(name, point);
   const draws = new Draws();
   const drawsOf = (simulation: number) => {
@@ -39,14 +39,19 @@ function fitted(name: FamilyName, data: Lifetimes, seed = "bootstrap") {
   return { family, point, drawsOf };
 }
 
-function groupedStatistics(name: FamilyName, data: Lifetimes, samples: number): number[] {
+function groupedStatistics(name: DistributionFamilyName, data: LifetimeSample, samples: number): number[] {
   const { family, point, drawsOf } = fitted(name, data);
   const bootstrap = new GroupedBootstrap(data, family, point);
   const draws = drawsOf(0);
   return Array.from({ length: samples }, () => bootstrap.statistic(draws) ?? Number.NaN);
 }
 
-function pValue(name: FamilyName, data: Lifetimes, simulations: number, seed: string): number {
+function pValue(
+  name: DistributionFamilyName,
+  data: LifetimeSample,
+  simulations: number,
+  seed: string,
+): number {
   const { family, point, drawsOf } = fitted(name, data, seed);
   return goodnessOfFit(data, family, point, simulations, drawsOf).p;
 }
@@ -61,7 +66,7 @@ function expectShare(share: number, expected: number, samples: number): void {
 
 // These are the asymptotic upper 5 % points of A² with estimated parameters, from D'Agostino and Stephens,
 // "Goodness-of-Fit Techniques" (1986), chapter 4.
-test.each<[FamilyName, number, Distribution]>([
+test.each<[DistributionFamilyName, number, Distribution]>([
   ["exponential", 1.321, exponential(10)],
   ["weibull", 0.757, weibull(0.7, 10)],
   ["lognormal", 0.752, lognormal(10, 1)],
@@ -74,7 +79,7 @@ test.each<[FamilyName, number, Distribution]>([
   );
 });
 
-test.each<[string, FamilyName, Lifetimes]>([
+test.each<[string, DistributionFamilyName, LifetimeSample]>([
   ["random censoring", "gamma", drawn(1, 250, gamma(0.5, 10), exponential(10))],
   ["censoring at one time", "lognormal", drawn(2, 250, lognormal(10, 1), fixed(4))],
   ["few failures", "weibull", drawn(3, 250, weibull(1.2, 10), exponential(1.5))],
@@ -100,10 +105,15 @@ test.each<[string, FamilyName, Lifetimes]>([
 });
 
 describe("with 500 lifetimes, the test", () => {
-  const pValues = (name: FamilyName, sets: number, truth: Distribution, censoring?: Distribution) =>
+  const pValues = (
+    name: DistributionFamilyName,
+    sets: number,
+    truth: Distribution,
+    censoring?: Distribution,
+  ) =>
     Array.from({ length: sets }, (_, set) => pValue(name, drawn(set, 500, truth, censoring), 19, `${set}`));
 
-  nightlyTest.each<[FamilyName, Distribution, Distribution?]>([
+  nightlyTest.each<[DistributionFamilyName, Distribution, Distribution?]>([
     ["exponential", exponential(10), fixed(1)],
     ["weibull", weibull(0.7, 10), exponential(10)],
     ["lognormal", lognormal(10, 1), exponential(15)],
@@ -118,7 +128,7 @@ describe("with 500 lifetimes, the test", () => {
       );
   });
 
-  test.each<[FamilyName, Distribution, Distribution?]>([
+  test.each<[DistributionFamilyName, Distribution, Distribution?]>([
     ["exponential", weibull(0.8, 10)],
     ["weibull", lognormal(10, 1), exponential(30)],
     ["lognormal", gamma(2, 5)],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { maximize } from "../../../../src/statistics/fit/maximize.ts";
+import { maximizeBrent } from "../../../../src/statistics/fit/maximize.ts";
 import { maximizeNewton } from "../../../../src/statistics/fit/newton.ts";
-import { profileLimits } from "../../../../src/statistics/fit/profile.ts";
+import { profileConfidenceLimits } from "../../../../src/statistics/fit/profile.ts";
 
 describe("maximizing a function of one variable", () => {
   test.each<[string, (x: number) => number, number, number]>([
@@ -13,7 +13,7 @@ describe("maximizing a function of one variable", () => {
     ["a place without a value", (x) => (x < 0 ? Number.NaN : -(x - 0.1) * (x - 0.1)), 0.05, 0.1],
     ["a kink", (x) => -Math.abs(x - 0.3), 1, 0.3],
   ])("finds the maximum in this case: %s", (_, f, start, at) => {
-    const found = maximize(f, start, 0.5, 1e-12);
+    const found = maximizeBrent(f, start, 0.5, 1e-12);
     expect(found.value).toBeGreaterThan(f(at) - 1e-8);
     expect(found.at).toBeCloseTo(at, 4);
   });
@@ -24,7 +24,7 @@ describe("maximizing a function of one variable", () => {
       count++;
       return -Math.cosh(x - 0.2);
     };
-    expect(maximize(f, 0, 0.5, 1e-7).at).toBeCloseTo(0.2, 3);
+    expect(maximizeBrent(f, 0, 0.5, 1e-7).at).toBeCloseTo(0.2, 3);
     expect(count).toBeLessThan(8);
   });
 });
@@ -82,14 +82,14 @@ describe("profile likelihood limits", () => {
   test("are the estimate +- 1.96 standard errors for a normal likelihood with correlated parameters", () => {
     const rho = 0.8;
     const f = (x: number, y: number) => -(x * x - 2 * rho * x * y + y * y) / (2 * (1 - rho * rho));
-    const { lower, upper } = profileLimits(f, { value: 0, other: 0, logLikelihood: 0 }, 0.3, 0.95);
+    const { lower, upper } = profileConfidenceLimits(f, { value: 0, other: 0, logLikelihood: 0 }, 0.3, 0.95);
     expect(lower).toBeCloseTo(-1.959964, 4);
     expect(upper).toBeCloseTo(1.959964, 4);
   });
 
   test("are infinite where the likelihood does not fall far enough", () => {
     const f = (x: number) => (x > 0 ? -Math.min(1, x * x) : -x * x);
-    const { lower, upper } = profileLimits(f, { value: 0, other: 0, logLikelihood: 0 }, 0.3, 0.95);
+    const { lower, upper } = profileConfidenceLimits(f, { value: 0, other: 0, logLikelihood: 0 }, 0.3, 0.95);
     expect(lower).toBeCloseTo(-1.959964 / Math.SQRT2, 4);
     expect(upper).toBe(Infinity);
   });

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { type Fit, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
+import { type DistributionFit, fitFamilies } from "../../../../src/statistics/fit/fit.ts";
 import { BALL_BEARINGS, lifetimesOf, type PublishedLifetimes, REMISSIONS, SHOCK_ABSORBERS } from "./data.ts";
 
-function fitsOf({ ended, censored }: PublishedLifetimes): Record<string, Fit> {
+function fitsOf({ ended, censored }: PublishedLifetimes): Record<string, DistributionFit> {
   const { fits } = fitFamilies(lifetimesOf(ended, censored), 0.95);
   return Object.fromEntries(fits.map((fit) => [fit.family.name, fit]));
 }
@@ -117,7 +117,10 @@ test.each(SCIPY_FITS.map(([data, ...rest]) => [data.name, ...rest, data] as cons
   (_, family, spread, location, mean, logLikelihood, data) => {
     const fit = fitsOf(data)[family];
     expect(fit.logLikelihood).toBeCloseTo(logLikelihood, 6);
-    const expectInterval = (found: Fit["mean"] | undefined, [estimate, lower, upper]: number[]) => {
+    const expectInterval = (
+      found: DistributionFit["mean"] | undefined,
+      [estimate, lower, upper]: number[],
+    ) => {
       expect((found?.estimate ?? 0) / estimate).toBeCloseTo(1, 6);
       expect((found?.lower ?? 0) / lower).toBeCloseTo(1, 4);
       expect((found?.upper ?? 0) / upper).toBeCloseTo(1, 4);

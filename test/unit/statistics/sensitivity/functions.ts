@@ -3,7 +3,7 @@
  * outputs.
  */
 import { normalQuantile } from "../../../../src/statistics/distributions.ts";
-import type { GroupMeans } from "../../../../src/statistics/sensitivity/noisy-output.ts";
+import type { ReplicationGroupMeans } from "../../../../src/statistics/sensitivity/noisy-output.ts";
 import { uniforms } from "../random.ts";
 
 export type Model = (x: Float64Array) => number;
@@ -47,7 +47,7 @@ export const GROUPS = 30;
 export const counts = new Float64Array(GROUPS).fill(4);
 
 /** Returns the group means at each point of `design` without noise, so that all groups are equal. */
-export function exactOutputs(model: Model, design: readonly Float64Array[]): GroupMeans[] {
+export function exactOutputs(model: Model, design: readonly Float64Array[]): ReplicationGroupMeans[] {
   return design.map((x) => new Float64Array(GROUPS).fill(model(x)));
 }
 
@@ -61,7 +61,7 @@ export function noisyOutputs(
   design: readonly Float64Array[],
   noise: { readonly own: number; readonly common: number },
   seed: string,
-): GroupMeans[] {
+): ReplicationGroupMeans[] {
   const uniform = uniforms(seed);
   const normal = () => normalQuantile(Math.max(uniform(), 1e-15));
   const common = Float64Array.from({ length: GROUPS }, () => noise.common * normal());

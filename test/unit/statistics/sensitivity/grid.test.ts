@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { mainEffects } from "../../../../src/statistics/sensitivity/main-effects.ts";
+import { mainEffectVarianceShares } from "../../../../src/statistics/sensitivity/main-effects.ts";
 import { unbiasedDifferenceProduct } from "../../../../src/statistics/sensitivity/noisy-output.ts";
-import { pairedChange } from "../../../../src/statistics/sensitivity/paired-change.ts";
+import { pairedOutputChangeInterval } from "../../../../src/statistics/sensitivity/paired-change.ts";
 import { uniforms } from "../random.ts";
 import { counts, exactOutputs, GROUPS, noisyOutputs } from "./functions.ts";
 
@@ -14,7 +14,7 @@ describe("the main effects of a grid", () => {
       ([i, j]) => i + j,
       LEVELS.map((level) => Float64Array.from(level)),
     );
-    const [first, second] = mainEffects(LEVELS, outputs, counts, 0.95, uniforms("grid"));
+    const [first, second] = mainEffectVarianceShares(LEVELS, outputs, counts, 0.95, uniforms("grid"));
     expect(first.estimate).toBeCloseTo(8 / 23, 10);
     expect(second.estimate).toBeCloseTo(15 / 23, 10);
     expect(second.upper - second.lower).toBeLessThan(1e-9);
@@ -25,7 +25,13 @@ describe("the main effects of a grid", () => {
       ([i, j]) => (i - 1) * (j - 1.5),
       LEVELS.map((level) => Float64Array.from(level)),
     );
-    for (const { estimate } of mainEffects(LEVELS, outputs, counts, 0.95, uniforms("interaction")))
+    for (const { estimate } of mainEffectVarianceShares(
+      LEVELS,
+      outputs,
+      counts,
+      0.95,
+      uniforms("interaction"),
+    ))
       expect(estimate).toBeCloseTo(0, 12);
   });
 
@@ -34,7 +40,13 @@ describe("the main effects of a grid", () => {
       () => 3,
       LEVELS.map((level) => Float64Array.from(level)),
     );
-    const [{ estimate, lower, upper }] = mainEffects(LEVELS, outputs, counts, 0.95, uniforms("nothing"));
+    const [{ estimate, lower, upper }] = mainEffectVarianceShares(
+      LEVELS,
+      outputs,
+      counts,
+      0.95,
+      uniforms("nothing"),
+    );
     expect([estimate, lower, upper]).toEqual([Number.NaN, -Infinity, Infinity]);
   });
 
@@ -42,7 +54,7 @@ describe("the main effects of a grid", () => {
     const design = LEVELS.map((level) => Float64Array.from(level));
     const runs = Array.from({ length: 30 }, (_, i) => {
       const outputs = noisyOutputs(([x]) => x, design, { own: 2, common: 4 }, `grid ${i}`);
-      return mainEffects(LEVELS, outputs, counts, 0.95, uniforms(`grid ${i}`));
+      return mainEffectVarianceShares(LEVELS, outputs, counts, 0.95, uniforms(`grid ${i}`));
     });
     const mean = (parameter: number) =>
       runs.reduce((sum, run) => sum + run[parameter].estimate, 0) / runs.length;
@@ -57,7 +69,7 @@ describe("a paired change", () => {
   test("is the mean difference, and noise that both points share does not widen its interval", () => {
     const noise = Float64Array.of(5, -3, 8, 0);
     const weights = Float64Array.of(2, 2, 1, 1);
-    const change = pairedChange(
+    const change = pairedOutputChangeInterval(
       noise,
       noise.map((value) => value + 7),
       weights,
@@ -77,7 +89,7 @@ describe("a paired change", () => {
         means.map((value, group) => value / Math.sqrt(sizes[group])),
       );
       const shift = Float64Array.from(sizes, (size) => 1 - 1 / Math.sqrt(size));
-      const { lower, upper } = pairedChange(
+      const { lower, upper } = pairedOutputChangeInterval(
         from,
         to.map((value, group) => value + shift[group]),
         sizes,

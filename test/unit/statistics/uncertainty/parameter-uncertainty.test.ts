@@ -4,10 +4,10 @@
  */
 import { expect, test } from "vitest";
 import { quantileLevelsOf } from "../../../../src/model/uncertainty/uncertain-parameters.ts";
-import { availabilityInterval } from "../../../../src/statistics/availability.ts";
+import { unavailabilityInterval } from "../../../../src/statistics/availability.ts";
 import { normalQuantile } from "../../../../src/statistics/distributions.ts";
-import { parameterSampleOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
-import { ParameterUncertainty } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
+import { parameterSampleIndexOf } from "../../../../src/statistics/uncertainty/parameter-samples.ts";
+import { ParameterUncertaintyEstimator } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
 import { nightlyTest } from "../../../support/cases.ts";
 import { reportMeasurement } from "../../../support/measurements.ts";
 import { mean } from "../../../support/simulate.ts";
@@ -40,14 +40,16 @@ function simulated(
   const values = Float64Array.from({ length: replications }, (_, replication) =>
     noise(
       SMALL *
-        response(levels.map((inputLevels) => normalQuantile(inputLevels[parameterSampleOf(replication)]))),
+        response(
+          levels.map((inputLevels) => normalQuantile(inputLevels[parameterSampleIndexOf(replication)])),
+        ),
       uniform,
     ),
   );
-  const uncertainty = new ParameterUncertainty(
+  const uncertainty = new ParameterUncertaintyEstimator(
     new Map(levels.map((inputLevels, input) => [`input ${input}`, inputLevels])),
   );
-  return { uncertainty, values, pooled: availabilityInterval(values, 0.95) };
+  return { uncertainty, values, pooled: unavailabilityInterval(values, 0.95) };
 }
 
 const singleRate: ResponseFunction = ([a]) => Math.exp(0.6 * a);

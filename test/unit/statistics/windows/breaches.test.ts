@@ -1,11 +1,15 @@
 /** Tests the breaches of calendar and rolling windows in single histories, against hand calculations. */
 import { expect, test } from "vitest";
-import { type DowntimeSpan, SloWindows, unionOfSpans } from "../../../../src/statistics/windows/breaches.ts";
+import {
+  type DowntimeSpan,
+  SloBreachFinder,
+  unionOfSpans,
+} from "../../../../src/statistics/windows/breaches.ts";
 
 const spans = (...pairs: [number, number][]): DowntimeSpan[] => pairs.map(([start, end]) => ({ start, end }));
 /** Windows of length 30 with a budget of 2, in years of length 100. */
-const windows = (isRolling: boolean, observed: number): SloWindows =>
-  new SloWindows({ length: 30, isRolling, budget: 2 }, observed, 100);
+const windows = (isRolling: boolean, observed: number): SloBreachFinder =>
+  new SloBreachFinder({ length: 30, isRolling, budget: 2 }, observed, 100);
 
 test("an outage across a boundary breaches both calendar windows, one or neither", () => {
   expect(windows(false, 180).breaches(spans([27, 33]))).toEqual({ windows: 2 / 6, years: [0] });

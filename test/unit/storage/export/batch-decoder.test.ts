@@ -11,7 +11,7 @@ import {
   vectorFromArray,
 } from "apache-arrow";
 import { expect, test } from "vitest";
-import { BatchDecoder, type ValueEncoder } from "../../../../src/storage/export/batch-decoder.ts";
+import { ExportBatchConverter, type ValueEncoder } from "../../../../src/storage/export/batch-decoder.ts";
 import { ResultsError } from "../../../../src/storage/results-error.ts";
 
 const PLAIN: ValueEncoder<unknown> = {
@@ -28,7 +28,7 @@ function decoded(data: Data, type: "float64" | "name"): unknown[] {
   const { length } = data;
   const struct = makeData({ type: new Struct(schema.fields), length, nullCount: 0, children: [data] });
   const column = { name: "x", type, nullable: true, description: undefined, unit: undefined };
-  const decoder = new BatchDecoder({ path: "a.arrow", columns: [column] }, PLAIN);
+  const decoder = new ExportBatchConverter({ path: "a.arrow", columns: [column] }, PLAIN);
   return decoder.columns(new RecordBatch(schema, struct))[0];
 }
 

@@ -1,5 +1,5 @@
 import { writeRows } from "../../../../src/storage/write-rows.ts";
-import type { Table } from "../../../../src/tables/table.ts";
+import type { TableDefinition } from "../../../../src/tables/table.ts";
 
 /** A table for names and numbers that are hard to preserve in other file formats. */
 export const HARD = {
@@ -15,7 +15,7 @@ export const HARD = {
     { name: "count", type: "uint32", description: "A count." },
     { name: "done", type: "bool", description: "A flag." },
   ],
-} as const satisfies Table;
+} as const satisfies TableDefinition;
 
 export const NAMES = [
   "=1+1",

@@ -1,11 +1,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { floatText } from "../../../../src/storage/export/float-text.ts";
+import { formatRoundTripFloat } from "../../../../src/storage/export/float-text.ts";
 
 test("any number reads back as the same number, the sign of zero included", () => {
   fc.assert(
     fc.property(fc.double({ noNaN: true }), (value) => {
-      expect(Object.is(Number(floatText(value)), value)).toBe(true);
+      expect(Object.is(Number(formatRoundTripFloat(value)), value)).toBe(true);
     }),
     { seed: 1, numRuns: 5000 },
   );
@@ -15,8 +15,8 @@ test("every finite number has a decimal point or an exponent, so that readers in
   const finite = fc.double({ noNaN: true, noDefaultInfinity: true });
   fc.assert(
     fc.property(fc.oneof(finite, fc.integer()), (value) => {
-      expect(floatText(value)).toMatch(/^-?\d+(\.\d+)?(e[+-]\d+)?$/);
-      expect(floatText(value)).toMatch(/[.e]/);
+      expect(formatRoundTripFloat(value)).toMatch(/^-?\d+(\.\d+)?(e[+-]\d+)?$/);
+      expect(formatRoundTripFloat(value)).toMatch(/[.e]/);
     }),
     { seed: 1 },
   );

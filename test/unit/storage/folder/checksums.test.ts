@@ -1,6 +1,9 @@
 import { utimesSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { verifiedPath, writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
+import {
+  verifiedResultFilePath,
+  writeManifestAndChecksums,
+} from "../../../../src/storage/folder/checksums.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -10,7 +13,7 @@ test("a large table that changes after this process wrote it is still found to b
   writeFileSync(file, Buffer.alloc(2 << 20, 1));
   utimesSync(file, 1000, 1000);
   writeManifestAndChecksums(inFolder(), {});
-  expect(verifiedPath(inFolder(), "outages.arrow")).toBe(file);
+  expect(verifiedResultFilePath(inFolder(), "outages.arrow")).toBe(file);
   writeFileSync(file, Buffer.alloc(2 << 20, 2));
-  expect(() => verifiedPath(inFolder(), "outages.arrow")).toThrow("checksum does not match");
+  expect(() => verifiedResultFilePath(inFolder(), "outages.arrow")).toThrow("checksum does not match");
 });

@@ -1,11 +1,11 @@
 import { InvalidArgumentError } from "commander";
 import { describe, expect, it } from "vitest";
 import { parseSimulatedTime } from "../../../../src/cli/options/values.ts";
-import { formatDayTime } from "../../../../src/text/format/day-time.ts";
+import { formatSimTimeToTenthSecond } from "../../../../src/text/format/day-time.ts";
 
 const MOMENT = ((34 * 24 + 7) * 60 + 12) * 60 + 5.3;
 
-describe("formatDayTime", () => {
+describe("formatSimTimeToTenthSecond", () => {
   it.each([
     [0, "day 0 00:00:00.0"],
     [MOMENT, "day 34 07:12:05.3"],
@@ -14,7 +14,7 @@ describe("formatDayTime", () => {
     [86_399.97, "day 1 00:00:00.0"],
     [10 * 365 * 86_400, "day 3650 00:00:00.0"],
   ])("formats %d s as %s", (seconds, text) => {
-    expect(formatDayTime(seconds)).toBe(text);
+    expect(formatSimTimeToTenthSecond(seconds)).toBe(text);
   });
 });
 
@@ -40,7 +40,9 @@ describe("parseSimulatedTime", () => {
   it("reads what formatDayTime writes", () => {
     for (let i = 0; i < 1000; i++) {
       const seconds = i * 98_765.43;
-      expect(Math.abs(parseSimulatedTime(formatDayTime(seconds)) - seconds)).toBeLessThanOrEqual(0.0501);
+      expect(Math.abs(parseSimulatedTime(formatSimTimeToTenthSecond(seconds)) - seconds)).toBeLessThanOrEqual(
+        0.0501,
+      );
     }
   });
 });

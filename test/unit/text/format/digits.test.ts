@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withSeparators } from "../../../../src/text/format/digits.ts";
+import { formatWithThousandsSeparators } from "../../../../src/text/format/digits.ts";
 
 test("numbers are written as the American locale writes them", () => {
   for (const value of [
@@ -18,5 +18,5 @@ test("numbers are written as the American locale writes them", () => {
     Infinity,
   ])
     for (const options of [undefined, { maximumSignificantDigits: 2 }, { minimumFractionDigits: 1 }])
-      expect(withSeparators(value, options)).toBe(value.toLocaleString("en-US", options));
+      expect(formatWithThousandsSeparators(value, options)).toBe(value.toLocaleString("en-US", options));
 });

@@ -12,7 +12,7 @@ import {
   formatNines,
   formatNumberChange,
   formatNumberInterval,
-  formatShare,
+  formatPercentInterval,
   formatWholePercent,
 } from "../../../../src/text/format/format.ts";
 
@@ -75,13 +75,22 @@ test("a negative whole percentage has a minus sign instead of a hyphen", () => {
 });
 
 test('a share is shown as "all seen" or "none seen" only if it is exactly 1 or 0', () => {
-  expect(formatShare(interval(0.54, 0.48, 0.6))).toEqual({ estimate: "54 %", interval: "48 … 60 %" });
-  expect(formatShare(interval(0.9975, 0.986, 0.9996))).toEqual({
+  expect(formatPercentInterval(interval(0.54, 0.48, 0.6))).toEqual({
+    estimate: "54 %",
+    interval: "48 … 60 %",
+  });
+  expect(formatPercentInterval(interval(0.9975, 0.986, 0.9996))).toEqual({
     estimate: "99.75 %",
     interval: "98.60 … 99.96 %",
   });
-  expect(formatShare(interval(1, 0.99, 1))).toEqual({ estimate: "all seen", interval: "above 99.0 %" });
-  expect(formatShare(interval(0, 0, 0.01))).toEqual({ estimate: "none seen", interval: "below 1.0 %" });
+  expect(formatPercentInterval(interval(1, 0.99, 1))).toEqual({
+    estimate: "all seen",
+    interval: "above 99.0 %",
+  });
+  expect(formatPercentInterval(interval(0, 0, 0.01))).toEqual({
+    estimate: "none seen",
+    interval: "below 1.0 %",
+  });
   expect(formatExactPercent(0.99999)).toBe("99.999 %");
 });
 
@@ -97,7 +106,10 @@ test.each([
   ["a small one hardly known", [0.003, 0, 0.03], "0.3 %", "0.0 … 3.0 %"],
   ["a large one hardly known", [0.997, 0.95, 1], "99.7 %", "95.0 … below 100 %"],
 ])("%s: a share has the same digits as its bounds", (_, [estimate, lower, upper], text, range) => {
-  expect(formatShare(interval(estimate, lower, upper))).toEqual({ estimate: text, interval: range });
+  expect(formatPercentInterval(interval(estimate, lower, upper))).toEqual({
+    estimate: text,
+    interval: range,
+  });
 });
 
 test("a share between 0 and 1 is never printed as 0 or 100 %, and lies within its printed bounds", () => {
@@ -105,7 +117,7 @@ test("a share between 0 and 1 is never printed as 0 or 100 %, and lies within it
   fc.assert(
     fc.property(fc.tuple(share, share, share), (shares) => {
       const [lower, estimate, upper] = shares.sort((a, b) => a - b);
-      const { estimate: text, interval: bounds } = formatShare(interval(estimate, lower, upper));
+      const { estimate: text, interval: bounds } = formatPercentInterval(interval(estimate, lower, upper));
       const read = (part: string) => Number(part.replace(/ %$/, "").replace("below ", ""));
       const [low, high] = bounds.split(" … ");
       expect(read(text)).toBeGreaterThan(0);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { nameList } from "../../../../src/text/format/name-list.ts";
+import { formatAbridgedNameList } from "../../../../src/text/format/name-list.ts";
 
-describe("nameList", () => {
+describe("formatAbridgedNameList", () => {
   it.each([
     [["etcd"], "etcd"],
     [["prod/host-03"], "prod/host-03"],
@@ -17,18 +17,18 @@ describe("nameList", () => {
     [["__proto__", "constructor"], "__proto__, constructor"],
     [["two\nlines-1", "two\nlines-2"], "two\nlines-1, two\nlines-2"],
   ])("abbreviates %j as expected", (names, text) => {
-    expect(nameList(names, 8)).toBe(text);
+    expect(formatAbridgedNameList(names, 8)).toBe(text);
   });
 
   it("counts the names that exceed the limit", () => {
     const names = ["a", "b", "c", "vm-1", "vm-2", "vm-3", "z"];
-    expect(nameList(names, 3)).toBe("a, b, c and 4 others");
-    expect(nameList(names, 4)).toBe("a, b, c, vm-1 to vm-3, z");
+    expect(formatAbridgedNameList(names, 3)).toBe("a, b, c and 4 others");
+    expect(formatAbridgedNameList(names, 4)).toBe("a, b, c, vm-1 to vm-3, z");
   });
 
   it("either lists or counts every distinct name", () => {
     const names = Array.from({ length: 100 }, (_, i) => `vm-${i * (i % 7)}`);
-    const text = nameList(names, 5);
+    const text = formatAbridgedNameList(names, 5);
     const [, others] = /and (\d+) others$/.exec(text) ?? [];
     expect(Number(others)).toBe(new Set(names).size - 5);
   });

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { formatShareOfTotal } from "../../../../src/text/format/format.ts";
 import {
+  DURATION_UNIT_SCALE,
   formatChanceOrBound,
+  formatRoughChance,
+  formatRoughEstimate,
   formatRoughInterval,
   joinEstimateAndInterval,
-  roughChance,
-  roughEstimate,
-  TIME_SCALE,
 } from "../../../../src/text/format/rough.ts";
 
 const HOUR = 3600;
@@ -29,7 +29,7 @@ test.each([
   "%d h between %d and %d is printed with the digits that the interval supports",
   (mean, low, high, text) => {
     const duration = { estimate: mean * HOUR, lower: low * HOUR, upper: high * HOUR };
-    expect(joinEstimateAndInterval(formatRoughInterval(duration, TIME_SCALE))).toBe(text);
+    expect(joinEstimateAndInterval(formatRoughInterval(duration, DURATION_UNIT_SCALE))).toBe(text);
   },
 );
 
@@ -40,20 +40,20 @@ test.each([
   [0.0034, 0, "0.3 %"],
   [0.97, 0.7, "99 %"],
 ])("a probability of %d with an interval of width %d is printed as %s", (chance, width, text) => {
-  expect(roughChance(chance, width)).toBe(text);
+  expect(formatRoughChance(chance, width)).toBe(text);
 });
 
 test("a distant upper bound has its own unit, and does not round off the estimate", () => {
-  expect(formatRoughInterval({ estimate: 21, lower: 19, upper: 950 }, TIME_SCALE)).toEqual({
+  expect(formatRoughInterval({ estimate: 21, lower: 19, upper: 950 }, DURATION_UNIT_SCALE)).toEqual({
     estimate: "21 s",
     interval: "19 s … 16 min",
   });
 });
 
 test("a distant bound does not round off an estimate that is printed alone", () => {
-  expect(roughEstimate({ estimate: 14 * HOUR, lower: 13 * HOUR, upper: 200 * HOUR }, TIME_SCALE)).toBe(
-    "14 h",
-  );
+  expect(
+    formatRoughEstimate({ estimate: 14 * HOUR, lower: 13 * HOUR, upper: 200 * HOUR }, DURATION_UNIT_SCALE),
+  ).toBe("14 h");
 });
 
 test("a chance that was seen in all of 20 years prints as its lower bound", () => {

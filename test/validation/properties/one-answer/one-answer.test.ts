@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { whatif } from "../../../../src/api/whatif.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
-import { HOST_IN_MAINTENANCE, RUNNING } from "../../../../src/engine/state/phases.ts";
+import { HOST_IN_MAINTENANCE, INSTANCE_RUNNING } from "../../../../src/engine/state/phases.ts";
 import { importEstate } from "../../../../src/import/import.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { useImport } from "../../../unit/import/imported.ts";
@@ -61,7 +61,9 @@ function simulatedOutcomes(scenario, { vms, action }) {
       ([i, { realName }]) => shortName(hostOf[i]) !== vms.find(({ name }) => name === realName).host.name,
     );
     simulation.run("one answer", replication);
-    const down = real.filter(([i]) => state.phase[i] !== RUNNING).map(([, { realName }]) => realName);
+    const down = real
+      .filter(([i]) => state.phase[i] !== INSTANCE_RUNNING)
+      .map(([, { realName }]) => realName);
     const finishes = action === "drain" ? state.hostPhase[first] === HOST_IN_MAINTENANCE : undefined;
     return { finishes, down: down.sort(), ...(misplaced.length > 0 && { misplaced: misplaced.length }) };
   });

@@ -8,14 +8,14 @@ import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
 import { scaleCommand } from "./kubectl.ts";
 import { placeholderFor } from "./real-objects.ts";
-import { DOCUMENTATION_URLS, sh, shellSetting } from "./settings.ts";
+import { DOCUMENTATION_URLS, sh, shellInstructions } from "./settings.ts";
 
-export const MANAGEMENT_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMESPACE";
+export const MANAGEMENT_CLUSTER_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMESPACE";
 
 /** Returns a setting that runs `lines` against the management cluster of Cluster API. */
-export function clusterApiSetting(summary: string, ...lines: readonly string[]): ChangeInstructions {
+export function clusterApiInstructions(summary: string, ...lines: readonly string[]): ChangeInstructions {
   const steps = ["# This applies only if Cluster API manages these nodes.", ...lines];
-  return shellSetting(`${summary} (only with Cluster API)`, steps, DOCUMENTATION_URLS.clusterApi);
+  return shellInstructions(`${summary} (only with Cluster API)`, steps, DOCUMENTATION_URLS.clusterApi);
 }
 
 /**
@@ -32,14 +32,14 @@ export function usesClusterApi({ hosts, clusters }: Model, { cluster }: SiteGrou
 /**
  * Returns the Cluster API command that scales the group's control plane or machine deployment to `replicas`.
  */
-export function clusterApiScaleSetting(
+export function clusterApiScaleInstructions(
   kind: "KubeadmControlPlane" | "MachineDeployment",
   { localName, instances }: SiteGroup,
   replicas: number,
 ): ChangeInstructions {
   const object = `\\\n  ${sh`${`${kind.toLowerCase()}/${placeholderFor(localName)}`}`}`;
-  return clusterApiSetting(
+  return clusterApiInstructions(
     `${kind} replicas`,
-    scaleCommand({ kubectl: MANAGEMENT_KUBECTL, object }, instances.length, replicas),
+    scaleCommand({ kubectl: MANAGEMENT_CLUSTER_KUBECTL, object }, instances.length, replicas),
   );
 }

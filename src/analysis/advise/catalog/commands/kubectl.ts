@@ -1,10 +1,10 @@
 /** Builds kubectl commands that change only the fields that they name. */
 
-import { shellWord } from "../../../../text/shell-word.ts";
+import { quoteForShell } from "../../../../text/shell-word.ts";
 import { escapeAndTruncate } from "../../../../text/visible.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteCluster, SiteGroup } from "../site.ts";
-import { indented, sh, shellSetting } from "./settings.ts";
+import { indented, sh, shellInstructions } from "./settings.ts";
 
 /** The JSON pointer of the pod's or VM's spec in a Deployment, StatefulSet or VirtualMachine. */
 export const TEMPLATE_SPEC_POINTER = "/spec/template/spec";
@@ -29,19 +29,24 @@ export interface KubectlTarget {
 /**
  * Returns the kubectl command prefix for the cluster-scoped objects of `cluster`, with `--context` if needed.
  */
-export function kubectlFor({ name, needsContext }: SiteCluster): string {
+export function kubectlPrefixForCluster({ name, needsContext }: SiteCluster): string {
   return needsContext ? sh`kubectl --context ${`CONTEXT_OF_${name}`}` : "kubectl";
 }
 
 /** Returns the kubectl command prefix for objects in `namespace`. */
-export function kubectlIn(cluster: SiteCluster, namespace = "NAMESPACE"): string {
-  return `${kubectlFor(cluster)} -n ${shellWord(namespace)}`;
+export function kubectlPrefixForNamespace(cluster: SiteCluster, namespace = "NAMESPACE"): string {
+  return `${kubectlPrefixForCluster(cluster)} -n ${quoteForShell(namespace)}`;
 }
 
-export function workloadTarget({ cluster, localName, workload, imported }: SiteGroup): KubectlTarget {
+export function kubectlTargetOfWorkload({
+  cluster,
+  localName,
+  workload,
+  imported,
+}: SiteGroup): KubectlTarget {
   return {
-    kubectl: kubectlIn(cluster, imported?.namespace),
-    object: shellWord(`${workload?.kind.toLowerCase()}/${cluster.real.workloadName(localName)}`),
+    kubectl: kubectlPrefixForNamespace(cluster, imported?.namespace),
+    object: quoteForShell(`${workload?.kind.toLowerCase()}/${cluster.real.workloadName(localName)}`),
   };
 }
 
@@ -49,19 +54,19 @@ export function workloadTarget({ cluster, localName, workload, imported }: SiteG
  * Returns the commands that change a workload. If a tool manages the workload, they start with a warning that
  * the tool would undo them.
  */
-export function workloadSetting(
+export function workloadChangeInstructions(
   { imported }: SiteGroup,
   summary: string,
   steps: readonly string[],
   source: string,
 ): ChangeInstructions {
-  if (imported?.source === undefined) return shellSetting(summary, steps, source);
+  if (imported?.source === undefined) return shellInstructions(summary, steps, source);
   const manager = escapeAndTruncate(imported.source, MANAGER_LENGTH_MAX);
   const note = [
     `# This workload is managed by ${manager}.`,
     "# Change the value there, or the next update undoes these commands.",
   ];
-  return shellSetting(
+  return shellInstructions(
     `change it where it is managed, such as in ${manager}, which would undo ${summary}`,
     [...note, ...steps],
     source,
@@ -69,12 +74,12 @@ export function workloadSetting(
 }
 
 /** Returns the label selector of a workload's pods, or an invalid placeholder if the selector is unknown. */
-export function selectorOf({ imported }: SiteGroup): object {
+export function podLabelSelectorOf({ imported }: SiteGroup): object {
   return imported?.selector ?? UNKNOWN_SELECTOR;
 }
 
 /** Returns a shell comment that explains how the workload's pods restart when its pod template changes. */
-export function restartNote({ workload }: SiteGroup): string {
+export function podRestartShellComment({ workload }: SiteGroup): string {
   return workload?.recreates
     ? "# This restarts all pods at once, because the strategy is Recreate."
     : "# This restarts every pod, in a rolling update.";
@@ -88,10 +93,10 @@ function jsonWord(value: unknown): string {
     if (lines[lines.length - 1].length + compact.length > JSON_WIDTH) lines.push(compact);
     else lines[lines.length - 1] += compact;
   }
-  return shellWord(lines.join("\n   "));
+  return quoteForShell(lines.join("\n   "));
 }
 
-export function patchCommand(
+export function kubectlPatchCommand(
   { kubectl, object }: KubectlTarget,
   type: "json" | "merge" | "strategic",
   body: object,
@@ -100,7 +105,7 @@ export function patchCommand(
 }
 
 /** Returns the command that creates `manifest`. Unlike `apply`, it fails if the name is taken. */
-export function createCommand(kubectl: string, manifest: object): string {
+export function kubectlCreateCommand(kubectl: string, manifest: object): string {
   return `printf %s \\\n  ${jsonWord(manifest)} |\n  ${kubectl} create -f -`;
 }
 
@@ -114,20 +119,20 @@ export function scaleCommand({ kubectl, object }: KubectlTarget, current: number
 
 /** Returns the command that sets the field at `path`. It fails if the field has a value. */
 export function setIfAbsentCommand(target: KubectlTarget, path: string, value: unknown): string {
-  return patchCommand(target, "json", [
+  return kubectlPatchCommand(target, "json", [
     { op: "test", path, value: null },
     { op: "add", path, value },
   ]);
 }
 
 /** Returns the command that inserts `items` into the existing list at `path`, by default at its end. */
-export function insertCommand(
+export function insertIntoListCommand(
   target: KubectlTarget,
   path: string,
   items: readonly object[],
   position = "-",
 ): string {
-  return patchCommand(
+  return kubectlPatchCommand(
     target,
     "json",
     items.map((value) => ({ op: "add", path: `${path}/${position}`, value })),
@@ -138,7 +143,7 @@ export function insertCommand(
  * Returns a shell command that creates the list at `path` from `items`, or inserts them if the list exists.
  * One JSON patch cannot handle both cases.
  */
-export function createOrInsertCommand(
+export function createOrExtendListCommand(
   target: KubectlTarget,
   path: string,
   items: readonly object[],
@@ -150,7 +155,7 @@ export function createOrInsertCommand(
     'if [ -z "$list" ]; then',
     indented(setIfAbsentCommand(target, path, items)),
     "else",
-    indented(insertCommand(target, path, items, position)),
+    indented(insertIntoListCommand(target, path, items, position)),
     "fi",
   ].join("\n");
 }

@@ -1,23 +1,23 @@
 /** Builds the commands that change the templates of KubeVirt VMs. */
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
 import {
-  createOrInsertCommand,
+  createOrExtendListCommand,
   type KubectlTarget,
-  kubectlIn,
-  patchCommand,
+  kubectlPatchCommand,
+  kubectlPrefixForNamespace,
   softSpreadConstraint,
   TEMPLATE_SPEC_POINTER,
 } from "./kubectl.ts";
-import { HOSTNAME_KEY, labelCommands, topologyKeyIn } from "./node-labels.ts";
+import { HOSTNAME_KEY, nodeLocationLabelCommands, topologyKeyForLevel } from "./node-labels.ts";
 import {
   chainCommands,
   DOCUMENTATION_URLS,
   indented,
-  shellSetting,
+  lineWrappedShellCommand,
+  shellInstructions,
   VM_RESTART_NOTE,
-  wrappedShellCommand,
 } from "./settings.ts";
 
 /** The maximum length of a Kubernetes label name, in characters. */
@@ -26,28 +26,31 @@ const LABEL_MAX = 63;
 /**
  * Returns a setting that runs the commands in `first` once, and then runs `commands` for each VM of `groups`.
  */
-export function perVmSetting(
+export function perVmInstructions(
   summary: string,
   groups: readonly SiteGroup[],
   commands: (vm: KubectlTarget) => readonly string[],
   first: readonly string[] = [],
 ): ChangeInstructions {
-  const loops = grouped(
+  const loops = groupByKey(
     groups.flatMap(({ vms }) => vms),
     ({ namespace }) => namespace,
   ).map(([namespace, vms]) => {
     const body = chainCommands(
-      commands({ kubectl: kubectlIn(groups[0].cluster, namespace), object: '"virtualmachine/$vm"' }),
+      commands({
+        kubectl: kubectlPrefixForNamespace(groups[0].cluster, namespace),
+        object: '"virtualmachine/$vm"',
+      }),
     );
     // The loop runs in a subshell, so that `exit` reports a failure without closing the user's own shell.
-    const loop = wrappedShellCommand(
+    const loop = lineWrappedShellCommand(
       "(code=0; for vm in",
       vms.map(({ name }) => name),
     );
     return `${loop}; do\n${indented(body)} ||\n  { echo "The change of $vm failed." >&2; code=1; }\ndone; exit $code)`;
   });
   const restart = "# This takes effect when a VM restarts. Restart them one at a time.";
-  return shellSetting(
+  return shellInstructions(
     `${summary}, and a restart of each VM`,
     [...first, ...loops, restart, VM_RESTART_NOTE],
     DOCUMENTATION_URLS.kubevirt,
@@ -73,22 +76,22 @@ function namespacesOf({ vms }: SiteGroup): string[] {
  * Returns the commands that spread the VMs of `group` over `level`. Returns undefined if the VMs are in
  * several namespaces, because a topology spread constraint covers only one.
  */
-export function vmSpreadSetting(group: SiteGroup, level: string): ChangeInstructions | undefined {
+export function vmSpreadInstructions(group: SiteGroup, level: string): ChangeInstructions | undefined {
   if (namespacesOf(group).length > 1) return undefined;
   const labels = labelOf(group);
-  const constraint = softSpreadConstraint({ matchLabels: labels }, topologyKeyIn(group.cluster, level));
-  return perVmSetting(
+  const constraint = softSpreadConstraint({ matchLabels: labels }, topologyKeyForLevel(group.cluster, level));
+  return perVmInstructions(
     "a new label and topologySpreadConstraints",
     [group],
     (vm) => [
-      patchCommand(vm, "merge", { spec: { template: { metadata: { labels } } } }),
-      createOrInsertCommand(vm, `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`, [constraint]),
+      kubectlPatchCommand(vm, "merge", { spec: { template: { metadata: { labels } } } }),
+      createOrExtendListCommand(vm, `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`, [constraint]),
     ],
-    labelCommands(group.cluster, level),
+    nodeLocationLabelCommands(group.cluster, level),
   );
 }
 
-export function vmAntiAffinitySetting(group: SiteGroup): ChangeInstructions {
+export function vmAntiAffinityInstructions(group: SiteGroup): ChangeInstructions {
   const [labels, namespaces] = [labelOf(group), namespacesOf(group)];
   const term = {
     labelSelector: { matchLabels: labels },
@@ -96,12 +99,12 @@ export function vmAntiAffinitySetting(group: SiteGroup): ChangeInstructions {
     ...(namespaces.length > 1 && { namespaces }),
   };
   const list = `${TEMPLATE_SPEC_POINTER}/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution`;
-  return perVmSetting("a new label and podAntiAffinity", [group], (vm) => [
+  return perVmInstructions("a new label and podAntiAffinity", [group], (vm) => [
     // Merging an empty map creates the parent fields of the anti-affinity list if they are missing, and
     // leaves existing ones unchanged.
-    patchCommand(vm, "merge", {
+    kubectlPatchCommand(vm, "merge", {
       spec: { template: { metadata: { labels }, spec: { affinity: { podAntiAffinity: {} } } } },
     }),
-    createOrInsertCommand(vm, list, [term]),
+    createOrExtendListCommand(vm, list, [term]),
   ]);
 }

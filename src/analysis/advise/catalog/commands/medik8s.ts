@@ -1,15 +1,15 @@
 /** Builds the commands of a medik8s NodeHealthCheck. */
 import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteCluster } from "../site.ts";
-import { createCommand, kubectlFor, kubectlIn } from "./kubectl.ts";
-import { shellSetting } from "./settings.ts";
+import { kubectlCreateCommand, kubectlPrefixForCluster, kubectlPrefixForNamespace } from "./kubectl.ts";
+import { shellInstructions } from "./settings.ts";
 
 const SOURCE = "https://github.com/medik8s/node-healthcheck-operator/blob/main/docs/configuration.md";
 
 const NAMESPACE = "OPERATOR_NAMESPACE";
 
 /** The ways in which a NodeHealthCheck can fence a node, each with its template. */
-export const REMEDIATIONS = [
+export const NODE_FENCING_REMEDIATIONS = [
   {
     option: "self-remediation",
     words: "self-remediation",
@@ -37,16 +37,19 @@ function healthCheck(remediationTemplate: object): object {
 }
 
 /** Returns the commands that create a medik8s NodeHealthCheck with the given remediation template. */
-export function nodeHealthCheckSetting(
+export function nodeHealthCheckInstructions(
   cluster: SiteCluster,
-  { apiVersion, kind, name }: (typeof REMEDIATIONS)[number],
+  { apiVersion, kind, name }: (typeof NODE_FENCING_REMEDIATIONS)[number],
 ): ChangeInstructions {
-  return shellSetting(
+  return shellInstructions(
     `a medik8s NodeHealthCheck with a ${kind}`,
     [
       "# This applies only if the medik8s operators are installed.",
-      `${kubectlIn(cluster, NAMESPACE)} get ${kind.toLowerCase()} \\\n  ${name}`,
-      createCommand(kubectlFor(cluster), healthCheck({ apiVersion, kind, name, namespace: NAMESPACE })),
+      `${kubectlPrefixForNamespace(cluster, NAMESPACE)} get ${kind.toLowerCase()} \\\n  ${name}`,
+      kubectlCreateCommand(
+        kubectlPrefixForCluster(cluster),
+        healthCheck({ apiVersion, kind, name, namespace: NAMESPACE }),
+      ),
     ],
     SOURCE,
   );

@@ -1,14 +1,14 @@
 /** Builds the commands that give Kubernetes nodes the label of their location. */
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import { type SiteCluster, withoutClusterPrefix } from "../site.ts";
-import { kubectlFor } from "./kubectl.ts";
-import { wrappedShellCommand } from "./settings.ts";
+import { kubectlPrefixForCluster } from "./kubectl.ts";
+import { lineWrappedShellCommand } from "./settings.ts";
 
 export const HOSTNAME_KEY = "kubernetes.io/hostname";
 export const ZONE_KEY = "topology.kubernetes.io/zone";
 
 /** Returns the node label for `level`, which is "host", "hypervisor" or a kind of location. */
-export function topologyKeyIn({ real }: SiteCluster, level: string): string {
+export function topologyKeyForLevel({ real }: SiteCluster, level: string): string {
   if (level === "host") return HOSTNAME_KEY;
   return real.labelFor(level) ?? (level === "zone" ? ZONE_KEY : level);
 }
@@ -17,10 +17,10 @@ export function topologyKeyIn({ real }: SiteCluster, level: string): string {
  * Returns the commands that set the label `key` on each node to the node's location at `level`, such as its
  * rack. Returns no commands if the nodes already have that label.
  */
-export function labelCommands(
+export function nodeLocationLabelCommands(
   cluster: SiteCluster,
   level: string,
-  key = topologyKeyIn(cluster, level),
+  key = topologyKeyForLevel(cluster, level),
 ): string[] {
   const { real, hostNames, below } = cluster;
   if (level === "host" || real.labelFor(level) === key) return [];
@@ -39,8 +39,8 @@ export function labelCommands(
   return [
     "# Label the nodes first. This stops if a node has another value.",
     ...(below === undefined ? [] : ["# Check where each VM runs now, and update its label when it moves."]),
-    ...grouped(hostNames, valueAt).map(([value, nodes]) =>
-      wrappedShellCommand(`${kubectlFor(cluster)} label`, [
+    ...groupByKey(hostNames, valueAt).map(([value, nodes]) =>
+      lineWrappedShellCommand(`${kubectlPrefixForCluster(cluster)} label`, [
         ...real.hostNames(nodes).map((node) => `node/${node}`),
         `${key}=${value}`,
       ]),

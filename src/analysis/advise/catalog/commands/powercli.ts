@@ -58,7 +58,7 @@ export function powerCliScript(
 }
 
 /** Returns a script for a vSphere cluster, which `lines` refer to as `$cluster`. */
-export function powerCliSetting(
+export function powerCliClusterInstructions(
   summary: string,
   { real }: SiteCluster,
   lines: readonly string[],
@@ -73,7 +73,7 @@ export function powerCliSetting(
  * defaults `$protection` and `$monitoring`. The API keeps unset fields of `$ha`, but does not promise this
  * for nested fields, so their current values are sent again.
  */
-export function haReconfiguration(lines: readonly string[]): string[] {
+export function haReconfigurationLines(lines: readonly string[]): string[] {
   const parts = [
     ["$protection", "VmComponentProtectionSettings"],
     ["$monitoring", "VmToolsMonitoringSettings"],

@@ -2,7 +2,7 @@
 import type {
   RealCluster,
   RealHost,
-  RealNames,
+  RealObjectsByCluster,
   RealVm,
   RealWorkload,
 } from "../../../../scenario/real-names.ts";
@@ -28,7 +28,7 @@ export class RealNameLookup {
   readonly #hostGroups: readonly string[];
 
   /** `names` is undefined for a scenario without an imported estate. */
-  constructor(names: RealNames | undefined, cluster: string, hostGroups: readonly string[]) {
+  constructor(names: RealObjectsByCluster | undefined, cluster: string, hostGroups: readonly string[]) {
     this.#imported = own(names, cluster);
     this.#isWrittenByHand = names === undefined;
     this.#hostGroups = hostGroups;
@@ -75,6 +75,6 @@ export class RealNameLookup {
 }
 
 /** Returns the ID of a guest in Proxmox VE, such as vm:100. */
-export function proxmoxResource({ name, resource }: RealVm): string {
+export function proxmoxGuestId({ name, resource }: RealVm): string {
   return resource ?? `vm:${name.replace(/^NAME_OF_/, "ID_OF_")}`;
 }

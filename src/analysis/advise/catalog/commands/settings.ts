@@ -2,7 +2,7 @@
  * Builds the commands and procedures that apply a change on the real platform. Names from the scenario are
  * always quoted.
  */
-import { shellWord } from "../../../../text/shell-word.ts";
+import { quoteForShell } from "../../../../text/shell-word.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 
 export const DOCUMENTATION_URLS = {
@@ -21,16 +21,16 @@ export const DOCUMENTATION_URLS = {
 
 /** A template tag for a shell command, which quotes each value as one word. */
 export function sh(parts: TemplateStringsArray, ...values: readonly (string | number)[]): string {
-  return parts.reduce((text, part, i) => text + shellWord(String(values[i - 1])) + part);
+  return parts.reduce((text, part, i) => text + quoteForShell(String(values[i - 1])) + part);
 }
 
 /** The width at which a command is wrapped, which leaves room for indentation in 80 columns. */
 const COMMAND_WIDTH = 70;
 
 /** Returns `start` followed by the quoted `words`, on as many lines as they need. */
-export function wrappedShellCommand(start: string, words: readonly string[]): string {
+export function lineWrappedShellCommand(start: string, words: readonly string[]): string {
   const lines = [start];
-  for (const word of words.map(shellWord))
+  for (const word of words.map(quoteForShell))
     if (lines[lines.length - 1].length + word.length < COMMAND_WIDTH) lines[lines.length - 1] += ` ${word}`;
     else lines.push(`  ${word}`);
   return lines.join(" \\\n");
@@ -48,12 +48,16 @@ export function chainCommands(steps: readonly string[]): string {
 }
 
 /** Returns a setting that runs `steps` in a shell. `source` is the page that documents them. */
-export function shellSetting(summary: string, steps: readonly string[], source: string): ChangeInstructions {
+export function shellInstructions(
+  summary: string,
+  steps: readonly string[],
+  source: string,
+): ChangeInstructions {
   return { language: "sh", summary, text: chainCommands(steps), source };
 }
 
 /** Returns the instructions for a purchase or a procedure, which are plain text instead of a command. */
-export function procedureSetting(text: string): ChangeInstructions {
+export function procedureInstructions(text: string): ChangeInstructions {
   return { language: "text", summary: text, text, source: null };
 }
 

@@ -1,24 +1,24 @@
 /** Keeps the VMs of a redundant group on separate hosts. */
 import { patchAt } from "../../patch.ts";
-import { vmAntiAffinitySetting, vmSpreadSetting } from "../commands/kubevirt.ts";
-import { powerCliLookupLine, powerCliSetting, quoteForPowerShell } from "../commands/powercli.ts";
-import { proxmoxResource } from "../commands/real-objects.ts";
+import { vmAntiAffinityInstructions, vmSpreadInstructions } from "../commands/kubevirt.ts";
+import { powerCliClusterInstructions, powerCliLookupLine, quoteForPowerShell } from "../commands/powercli.ts";
+import { proxmoxGuestId } from "../commands/real-objects.ts";
 import {
   DOCUMENTATION_URLS,
+  lineWrappedShellCommand,
   NEW_SERVER_NOTE,
   openStackCreateServerCommand,
   sh,
-  shellSetting,
-  wrappedShellCommand,
+  shellInstructions,
 } from "../commands/settings.ts";
-import type { CatalogEntry, Proposal } from "../entry.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "../entry.ts";
 import { isRedundant, type SiteGroup } from "../site.ts";
 
 const NOVA_GROUPS = "https://github.com/openstack/nova/blob/master/doc/source/user/server-groups.rst";
 /** The default quota of servers in one group (nova/conf/quota.py). */
 const GROUP_MEMBERS_QUOTA = 10;
 
-export const antiAffinity: CatalogEntry = {
+export const antiAffinity: ChangeCatalogEntry = {
   id: "anti-affinity",
   title: "Keep redundant VMs on separate hosts",
   kind: "setting",
@@ -38,7 +38,7 @@ export const antiAffinity: CatalogEntry = {
       }),
 };
 
-function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
+function ruleFor(group: SiteGroup): Pick<ChangeProposal, "patch" | "setting" | "kind"> | undefined {
   const { cluster, localName, vms, path } = group;
   const freeHosts = cluster.hosts.length - vms.length;
   const [hard, soft] = [patchAt(path, { apart: "host" }), patchAt(path, { spread: "host" })];
@@ -57,7 +57,10 @@ function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind">
       ];
       return freeHosts < 0
         ? undefined
-        : { patch: hard, setting: powerCliSetting("New-DrsRule -KeepTogether $false", cluster, lines) };
+        : {
+            patch: hard,
+            setting: powerCliClusterInstructions("New-DrsRule -KeepTogether $false", cluster, lines),
+          };
     }
     case "openstack": {
       const policy = freeHosts > 0 ? "anti-affinity" : "soft-anti-affinity";
@@ -75,21 +78,28 @@ function ruleFor(group: SiteGroup): Pick<Proposal, "patch" | "setting" | "kind">
       return {
         kind: "project",
         patch,
-        setting: shellSetting(`a server group with ${policy}, and recreated servers`, lines, NOVA_GROUPS),
+        setting: shellInstructions(
+          `a server group with ${policy}, and recreated servers`,
+          lines,
+          NOVA_GROUPS,
+        ),
       };
     }
     case "kubevirt": {
-      const setting = freeHosts > 0 ? vmAntiAffinitySetting(group) : vmSpreadSetting(group, "host");
+      const setting = freeHosts > 0 ? vmAntiAffinityInstructions(group) : vmSpreadInstructions(group, "host");
       return setting && { patch, setting };
     }
     case "proxmox": {
       // Proxmox VE accepts an affinity rule only for guests that its HA manager controls.
       if (freeHosts <= 0 || (group.recovery ?? cluster.recovery).by !== "automatic") return undefined;
-      const words = ["--resources", vms.map(proxmoxResource).join(","), "--", name];
-      const line = wrappedShellCommand("ha-manager rules add resource-affinity --affinity negative", words);
+      const words = ["--resources", vms.map(proxmoxGuestId).join(","), "--", name];
+      const line = lineWrappedShellCommand(
+        "ha-manager rules add resource-affinity --affinity negative",
+        words,
+      );
       return {
         patch,
-        setting: shellSetting("a negative resource affinity rule", [line], DOCUMENTATION_URLS.proxmox),
+        setting: shellInstructions("a negative resource affinity rule", [line], DOCUMENTATION_URLS.proxmox),
       };
     }
     default:

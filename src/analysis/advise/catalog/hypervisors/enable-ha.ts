@@ -1,19 +1,19 @@
 /** Turns on hypervisor HA, which restarts the VMs of a failed host automatically. */
 import { patchAt } from "../../patch.ts";
-import { powerCliSetting } from "../commands/powercli.ts";
-import { proxmoxResource } from "../commands/real-objects.ts";
-import { DOCUMENTATION_URLS, sh, shellSetting } from "../commands/settings.ts";
-import type { CatalogEntry, Proposal } from "../entry.ts";
+import { powerCliClusterInstructions } from "../commands/powercli.ts";
+import { proxmoxGuestId } from "../commands/real-objects.ts";
+import { DOCUMENTATION_URLS, sh, shellInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 
-export const enableHa: CatalogEntry = {
+export const enableHa: ChangeCatalogEntry = {
   id: "enable-ha",
   title: "Turn on HA",
   kind: "setting",
   sideEffects:
     "HA needs shared storage and spare capacity. A Proxmox VE host with HA resources resets itself when it loses quorum.",
   propose: (site) =>
-    site.vmClusters.flatMap((cluster): Proposal[] => {
+    site.vmClusters.flatMap((cluster): ChangeProposal[] => {
       const { name, path, product, recovery } = cluster;
       if (recovery.by === "automatic") return [];
       const common = {
@@ -23,16 +23,16 @@ export const enableHa: CatalogEntry = {
       };
       if (product === "vsphere") {
         const summary = "Set-Cluster -HAEnabled $true";
-        const setting = powerCliSetting(summary, cluster, [`$cluster | ${summary}`]);
+        const setting = powerCliClusterInstructions(summary, cluster, [`$cluster | ${summary}`]);
         return [{ ...common, patch: patchAt(path, { recovery: "ha" }), setting }];
       }
       if (product !== "proxmox") return [];
-      const setting = shellSetting(
+      const setting = shellInstructions(
         "ha-manager add, for each VM",
         site.vmGroups
           .filter((group) => group.cluster === cluster)
           .flatMap(({ vms }) => vms)
-          .map((vm) => sh`ha-manager add ${proxmoxResource(vm)} --state started`),
+          .map((vm) => sh`ha-manager add ${proxmoxGuestId(vm)} --state started`),
         DOCUMENTATION_URLS.proxmox,
       );
       return [{ ...common, patch: patchAt(path, { recovery: "ha-manager" }), setting }];

@@ -2,12 +2,12 @@
 import { isNever } from "../../../../kernel/distributions.ts";
 import { patchAt } from "../../patch.ts";
 import { setIfAbsentCommand, TEMPLATE_SPEC_POINTER } from "../commands/kubectl.ts";
-import { perVmSetting } from "../commands/kubevirt.ts";
-import { haReconfiguration, powerCliSetting } from "../commands/powercli.ts";
-import { proxmoxResource } from "../commands/real-objects.ts";
-import { DOCUMENTATION_URLS, sh, shellSetting, VM_RESTART_NOTE } from "../commands/settings.ts";
-import type { CatalogEntry, Proposal } from "../entry.ts";
-import { evenlySpaced } from "../hazards.ts";
+import { perVmInstructions } from "../commands/kubevirt.ts";
+import { haReconfigurationLines, powerCliClusterInstructions } from "../commands/powercli.ts";
+import { proxmoxGuestId } from "../commands/real-objects.ts";
+import { DOCUMENTATION_URLS, sh, shellInstructions, VM_RESTART_NOTE } from "../commands/settings.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "../entry.ts";
+import { pickEvenlySpaced } from "../hazards.ts";
 import type { SiteCluster, SiteGroup } from "../site.ts";
 
 const NOVA_SPECS = "https://github.com/openstack/nova/blob/master/nova/api/validation/extra_specs/hw.py";
@@ -18,7 +18,7 @@ const QM = "https://pve.proxmox.com/pve-docs/qm.1.html";
  * The PowerCLI lines that enable VM Monitoring. A guest with a read-only disk still sends heartbeats, so a
  * separate setting resets it after a storage stall.
  */
-const VM_MONITORING = haReconfiguration([
+const VM_MONITORING = haReconfigurationLines([
   "$ha.VmMonitoring = 'vmMonitoringOnly'",
   "$monitoring.VmMonitoring = 'vmMonitoringOnly'",
   "# This also activates any response to PDL or APD that is configured.",
@@ -28,7 +28,7 @@ const VM_MONITORING = haReconfiguration([
   "$protection.VmReactionOnAPDCleared = 'reset'",
 ]);
 
-export const guestReset: CatalogEntry = {
+export const guestReset: ChangeCatalogEntry = {
   id: "guest-reset",
   title: "Reset hung VMs automatically",
   kind: "setting",
@@ -41,7 +41,7 @@ export const guestReset: CatalogEntry = {
       if (!change) return [];
       const used = groups.filter(({ need, areMembers, areNodes }) => need > 0 || areMembers || areNodes);
       const vms = used.flatMap(({ instanceNames }) => instanceNames.slice(0, 2));
-      const lines = evenlySpaced(vms).map((vm) => ({ fail: `${cluster.name}/${vm}` }));
+      const lines = pickEvenlySpaced(vms).map((vm) => ({ fail: `${cluster.name}/${vm}` }));
       const hazard = { event: "a healthy VM is reset by mistake", lines, isFalseAlarm: true } as const;
       return {
         subject: cluster.name,
@@ -55,12 +55,12 @@ export const guestReset: CatalogEntry = {
 function changeFor(
   cluster: SiteCluster,
   groups: readonly SiteGroup[],
-): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
+): Pick<ChangeProposal, "patch" | "setting" | "kind"> | undefined {
   const { path, product, platform, recovery } = cluster;
   if (product === "vsphere" && recovery.by === "automatic")
     return {
       patch: patchAt(path, { "recovery.ha.monitoring": true }),
-      setting: powerCliSetting(
+      setting: powerCliClusterInstructions(
         "VM Monitoring, and a reset after a storage stall (APD)",
         cluster,
         VM_MONITORING,
@@ -78,11 +78,11 @@ function changeFor(
     return {
       kind: "project",
       patch: patchAt(path, { "platform.openstack.hw_watchdog_action": "reset" }),
-      setting: shellSetting("hw:watchdog_action=reset, and a resize of each server", lines, NOVA_SPECS),
+      setting: shellInstructions("hw:watchdog_action=reset, and a resize of each server", lines, NOVA_SPECS),
     };
   }
   if (product === "proxmox") {
-    const ids = groups.flatMap(({ vms }) => vms.map(proxmoxResource)).filter((id) => id.startsWith("vm:"));
+    const ids = groups.flatMap(({ vms }) => vms.map(proxmoxGuestId)).filter((id) => id.startsWith("vm:"));
     if (ids.length === 0) return undefined;
     const lines = [
       "# Run each command on the node of its VM. Then power the VM off and on.",
@@ -91,7 +91,7 @@ function changeFor(
     ];
     return {
       patch: patchAt(path, { "platform.proxmox.watchdog": true }),
-      setting: shellSetting("qm set --watchdog, and a power cycle of each VM", lines, QM),
+      setting: shellInstructions("qm set --watchdog, and a power cycle of each VM", lines, QM),
     };
   }
   if (product !== "kubevirt") return undefined;
@@ -103,7 +103,7 @@ function changeFor(
   };
   return {
     patch: patchAt(path, { [`platform.${platform}.livenessProbe`]: true }),
-    setting: perVmSetting(
+    setting: perVmInstructions(
       "a livenessProbe",
       groups,
       (vm) => [setIfAbsentCommand(vm, `${TEMPLATE_SPEC_POINTER}/livenessProbe`, livenessProbe)],

@@ -1,12 +1,12 @@
 /** Makes an isolated vSphere host power off its VMs, so that HA can restart them elsewhere. */
 import { patchAt } from "../../patch.ts";
-import { powerCliSetting } from "../commands/powercli.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { powerCliClusterInstructions } from "../commands/powercli.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 
 const COMMAND = "Set-Cluster -HAIsolationResponse PowerOff";
 
-export const isolationResponse: CatalogEntry = {
+export const isolationResponse: ChangeCatalogEntry = {
   id: "isolation-response",
   title: "Power off the VMs of isolated hosts",
   kind: "setting",
@@ -22,7 +22,7 @@ export const isolationResponse: CatalogEntry = {
         subject: cluster.name,
         title: `Power off the VMs of isolated hosts in ${cluster.name}`,
         patch: patchAt(cluster.path, { "recovery.ha.isolation": "power-off" }),
-        setting: powerCliSetting(COMMAND, cluster, [`$cluster | ${COMMAND}`]),
+        setting: powerCliClusterInstructions(COMMAND, cluster, [`$cluster | ${COMMAND}`]),
         hazard: managementOutageHazard(site, cluster),
       })),
 };

@@ -1,12 +1,12 @@
 /** Deploys Masakari, which evacuates the servers of a failed OpenStack host. */
 import { patchAt } from "../../patch.ts";
-import { sh, shellSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { sh, shellInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 
 const SOURCE = "https://github.com/openstack/python-masakariclient/tree/master/masakariclient/osc/v1";
 
-export const masakari: CatalogEntry = {
+export const masakari: ChangeCatalogEntry = {
   id: "masakari",
   title: "Evacuate failed hosts with Masakari",
   kind: "project",
@@ -19,7 +19,7 @@ export const masakari: CatalogEntry = {
         subject: cluster.name,
         title: `Evacuate failed hosts of ${cluster.name} with Masakari`,
         patch: patchAt(cluster.path, { recovery: "masakari" }),
-        setting: shellSetting(
+        setting: shellInstructions(
           "openstack segment create, with every compute host",
           [
             sh`openstack segment create -- ${cluster.name} auto COMPUTE`,

@@ -1,10 +1,10 @@
 /** Makes KubeVirt live-migrate the VMs of a draining node, instead of restarting them. */
 import { patchAt } from "../../patch.ts";
-import { patchCommand } from "../commands/kubectl.ts";
-import { perVmSetting } from "../commands/kubevirt.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { kubectlPatchCommand } from "../commands/kubectl.ts";
+import { perVmInstructions } from "../commands/kubevirt.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 
-export const migrateOnDrain: CatalogEntry = {
+export const migrateOnDrain: ChangeCatalogEntry = {
   id: "migrate-on-drain",
   title: "Live-migrate VMs during drains",
   kind: "setting",
@@ -20,8 +20,10 @@ export const migrateOnDrain: CatalogEntry = {
         subject: cluster.name,
         title: `Live-migrate the VMs of ${cluster.name} during drains`,
         patch: Object.assign({}, ...groups.map(({ path }) => patchAt(path, { eviction: "migrate" }))),
-        setting: perVmSetting("evictionStrategy: LiveMigrate", groups, (vm) => [
-          patchCommand(vm, "merge", { spec: { template: { spec: { evictionStrategy: "LiveMigrate" } } } }),
+        setting: perVmInstructions("evictionStrategy: LiveMigrate", groups, (vm) => [
+          kubectlPatchCommand(vm, "merge", {
+            spec: { template: { spec: { evictionStrategy: "LiveMigrate" } } },
+          }),
         ]),
       };
     }),

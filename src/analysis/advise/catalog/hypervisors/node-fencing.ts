@@ -1,11 +1,11 @@
 /** Deploys a medik8s NodeHealthCheck, which fences a failed KubeVirt node so that its VMs restart. */
 import { patchAt } from "../../patch.ts";
-import { nodeHealthCheckSetting, REMEDIATIONS } from "../commands/medik8s.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { NODE_FENCING_REMEDIATIONS, nodeHealthCheckInstructions } from "../commands/medik8s.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 import { POWER_OFF_WARNING } from "../kubernetes/lost-nodes.ts";
 
-export const nodeFencing: CatalogEntry = {
+export const nodeFencing: ChangeCatalogEntry = {
   id: "node-fencing",
   title: "Fence failed nodes automatically",
   kind: "project",
@@ -16,12 +16,12 @@ export const nodeFencing: CatalogEntry = {
     site.vmClusters
       .filter(({ product, recovery }) => product === "kubevirt" && recovery.by !== "automatic")
       .flatMap((cluster) =>
-        REMEDIATIONS.map((remediation) => ({
+        NODE_FENCING_REMEDIATIONS.map((remediation) => ({
           subject: cluster.name,
           option: remediation.option,
           title: `Fence failed nodes of ${cluster.name} with ${remediation.words}`,
           patch: patchAt(cluster.path, { recovery: remediation.option }),
-          setting: nodeHealthCheckSetting(cluster, remediation),
+          setting: nodeHealthCheckInstructions(cluster, remediation),
           hazard: managementOutageHazard(site, cluster),
         })),
       ),

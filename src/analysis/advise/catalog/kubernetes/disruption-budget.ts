@@ -1,21 +1,21 @@
 /** Adds a PodDisruptionBudget that keeps drains from evicting the replicas that a service needs. */
 
-import { majority } from "../../../../model/structure/terms.ts";
+import { majoritySize } from "../../../../model/structure/terms.ts";
 import { patchAt } from "../../patch.ts";
 import {
-  createCommand,
-  patchCommand,
-  selectorOf,
-  workloadSetting,
-  workloadTarget,
+  kubectlCreateCommand,
+  kubectlPatchCommand,
+  kubectlTargetOfWorkload,
+  podLabelSelectorOf,
+  workloadChangeInstructions,
 } from "../commands/kubectl.ts";
 import { sh } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { isRedundant, type SiteGroup } from "../site.ts";
 
 const SOURCE = "https://github.com/kubernetes/api/blob/master/policy/v1/types.go";
 
-export const disruptionBudget: CatalogEntry = {
+export const disruptionBudget: ChangeCatalogEntry = {
   id: "disruption-budget",
   title: "Add disruption budgets to workloads",
   kind: "setting",
@@ -25,7 +25,7 @@ export const disruptionBudget: CatalogEntry = {
     workloads.filter(isRedundant).flatMap((group) => {
       const { path, label, workload, instances, need, votes, imported } = group;
       if (imported !== undefined && imported.budget === undefined) return [];
-      const minAvailable = Math.max(need, votes ? majority(instances.length) : 1);
+      const minAvailable = Math.max(need, votes ? majoritySize(instances.length) : 1);
       if ((workload?.budget?.minAvailable ?? 0) >= minAvailable || minAvailable >= instances.length)
         return [];
       return {
@@ -35,7 +35,7 @@ export const disruptionBudget: CatalogEntry = {
           "disruptionBudget.minAvailable": minAvailable,
           "disruptionBudget.maxUnavailable": null,
         }),
-        setting: workloadSetting(
+        setting: workloadChangeInstructions(
           group,
           `a PodDisruptionBudget with minAvailable: ${minAvailable}`,
           commandsFor(group, minAvailable),
@@ -46,24 +46,24 @@ export const disruptionBudget: CatalogEntry = {
 };
 
 function commandsFor(group: SiteGroup, minAvailable: number): string[] {
-  const { kubectl } = workloadTarget(group);
+  const { kubectl } = kubectlTargetOfWorkload(group);
   const { name = "BUDGET_NAME", exists = group.workload?.budget !== undefined } =
     group.imported?.budget ?? {};
   // In a merge patch, null removes `maxUnavailable`, which a budget must not have together with
   // `minAvailable`.
   if (exists)
     return [
-      patchCommand({ kubectl, object: sh`${`pdb/${name}`}` }, "merge", {
+      kubectlPatchCommand({ kubectl, object: sh`${`pdb/${name}`}` }, "merge", {
         spec: { minAvailable, maxUnavailable: null },
       }),
     ];
   return [
     "# No other budget may select these pods, or every drain will fail.",
-    createCommand(kubectl, {
+    kubectlCreateCommand(kubectl, {
       apiVersion: "policy/v1",
       kind: "PodDisruptionBudget",
       metadata: { name },
-      spec: { minAvailable, selector: selectorOf(group) },
+      spec: { minAvailable, selector: podLabelSelectorOf(group) },
     }),
   ];
 }

@@ -2,15 +2,15 @@
 
 import { patchAt } from "../../patch.ts";
 import { longhornPatchCommand } from "../commands/longhorn.ts";
-import { DOCUMENTATION_URLS, shellSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { DOCUMENTATION_URLS, shellInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 import { POWER_OFF_WARNING, strandedWorkloadsIn } from "./lost-nodes.ts";
 
 const SETTING = "node-down-pod-deletion-policy";
 const POLICY = "delete-both-statefulset-and-deployment-pod";
 
-export const longhornPodDeletion: CatalogEntry = {
+export const longhornPodDeletion: ChangeCatalogEntry = {
   id: "longhorn-pod-deletion",
   title: "Let Longhorn release the pods of lost nodes",
   kind: "setting",
@@ -25,7 +25,7 @@ export const longhornPodDeletion: CatalogEntry = {
         subject: cluster.name,
         title: `Let Longhorn release the pods of lost nodes of ${cluster.name}`,
         patch: patchAt([...cluster.path, "platform", "kubernetes"], { [SETTING]: POLICY }),
-        setting: shellSetting(
+        setting: shellInstructions(
           SETTING,
           [longhornPatchCommand(cluster, SETTING, POLICY)],
           DOCUMENTATION_URLS.longhorn,

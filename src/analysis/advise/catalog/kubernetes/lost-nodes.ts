@@ -1,5 +1,5 @@
 /** Holds the code shared by the catalog entries that release the pods of a lost node. */
-import type { SiteCluster, SiteGroup, SiteView } from "../site.ts";
+import type { CatalogDesignView, SiteCluster, SiteGroup } from "../site.ts";
 
 export const POWER_OFF_WARNING = "The node must be off first, or two writers can corrupt a volume.";
 
@@ -7,7 +7,7 @@ export const POWER_OFF_WARNING = "The node must be off first, or two writers can
  * Returns the workloads of `cluster` whose pods stay stuck on a lost node, although they could run on another
  * node.
  */
-export function strandedWorkloadsIn(site: SiteView, cluster: SiteCluster): SiteGroup[] {
+export function strandedWorkloadsIn(site: CatalogDesignView, cluster: SiteCluster): SiteGroup[] {
   return site.groups.filter(
     ({ cluster: { name }, workload }) =>
       name === cluster.name &&

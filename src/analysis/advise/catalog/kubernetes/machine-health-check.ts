@@ -3,11 +3,11 @@
  */
 
 import { patchAt } from "../../patch.ts";
-import { clusterApiSetting, MANAGEMENT_KUBECTL } from "../commands/cluster-api.ts";
-import { createCommand } from "../commands/kubectl.ts";
-import { nodeHealthCheckSetting, REMEDIATIONS } from "../commands/medik8s.ts";
+import { clusterApiInstructions, MANAGEMENT_CLUSTER_KUBECTL } from "../commands/cluster-api.ts";
+import { kubectlCreateCommand } from "../commands/kubectl.ts";
+import { NODE_FENCING_REMEDIATIONS, nodeHealthCheckInstructions } from "../commands/medik8s.ts";
 import { placeholderFor } from "../commands/real-objects.ts";
-import type { CatalogEntry, Proposal } from "../entry.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 import type { SiteGroup } from "../site.ts";
 import { POWER_OFF_WARNING, strandedWorkloadsIn } from "./lost-nodes.ts";
@@ -40,7 +40,7 @@ function hasOnlyCopyOnNode({ workload, storage, areMembers, instances }: SiteGro
   return storage === "local" && !workload?.isDaemon && !(areMembers && instances.length > 1);
 }
 
-export const machineHealthCheck: CatalogEntry = {
+export const machineHealthCheck: ChangeCatalogEntry = {
   id: "machine-health-check",
   title: "Fence lost Kubernetes nodes automatically",
   kind: "project",
@@ -48,19 +48,19 @@ export const machineHealthCheck: CatalogEntry = {
   sideEffects:
     "A healthy node that cannot reach the API is fenced too. On VMs, Cluster API must manage the nodes, deletes their local data, and needs cluster.x-k8s.io/skip-remediation for planned work. On servers, medik8s needs each node's BMC.",
   propose: (site) =>
-    site.clusters.flatMap((cluster): Proposal[] => {
+    site.clusters.flatMap((cluster): ChangeProposal[] => {
       const { name, path, kubernetes, below } = cluster;
       if (kubernetes === undefined || kubernetes.healthCheck) return [];
       const shared = { subject: name, hazard: managementOutageHazard(site, cluster) };
       if (below !== undefined) {
         if (site.groups.some((group) => group.cluster === cluster && hasOnlyCopyOnNode(group))) return [];
-        const command = createCommand(MANAGEMENT_KUBECTL, healthCheck(placeholderFor(name)));
+        const command = kubectlCreateCommand(MANAGEMENT_CLUSTER_KUBECTL, healthCheck(placeholderFor(name)));
         return [
           {
             ...shared,
             title: `Replace lost nodes of ${name} automatically`,
             patch: patchAt(path, { recovery: "health-check" }),
-            setting: clusterApiSetting(
+            setting: clusterApiInstructions(
               "a MachineHealthCheck",
               "# Replacing a node deletes its disks, with all host paths and local volumes.",
               command,
@@ -74,7 +74,7 @@ export const machineHealthCheck: CatalogEntry = {
           ...shared,
           title: `Fence lost nodes of ${name} with medik8s, and release their pods`,
           patch: patchAt(path, { recovery: MEDIK8S }),
-          setting: nodeHealthCheckSetting(cluster, REMEDIATIONS[1]),
+          setting: nodeHealthCheckInstructions(cluster, NODE_FENCING_REMEDIATIONS[1]),
         },
       ];
     }),

@@ -4,16 +4,16 @@
  */
 
 import { patchAt } from "../../patch.ts";
-import { kubectlFor } from "../commands/kubectl.ts";
-import { shellSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { kubectlPrefixForCluster } from "../commands/kubectl.ts";
+import { shellInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { POWER_OFF_WARNING, strandedWorkloadsIn } from "./lost-nodes.ts";
 
 const SOURCE = "https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/";
 
 const TAINT = "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute";
 
-export const outOfService: CatalogEntry = {
+export const outOfService: ChangeCatalogEntry = {
   id: "out-of-service",
   title: "Power off lost nodes, then taint them as out of service",
   kind: "project",
@@ -30,11 +30,11 @@ export const outOfService: CatalogEntry = {
         subject: cluster.name,
         title: `Power off lost nodes of ${cluster.name}, then taint them as out of service`,
         patch: patchAt(cluster.path, { recovery: "people" }),
-        setting: shellSetting(
+        setting: shellInstructions(
           "a runbook with the taint node.kubernetes.io/out-of-service",
           [
             "# Run this only after you have confirmed that the node is off.",
-            `${kubectlFor(cluster)} taint node LOST_NODE \\\n  ${TAINT}`,
+            `${kubectlPrefixForCluster(cluster)} taint node LOST_NODE \\\n  ${TAINT}`,
             "# When the node is back, repeat the command with a minus sign at its end.",
           ],
           SOURCE,

@@ -1,13 +1,13 @@
 /** Adds a replica to a workload if it is safe to run another one. */
 
-import { scaleCommand, workloadSetting, workloadTarget } from "../commands/kubectl.ts";
+import { kubectlTargetOfWorkload, scaleCommand, workloadChangeInstructions } from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { resizingPatch } from "../patches/resizing.ts";
 import type { SiteGroup } from "../site.ts";
-import { isReplicable, mayKeepState } from "./workload-safety.ts";
+import { canSafelyAddReplica, mayKeepState } from "./workload-safety.ts";
 
-export const podReplicas: CatalogEntry = {
+export const podReplicas: ChangeCatalogEntry = {
   id: "pod-replicas",
   title: "Add replicas to workloads",
   kind: "setting",
@@ -16,10 +16,10 @@ export const podReplicas: CatalogEntry = {
   sideEffects: "Another replica uses capacity. An autoscaler needs a higher minimum instead.",
   propose: (site) =>
     site.workloads
-      .filter((group) => isReplicable(group) && !group.areMembers)
+      .filter((group) => canSafelyAddReplica(group) && !group.areMembers)
       .map((group) => {
         const count = group.instances.length + 1;
-        const command = scaleCommand(workloadTarget(group), count - 1, count);
+        const command = scaleCommand(kubectlTargetOfWorkload(group), count - 1, count);
         return {
           subject: group.label,
           title: `Run ${count} replicas of ${group.label} instead of ${count - 1}`,
@@ -28,7 +28,12 @@ export const podReplicas: CatalogEntry = {
             precondition: `The claim of ${group.label} is tied to one node or zone, so the saving needs a volume for each replica, or a ReadWriteMany one.`,
           }),
           patch: resizingPatch(site, group, count),
-          setting: workloadSetting(group, "kubectl scale", [command], DOCUMENTATION_URLS.kubernetesApps),
+          setting: workloadChangeInstructions(
+            group,
+            "kubectl scale",
+            [command],
+            DOCUMENTATION_URLS.kubernetesApps,
+          ),
         };
       }),
 };

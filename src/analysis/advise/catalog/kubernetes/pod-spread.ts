@@ -2,23 +2,23 @@
 
 import { patchAt } from "../../patch.ts";
 import {
-  createOrInsertCommand,
-  insertCommand,
-  patchCommand,
-  restartNote,
-  selectorOf,
+  createOrExtendListCommand,
+  insertIntoListCommand,
+  kubectlPatchCommand,
+  kubectlTargetOfWorkload,
+  podLabelSelectorOf,
+  podRestartShellComment,
   softSpreadConstraint,
   TEMPLATE_SPEC_POINTER,
-  workloadSetting,
-  workloadTarget,
+  workloadChangeInstructions,
 } from "../commands/kubectl.ts";
-import { labelCommands, topologyKeyIn } from "../commands/node-labels.ts";
+import { nodeLocationLabelCommands, topologyKeyForLevel } from "../commands/node-labels.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
-import type { CatalogEntry, Proposal } from "../entry.ts";
+import type { ChangeCatalogEntry, ChangeProposal } from "../entry.ts";
 import { isRedundant, type SiteGroup } from "../site.ts";
 import { isRestartable } from "./workload-safety.ts";
 
-export const podSpread: CatalogEntry = {
+export const podSpread: ChangeCatalogEntry = {
   id: "pod-spread",
   title: "Spread the replicas of workloads",
   kind: "setting",
@@ -40,22 +40,22 @@ export const podSpread: CatalogEntry = {
         // Only levels above the widest existing constraint are proposed, because spreading over racks already
         // spreads over hosts.
         const firstUsed = keys.findIndex(
-          (key) => used.includes(key) || imported?.spreadKeys.includes(topologyKeyIn(cluster, key)),
+          (key) => used.includes(key) || imported?.spreadKeys.includes(topologyKeyForLevel(cluster, key)),
         );
-        return keys.slice(0, firstUsed < 0 ? undefined : firstUsed).map((key): Proposal => {
+        return keys.slice(0, firstUsed < 0 ? undefined : firstUsed).map((key): ChangeProposal => {
           return {
             subject: label,
             option: key,
             title: `Spread the pods of ${label} over the ${key === "host" ? "node" : key}s`,
             ...(key === "hypervisor" && { kind: "project" }),
             patch: patchAt(path, { spread: [...listed("spread"), key] }),
-            setting: workloadSetting(
+            setting: workloadChangeInstructions(
               group,
               `topologySpreadConstraints by ${key}, which restarts the pods`,
               [
-                ...labelCommands(cluster, key),
-                restartNote(group),
-                commandFor(group, topologyKeyIn(cluster, key)),
+                ...nodeLocationLabelCommands(cluster, key),
+                podRestartShellComment(group),
+                commandFor(group, topologyKeyForLevel(cluster, key)),
               ],
               DOCUMENTATION_URLS.kubernetes,
             ),
@@ -65,12 +65,15 @@ export const podSpread: CatalogEntry = {
 };
 
 function commandFor(group: SiteGroup, topologyKey: string): string {
-  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`];
-  const added = [softSpreadConstraint(selectorOf(group), topologyKey)];
-  if (group.imported === undefined) return createOrInsertCommand(target, list, added);
-  if (group.imported.spreadKeys.length > 0) return insertCommand(target, list, added);
+  const [target, list] = [
+    kubectlTargetOfWorkload(group),
+    `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`,
+  ];
+  const added = [softSpreadConstraint(podLabelSelectorOf(group), topologyKey)];
+  if (group.imported === undefined) return createOrExtendListCommand(target, list, added);
+  if (group.imported.spreadKeys.length > 0) return insertIntoListCommand(target, list, added);
   // A strategic patch merges by topology key, so it also works after another step has created the list.
-  return patchCommand(target, "strategic", {
+  return kubectlPatchCommand(target, "strategic", {
     spec: { template: { spec: { topologySpreadConstraints: added } } },
   });
 }

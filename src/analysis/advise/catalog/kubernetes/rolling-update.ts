@@ -1,14 +1,18 @@
 /** Makes a Deployment start each new pod before it stops an old one. */
 
 import { patchAt } from "../../patch.ts";
-import { patchCommand, workloadSetting, workloadTarget } from "../commands/kubectl.ts";
+import {
+  kubectlPatchCommand,
+  kubectlTargetOfWorkload,
+  workloadChangeInstructions,
+} from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
-import { isReplicable, mayKeepState } from "./workload-safety.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
+import { canSafelyAddReplica, mayKeepState } from "./workload-safety.ts";
 
 const STRATEGY = { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } };
 
-export const rollingUpdate: CatalogEntry = {
+export const rollingUpdate: ChangeCatalogEntry = {
   id: "rolling-update",
   title: "Start new pods before old ones stop",
   kind: "setting",
@@ -20,7 +24,12 @@ export const rollingUpdate: CatalogEntry = {
       const isUpdated = model.changes.some(({ stages }) =>
         stages.some(({ kind, subjects }) => kind === "instance" && subjects.includes(instances[0])),
       );
-      if (workload?.kind !== "Deployment" || workload.attachesVolume || !isUpdated || !isReplicable(group))
+      if (
+        workload?.kind !== "Deployment" ||
+        workload.attachesVolume ||
+        !isUpdated ||
+        !canSafelyAddReplica(group)
+      )
         return [];
       if (!workload.recreates && workload.maxUnavailable === 0) return [];
       return {
@@ -28,10 +37,10 @@ export const rollingUpdate: CatalogEntry = {
         title: `Start new pods of ${label} before old ones stop`,
         assumesNoState: mayKeepState(group),
         patch: patchAt(path, { strategy: STRATEGY.type, ...STRATEGY.rollingUpdate }),
-        setting: workloadSetting(
+        setting: workloadChangeInstructions(
           group,
           "RollingUpdate with maxUnavailable: 0 and maxSurge: 1",
-          [patchCommand(workloadTarget(group), "merge", { spec: { strategy: STRATEGY } })],
+          [kubectlPatchCommand(kubectlTargetOfWorkload(group), "merge", { spec: { strategy: STRATEGY } })],
           DOCUMENTATION_URLS.kubernetesApps,
         ),
       };

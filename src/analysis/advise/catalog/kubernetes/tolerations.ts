@@ -2,19 +2,19 @@
 
 import { patchAt } from "../../patch.ts";
 import {
-  createOrInsertCommand,
-  patchCommand,
-  restartNote,
+  createOrExtendListCommand,
+  kubectlPatchCommand,
+  kubectlTargetOfWorkload,
+  podRestartShellComment,
   setIfAbsentCommand,
   TEMPLATE_SPEC_POINTER,
-  workloadSetting,
-  workloadTarget,
+  workloadChangeInstructions,
 } from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 import type { SiteGroup } from "../site.ts";
-import { isReplicable, isRestartable, mayKeepState } from "./workload-safety.ts";
+import { canSafelyAddReplica, isRestartable, mayKeepState } from "./workload-safety.ts";
 
 const SECONDS = 30;
 
@@ -25,7 +25,7 @@ const TOLERATIONS = ["not-ready", "unreachable"].map((taint) => ({
   tolerationSeconds: SECONDS,
 }));
 
-export const tolerations: CatalogEntry = {
+export const tolerations: ChangeCatalogEntry = {
   id: "tolerations",
   title: `Replace the pods of lost nodes after ${SECONDS} s`,
   kind: "setting",
@@ -37,16 +37,16 @@ export const tolerations: CatalogEntry = {
       .filter(({ workload }) => workload?.kind === "Deployment" && workload.toleration > 2 * SECONDS)
       // The workload must tolerate a second copy, because a pod on a node that has only lost contact keeps
       // running beside its replacement.
-      .filter((group) => isReplicable(group) && isRestartable(group))
+      .filter((group) => canSafelyAddReplica(group) && isRestartable(group))
       .map((group) => ({
         subject: group.label,
         title: `Replace pods of ${group.label} ${SECONDS} s after their node is lost`,
         assumesNoState: mayKeepState(group),
         patch: patchAt(group.path, { tolerationSeconds: SECONDS }),
-        setting: workloadSetting(
+        setting: workloadChangeInstructions(
           group,
           `tolerationSeconds: ${SECONDS} for lost nodes, which restarts the pods`,
-          [restartNote(group), commandFor(group)],
+          [podRestartShellComment(group), commandFor(group)],
           DOCUMENTATION_URLS.kubernetes,
         ),
         hazard: managementOutageHazard(site, group.cluster, 3),
@@ -58,8 +58,8 @@ export const tolerations: CatalogEntry = {
  * matches, so a new one is inserted before any broader one.
  */
 function commandFor(group: SiteGroup): string {
-  const [target, list] = [workloadTarget(group), `${TEMPLATE_SPEC_POINTER}/tolerations`];
-  if (group.imported === undefined) return createOrInsertCommand(target, list, TOLERATIONS, "0");
+  const [target, list] = [kubectlTargetOfWorkload(group), `${TEMPLATE_SPEC_POINTER}/tolerations`];
+  if (group.imported === undefined) return createOrExtendListCommand(target, list, TOLERATIONS, "0");
   const existing = group.imported.tolerations;
   if (existing.length === 0) return setIfAbsentCommand(target, list, TOLERATIONS);
   const [edits, insertions]: object[][] = [[], []];
@@ -75,5 +75,5 @@ function commandFor(group: SiteGroup): string {
       );
     else insertions.push({ op: "add", path: `${list}/${index < 0 ? "-" : 0}`, value: wanted });
   }
-  return patchCommand(target, "json", [...edits, ...insertions]);
+  return kubectlPatchCommand(target, "json", [...edits, ...insertions]);
 }

@@ -20,7 +20,7 @@ export function replicaObstacle(group: SiteGroup): ReplicaObstacle | undefined {
   return runs === "worker" && isSingle ? "no-service" : undefined;
 }
 
-export function isReplicable(group: SiteGroup): boolean {
+export function canSafelyAddReplica(group: SiteGroup): boolean {
   return replicaObstacle(group) === undefined;
 }
 
@@ -30,7 +30,7 @@ export function isRestartable(group: SiteGroup): boolean {
   if (isStore(group) && !hasVolume) return false;
   // Even without a surge, a rolling update starts a pod while the old one is still terminating.
   const stopsFirst = group.workload?.kind !== "Deployment" || group.workload.recreates;
-  return isReplicable(group) || (hasVolume && stopsFirst);
+  return canSafelyAddReplica(group) || (hasVolume && stopsFirst);
 }
 
 /**

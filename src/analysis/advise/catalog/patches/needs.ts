@@ -1,14 +1,17 @@
 /** Edits the dependencies of hosts, domains and services. */
 
-import { pathText } from "../../../../scenario/paths.ts";
+import { formatKeyPath } from "../../../../scenario/paths.ts";
 import type { Patch } from "../../patch.ts";
-import type { SiteView } from "../site.ts";
+import type { CatalogDesignView } from "../site.ts";
 
 /**
  * Returns a patch that replaces each dependency under `needs` with the result of `replace`. A dependency is
  * kept if `replace` returns undefined.
  */
-export function replaceNeedsPatch(site: SiteView, replace: (need: string) => string | undefined): Patch {
+export function replaceNeedsPatch(
+  site: CatalogDesignView,
+  replace: (need: string) => string | undefined,
+): Patch {
   const hosts = site.clusters.flatMap(({ path }) =>
     site.keysAt(...path, "hosts").map((key) => [...path, "hosts", key]),
   );
@@ -22,7 +25,7 @@ export function replaceNeedsPatch(site: SiteView, replace: (need: string) => str
       const other = typeof need === "string" ? replace(need) : undefined;
       return other === undefined
         ? []
-        : [[pathText([...owner, "needs", ...(Array.isArray(needs) ? [index] : [])]), other]];
+        : [[formatKeyPath([...owner, "needs", ...(Array.isArray(needs) ? [index] : [])]), other]];
     });
   });
   return Object.fromEntries(entries);

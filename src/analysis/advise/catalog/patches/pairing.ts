@@ -2,7 +2,7 @@
 import { listedHostNames } from "../../../../scenario/load/resized-hosts.ts";
 import { asMap, isMap, valueAt } from "../../../../scenario/paths.ts";
 import { type Patch, patchAt } from "../../patch.ts";
-import type { SiteView } from "../site.ts";
+import type { CatalogDesignView } from "../site.ts";
 import { replaceNeedsPatch } from "./needs.ts";
 import { domainKeyOf } from "./third-location.ts";
 
@@ -13,7 +13,7 @@ export const COMMON_CAUSE_SHARE = "10%";
  * Returns the patch that gives each device of the domain `name` a redundant partner, or undefined if nothing
  * depends on just one such device.
  */
-export function pairingPatch(site: SiteView, name: string): Patch | undefined {
+export function redundantDevicePatch(site: CatalogDesignView, name: string): Patch | undefined {
   const listed = listedHostNames({ [name]: site.at(["domains", name]) });
   const needs = replaceNeedsPatch(site, (need) => {
     const device = need.replace(/^(1|all) of /, "");
@@ -30,7 +30,7 @@ const partnerOf = (device: string): string => `${device}-partner`;
  * Returns the patch that doubles the number of devices. Returns undefined unless each dependent host or
  * service uses exactly one of them.
  */
-function doubled(site: SiteView, name: string, listed: readonly string[]): Patch | undefined {
+function doubled(site: CatalogDesignView, name: string, listed: readonly string[]): Patch | undefined {
   const path = ["domains", name];
   const { domains, hosts, services } = site.model;
   const isDevice = (domain: number): boolean =>

@@ -1,15 +1,15 @@
 /** Builds the patches that change the number of instances or hosts. */
 
 import { listedHostNames } from "../../../../scenario/load/resized-hosts.ts";
-import { isMap, type KeyPath, pathText } from "../../../../scenario/paths.ts";
+import { formatKeyPath, isMap, type KeyPath } from "../../../../scenario/paths.ts";
 import { type Patch, patchAt } from "../../patch.ts";
-import type { SiteCluster, SiteGroup, SiteView } from "../site.ts";
+import type { CatalogDesignView, SiteCluster, SiteGroup } from "../site.ts";
 
 /**
  * Returns the patch that gives `group` a new `count`. A relative need such as `80% of worker` would grow with
  * the group, so the patch replaces it with its current number of instances.
  */
-export function resizingPatch(site: SiteView, group: SiteGroup, count: number): Patch {
+export function resizingPatch(site: CatalogDesignView, group: SiteGroup, count: number): Patch {
   const size = group.instances.length;
   const names = [String(group.path.at(-1)), group.name];
   const frozen = site.keysAt("services").flatMap((service) => {
@@ -20,14 +20,14 @@ export function resizingPatch(site: SiteView, group: SiteGroup, count: number): 
       const isService = amount === "all" && site.keysAt("services").includes(name) && name !== service;
       if (!names.includes(name) || isService) return [];
       const needed = amount === "all" ? size : Math.ceil((Number.parseFloat(amount) * size) / 100 - 1e-9);
-      return [[pathText(Array.isArray(needs) ? [...path, i] : path), `${needed} of ${name}`]];
+      return [[formatKeyPath(Array.isArray(needs) ? [...path, i] : path), `${needed} of ${name}`]];
     });
   });
   return { ...patchAt(group.path, { count }), ...Object.fromEntries(frozen) };
 }
 
 /** A group of physical hosts whose size can change in equal steps. */
-export interface ResizableHosts {
+export interface ResizableHostGroup {
   readonly path: KeyPath;
   readonly hosts: number;
   /**
@@ -44,7 +44,10 @@ export interface ResizableHosts {
  * Returns the largest host group of `cluster`, or undefined if the cluster's hosts are VMs or the group's
  * count is not a number.
  */
-export function largestHostGroup(site: SiteView, cluster: SiteCluster): ResizableHosts | undefined {
+export function largestHostGroup(
+  site: CatalogDesignView,
+  cluster: SiteCluster,
+): ResizableHostGroup | undefined {
   const groups = site.keysAt(...cluster.path, "hosts").map((key) => {
     const listed = new Set(listedHostNames({ [key]: site.at(cluster.path, "hosts", key) }));
     const isMember = (host: string): boolean =>

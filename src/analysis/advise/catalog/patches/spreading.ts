@@ -1,11 +1,16 @@
 /** Proposes to spread a group of VMs over racks, rooms or sites, in the way that its platform allows. */
-import { ruleName } from "../../../../scenario/compile/rules.ts";
+import { placementRuleName } from "../../../../scenario/compile/rules.ts";
 import { patchAt } from "../../patch.ts";
-import { vmSpreadSetting } from "../commands/kubevirt.ts";
-import { powerCliLookupLine, powerCliSetting, quoteForPowerShell } from "../commands/powercli.ts";
-import { NEW_SERVER_NOTE, openStackCreateServerCommand, sh, shellSetting } from "../commands/settings.ts";
-import type { Proposal } from "../entry.ts";
-import type { LocationsAtLevel, SiteGroup, SiteView } from "../site.ts";
+import { vmSpreadInstructions } from "../commands/kubevirt.ts";
+import { powerCliClusterInstructions, powerCliLookupLine, quoteForPowerShell } from "../commands/powercli.ts";
+import {
+  NEW_SERVER_NOTE,
+  openStackCreateServerCommand,
+  sh,
+  shellInstructions,
+} from "../commands/settings.ts";
+import type { ChangeProposal } from "../entry.ts";
+import type { CatalogDesignView, LocationsAtLevel, SiteGroup } from "../site.ts";
 
 const NOVA_ZONES = "https://github.com/openstack/nova/blob/master/doc/source/admin/availability-zones.rst";
 
@@ -15,7 +20,7 @@ const EMPTY_HOSTS_NOTE = [
 ];
 
 /** Returns a proposal for each kind of location, unless a rule already places the group by location. */
-export function spreadProposals(site: SiteView, group: SiteGroup): Proposal[] {
+export function spreadProposals(site: CatalogDesignView, group: SiteGroup): ChangeProposal[] {
   const levels = ["apart", "spread"].map(
     (key) => site.at(group.path, key, "over") ?? site.at(group.path, key),
   );
@@ -35,7 +40,7 @@ export function spreadProposals(site: SiteView, group: SiteGroup): Proposal[] {
 function spreadOver(
   group: SiteGroup,
   { level, places }: LocationsAtLevel,
-): Pick<Proposal, "patch" | "setting" | "kind"> | undefined {
+): Pick<ChangeProposal, "patch" | "setting" | "kind"> | undefined {
   const { cluster, localName, vms, path } = group;
   // The patch also removes the initial placement (`in`), because the VMs are moved to satisfy the new rule.
   const patch = patchAt(path, { spread: level, ...(group.initialPlacements.length > 0 && { in: null }) });
@@ -57,10 +62,10 @@ function spreadOver(
       'New-DrsVMHostRule -Cluster $cluster -Name "$name-rule" -VMGroup $vms -VMHostGroup $hosts -Type ShouldRunOn',
     ]);
     const summary = `New-DrsVMHostRule -Type ShouldRunOn for each ${level}`;
-    return { patch, setting: powerCliSetting(summary, cluster, [...lookups, ...rules]) };
+    return { patch, setting: powerCliClusterInstructions(summary, cluster, [...lookups, ...rules]) };
   }
   if (cluster.product === "kubevirt") {
-    const setting = vmSpreadSetting(group, level);
+    const setting = vmSpreadInstructions(group, level);
     return setting && { patch, setting };
   }
   // An OpenStack server stays in its availability zone, even when it is evacuated. A hard anti-affinity rule
@@ -89,7 +94,11 @@ function spreadOver(
   return {
     kind: "project",
     patch: patchAt(path, { apart: level, in: zones.map(({ name }) => name) }),
-    setting: shellSetting(`an availability zone for each ${level}, and recreated servers`, lines, NOVA_ZONES),
+    setting: shellInstructions(
+      `an availability zone for each ${level}, and recreated servers`,
+      lines,
+      NOVA_ZONES,
+    ),
   };
 }
 
@@ -97,8 +106,8 @@ function spreadOver(
  * Returns the locations in which `group` may run, by kind. Kinds with fewer than two such locations are left
  * out.
  */
-function openLocations({ model }: SiteView, { name, cluster }: SiteGroup): LocationsAtLevel[] {
-  const allowed = model.rules.find((rule) => rule.name === ruleName(name, "in"))?.allowed;
+function openLocations({ model }: CatalogDesignView, { name, cluster }: SiteGroup): LocationsAtLevel[] {
+  const allowed = model.rules.find((rule) => rule.name === placementRuleName(name, "in"))?.allowed;
   const open = new Set(cluster.hostNames.filter((_, i) => allowed?.[cluster.hosts[i]] !== 0));
   return cluster.locations.flatMap(({ level, places }) => {
     const narrowed = places.map((place) => ({

@@ -3,7 +3,7 @@
 import { listedHostNames } from "../../../../scenario/load/resized-hosts.ts";
 import { isMap, type RawMap } from "../../../../scenario/paths.ts";
 import { type Patch, patchAt } from "../../patch.ts";
-import type { SiteView } from "../site.ts";
+import type { CatalogDesignView } from "../site.ts";
 
 /** Returns `stem`, with a number appended if `stem` is already in `taken`. */
 export function unusedName(stem: string, taken: readonly string[]): string {
@@ -14,7 +14,7 @@ export function unusedName(stem: string, taken: readonly string[]): string {
 }
 
 /** Returns the key under `domains` that defines the domain `place`. One key can define several domains. */
-export function domainKeyOf(site: SiteView, place: string): string {
+export function domainKeyOf(site: CatalogDesignView, place: string): string {
   const keys = site.keysAt("domains");
   if (keys.includes(place)) return place;
   const lists = (key: string): boolean =>
@@ -26,13 +26,13 @@ export function domainKeyOf(site: SiteView, place: string): string {
  * Returns the definition of a domain of the kind `level`, with the same failure modes as the existing
  * location `like`.
  */
-function locationLike(site: SiteView, level: string, like: string): RawMap {
+function locationLike(site: CatalogDesignView, level: string, like: string): RawMap {
   const failures = site.at(["domains", domainKeyOf(site, like), "failures"]);
   return { kind: level, ...((isMap(failures) || typeof failures === "string") && { failures }) };
 }
 
 /** Returns the links from `places` to the new location `name`, if the scenario models links. */
-function linksTo(site: SiteView, name: string, places: readonly string[]): RawMap {
+function linksTo(site: CatalogDesignView, name: string, places: readonly string[]): RawMap {
   if (!site.model.domains.some(({ between }) => between !== undefined)) return {};
   const keys = [...new Set(places.map((place) => domainKeyOf(site, place)))];
   const link = (i: number): string =>
@@ -44,8 +44,8 @@ function linksTo(site: SiteView, name: string, places: readonly string[]): RawMa
  * Returns a witness location of the kind `level` outside `places`, and the patch that adds it. All witnesses
  * of a plan share this location, so the patch is empty if it already exists.
  */
-export function thirdLocation(
-  site: SiteView,
+export function proposeWitnessLocation(
+  site: CatalogDesignView,
   level: string,
   places: readonly string[],
 ): { place: string; patch: Patch } {

@@ -1,8 +1,8 @@
 /** Moves instances from local disks to storage that is replicated on the hosts. */
 
 import { patchAt } from "../../patch.ts";
-import { procedureSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { procedureInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { POWER_OFF_WARNING } from "../kubernetes/lost-nodes.ts";
 
 const PRODUCTS: Readonly<Record<string, readonly [key: string, title: string]>> = {
@@ -13,7 +13,7 @@ const PRODUCTS: Readonly<Record<string, readonly [key: string, title: string]>> 
   kubernetes: ["longhorn", "Longhorn"],
 };
 
-export const replicatedStorage: CatalogEntry = {
+export const replicatedStorage: ChangeCatalogEntry = {
   id: "replicated-storage",
   title: "Replace local disks with replicated storage",
   kind: "purchase",
@@ -38,7 +38,7 @@ export const replicatedStorage: CatalogEntry = {
           ...patchAt(path, { storage }),
           ...(isStranded && patchAt(cluster.path, { recovery: "people" })),
         },
-        setting: procedureSetting(
+        setting: procedureInstructions(
           `Deploy ${title} on the hosts, and move the volumes there.${isStranded ? " Responders then taint a lost node as out of service." : ""}`,
         ),
       };

@@ -3,20 +3,20 @@
 import { siteOfDomain } from "../../../../model/sites.ts";
 import { asMap, isMap, type KeyPath, valueAt } from "../../../../scenario/paths.ts";
 import {
-  firstSoftwareDefaultPath,
+  firstPathUsingSoftwareDataSet,
   storageSoftwareDomainName,
 } from "../../../../scenario/schema/platform-software.ts";
 import { type Patch, patchAt } from "../../patch.ts";
-import { procedureSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { procedureInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { replaceNeedsPatch } from "../patches/needs.ts";
-import { domainKeyOf, thirdLocation, unusedName } from "../patches/third-location.ts";
-import { LOCATION_LEVELS, type SiteView } from "../site.ts";
+import { domainKeyOf, proposeWitnessLocation, unusedName } from "../patches/third-location.ts";
+import { type CatalogDesignView, LOCATION_LEVELS } from "../site.ts";
 
 /** The share of an array's failures that take down its mirror too. It is an assumption. */
 const SHARED = "10%";
 
-export const secondArray: CatalogEntry = {
+export const secondArray: ChangeCatalogEntry = {
   id: "second-array",
   title: "Mirror each array to a second one",
   kind: "purchase",
@@ -40,7 +40,7 @@ export const secondArray: CatalogEntry = {
       );
       if (isMirrored || users.length + Object.keys(needs).length === 0) return [];
       const { level: kind, places } = locationsFor(site, index);
-      const witness = thirdLocation(site, kind, places);
+      const witness = proposeWitnessLocation(site, kind, places);
       const { count: _, per: __, in: ___, ...like } = asMap(site.at(["domains", key]));
       // An array on a shared network cannot use `mirrored` storage. Its hosts instead depend on either of the
       // two arrays, and switch between them without a pause.
@@ -79,7 +79,7 @@ export const secondArray: CatalogEntry = {
             isOnNetwork ? onNetwork(owner) : [witness.patch, patchAt(owner, { storage })],
           ),
         ),
-        setting: procedureSetting(
+        setting: procedureInstructions(
           "Replicate the volumes synchronously to a second array, with the vendor's witness.",
         ),
       };
@@ -91,10 +91,10 @@ export const secondArray: CatalogEntry = {
  * Returns the patch that removes the datastore software domain that `platformSoftware` would add to
  * `cluster`. The shared failures of the two arrays already represent that software.
  */
-function withoutAddedSoftware({ written, model }: SiteView, cluster: string): Patch {
+function withoutAddedSoftware({ written, model }: CatalogDesignView, cluster: string): Patch {
   const software = storageSoftwareDomainName(cluster);
   const isAdded =
-    (written.platformSoftware ?? firstSoftwareDefaultPath(written)) &&
+    (written.platformSoftware ?? firstPathUsingSoftwareDataSet(written)) &&
     !model.domains.some(({ name }) => name === software);
   return isAdded ? patchAt(["domains"], { [software]: "none" }) : {};
 }
@@ -103,7 +103,10 @@ function withoutAddedSoftware({ written, model }: SiteView, cluster: string): Pa
  * Returns the location that contains `array`, followed by a second location of the same kind if one exists.
  * It prefers the largest kind that has several locations.
  */
-function locationsFor({ model: { domains } }: SiteView, array: number): { level: string; places: string[] } {
+function locationsFor(
+  { model: { domains } }: CatalogDesignView,
+  array: number,
+): { level: string; places: string[] } {
   const found = LOCATION_LEVELS.flatMap((level) => {
     const all = [...domains.keys()].filter((each) => domains[each].level === level);
     const own = siteOfDomain(domains, array, all);

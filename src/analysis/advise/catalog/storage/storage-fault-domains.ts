@@ -2,15 +2,15 @@
 import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
 import { longhornPatchCommand } from "../commands/longhorn.ts";
-import { labelCommands, ZONE_KEY } from "../commands/node-labels.ts";
-import { powerCliLookupLine, powerCliSetting, quoteForPowerShell } from "../commands/powercli.ts";
-import { DOCUMENTATION_URLS, shellSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import { nodeLocationLabelCommands, ZONE_KEY } from "../commands/node-labels.ts";
+import { powerCliClusterInstructions, powerCliLookupLine, quoteForPowerShell } from "../commands/powercli.ts";
+import { DOCUMENTATION_URLS, shellInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { type LocationsAtLevel, type SiteCluster, withoutClusterPrefix } from "../site.ts";
 
 const CRUSH = "https://github.com/ceph/ceph/blob/main/doc/rados/operations/crush-map.rst";
 
-export const storageFaultDomains: CatalogEntry = {
+export const storageFaultDomains: ChangeCatalogEntry = {
   id: "storage-fault-domains",
   title: "Keep storage replicas in separate locations",
   kind: "project",
@@ -45,7 +45,7 @@ function settingFor(
 ): ChangeInstructions | undefined {
   switch (product) {
     case "vsan":
-      return powerCliSetting(`New-VsanFaultDomain for each ${level}`, cluster, [
+      return powerCliClusterInstructions(`New-VsanFaultDomain for each ${level}`, cluster, [
         ...places.map(({ hosts }, i) =>
           powerCliLookupLine(`$hosts${i}`, "VMHost", cluster.real.hostNames(hosts)),
         ),
@@ -62,19 +62,19 @@ function settingFor(
         `ceph osd crush rule create-replicated by-${bucket} ROOT ${bucket} DEVICE_CLASS`,
         `ceph osd pool set POOL crush_rule by-${bucket}`,
       ];
-      return shellSetting(`a CRUSH rule with the failure domain ${bucket}`, lines, CRUSH);
+      return shellInstructions(`a CRUSH rule with the failure domain ${bucket}`, lines, CRUSH);
     }
     case "longhorn": {
       // Longhorn spreads replicas only by the zone label. If the nodes already have that label, it is not
       // reused for racks or rooms, because other rules may depend on its values.
       if (level !== "zone" && cluster.real.labelFor("zone") === ZONE_KEY) return undefined;
       const lines = [
-        ...labelCommands(cluster, level, ZONE_KEY),
+        ...nodeLocationLabelCommands(cluster, level, ZONE_KEY),
         longhornPatchCommand(cluster, "replica-zone-soft-anti-affinity", "false"),
         "# This moves the existing replicas of attached, healthy volumes.",
         longhornPatchCommand(cluster, "replica-auto-balance", "best-effort"),
       ];
-      return shellSetting(
+      return shellInstructions(
         "replica-zone-soft-anti-affinity: false, with auto-balancing",
         lines,
         DOCUMENTATION_URLS.longhorn,

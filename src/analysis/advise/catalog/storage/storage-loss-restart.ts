@@ -1,18 +1,18 @@
 /** Makes vSphere HA restart the VMs of a host that has lost its storage (VM Component Protection). */
 import { patchAt } from "../../patch.ts";
-import { haReconfiguration, powerCliSetting } from "../commands/powercli.ts";
+import { haReconfigurationLines, powerCliClusterInstructions } from "../commands/powercli.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
 import { hostOrLocationHazard } from "../hazards.ts";
 
-const LINES = haReconfiguration([
+const LINES = haReconfigurationLines([
   "$ha.VmComponentProtecting = 'enabled'",
   "$protection.EnableAPDTimeoutForHosts = $true",
   "$protection.VmStorageProtectionForAPD = 'restartConservative'",
   "$protection.VmStorageProtectionForPDL = 'restartAggressive'",
 ]);
 
-export const storageLossRestart: CatalogEntry = {
+export const storageLossRestart: ChangeCatalogEntry = {
   id: "storage-loss-restart",
   title: "Restart VMs whose host loses its storage",
   kind: "setting",
@@ -33,7 +33,7 @@ export const storageLossRestart: CatalogEntry = {
         subject: cluster.name,
         title: `Restart VMs whose host loses its storage in ${cluster.name}`,
         patch: patchAt(cluster.path, { "recovery.ha.storageLoss": "restart" }),
-        setting: powerCliSetting(
+        setting: powerCliClusterInstructions(
           "VM Component Protection: restartConservative",
           cluster,
           LINES,

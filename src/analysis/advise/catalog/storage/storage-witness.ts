@@ -1,14 +1,14 @@
 /** Adds a witness at a third site to storage that spans two. */
 import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
-import { DOCUMENTATION_URLS, procedureSetting, sh, shellSetting } from "../commands/settings.ts";
-import type { CatalogEntry } from "../entry.ts";
-import { thirdLocation } from "../patches/third-location.ts";
+import { DOCUMENTATION_URLS, procedureInstructions, sh, shellInstructions } from "../commands/settings.ts";
+import type { ChangeCatalogEntry } from "../entry.ts";
+import { proposeWitnessLocation } from "../patches/third-location.ts";
 import { type LocationsAtLevel, type SiteCluster, withoutClusterPrefix } from "../site.ts";
 
 const STRETCH_MODE = "https://github.com/ceph/ceph/blob/main/doc/rados/operations/stretch-mode.rst";
 
-export const storageWitness: CatalogEntry = {
+export const storageWitness: ChangeCatalogEntry = {
   id: "storage-witness",
   title: "Add a witness to stretched storage",
   kind: "purchase",
@@ -36,7 +36,7 @@ export const storageWitness: CatalogEntry = {
         apart: locations.level,
         ...(product === "ceph" && { copies: 4 }),
       };
-      const { place, patch } = thirdLocation(
+      const { place, patch } = proposeWitnessLocation(
         site,
         locations.level,
         locations.places.map(({ name }) => name),
@@ -66,13 +66,14 @@ function settingFor(
       ...(real.datacenter === undefined ? [] : [sh`  -dc=${real.datacenter}`]),
       sh`  -- ${real.name}`,
     ];
-    return shellSetting(
+    return shellInstructions(
       "govc cluster.stretch -witness",
       ["# Unverified on vSAN OSA, because govc claims no disks on the witness.", lines.join(" \\\n")],
       DOCUMENTATION_URLS.govc,
     );
   }
-  if (product !== "ceph") return procedureSetting("Deploy the vendor's witness (mediator) at a third site.");
+  if (product !== "ceph")
+    return procedureInstructions("Deploy the vendor's witness (mediator) at a third site.");
   const lines = [
     "# STRETCH_RULE must keep two copies in each datacenter bucket of the CRUSH",
     "# map. Every pool gets that rule, so stop if pools use device classes or",
@@ -85,5 +86,5 @@ function settingFor(
     "ceph mon set_location TIEBREAKER datacenter=witness",
     "ceph mon enable_stretch_mode TIEBREAKER STRETCH_RULE datacenter",
   ];
-  return shellSetting("ceph mon enable_stretch_mode", lines, STRETCH_MODE);
+  return shellInstructions("ceph mon enable_stretch_mode", lines, STRETCH_MODE);
 }

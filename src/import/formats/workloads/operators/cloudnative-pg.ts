@@ -17,7 +17,7 @@ import {
   POD_AFFINITY,
   POD_SPEC,
 } from "../schemas.ts";
-import { databaseDefinition, type OperatorReader, podAntiAffinityOver } from "./operator.ts";
+import { databaseClusterDefinition, type OperatorReader, podAntiAffinityOver } from "./operator.ts";
 
 const HIBERNATION = "cnpg.io/hibernation";
 
@@ -132,7 +132,7 @@ export const cloudNativePg: OperatorReader = {
       };
     }),
   cluster: {
-    ...databaseDefinition("cloudnative-pg", "cnpg.io/instanceRole"),
+    ...databaseClusterDefinition("cloudnative-pg", "cnpg.io/instanceRole"),
     promotedBy: /(^|\/)cloudnative-pg$/,
     nameOf: (labels) => (labels["cnpg.io/poolerName"] ? undefined : labels["cnpg.io/cluster"]),
   },

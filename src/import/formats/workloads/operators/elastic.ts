@@ -1,21 +1,21 @@
 /** Reads the Elasticsearch clusters of Elastic Cloud on Kubernetes (ECK). */
 import { z } from "zod";
-import { majority } from "../../../../model/structure/terms.ts";
+import { majoritySize } from "../../../../model/structure/terms.ts";
 import { sumBy } from "../../../../statistics/sum.ts";
 import { optionalList } from "../../kubernetes.ts";
 import { HOSTNAME_LABEL } from "../../kubernetes-selectors.ts";
 import {
   CLAIM,
+  CONTAINER_RESOURCES,
   DISRUPTION_BUDGET,
   METADATA,
   missingOrNull,
   optionalCount,
   optionalText,
   POD_SPEC,
-  RESOURCES,
 } from "../schemas.ts";
 import { type OperatorReader, podAntiAffinityOver, selectorFor, ZONE_KEY } from "./operator.ts";
-import { replicatedDataNeed } from "./racks.ts";
+import { replicatedDataRequirementBuilder } from "./racks.ts";
 
 const ROLES = missingOrNull(z.union([z.array(z.string()), z.string()]));
 const NODE_SET = z.object({
@@ -47,7 +47,7 @@ const [CLUSTER, MASTER, DATA] = ["cluster-name", "node-master", "node-data"].map
   (key) => `elasticsearch.k8s.elastic.co/${key}`,
 );
 /** ECK gives a node 2 GiB of memory and a volume of 1 GiB by default. */
-const DEFAULT_RESOURCES = RESOURCES.parse({ requests: { memory: "2Gi" } });
+const DEFAULT_RESOURCES = CONTAINER_RESOURCES.parse({ requests: { memory: "2Gi" } });
 
 export const elastic: OperatorReader = {
   kinds: { Elasticsearch: /^elasticsearch\.k8s\.elastic\.co\// },
@@ -101,12 +101,12 @@ export const elastic: OperatorReader = {
           Object.keys(labels).some((key) => key.startsWith(role) && labels[key] === "true"),
         ),
       );
-      const ofData = replicatedDataNeed(data, around);
+      const ofData = replicatedDataRequirementBuilder(data, around);
       return (names) => {
         const some = (count: number, nodes: typeof members): string =>
           `${count} of ${names.podsOf(nodes.map(({ id }) => id))}`;
         const needs = [
-          masters[0] && some(majority(sumBy(masters, ({ count }) => count)), masters),
+          masters[0] && some(majoritySize(sumBy(masters, ({ count }) => count)), masters),
           data[0] && ofData(names),
         ].filter(Boolean);
         return { needs: needs.length > 0 ? [...new Set(needs)] : some(1, members) };

@@ -7,7 +7,7 @@ import { prometheusOperator } from "./prometheus.ts";
 import { strimzi } from "./strimzi.ts";
 import { zalando } from "./zalando.ts";
 
-export const OPERATORS: readonly OperatorReader[] = [
+export const OPERATOR_READERS: readonly OperatorReader[] = [
   cloudNativePg,
   zalando,
   strimzi,

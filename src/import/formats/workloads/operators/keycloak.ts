@@ -1,13 +1,13 @@
 /** Reads the servers of the Keycloak operator, each of which has a database and by default an Ingress. */
 import { z } from "zod";
 import {
+  CONTAINER_RESOURCES,
   METADATA,
   missingOrNull,
   optionalBoolean,
   optionalCount,
   optionalText,
   POD_SPEC,
-  RESOURCES,
   textOrEmpty,
 } from "../schemas.ts";
 import type { OperatorReader } from "./operator.ts";
@@ -16,7 +16,7 @@ const KEYCLOAK = z.object({
   metadata: METADATA,
   spec: z.object({
     instances: optionalCount,
-    resources: RESOURCES,
+    resources: CONTAINER_RESOURCES,
     scheduling: missingOrNull(POD_SPEC),
     unsupported: missingOrNull(
       z.object({ podTemplate: missingOrNull(z.object({ spec: missingOrNull(POD_SPEC) })) }),
@@ -27,7 +27,7 @@ const KEYCLOAK = z.object({
 });
 
 /** The memory that the operator requests by default. */
-const DEFAULT_RESOURCES = RESOURCES.parse({ requests: { memory: "1700Mi" } });
+const DEFAULT_RESOURCES = CONTAINER_RESOURCES.parse({ requests: { memory: "1700Mi" } });
 
 function statedFields(spec: object = {}): object {
   return Object.fromEntries(Object.entries(spec).filter(([, value]) => Object.keys(value ?? {}).length > 0));

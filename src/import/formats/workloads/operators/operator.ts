@@ -6,16 +6,16 @@
 import type { z } from "zod";
 import { FAILOVER_MANAGER_POLICIES } from "../../../../catalog/failover.ts";
 import type { FailoverManager } from "../../../../model/service-data.ts";
-import type { InventoryService, ServiceDefinition } from "../../../applications.ts";
+import type { InventoryService, ServiceKeysBuilder } from "../../../applications.ts";
 import { INGRESS, type IngressManifest, SERVICE, type ServiceManifest } from "../network-schemas.ts";
 import type { ObjectReader } from "../objects.ts";
 import {
   type BudgetManifest,
+  type CONTAINER_RESOURCES,
   type ObjectIdentity,
   type PodLabels,
   type PodManifest,
   type PodTemplateSpec,
-  type RESOURCES,
   WORKLOAD,
   type WorkloadManifest,
 } from "../schemas.ts";
@@ -41,12 +41,15 @@ export interface OperatorReader {
   readonly cluster?: {
     /** Returns the name of the database or other cluster to which pods with these labels belong, if any. */
     readonly nameOf: (labels: PodLabels) => string | undefined;
-    readonly define: (members: readonly ClusterMember[], around: ClusterSurroundings) => ServiceDefinition;
+    readonly define: (
+      members: readonly OperatedClusterWorkload[],
+      around: OperatedClusterContext,
+    ) => ServiceKeysBuilder;
     /**
      * Returns a phrase that says how many members the cluster is assumed to need. It completes the sentence
      * "The need is ...".
      */
-    readonly needs: (members: readonly ClusterMember[]) => string;
+    readonly needs: (members: readonly OperatedClusterWorkload[]) => string;
     /**
      * Matches the operator's image. It is set only if the operator itself performs the failovers and creates
      * the pods.
@@ -56,18 +59,18 @@ export interface OperatorReader {
 }
 
 /** The other services to which the definition of a cluster can refer. */
-export interface ClusterSurroundings {
+export interface OperatedClusterContext {
   /**
    * Returns the service of the operator that performs the failovers, or undefined if that operator is not in
    * the input files.
    */
   readonly operator: () => InventoryService | undefined;
   /** Adds an internal service for a part of the cluster. */
-  readonly addPart: (suffix: string, define: ServiceDefinition) => InventoryService;
+  readonly addPart: (suffix: string, define: ServiceKeysBuilder) => InventoryService;
 }
 
 /** One workload of a database or other cluster. */
-export interface ClusterMember extends Pick<WorkloadManifest, "operated"> {
+export interface OperatedClusterWorkload extends Pick<WorkloadManifest, "operated"> {
   readonly id: number;
   readonly count: number;
   readonly labels: PodLabels;
@@ -92,7 +95,7 @@ export interface OperatedPods extends NonNullable<WorkloadManifest["operated"]> 
    * in the defaults.
    */
   readonly pod?: { readonly [Key in keyof PodTemplateSpec]?: unknown };
-  readonly resources?: z.infer<typeof RESOURCES>;
+  readonly resources?: z.infer<typeof CONTAINER_RESOURCES>;
   readonly volume?: { readonly size?: number; readonly storageClass?: string };
   /** The names of the Services in front of the pods. `ingress`, if set, routes to the first of them. */
   readonly services: readonly string[];
@@ -170,7 +173,7 @@ export function selectorFor(matchLabels: PodLabels): NonNullable<BudgetManifest[
  * Returns the cluster definition for a database whose failover needs the Kubernetes API. `roleKey` is the pod
  * label whose value identifies the primary.
  */
-export function databaseDefinition(
+export function databaseClusterDefinition(
   manager: FailoverManager,
   roleKey: string,
 ): Omit<NonNullable<OperatorReader["cluster"]>, "nameOf"> {

@@ -1,7 +1,7 @@
 /** Reads the Prometheus and Alertmanager resources of the Prometheus operator. */
 import { z } from "zod";
 import { LENIENT_LABELS } from "../../kubernetes.ts";
-import { CLAIM, METADATA, missingOrNull, optionalCount, POD_SPEC, RESOURCES } from "../schemas.ts";
+import { CLAIM, CONTAINER_RESOURCES, METADATA, missingOrNull, optionalCount, POD_SPEC } from "../schemas.ts";
 import type { OperatorReader } from "./operator.ts";
 
 const SERVER = z.object({
@@ -15,7 +15,7 @@ const SERVER = z.object({
 });
 
 /** The memory that the operator requests for an Alertmanager by default. */
-const ALERTMANAGER_RESOURCES = RESOURCES.parse({ requests: { memory: "200Mi" } });
+const ALERTMANAGER_RESOURCES = CONTAINER_RESOURCES.parse({ requests: { memory: "200Mi" } });
 
 const GROUP = /^monitoring\.coreos\.com\//;
 

@@ -1,21 +1,21 @@
 /** Models the products that spread the copies of their data over racks or zones, such as Kafka. */
 
 import { sumBy } from "../../../../statistics/sum.ts";
-import { grouped } from "../../../../text/format/grouped.ts";
-import type { ServiceDefinition } from "../../../applications.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
+import type { ServiceKeysBuilder } from "../../../applications.ts";
 import type { KubernetesNode } from "../../../node.ts";
-import type { ClusterMember, ClusterSurroundings } from "./operator.ts";
+import type { OperatedClusterContext, OperatedClusterWorkload } from "./operator.ts";
 
 /**
  * Returns a node for each replica. Replicas without a node in `current` get one from `eligible`, so that the
  * replicas are spread evenly over the racks. `key` is the node label that names the rack.
  */
-export function spreadOverRacks(
+export function assignReplicaNodesAcrossRacks(
   key: string,
   current: readonly (KubernetesNode | undefined)[],
   eligible: readonly KubernetesNode[],
 ): (KubernetesNode | undefined)[] {
-  const racks = grouped(
+  const racks = groupByKey(
     eligible.filter(({ labels }) => Object.hasOwn(labels, key)),
     ({ labels }) => labels[key],
   ).map(([rack, nodes]) => ({ nodes, used: current.filter((node) => node?.labels[key] === rack).length }));
@@ -31,16 +31,16 @@ export function spreadOverRacks(
  * Up to `spare` pods may be down. With rack awareness, whole racks may be down as long as they hold at most
  * `spare` copies in total.
  */
-export function replicatedDataNeed(
-  members: readonly ClusterMember[],
-  { addPart }: ClusterSurroundings,
-): (names: Parameters<ServiceDefinition>[0]) => string {
+export function replicatedDataRequirementBuilder(
+  members: readonly OperatedClusterWorkload[],
+  { addPart }: OperatedClusterContext,
+): (names: Parameters<ServiceKeysBuilder>[0]) => string {
   const { spare = 1, rack } = members[0]?.operated ?? {};
   const total = sumBy(members, ({ count }) => count);
   const pods = members.flatMap(({ id, racks = [] }) =>
     racks.flatMap((name, replica) => (name === undefined ? [] : { id, replica, name })),
   );
-  const racks = grouped(pods, ({ name }) => name);
+  const racks = groupByKey(pods, ({ name }) => name);
   const isAware = rack !== undefined && pods.length === total && racks.length < total;
   const spareRacks = isAware ? Math.floor(spare / Math.ceil(rack.copies / racks.length)) : 0;
   const parts = racks.flatMap(([, inRack], i) =>

@@ -2,24 +2,24 @@
 import { z } from "zod";
 import { sumBy } from "../../../../statistics/sum.ts";
 import { optionalList, RESOURCE_QUANTITY } from "../../kubernetes.ts";
-import { finderByName } from "../objects.ts";
+import { createObjectFinder } from "../objects.ts";
 import {
+  CONTAINER_RESOURCES,
   LABELED_METADATA,
   METADATA,
   missingOrNull,
   optionalCount,
   optionalText,
   POD_SPEC,
-  RESOURCES,
 } from "../schemas.ts";
 import { type OperatedPods, type OperatorReader, selectorFor } from "./operator.ts";
-import { replicatedDataNeed } from "./racks.ts";
+import { replicatedDataRequirementBuilder } from "./racks.ts";
 
 const DISK = z.object({ type: optionalText, size: missingOrNull(RESOURCE_QUANTITY), class: optionalText });
 const NODES = z.object({
   replicas: optionalCount,
   roles: optionalList(z.string()),
-  resources: RESOURCES,
+  resources: CONTAINER_RESOURCES,
   storage: missingOrNull(DISK.extend({ volumes: optionalList(DISK) })),
   template: missingOrNull(
     z.object({
@@ -109,7 +109,7 @@ export const strimzi: OperatorReader = {
     config.*.bytes config.ssl.* config.replica.selector.class *Service *Ingress *Route *Container`,
   read(read) {
     const clusters = read("Kafka", KAFKA);
-    const named = finderByName(clusters);
+    const named = createObjectFinder(clusters);
     const pools = read("KafkaNodePool", POOL).map(({ metadata: { name, namespace, labels }, spec }) => {
       const missing = KAFKA.parse({ metadata: { name: labels[CLUSTER] ?? "kafka", namespace }, spec: {} });
       return { name, spec, cluster: named(labels[CLUSTER], namespace)[0] ?? missing };
@@ -138,7 +138,7 @@ export const strimzi: OperatorReader = {
       const brokers = members.filter(
         (member) => !keepers.includes(member) && member.labels[BROKER] !== "false",
       );
-      const needed = replicatedDataNeed(brokers, around);
+      const needed = replicatedDataRequirementBuilder(brokers, around);
       return (names) => ({
         needs: brokers[0] && needed(names),
         quorum: voters[0] && { "kafka-metadata": names.podsOf(voters.map(({ id }) => id)) },

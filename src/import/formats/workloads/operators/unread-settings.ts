@@ -2,10 +2,10 @@
 
 import type { z } from "zod";
 import { type RawMap, valueAt } from "../../../../scenario/paths.ts";
-import { textOf } from "../../../../text/json/values.ts";
+import { trimmedTextOrEmpty } from "../../../../text/json/values.ts";
 import { addUnreadFields } from "../../../files/unread-fields.ts";
 import { addNote } from "../../../notes/add.ts";
-import type { WorkloadNotes } from "../objects.ts";
+import type { WorkloadNoteRecorder } from "../objects.ts";
 import type { OperatorReader } from "./operator.ts";
 
 /** The fields that are irrelevant wherever they occur. */
@@ -17,7 +17,7 @@ export function noteUnreadSettings(
   { irrelevant }: OperatorReader,
   resource: RawMap,
   schema: z.ZodType,
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): void {
   const paths = { read: new Set<string>(), unread: new Set<string>() };
   addUnreadFields({ spec: resource.spec }, [schema], paths);
@@ -28,7 +28,7 @@ export function noteUnreadSettings(
     .replaceAll("*", ".*")
     .split(/\s+/);
   const isIrrelevant = new RegExp(`\\.(${endings.join("|")})$`);
-  const name = textOf(valueAt(resource, ["metadata", "name"]));
+  const name = trimmedTextOrEmpty(valueAt(resource, ["metadata", "name"]));
   addNote(
     notes,
     "operator-settings",

@@ -10,7 +10,7 @@ import {
   optionalText,
   POD_SPEC,
 } from "../schemas.ts";
-import { databaseDefinition, type OperatedPods, type OperatorReader } from "./operator.ts";
+import { databaseClusterDefinition, type OperatedPods, type OperatorReader } from "./operator.ts";
 
 const PATRONI = z.object({
   synchronous_mode: optionalBoolean,
@@ -76,7 +76,7 @@ export const zalando: OperatorReader = {
       ...(spec.patroni && patroniSettings(spec.patroni)),
     })),
   cluster: {
-    ...databaseDefinition("patroni", "spilo-role"),
+    ...databaseClusterDefinition("patroni", "spilo-role"),
     nameOf: (labels) => (labels.application === "spilo" ? labels["cluster-name"] : undefined),
   },
 };

@@ -85,7 +85,7 @@ const STORE_SETTING = new RegExp(
 const STORE_URL = new RegExp(String.raw`^(jdbc:)?${anyProductPattern("scheme")}[\w+]*://`);
 
 /** Returns whether the setting `name` holds the address of a database, cache or broker outside its pod. */
-export function isStoreAddress(name: string, value: string): boolean {
+export function isDataStoreAddress(name: string, value: string): boolean {
   const isLocal = /localhost|127\.0\.0\.1|0\.0\.0\.0|sqlite|^([/%:]|$)/.test(value);
   return !isLocal && (STORE_SETTING.test(normalized(name)) || STORE_URL.test(value));
 }

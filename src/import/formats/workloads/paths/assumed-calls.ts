@@ -2,12 +2,12 @@
  * Assumes calls between services that an export cannot show, because the address is in an image, a service
  * registry or a Secret.
  */
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import { type InventoryCall, type InventoryService, withRequiredCallees } from "../../../applications.ts";
 import { podLabelsOf } from "../objects.ts";
 import { carriesRequests } from "../software.ts";
-import { addEntryCalls, type ProposedEntry } from "./entries.ts";
-import { hasStoreImage } from "./products.ts";
+import { type ProposedEntryPoint, prependEntryPointCalls } from "./entries.ts";
+import { hasDataStoreImage } from "./products.ts";
 import { canStoreTelemetry, isTelemetry } from "./purposes.ts";
 import { CALLEES_PER_CALLER_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
@@ -31,12 +31,12 @@ export function possibleCallees(graph: ServiceGraph): InventoryService[] {
  * Returns whether an entry point has a backend other than a database, cache or broker. An entry point that
  * only exposes a store is assumed to call no other service.
  */
-export function hasApplicationBackend(graph: ServiceGraph, { backends }: ProposedEntry): boolean {
+export function hasApplicationBackend(graph: ServiceGraph, { backends }: ProposedEntryPoint): boolean {
   return backends.some((backend) => {
     const { purpose, manifest } = graph.workloadOf(backend);
     return (
       purpose !== "store" ||
-      !(graph.backends.clusters.has(backend) || (hasStoreImage(manifest) && backend.calls.size === 0))
+      !(graph.backends.clusters.has(backend) || (hasDataStoreImage(manifest) && backend.calls.size === 0))
     );
   });
 }
@@ -58,7 +58,7 @@ export function requiredServicePredicate(
  */
 export function addAssumedCalls(
   graph: ServiceGraph,
-  entries: readonly ProposedEntry[],
+  entries: readonly ProposedEntryPoint[],
   webhooks: ReadonlySet<InventoryService>,
 ): void {
   const isReached = requiredServicePredicate(entries.map(({ service }) => service));
@@ -79,16 +79,16 @@ export function addAssumedCalls(
     )
     .sort((a, b) => Number(b.workload.purpose === "store") - Number(a.workload.purpose === "store"));
   const candidates = eligible.filter(({ service }) => !isReached(service));
-  const inNamespace = new Map(grouped(candidates, ({ service }) => service.namespace));
-  const inRelease = new Map(grouped(candidates, ({ workload }) => helmReleaseOf(workload)));
+  const inNamespace = new Map(groupByKey(candidates, ({ service }) => service.namespace));
+  const inRelease = new Map(groupByKey(candidates, ({ workload }) => helmReleaseOf(workload)));
   const published = new Set(
     entries.flatMap(({ backends }) =>
       backends.flatMap((backend) => helmReleaseOf(graph.workloadOf(backend)) ?? []),
     ),
   );
-  for (const [namespace, same] of grouped(eligible, ({ service }) => service.namespace))
+  for (const [namespace, same] of groupByKey(eligible, ({ service }) => service.namespace))
     if (same.length > 1 && inNamespace.has(namespace)) assignApplications(same, published);
-  const calleesOf = ({ backends }: ProposedEntry): [InventoryService, string][] => {
+  const calleesOf = ({ backends }: ProposedEntryPoint): [InventoryService, string][] => {
     const sources = new Map<InventoryService, string>();
     for (const caller of withRequiredCallees(backends)) {
       const own = graph.workloadOf(caller);
@@ -122,7 +122,7 @@ export function addAssumedCalls(
         narrowers.get(callee)?.() ?? callee,
         { source, need: "assumed" },
       ]);
-    addEntryCalls(service, calls);
+    prependEntryPointCalls(service, calls);
   });
 }
 

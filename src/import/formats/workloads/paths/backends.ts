@@ -3,10 +3,10 @@
  * that an operator runs, and one for each set of workloads behind the same Service.
  */
 
-import { majority } from "../../../../model/structure/terms.ts";
+import { majoritySize } from "../../../../model/structure/terms.ts";
 import { podServiceName } from "../../../../scenario/load/imported-names.ts";
 import { sumBy } from "../../../../statistics/sum.ts";
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import type { InventoryService } from "../../../applications.ts";
 import { exactLabelRequirements, type LabelRequirement } from "../../kubernetes-selectors.ts";
 import { narrowCandidates } from "../../narrowed.ts";
@@ -14,16 +14,16 @@ import type { RunningWorkload } from "../controllers.ts";
 import type { ServiceManifest } from "../network-schemas.ts";
 import {
   addNoteOnObjects,
-  finderByName,
+  createObjectFinder,
   mainImageOf,
   type NamedObject,
   namespacedKeyOf,
   namespaceOf,
   podLabelsOf,
-  replicasOf,
-  type WorkloadNotes,
+  replicaCountOf,
+  type WorkloadNoteRecorder,
 } from "../objects.ts";
-import { OPERATORS } from "../operators/index.ts";
+import { OPERATOR_READERS } from "../operators/index.ts";
 import { podsOfReplicas } from "../pods.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import type { ServiceAddress } from "./calls.ts";
@@ -41,12 +41,12 @@ const POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
  * The services that can answer a call: single workloads, groups of workloads behind one Service, and
  * operator-managed clusters such as databases.
  */
-export class Backends {
+export class CallBackendResolver {
   readonly services: InventoryService[] = [];
   /** The services that stand for operator-managed databases and other clusters. */
   readonly clusters = new Set<InventoryService>();
   readonly #index: WorkloadIndex;
-  readonly #notes: WorkloadNotes;
+  readonly #notes: WorkloadNoteRecorder;
   /**
    * Maps the ID of each workload whose pods only an operator can create to the ID of the operator's own
    * workload.
@@ -57,11 +57,11 @@ export class Backends {
   readonly #ofSet = new Map<string, InventoryService>();
   readonly #named: (name: string, namespace?: string) => (NamedObject & { id: number })[];
 
-  constructor(running: readonly RunningWorkload[], index: WorkloadIndex, notes: WorkloadNotes) {
+  constructor(running: readonly RunningWorkload[], index: WorkloadIndex, notes: WorkloadNoteRecorder) {
     this.#index = index;
     this.#notes = notes;
-    this.#named = finderByName(index.workloads.map(({ metadata }, id) => ({ metadata, id })));
-    for (const { cluster } of OPERATORS) {
+    this.#named = createObjectFinder(index.workloads.map(({ metadata }, id) => ({ metadata, id })));
+    for (const { cluster } of OPERATOR_READERS) {
       const members = running.flatMap(({ workload, pods, racks }, id) => {
         const [labels, { metadata, operated }] = [podLabelsOf(workload), workload];
         const name = cluster?.nameOf(labels);
@@ -71,7 +71,7 @@ export class Backends {
               labels,
               operated,
               racks,
-              count: replicasOf(workload),
+              count: replicaCountOf(workload),
               pods: podsOfReplicas(workload, pods),
               metadata: { ...metadata, name },
             }
@@ -80,7 +80,7 @@ export class Backends {
       const promoter = index.workloads.findIndex((workload) =>
         cluster?.promotedBy?.test(mainImageOf(workload)),
       );
-      for (const [, same] of grouped(members, ({ metadata }) => namespacedKeyOf(metadata))) {
+      for (const [, same] of groupByKey(members, ({ metadata }) => namespacedKeyOf(metadata))) {
         const ids = same.map(({ id }) => id);
         const [{ metadata }] = same;
         const define = cluster?.define(same, {
@@ -208,10 +208,10 @@ export class Backends {
 
   #addReplicas(object: NamedObject, ids: readonly number[]): InventoryService {
     const workloads = ids.map((id) => this.#index.workloads[id]);
-    const count = sumBy(workloads, replicasOf);
+    const count = sumBy(workloads, replicaCountOf);
     const evidence = workloads.map(quorumEvidenceOf);
     const votes = count > 1 && evidence.every(Boolean);
-    const needed = votes ? majority(count) : 1;
+    const needed = votes ? majoritySize(count) : 1;
     const service = this.add(object, ids, {
       needsAny: !votes,
       quorumGuess: votes ? evidence.find((each) => each?.guess)?.guess : undefined,

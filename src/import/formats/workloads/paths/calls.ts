@@ -2,10 +2,10 @@
 
 import type { Manifests } from "../manifests.ts";
 import { CONFIG_MAP, type ConfigMapManifest, type ServiceManifest } from "../network-schemas.ts";
-import { finderByName, namespaceOf, podLabelsOf } from "../objects.ts";
-import { OPERATORS } from "../operators/index.ts";
+import { createObjectFinder, namespaceOf, podLabelsOf } from "../objects.ts";
+import { OPERATOR_READERS } from "../operators/index.ts";
 import type { WorkloadManifest } from "../schemas.ts";
-import { hostNamesIn, isStoreAddress, servicesNamedBy } from "./addresses.ts";
+import { hostNamesIn, isDataStoreAddress, servicesNamedBy } from "./addresses.ts";
 import type { CallEvidence } from "./purposes.ts";
 
 /** The address of a Service or, if `pod` is set, of the pod with that name behind the Service. */
@@ -52,8 +52,8 @@ export class CallFinder {
   readonly #inFiles = new Map<string, ServiceAddress[]>();
 
   constructor({ services, read }: Manifests) {
-    this.#services = finderByName(services);
-    this.#configMaps = finderByName(read("ConfigMap", CONFIG_MAP));
+    this.#services = createObjectFinder(services);
+    this.#configMaps = createObjectFinder(read("ConfigMap", CONFIG_MAP));
   }
 
   /** Returns the Service that `host` names for a pod in the namespace `from`. */
@@ -109,7 +109,7 @@ export class CallFinder {
         if (fields.has(name)) continue;
         const addresses = servicesIn(name, value);
         add(name, addresses, { isWholesale: !own.has(name) });
-        usesOutsideStore ||= addresses.length === 0 && isStoreAddress(name, value);
+        usesOutsideStore ||= addresses.length === 0 && isDataStoreAddress(name, value);
       }
       [...command, ...args].map(expanded).forEach((word, i, words) => {
         const [, flag = /^-[^=]+$/.exec(words[i - 1] ?? "")?.[0], value = word] =
@@ -130,7 +130,7 @@ export class CallFinder {
         this.#inFiles.set(key, services);
         add(file, services, { isWholesale: true });
       }
-    for (const { callOf } of OPERATORS)
+    for (const { callOf } of OPERATOR_READERS)
       add("operator", servicesIn("host", callOf?.(podLabelsOf(workload)) ?? ""));
     const secrets = [
       ...all.flatMap(({ env }) =>

@@ -1,19 +1,19 @@
 /** Proposes a service for each entry point, and decides which of them lead to applications. */
 
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import { type InventoryCall, type InventoryService, withRequiredCallees } from "../../../applications.ts";
 import { addGeneralNote, addNote } from "../../../notes/add.ts";
 import type { Manifests } from "../manifests.ts";
-import { addNoteOnObjects, type NamedObject, type WorkloadNotes } from "../objects.ts";
+import { addNoteOnObjects, type NamedObject, type WorkloadNoteRecorder } from "../objects.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import { clusterDnsOf } from "./dns.ts";
 import { type EntryPoint, entryPointsOf } from "./entry-points.ts";
 import { istioAuthServers } from "./istio.ts";
-import { isIngressController, programOf } from "./products.ts";
+import { imageBaseNameOf, isIngressController } from "./products.ts";
 import type { ServiceGraph } from "./service-graph.ts";
 import type { AuthServer } from "./traefik.ts";
 
-export interface ProposedEntry {
+export interface ProposedEntryPoint {
   readonly point: EntryPoint;
   readonly service: InventoryService;
   readonly backends: readonly InventoryService[];
@@ -25,8 +25,8 @@ export function addEntryPoints(
   graph: ServiceGraph,
   manifests: Manifests,
   index: WorkloadIndex,
-  notes: WorkloadNotes,
-): ProposedEntry[] {
+  notes: WorkloadNoteRecorder,
+): ProposedEntryPoint[] {
   const called = (name: string): NamedObject => ({ metadata: { name, namespace: undefined } });
   const dns = clusterDnsOf(graph, index);
   const entries = entryPointsOf(manifests, index).flatMap((point) => {
@@ -64,7 +64,7 @@ export function addEntryPoints(
  * Adds calls to an entry point, ahead of the calls to its backends. The backends must stay last, because a
  * scenario drops an entry point when the last callee in its list is removed.
  */
-export function addEntryCalls(
+export function prependEntryPointCalls(
   { calls }: InventoryService,
   added: readonly (readonly [InventoryService, InventoryCall])[],
 ): void {
@@ -79,19 +79,22 @@ export function addEntryCalls(
 /** Makes each entry point call the servers that authenticate its requests. */
 export function addAuthentication(
   graph: ServiceGraph,
-  entries: readonly ProposedEntry[],
+  entries: readonly ProposedEntryPoint[],
   { read }: Manifests,
   index: WorkloadIndex,
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): void {
   const policies = istioAuthServers(read, index);
   const published = new Map(
-    grouped(
+    groupByKey(
       entries.flatMap((entry) => (entry.point.hosts ?? []).map((host) => ({ host, entry }))),
       ({ host }) => host,
     ),
   );
-  const serversAt = ({ url, namespace }: AuthServer, { point, front }: ProposedEntry): InventoryService[] => {
+  const serversAt = (
+    { url, namespace }: AuthServer,
+    { point, front }: ProposedEntryPoint,
+  ): InventoryService[] => {
     const [host] = url.replace(/^\w+:\/\/([^/]*@)?/, "").split(/[:/]/);
     const inside = graph.targetOf(
       graph.finder.resolve(host, namespace) ?? graph.finder.resolve(host, front?.namespace),
@@ -112,7 +115,7 @@ export function addAuthentication(
           : [...withRequiredCallees([entry.service])].flatMap(({ members }) => members);
       const guards = policies.filter(({ guarded }) => passed.some((id) => guarded.has(id)));
       const found = [...(entry.point.authServers ?? []), ...guards].map((server) => serversAt(server, entry));
-      addEntryCalls(
+      prependEntryPointCalls(
         entry.service,
         found.flat().map((server) => [server, { source: "authentication", need: "required" }]),
       );
@@ -126,17 +129,17 @@ export function addAuthentication(
  * Returns the entry points that lead to applications, and marks the others as internal. Entry points of
  * telemetry and tools are kept only if none leads to an application.
  */
-export function keepApplicationEntries(
+export function keepApplicationEntryPoints(
   graph: ServiceGraph,
-  entries: readonly ProposedEntry[],
-): ProposedEntry[] {
+  entries: readonly ProposedEntryPoint[],
+): ProposedEntryPoint[] {
   const fronts = new Set(entries.flatMap(({ front }) => front ?? []));
   const isRouter = (backend: InventoryService): boolean => {
     const { manifest, mentions } = graph.workloadOf(backend);
     // An API gateway such as Kong that reads its routes from a ConfigMap counts as part of the application,
     // and not as a mere ingress controller.
     const hasOwnRoutes =
-      /kong|apisix|traefik/.test(programOf(manifest)) &&
+      /kong|apisix|traefik/.test(imageBaseNameOf(manifest)) &&
       mentions.some(({ isWholesale }) => isWholesale) &&
       [...withRequiredCallees([backend])].some(
         (callee) => graph.workloadOf(callee).purpose === "application",

@@ -13,11 +13,11 @@ import {
   type IngressManifest,
   OPENSHIFT_ROUTE,
 } from "../network-schemas.ts";
-import { finderByName, type NamedObject, namespaceOf } from "../objects.ts";
+import { createObjectFinder, type NamedObject, namespaceOf } from "../objects.ts";
 import type { ObjectIdentity, PodLabels } from "../schemas.ts";
 import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 import { istioRoutes } from "./istio.ts";
-import { ingressClassesOf } from "./products.ts";
+import { ingressClassPatternOf } from "./products.ts";
 import { type AuthServer, TraefikRouting } from "./traefik.ts";
 
 export interface EntryPoint extends NamedObject {
@@ -63,14 +63,17 @@ function controllersIn(read: Manifests["read"], index: WorkloadIndex): Controlle
     ({ metadata }) => metadata.annotations?.[DEFAULT_INGRESS_KEY] === "true",
   );
   const [classNamed, gatewayNamed] = [
-    finderByName([...ingressClasses, ...gatewayClasses]),
-    finderByName(gateways),
+    createObjectFinder([...ingressClasses, ...gatewayClasses]),
+    createObjectFinder(gateways),
   ];
   const controllers = index.workloads.flatMap((workload, id) => {
     const words = workload.spec.template.spec.containers
       .flatMap(({ command, args }) => [...command, ...args])
       .join(" ");
-    const [own, classes] = [/[-.]ingress[-.]?class[= ](\S+)/i.exec(words)?.[1], ingressClassesOf(workload)];
+    const [own, classes] = [
+      /[-.]ingress[-.]?class[= ](\S+)/i.exec(words)?.[1],
+      ingressClassPatternOf(workload),
+    ];
     return classes === undefined ? [] : { id, classes, own };
   });
   const ofClass = (name: string | undefined): number[] => {

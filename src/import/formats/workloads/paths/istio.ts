@@ -4,7 +4,7 @@ import { z } from "zod";
 import { LENIENT_LABELS, optionalList } from "../../kubernetes.ts";
 import { exactLabelRequirements } from "../../kubernetes-selectors.ts";
 import { CONFIG_MAP } from "../network-schemas.ts";
-import { finderByName, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
+import { createObjectFinder, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
 import { METADATA, missingOrNull, type ObjectIdentity, optionalText, textOrEmpty } from "../schemas.ts";
 import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 import { servicesNamedBy } from "./addresses.ts";
@@ -61,7 +61,7 @@ export interface IstioRoute extends NamedObject {
 
 export function istioRoutes(read: ObjectReader, index: WorkloadIndex): IstioRoute[] {
   const all = read("VirtualService", VIRTUAL_SERVICE);
-  const [named, gatewayNamed] = [finderByName(all), finderByName(read("IstioGateway", GATEWAY))];
+  const [named, gatewayNamed] = [createObjectFinder(all), createObjectFinder(read("IstioGateway", GATEWAY))];
   return all.flatMap((virtual) => {
     const { metadata, spec } = virtual;
     const names = spec.gateways.filter((name) => name !== "mesh");

@@ -2,24 +2,24 @@
  * Tells the user where the graph of calls between services may be incomplete, or rests on an assumed call.
  */
 
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import { type InventoryService, isEntryPoint, withRequiredCallees } from "../../../applications.ts";
 import { addNote } from "../../../notes/add.ts";
-import { addNoteOnObjects, type NamedObject, type WorkloadNotes } from "../objects.ts";
+import { addNoteOnObjects, type NamedObject, type WorkloadNoteRecorder } from "../objects.ts";
 import { carriesRequests } from "../software.ts";
 import { helmReleaseOf, possibleCallees, requiredServicePredicate } from "./assumed-calls.ts";
-import { hasStoreImage } from "./products.ts";
+import { hasDataStoreImage } from "./products.ts";
 import { CALLEES_PER_CALLER_MAX, type GraphWorkload, type ServiceGraph } from "./service-graph.ts";
 
 export function noteMissingCalls(
   graph: ServiceGraph,
   entries: readonly InventoryService[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): void {
   const { services } = graph.backends;
   const callersWith = (wanted: string): InventoryService[] =>
     services.filter(({ calls }) => [...calls.values()].some(({ need }) => need === wanted));
-  for (const [isEntry, callers] of grouped(callersWith("assumed"), isEntryPoint))
+  for (const [isEntry, callers] of groupByKey(callersWith("assumed"), isEntryPoint))
     addNote(notes, isEntry ? "assumed-calls" : "gateway-routes", callers, { services: callers });
   addNote(notes, "optional-telemetry", callersWith("optional"), { services: callersWith("optional") });
   addNoteOnObjects(notes, "services-without-pods", [...graph.unserved.keys()], {
@@ -44,7 +44,7 @@ export function noteMissingCalls(
   // Calls are assumed only from entry points. Applications in a namespace that no entry point reaches may
   // call each other unseen, so the user gets a note about them.
   const required = withRequiredCallees(entries);
-  const outside = grouped(possibleCallees(graph), ({ namespace }) => namespace)
+  const outside = groupByKey(possibleCallees(graph), ({ namespace }) => namespace)
     .flatMap(([, same]) => (same.length > 1 && !same.some((each) => required.has(each)) ? same : []))
     .filter((service) => graph.workloadOf(service).purpose === "application");
   addNote(notes, "hidden-calls", outside, { services: outside });
@@ -73,11 +73,11 @@ function callersWithGap(
   const concerned = ({ members }: InventoryService): GraphWorkload[] =>
     members
       .map((member) => graph.workloads[member])
-      .filter((each) => applies(each) && each.purpose !== "tool" && !hasStoreImage(each.manifest));
+      .filter((each) => applies(each) && each.purpose !== "tool" && !hasDataStoreImage(each.manifest));
   const callers = graph.backends.services.filter(
     (service) => graph.isCaller(service) && concerned(service).length > 0,
   );
-  return grouped(callers, (caller) => reached.has(caller)).map(([isWarning, services]) => ({
+  return groupByKey(callers, (caller) => reached.has(caller)).map(([isWarning, services]) => ({
     services,
     manifests: [...new Set(services.flatMap(concerned))].map(({ manifest }) => manifest),
     isWarning,
@@ -88,7 +88,11 @@ function callersWithGap(
  * Adds notes about the stores and other services that an entry point may need, although no call to them was
  * found.
  */
-function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[], notes: WorkloadNotes): void {
+function noteUncalled(
+  graph: ServiceGraph,
+  entries: readonly InventoryService[],
+  notes: WorkloadNoteRecorder,
+): void {
   const isStore = (service: InventoryService): boolean =>
     service.members.length > 0 && !service.role && graph.workloadOf(service).purpose === "store";
   const { services } = graph.backends;
@@ -104,7 +108,7 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
   // Two kinds of service may be missing a caller: a store that another entry point uses, and any other
   // service that no entry point uses at all.
   const nearby = new Map(
-    grouped(
+    groupByKey(
       possibleCallees(graph).filter((service) => isStore(service) === isReached(service)),
       ({ namespace }) => namespace,
     ),
@@ -123,7 +127,11 @@ function noteUncalled(graph: ServiceGraph, entries: readonly InventoryService[],
  * Adds a note about background workers: workloads without a Service whose Helm release also has a workload
  * that serves requests.
  */
-function noteWorkers(graph: ServiceGraph, entries: readonly InventoryService[], notes: WorkloadNotes): void {
+function noteWorkers(
+  graph: ServiceGraph,
+  entries: readonly InventoryService[],
+  notes: WorkloadNoteRecorder,
+): void {
   const keyOf = (service: InventoryService): string | undefined => {
     const release = helmReleaseOf(graph.workloadOf(service));
     return release && `${service.namespace}/${release}`;

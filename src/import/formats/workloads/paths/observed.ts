@@ -2,7 +2,7 @@
  * Matches observed calls to the services of a cluster. An observed call can add a call or confirm an inferred
  * one, but never removes one.
  */
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import {
   type CallEndpoint,
   type InventoryService,
@@ -13,7 +13,7 @@ import type { Manifests } from "../manifests.ts";
 import { type NamedObject, podLabelsOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
 import { servicesNamedBy } from "./addresses.ts";
-import type { ProposedEntry } from "./entries.ts";
+import type { ProposedEntryPoint } from "./entries.ts";
 import { dependencyStrength } from "./purposes.ts";
 import { addCall, type ServiceGraph } from "./service-graph.ts";
 
@@ -36,7 +36,7 @@ const SOURCE = "observed";
 export function addObservedCalls(
   graph: ServiceGraph,
   { services }: Manifests,
-  entries: readonly ProposedEntry[],
+  entries: readonly ProposedEntryPoint[],
   observed: readonly ObservedCall[],
 ): void {
   if (observed.length === 0) return;
@@ -60,11 +60,11 @@ export function addObservedCalls(
     ),
     ofWorkloads(({ metadata }) => [metadata.name]),
     ofWorkloads(aliasesOf),
-  ].map((parties) => new Map(grouped(parties, ({ name }) => comparable(name))));
+  ].map((parties) => new Map(groupByKey(parties, ({ name }) => comparable(name))));
   const memberships = graph.backends.services
     .filter((service) => graph.isCaller(service))
     .flatMap((service) => service.members.map((id) => ({ id, service })));
-  const servicesOf = new Map(grouped(memberships, ({ id }) => id));
+  const servicesOf = new Map(groupByKey(memberships, ({ id }) => id));
   // The observed calls of an ingress controller are skipped, because it serves many routes, and each route
   // needs only its own backends.
   const routers = new Set(entries.flatMap(({ front }) => front?.members ?? []));
@@ -144,7 +144,7 @@ function matches(
  * stays unmatched.
  */
 function pairsOf(callers: readonly KnownParty[], callees: readonly KnownParty[]): [KnownParty, KnownParty][] {
-  const inNamespace = new Map(grouped(callees, ({ metadata }) => metadata.namespace));
+  const inNamespace = new Map(groupByKey(callees, ({ metadata }) => metadata.namespace));
   const local = callers.flatMap((from) =>
     (inNamespace.get(from.metadata.namespace) ?? []).map((to): [KnownParty, KnownParty] => [from, to]),
   );

@@ -2,7 +2,7 @@
 
 import { anyProductPattern } from "../../../../catalog/products.ts";
 import { softwareKindByName } from "../../../../catalog/stateful-software.ts";
-import { mainImageOf, namespacedKeyOf, podLabelsOf, replicasOf } from "../objects.ts";
+import { mainImageOf, namespacedKeyOf, podLabelsOf, replicaCountOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
 import { commandsOf } from "../software.ts";
 
@@ -46,13 +46,13 @@ const VOTING_ROLES: readonly (readonly [image: RegExp, role: RegExp])[] = [
 ];
 
 /** Returns the last part of the image's path, such as etcd. */
-export function programOf(workload: WorkloadManifest): string {
+export function imageBaseNameOf(workload: WorkloadManifest): string {
   return mainImageOf(workload).replace(/.*\//, "");
 }
 
 /** Returns whether the image is that of a database, cache or broker. */
-export function hasStoreImage(workload: WorkloadManifest): boolean {
-  return softwareKindByName(programOf(workload)) === "store";
+export function hasDataStoreImage(workload: WorkloadManifest): boolean {
+  return softwareKindByName(imageBaseNameOf(workload)) === "store";
 }
 
 /** Matches the words of a command that starts a member of ZooKeeper, etcd or ClickHouse Keeper. */
@@ -76,23 +76,26 @@ export interface QuorumEvidence {
 export function quorumEvidenceOf(workload: WorkloadManifest): QuorumEvidence | undefined {
   const { containers } = workload.spec.template.spec;
   if (containers.some(({ name }) => /^(redis-)?sentinel$/.test(name))) return {};
-  const program = programOf(workload);
+  const program = imageBaseNameOf(workload);
   if (workload.kind !== "StatefulSet" || NON_MEMBER.test(program)) return undefined;
   if (containers.slice(0, 1).flatMap(commandsOf).some(startsEtcdProxy)) return undefined;
   const name = workload.metadata.name.split(NON_MEMBER).at(-1) as string;
   // A MongoDB StatefulSet with two replicas is assumed to have an arbiter elsewhere, so it is not treated as
   // a quorum.
   const votes = (product: string): boolean =>
-    QUORUM.test(product) && !(/mongo/.test(product) && replicasOf(workload) === 2);
+    QUORUM.test(product) && !(/mongo/.test(product) && replicaCountOf(workload) === 2);
   if (QUORUM.test(program)) return votes(program) ? {} : undefined;
   if (containers.flatMap(commandsOf).some(startsVoter)) return {};
   const port = containers
     .flatMap(({ ports }) => ports)
     .find(({ containerPort }) => PEER_PORTS.includes(containerPort));
-  if (hasStoreImage(workload) && VOTING_ROLES.some(([image, role]) => image.test(program) && role.test(name)))
+  if (
+    hasDataStoreImage(workload) &&
+    VOTING_ROLES.some(([image, role]) => image.test(program) && role.test(name))
+  )
     return {};
   if (port !== undefined) return { guess: `its port ${port.containerPort}` };
-  return !hasStoreImage(workload) && votes(name) ? { guess: "its name" } : undefined;
+  return !hasDataStoreImage(workload) && votes(name) ? { guess: "its name" } : undefined;
 }
 
 /**
@@ -128,9 +131,9 @@ export function isClusterDns(workload: WorkloadManifest): boolean {
 }
 
 /** Returns the pattern for the classes that `workload` serves, if it is a known ingress controller. */
-export function ingressClassesOf(workload: WorkloadManifest): RegExp | undefined {
+export function ingressClassPatternOf(workload: WorkloadManifest): RegExp | undefined {
   const { name, namespace = "" } = workload.metadata;
-  if (NOT_A_CONTROLLER.test(programOf(workload)) || hasStoreImage(workload)) return undefined;
+  if (NOT_A_CONTROLLER.test(imageBaseNameOf(workload)) || hasDataStoreImage(workload)) return undefined;
   const shown = classesOfImage(workload);
   if (shown !== undefined || NOT_A_CONTROLLER.test(name)) return shown;
   const text = `${/contour|openshift/.test(namespace) ? namespace : ""}/${name} ${podLabelsOf(workload)["app.kubernetes.io/name"] ?? ""} ${mainImageOf(workload)}`;
@@ -143,8 +146,10 @@ function classesOfImage(workload: WorkloadManifest): RegExp | undefined {
 
 /** Returns whether the image of a workload is that of an ingress controller. */
 export function isIngressController(workload: WorkloadManifest): boolean {
-  const hasProxyImage = /^(auto|proxyv2|envoy|controller|cilium|ocp-.*|.*router|)$/.test(programOf(workload));
+  const hasProxyImage = /^(auto|proxyv2|envoy|controller|cilium|ocp-.*|.*router|)$/.test(
+    imageBaseNameOf(workload),
+  );
   return (
-    ingressClassesOf(workload) !== undefined && (hasProxyImage || classesOfImage(workload) !== undefined)
+    ingressClassPatternOf(workload) !== undefined && (hasProxyImage || classesOfImage(workload) !== undefined)
   );
 }

@@ -7,8 +7,8 @@ import type { InventoryCall } from "../../../applications.ts";
 import type { ServiceManifest } from "../network-schemas.ts";
 import { mainImageOf, podLabelsOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
-import { softwareOf } from "../software.ts";
-import { hasStoreImage, isClusterDns, isIngressController, programOf } from "./products.ts";
+import { softwareKindOf } from "../software.ts";
+import { hasDataStoreImage, imageBaseNameOf, isClusterDns, isIngressController } from "./products.ts";
 
 /**
  * What a workload is for. A "collector" scrapes or forwards traces, metrics or logs, and a "monitor" stores
@@ -55,14 +55,15 @@ export function purposeOf(workload: WorkloadManifest, services: readonly Service
           ? "tool"
           : undefined;
   if (COLLECTOR_IMAGE.test(mainImageOf(workload))) return "collector";
-  if (MONITOR_PROGRAM.test(programOf(workload))) return "monitor";
+  if (MONITOR_PROGRAM.test(imageBaseNameOf(workload))) return "monitor";
   if (isIngressController(workload) || isClusterDns(workload)) return "tool";
   const shown =
-    named(programOf(workload)) ?? (hasStoreImage(workload) ? "store" : named(workload.metadata.name));
+    named(imageBaseNameOf(workload)) ??
+    (hasDataStoreImage(workload) ? "store" : named(workload.metadata.name));
   if (shown !== undefined) return shown;
   if (MONITOR_PROGRAM.test(podLabelsOf(workload)["app.kubernetes.io/name"] ?? "") && isReverseProxy(workload))
     return "monitor";
-  return softwareOf(workload, services).endsWith("store") ? "store" : "application";
+  return softwareKindOf(workload, services).endsWith("store") ? "store" : "application";
 }
 
 export function isTelemetry({ purpose }: ClassifiedWorkload): boolean {
@@ -70,16 +71,16 @@ export function isTelemetry({ purpose }: ClassifiedWorkload): boolean {
 }
 
 export function canStoreTelemetry({ manifest }: ClassifiedWorkload): boolean {
-  return TELEMETRY_STORE.test(programOf(manifest) || manifest.metadata.name);
+  return TELEMETRY_STORE.test(imageBaseNameOf(manifest) || manifest.metadata.name);
 }
 
 export function isReverseProxy(workload: WorkloadManifest): boolean {
-  return /^(nginx|envoy|caddy)|proxy$/.test(programOf(workload));
+  return /^(nginx|envoy|caddy)|proxy$/.test(imageBaseNameOf(workload));
 }
 
 /** Returns whether a workload seems to forward each request to only one of its backends. */
 export function isGateway(workload: WorkloadManifest): boolean {
-  const program = programOf(workload);
+  const program = imageBaseNameOf(workload);
   return (
     /^(nginx|openresty|envoy|caddy|haproxy|kong|apisix|traefik|krakend|tyk)\b/.test(program) ||
     [program, workload.metadata.name].some((name) => /(^|-)(api-?)?gateway$/.test(name))
@@ -110,10 +111,10 @@ export function dependencyStrength(
   const takesTelemetry = isTelemetry(callee) || canStoreTelemetry(callee);
   // Any other service that a collector names is a scrape target, not a dependency.
   if (caller.purpose === "collector") return takesTelemetry ? "optional" : undefined;
-  const program = programOf(caller.manifest);
+  const program = imageBaseNameOf(caller.manifest);
   if (isWholesale && caller.purpose === "store") {
     const isBroker = /kafka|redpanda|pulsar|clickhouse|solr/.test(program) && callee.purpose !== "store";
-    if (hasStoreImage(caller.manifest) && (SELF_CONTAINED.test(program) || isBroker)) return undefined;
+    if (hasDataStoreImage(caller.manifest) && (SELF_CONTAINED.test(program) || isBroker)) return undefined;
   }
   if (TELEMETRY_SETTING.test(setting) && (takesTelemetry || callee.purpose !== "store")) return "optional";
   return isTelemetry(callee) && !isTelemetry(caller) && !isFrontOfTelemetry ? "optional" : "required";

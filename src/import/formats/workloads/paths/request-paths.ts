@@ -7,11 +7,11 @@ import type { InventoryApplications, InventoryService, ObservedCall } from "../.
 import { addGeneralNote } from "../../../notes/add.ts";
 import type { RunningWorkload } from "../controllers.ts";
 import type { Manifests } from "../manifests.ts";
-import type { WorkloadNotes } from "../objects.ts";
+import type { WorkloadNoteRecorder } from "../objects.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import { addAssumedCalls, hasApplicationBackend } from "./assumed-calls.ts";
 import { addInternalDnsCalls } from "./dns.ts";
-import { addAuthentication, addEntryPoints, keepApplicationEntries } from "./entries.ts";
+import { addAuthentication, addEntryPoints, keepApplicationEntryPoints } from "./entries.ts";
 import { noteMissingCalls } from "./missing-calls.ts";
 import { addObservedCalls } from "./observed.ts";
 import { ServiceGraph } from "./service-graph.ts";
@@ -22,7 +22,7 @@ export function buildRequestPaths(
   running: readonly RunningWorkload[],
   index: WorkloadIndex,
   observed: readonly ObservedCall[],
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Omit<InventoryApplications, "workloads"> {
   const graph = new ServiceGraph(manifests, running, index, notes);
   const { services } = graph.backends;
@@ -34,7 +34,7 @@ export function buildRequestPaths(
     const operator = graph.backends.of([creator], index.workloads[creator]) as InventoryService;
     webhooks.set(id, [...new Set(webhooks.get(id)).add(operator)]);
   }
-  const entries = keepApplicationEntries(graph, proposed);
+  const entries = keepApplicationEntryPoints(graph, proposed);
   if (entries.length === 0 && index.workloads.length > 1) addGeneralNote(notes, "no-entry-point");
   const applications = entries.filter((entry) => hasApplicationBackend(graph, entry));
   // Assumed calls are added before observed ones, so that a call observed behind one entry point does not

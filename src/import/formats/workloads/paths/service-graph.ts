@@ -1,17 +1,17 @@
 /** The services of one cluster, with the calls that the settings of their workloads show. */
 
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import type { InventoryCall, InventoryService } from "../../../applications.ts";
 import type { RunningWorkload } from "../controllers.ts";
 import type { Manifests } from "../manifests.ts";
 import type { ServiceManifest } from "../network-schemas.ts";
-import { finderByName, type WorkloadNotes } from "../objects.ts";
+import { createObjectFinder, type WorkloadNoteRecorder } from "../objects.ts";
 import type { ObjectIdentity } from "../schemas.ts";
 import { servicesByWorkload } from "../software.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
-import { Backends } from "./backends.ts";
+import { CallBackendResolver } from "./backends.ts";
 import { CallFinder, type InferredCalls, type ServiceAddress } from "./calls.ts";
-import { programOf } from "./products.ts";
+import { imageBaseNameOf } from "./products.ts";
 import {
   type ClassifiedWorkload,
   dependencyStrength,
@@ -35,7 +35,7 @@ export interface GraphWorkload extends ClassifiedWorkload, InferredCalls {
 }
 
 export class ServiceGraph {
-  readonly backends: Backends;
+  readonly backends: CallBackendResolver;
   readonly finder: CallFinder;
   readonly workloads: readonly GraphWorkload[];
   /** Maps each Kubernetes Service that is called but has no pods to its callers. */
@@ -47,11 +47,11 @@ export class ServiceGraph {
     manifests: Manifests,
     running: readonly RunningWorkload[],
     index: WorkloadIndex,
-    notes: WorkloadNotes,
+    notes: WorkloadNoteRecorder,
   ) {
-    this.backends = new Backends(running, index, notes);
+    this.backends = new CallBackendResolver(running, index, notes);
     this.finder = new CallFinder(manifests);
-    this.#named = finderByName(manifests.services);
+    this.#named = createObjectFinder(manifests.services);
     const selecting = servicesByWorkload(manifests.services, index);
     this.workloads = index.workloads.map((manifest, id) => {
       const inferred = this.finder.of(manifest);
@@ -130,7 +130,7 @@ export class ServiceGraph {
       // Addresses of the workload's own Service are dropped, because they serve to find peers and are no
       // dependency.
       const others = mention.addresses.filter(({ service }) => !this.backends.behind(service).includes(id));
-      return grouped(others, ({ service }) => this.targetOf(service)).map(([target, addresses]) => ({
+      return groupByKey(others, ({ service }) => this.targetOf(service)).map(([target, addresses]) => ({
         ...mention,
         target,
         addresses,
@@ -144,7 +144,7 @@ export class ServiceGraph {
       new Set(mentions.map(({ target }) => target)).size === 1 &&
       mentions.every(
         ({ target }) =>
-          target && programOf(this.workloadOf(target).manifest) === programOf(workload.manifest),
+          target && imageBaseNameOf(this.workloadOf(target).manifest) === imageBaseNameOf(workload.manifest),
       );
     const targets = new Set(mentions.flatMap(({ target }) => target ?? []));
     const backends = [...targets].filter(
@@ -195,7 +195,7 @@ export class ServiceGraph {
       service && whole && isWanted(service) ? { service, whole } : [],
     );
     return new Map(
-      grouped(served, ({ whole }) => whole).map(([whole, addresses]) => [
+      groupByKey(served, ({ whole }) => whole).map(([whole, addresses]) => [
         whole,
         () => this.#narrowest(whole, addresses),
       ]),

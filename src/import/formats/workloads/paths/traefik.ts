@@ -1,7 +1,7 @@
 /** Reads Traefik's routes, and the authentication servers of its middlewares. */
 import { z } from "zod";
 import { optionalList } from "../../kubernetes.ts";
-import { finderByName, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
+import { createObjectFinder, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
 import {
   IDENTITY_FIELDS,
   METADATA,
@@ -56,11 +56,11 @@ export class TraefikRouting {
 
   constructor(read: ObjectReader) {
     const middlewares = read("Middleware", MIDDLEWARE);
-    this.#middlewares = finderByName(middlewares);
+    this.#middlewares = createObjectFinder(middlewares);
     this.#qualified = new Map(
       middlewares.map((each) => [`${namespaceOf(each.metadata)}-${each.metadata.name}@kubernetescrd`, each]),
     );
-    const composites = finderByName(read("TraefikService", TRAEFIK_SERVICE));
+    const composites = createObjectFinder(read("TraefikService", TRAEFIK_SERVICE));
     const routes = ["IngressRoute", "IngressRouteTCP"].flatMap((kind) => read(kind, ROUTE));
     this.routes = routes.flatMap(({ metadata, spec }) => {
       const targets = within(

@@ -1,11 +1,11 @@
 /** Finds the admission webhooks that must answer before the API server can create or evict a pod. */
 
 import type { z } from "zod";
-import { grouped } from "../../../../text/format/grouped.ts";
+import { groupByKey } from "../../../../text/format/grouped.ts";
 import { type InventoryService, withRequiredCallees } from "../../../applications.ts";
-import { requirementsOf } from "../../kubernetes-selectors.ts";
+import { labelRequirementsOf } from "../../kubernetes-selectors.ts";
 import { WEBHOOK_CONFIGURATION } from "../network-schemas.ts";
-import { addNoteOnObjects, type ObjectReader, type WorkloadNotes } from "../objects.ts";
+import { addNoteOnObjects, type ObjectReader, type WorkloadNoteRecorder } from "../objects.ts";
 import type { ObjectIdentity } from "../schemas.ts";
 import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 
@@ -52,21 +52,21 @@ export function webhooksByWorkload(
   read: ObjectReader,
   index: WorkloadIndex,
   serviceOf: (identity: ObjectIdentity) => InventoryService | undefined,
-  notes: WorkloadNotes,
+  notes: WorkloadNoteRecorder,
 ): Map<number, InventoryService[]> {
   const hooks = requiredWebhooks(read, "pods").map(
     ({ metadata, clientConfig, objectSelector, namespaceSelector }) => {
       const service = clientConfig?.service && serviceOf(clientConfig.service);
       const usesLabels =
         namespaceSelector &&
-        requirementsOf(namespaceSelector).some(({ key }) => key !== "kubernetes.io/metadata.name");
+        labelRequirementsOf(namespaceSelector).some(({ key }) => key !== "kubernetes.io/metadata.name");
       return {
         metadata,
         service,
         usesLabels,
         isInCluster: Boolean(clientConfig?.service),
         admitted: index.matching(
-          objectSelector ? requirementsOf(objectSelector) : [],
+          objectSelector ? labelRequirementsOf(objectSelector) : [],
           [ALL_NAMESPACES],
           namespaceSelector,
         ),
@@ -101,7 +101,7 @@ export function webhooksByWorkload(
     admitted.flatMap((id) => (service ? { id, service } : [])),
   );
   return new Map(
-    grouped(pairs, ({ id }) => id).map(([id, same]) => [
+    groupByKey(pairs, ({ id }) => id).map(([id, same]) => [
       id,
       [...new Set(same.map(({ service }) => service))],
     ]),

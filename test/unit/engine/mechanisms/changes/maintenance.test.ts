@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { DrainMoves } from "../../../../../src/engine/mechanisms/changes/drain-moves.ts";
+import { DrainMigrationRequester } from "../../../../../src/engine/mechanisms/changes/drain-moves.ts";
 import { HostStageRunner } from "../../../../../src/engine/mechanisms/changes/host-stages.ts";
 import { Maintenance } from "../../../../../src/engine/mechanisms/changes/maintenance.ts";
 import { Rollouts } from "../../../../../src/engine/mechanisms/changes/rollouts.ts";
@@ -9,17 +9,17 @@ import { REBALANCING_MIGRATION } from "../../../../../src/engine/mechanisms/migr
 import { UnschedulableMigrations } from "../../../../../src/engine/mechanisms/migration/unschedulable-migrations.ts";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
 import { AntiAffinityRaces } from "../../../../../src/engine/mechanisms/placement/group-races.ts";
-import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { VmPreemptionPlanner } from "../../../../../src/engine/mechanisms/placement/preemption.ts";
-import type { DrainGate } from "../../../../../src/engine/mechanisms/storage/drain-gate.ts";
+import type { StorageDrainGate } from "../../../../../src/engine/mechanisms/storage/drain-gate.ts";
 import {
   HOST_DOWN,
   HOST_IN_MAINTENANCE,
   HOST_UP,
-  LOST,
-  OFF,
-  RUNNING,
-  STARTING,
+  INSTANCE_LOST,
+  INSTANCE_OFF,
+  INSTANCE_RUNNING,
+  INSTANCE_STARTING,
 } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { builtInCauseIndex } from "../../../../../src/model/parts.ts";
@@ -35,44 +35,44 @@ function setUp(
   {
     canSpare = () => true,
     areWholeFor = () => true,
-  }: Partial<Pick<DrainGate, "canSpare" | "areWholeFor">> = {},
+  }: Partial<Pick<StorageDrainGate, "canSpare" | "areWholeFor">> = {},
 ) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const { context, follows, state } = simulation;
   const out: [number, number][] = [];
   const back: [number, number][] = [];
   const poweredOff: number[] = [];
-  const migrations = new Migrations(context, new HostNetworkLinks(context), new Placement(context));
+  const migrations = new Migrations(context, new HostNetworkLinks(context), new HostSelector(context));
   const hosts = {
     takeOut(host: number) {
       expect(state.hostPhase[host]).toBe(HOST_UP);
       state.setHostPhase(host, HOST_IN_MAINTENANCE);
       out.push([simulation.now, host]);
       for (let i = 0; i < state.phase.length; i++) {
-        if (state.hostOf[i] === host) expect(state.phase[i]).toBeLessThan(STARTING);
+        if (state.hostOf[i] === host) expect(state.phase[i]).toBeLessThan(INSTANCE_STARTING);
       }
     },
     putBack(host: number) {
       state.setHostPhase(host, HOST_UP);
       back.push([simulation.now, host]);
       for (let i = 0; i < state.phase.length; i++) {
-        if (state.hostOf[i] === host && state.phase[i] === OFF) state.setPhase(i, RUNNING);
+        if (state.hostOf[i] === host && state.phase[i] === INSTANCE_OFF) state.setPhase(i, INSTANCE_RUNNING);
       }
       simulation.follows.capacityFreed(0);
     },
   };
   const instances = {
     powerOff(instance: number) {
-      state.setPhase(instance, OFF);
+      state.setPhase(instance, INSTANCE_OFF);
       poweredOff.push(instance);
       migrations.instanceLost(instance);
     },
   };
-  const placement = new Placement(context);
+  const placement = new HostSelector(context);
   const maintenance = new Maintenance(context, {
     migrations,
     placement,
-    moves: new DrainMoves(context, {
+    moves: new DrainMigrationRequester(context, {
       migrations,
       placement,
       races: new AntiAffinityRaces(context, placement),
@@ -233,13 +233,13 @@ describe("a rollout on a degraded cluster", () => {
 
   it("pauses while an instance is lost or starting", () => {
     const { simulation, state, begun } = setUp(tiny, [0, 1, 2]);
-    state.setPhase(2, LOST);
+    state.setPhase(2, INSTANCE_LOST);
     simulation.run(HOUR);
-    state.setPhase(2, STARTING);
+    state.setPhase(2, INSTANCE_STARTING);
     simulation.follows.capacityFreed(0);
     simulation.run(2 * HOUR);
     expect(begun).toEqual([]);
-    state.setPhase(2, RUNNING);
+    state.setPhase(2, INSTANCE_RUNNING);
     simulation.follows.capacityFreed(0);
     simulation.run(2 * HOUR + 10);
     expect(begun).toEqual([[2 * HOUR, 0]]);
@@ -250,7 +250,7 @@ describe("a rollout on a degraded cluster", () => {
       { ...tiny, maintenance: { ...tiny.maintenance, pauseWhenDegraded: false } },
       [0, 1, 2],
     );
-    careless.state.setPhase(2, LOST);
+    careless.state.setPhase(2, INSTANCE_LOST);
     careless.simulation.run(200);
     expect(careless.begun).toHaveLength(1);
   });
@@ -292,7 +292,7 @@ describe("a rollout on a degraded cluster", () => {
     );
     simulation.run(HOUR);
     expect(begun).toEqual([]);
-    state.setPhase(10, OFF);
+    state.setPhase(10, INSTANCE_OFF);
     simulation.follows.capacityFreed(0);
     simulation.run(HOUR + 1);
     expect(begun).toEqual([[HOUR, 0]]);
@@ -380,7 +380,7 @@ describe("a host that cannot be drained", () => {
     expect(out).toEqual([[900, 0]]);
     simulation.run(HOUR);
     expect(back[0]).toEqual([1500, 0]);
-    expect([state.hostOf[0], state.phase[0]]).toEqual([0, RUNNING]);
+    expect([state.hostOf[0], state.phase[0]]).toEqual([0, INSTANCE_RUNNING]);
     expect(out.map(([, host]) => host)).toEqual([0, 1, 2]);
   });
 
@@ -429,7 +429,7 @@ describe("a host that cannot be drained", () => {
       [0, 1],
     );
     simulation.run(100);
-    state.setPhase(1, OFF);
+    state.setPhase(1, INSTANCE_OFF);
     state.detach(1);
     simulation.follows.capacityFreed(0);
     simulation.run(200);
@@ -448,7 +448,7 @@ describe("a host that cannot be drained", () => {
     // The instance is powered off in another incident, but what follows must belong to the maintenance
     // incident.
     simulation.context.events.incidentOpened(0, 0);
-    state.setPhase(0, OFF);
+    state.setPhase(0, INSTANCE_OFF);
     simulation.follows.capacityFreed(0);
     let incident = -1;
     simulation.run(650, () => {
@@ -541,7 +541,7 @@ describe("a migration to a host that starts draining", () => {
     migrations.request(0, 0, REBALANCING_MIGRATION);
     simulation.run(3);
     expect(out).toEqual([]);
-    state.setPhase(0, LOST);
+    state.setPhase(0, INSTANCE_LOST);
     migrations.instanceLost(0);
     simulation.run(4);
     expect(out).toEqual([[3, 0]]);
@@ -578,7 +578,7 @@ describe("a host that fails during its drain", () => {
     expect(state.draining[0]).toBe(1);
     state.setHostPhase(0, HOST_DOWN);
     for (const instance of [0, 1]) {
-      state.setPhase(instance, LOST);
+      state.setPhase(instance, INSTANCE_LOST);
       migrations.instanceLost(instance);
     }
     migrations.hostLost(0);
@@ -587,7 +587,7 @@ describe("a host that fails during its drain", () => {
     simulation.run(HOUR);
     expect([state.draining[0], begun.length, out.length]).toEqual([0, 1, 0]);
     state.setHostPhase(0, HOST_UP);
-    for (const instance of [0, 1]) state.setPhase(instance, RUNNING);
+    for (const instance of [0, 1]) state.setPhase(instance, INSTANCE_RUNNING);
     simulation.follows.capacityFreed(0);
     simulation.run(3 * HOUR);
     expect(out.map(([, host]) => host)).toEqual([1, 2]);

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
-import { LOST, RUNNING } from "../../../../../src/engine/state/phases.ts";
+import { CpuDemandTracker } from "../../../../../src/engine/mechanisms/demand/demand.ts";
+import { INSTANCE_LOST, INSTANCE_RUNNING } from "../../../../../src/engine/state/phases.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 function setUp(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
-  const demand = new Demand(simulation.context);
+  const demand = new CpuDemandTracker(simulation.context);
   simulation.seal(hosts);
   return { simulation, demand, reported: simulation.recorded.demand };
 }
@@ -14,7 +14,8 @@ const HOUR = 3600;
 const DAY = 24 * HOUR;
 
 /** Returns the current demand of each instance, in cores. */
-const demands = ({ forecast }: Demand) => Array.from(forecast.countedOn, (_, i) => forecast.ofInstance(i, 0));
+const demands = ({ forecast }: CpuDemandTracker) =>
+  Array.from(forecast.countedOn, (_, i) => forecast.ofInstance(i, 0));
 
 describe("demand", () => {
   it("without a daily cycle or noise is reported once and never recomputed", () => {
@@ -108,7 +109,7 @@ describe("demand", () => {
     allRunning.simulation.run(10 * HOUR);
     fewer.simulation.run(5 * HOUR);
     for (const instance of [1, 2]) {
-      fewer.simulation.state.setPhase(instance, LOST);
+      fewer.simulation.state.setPhase(instance, INSTANCE_LOST);
       fewer.demand.instanceLost(instance);
     }
     fewer.simulation.run(10 * HOUR);
@@ -126,13 +127,13 @@ describe("demand", () => {
     const check = () => {
       const expected = [0, 0];
       for (const i of [0, 1, 2])
-        if (state.phase[i] === RUNNING) expected[state.hostOf[i]] += demands(demand)[i];
+        if (state.phase[i] === INSTANCE_RUNNING) expected[state.hostOf[i]] += demands(demand)[i];
       expect(demand.demandOn[0]).toBeCloseTo(expected[0], 12);
       expect(demand.demandOn[1]).toBeCloseTo(expected[1], 12);
       expect(reported.at(-1)?.[1]).toBeCloseTo(expected[0] + expected[1], 12);
     };
     check();
-    state.setPhase(0, LOST);
+    state.setPhase(0, INSTANCE_LOST);
     demand.instanceLost(0);
     demand.instanceLost(0);
     check();
@@ -145,7 +146,7 @@ describe("demand", () => {
     simulation.run(4 * HOUR, check);
     state.detach(0);
     state.attach(0, 1);
-    state.setPhase(0, RUNNING);
+    state.setPhase(0, INSTANCE_RUNNING);
     demand.instanceRunning(0);
     demand.instanceRunning(0);
     check();
@@ -184,7 +185,7 @@ describe("contention", () => {
     );
     demand.start();
     expect(reported.at(-1)).toEqual([0, 8, 2]);
-    simulation.state.setPhase(1, LOST);
+    simulation.state.setPhase(1, INSTANCE_LOST);
     demand.instanceLost(1);
     expect(reported.at(-1)).toEqual([0, 4, 0]);
   });

@@ -7,7 +7,7 @@ import {
   PLACEMENT_RULE_MIGRATION,
   REBALANCING_MIGRATION,
 } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
-import { HOST_DOWN, LOST } from "../../../../../src/engine/state/phases.ts";
+import { HOST_DOWN, INSTANCE_LOST } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { preCopy } from "../../../../validation/oracles/precopy.ts";
 import {
@@ -179,7 +179,7 @@ describe("a single migration", () => {
     }
     expect(
       refused({}, ({ state }) => {
-        state.setPhase(0, LOST);
+        state.setPhase(0, INSTANCE_LOST);
       }),
     ).toBe(true);
     expect(
@@ -700,7 +700,7 @@ describe("a guest in a post-copy migration", () => {
       record(`${instance} moved from ${source} after ${Math.round(downtime)}`);
     setup.simulation.follows.guestLost = (instance) => {
       record(`${instance} lost`);
-      setup.simulation.state.setPhase(instance, LOST);
+      setup.simulation.state.setPhase(instance, INSTANCE_LOST);
       setup.migrations.instanceLost(instance);
     };
     setup.simulation.follows.capacityFreed = () => record("room");
@@ -739,7 +739,7 @@ describe("a guest in a post-copy migration", () => {
     const { simulation, migrations, ended, happened } = fetching(310);
     migrations.request(1, 2, MAINTENANCE_MIGRATION);
     simulation.state.setHostPhase(0, HOST_DOWN);
-    simulation.state.setPhase(1, LOST);
+    simulation.state.setPhase(1, INSTANCE_LOST);
     migrations.instanceLost(1);
     migrations.request(2, 2, MAINTENANCE_MIGRATION);
     migrations.hostLost(0);
@@ -753,7 +753,7 @@ describe("a guest in a post-copy migration", () => {
   it("is lost with its target, like any other instance there", () => {
     const { simulation, migrations, ended, happened } = fetching(310);
     simulation.state.setHostPhase(1, HOST_DOWN);
-    simulation.state.setPhase(0, LOST);
+    simulation.state.setPhase(0, INSTANCE_LOST);
     migrations.instanceLost(0);
     migrations.hostLost(1);
     expect(ended).toMatchObject([{ instance: 0, outcome: "guest lost" }]);
@@ -774,7 +774,7 @@ describe("a guest in a post-copy migration", () => {
 
   it("still counts as on its source if either host is lost during the switchover", () => {
     const source = fetching(301);
-    source.simulation.state.setPhase(0, LOST);
+    source.simulation.state.setPhase(0, INSTANCE_LOST);
     source.migrations.instanceLost(0);
     expect(source.ended).toMatchObject([{ outcome: "source lost" }]);
     const target = fetching(301);
@@ -887,7 +887,7 @@ describe("failures", () => {
     const { simulation, migrations, ended, failed } = inProgress();
     simulation.state.setHostPhase(0, HOST_DOWN);
     for (const instance of [0, 1]) {
-      simulation.state.setPhase(instance, LOST);
+      simulation.state.setPhase(instance, INSTANCE_LOST);
       migrations.instanceLost(instance);
     }
     expect(ended).toMatchObject([{ instance: 0, outcome: "source lost" }]);

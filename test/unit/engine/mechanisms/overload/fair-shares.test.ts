@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { ResourceClaims } from "../../../../../src/engine/mechanisms/overload/fair-shares.ts";
+import { HostResourceDivider } from "../../../../../src/engine/mechanisms/overload/fair-shares.ts";
 
 interface CpuRequest {
   readonly demand: number;
@@ -9,7 +9,7 @@ interface CpuRequest {
 }
 
 function grants(cores: number, requests: readonly CpuRequest[]): number[] {
-  const claims = new ResourceClaims(requests.length);
+  const claims = new HostResourceDivider(requests.length);
   for (const key of ["demand", "reserved", "shares"] as const)
     claims[key].set(requests.map((request) => request[key]));
   claims.divide(cores, requests.length);

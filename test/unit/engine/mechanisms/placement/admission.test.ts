@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { AdmissionControl } from "../../../../../src/engine/mechanisms/placement/admission.ts";
-import { HOST_DOWN, OFF } from "../../../../../src/engine/state/phases.ts";
+import { HOST_DOWN, INSTANCE_OFF } from "../../../../../src/engine/state/phases.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 /** Sets up admission control with the first `on` instances running on host 0 and the others powered off. */
@@ -9,7 +9,7 @@ function setUp(tiny: TinyCluster, on: number) {
   const admission = new AdmissionControl(simulation.context);
   simulation.seal(simulation.model.instances.map(() => 0));
   for (let instance = on; instance < simulation.model.instances.length; instance++) {
-    simulation.state.setPhase(instance, OFF);
+    simulation.state.setPhase(instance, INSTANCE_OFF);
   }
   return { simulation, admission };
 }

@@ -4,10 +4,10 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { DEFAULT_PLACEMENT } from "../../../../../src/engine/mechanisms/placement/options.ts";
-import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "../../../../../src/engine/mechanisms/placement/options.ts";
+import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, HOST_UP } from "../../../../../src/engine/state/phases.ts";
-import type { Rule } from "../../../../../src/model/rules.ts";
+import type { PlacementRule } from "../../../../../src/model/rules.ts";
 import { sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -33,7 +33,7 @@ test.each(["most-free", "weighers"] as const)(
       fc.property(cases, ({ kind, must, places, members, pinnedTo, sizes, steps }) => {
         const instances = Array.from({ length: members }, (_, instance) => instance);
         const placeOf = (host: number) => host % places;
-        const rule: Rule = {
+        const rule: PlacementRule = {
           ...hostRule("separate", must, instances, HOSTS),
           ...(kind === "spread" ? { kind, maxSkew: 1 } : {}),
           placeOfHost: Int32Array.from(ALL_HOSTS, placeOf),
@@ -48,7 +48,7 @@ test.each(["most-free", "weighers"] as const)(
         const simulation = new TinySimulation(
           tinyModel({ hosts, groups, rules: [rule, pin], placement: { strategy } }),
         );
-        const placement = new Placement(simulation.context);
+        const placement = new HostSelector(simulation.context);
         simulation.seal(instances.map((instance) => instance % HOSTS));
         const { state } = simulation;
 
@@ -88,7 +88,7 @@ test.each(["most-free", "weighers"] as const)(
             const isCandidate = (host: number) => host !== state.hostOf[instance];
             const expected = scores(instance, isCandidate);
             const best = Math.max(...expected.values());
-            const chosen = placement.choose(instance, DEFAULT_PLACEMENT, isCandidate);
+            const chosen = placement.choose(instance, DEFAULT_PLACEMENT_OPTIONS, isCandidate);
             expect(chosen).toBe([...expected].find(([, score]) => score === best)?.[0] ?? -1);
             if (chosen < 0) continue;
             state.reserveTarget(instance, chosen);

@@ -4,7 +4,7 @@
  * a factor of 1.5, and memory is not.
  */
 import { describe, expect, it } from "vitest";
-import { RUNNING } from "../../../../../src/engine/state/phases.ts";
+import { INSTANCE_RUNNING } from "../../../../../src/engine/state/phases.ts";
 import {
   crashing,
   type Fragment,
@@ -50,7 +50,7 @@ function cloud(
 function placedOn(host: Fragment, flavor: Fragment): number {
   const hosts = { a: { count: 1, ...host }, spare: { count: 1, cpu: 1000, memory: "2TiB" } };
   const timeline = cloud(hosts, { vm: { count: 40, in: "a", ...flavor } }).runUntil(0);
-  return timeline.simulation.context.state.phase.filter((phase) => phase === RUNNING).length;
+  return timeline.simulation.context.state.phase.filter((phase) => phase === INSTANCE_RUNNING).length;
 }
 
 describe("on one host", () => {
@@ -118,7 +118,7 @@ describe("a region with all flavors", () => {
     }).run();
     expect(timeline.times(/maintenance of/)).toHaveLength(6);
     const { state } = timeline.simulation.context;
-    expect([...state.phase]).toEqual(Array(34).fill(RUNNING));
+    expect([...state.phase]).toEqual(Array(34).fill(INSTANCE_RUNNING));
     const bound = timeline.model.instances.flatMap(({ name }, i) => (/\/plain/.test(name) ? [] : [i]));
     expect(bound.every((instance) => (state.numa?.nodeOf[instance] ?? -1) >= 0)).toBe(true);
     expect(new Set(timeline.hostsOf("large")).size).toBe(3);

@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PlacementOptions } from "../../../../../src/engine/mechanisms/placement/options.ts";
-import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
-import type { Rule } from "../../../../../src/model/rules.ts";
+import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import type { PlacementRule } from "../../../../../src/model/rules.ts";
 import { normalized, sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -13,7 +13,7 @@ const WEIGHERS = { strategy: "weighers" } as const;
 
 function place(cluster: TinyCluster, at: readonly number[]) {
   const simulation = new TinySimulation(tinyModel({ placement: WEIGHERS, ...cluster }));
-  const placement = new Placement(simulation.context);
+  const placement = new HostSelector(simulation.context);
   simulation.seal(at);
   return { placement, simulation };
 }
@@ -120,7 +120,7 @@ describe("against the placement oracle", () => {
       fc.property(cases, ({ hosts, at, must, closed, cpu, memory }) => {
         const newcomer = at.length;
         const members = [...at.keys()].filter((i) => i % 2 === 0);
-        const rule: Rule = {
+        const rule: PlacementRule = {
           ...hostRule("separate", must, [...members, newcomer], HOSTS),
           placeOfHost: Int32Array.from(RACKS),
           places: 3,

@@ -1,17 +1,17 @@
 /** Tests which hosts qualify for an instance and which one is chosen, on directly constructed states. */
 import { describe, expect, it } from "vitest";
 import type { PlacementOptions } from "../../../../../src/engine/mechanisms/placement/options.ts";
-import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import {
   HOST_BOOTING,
   HOST_DOWN,
   HOST_IN_MAINTENANCE,
   HOST_UP,
-  LOST,
-  OFF,
-  STARTING,
+  INSTANCE_LOST,
+  INSTANCE_OFF,
+  INSTANCE_STARTING,
 } from "../../../../../src/engine/state/phases.ts";
-import type { Rule } from "../../../../../src/model/rules.ts";
+import type { PlacementRule } from "../../../../../src/model/rules.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
 const STRICT: PlacementOptions = { ignoreSeparation: false, isRestart: false };
@@ -23,9 +23,9 @@ const HOSTS = [{}, {}, {}];
 function place(
   cluster: TinyCluster,
   at: readonly number[],
-): { placement: Placement; simulation: TinySimulation } {
+): { placement: HostSelector; simulation: TinySimulation } {
   const simulation = new TinySimulation(tinyModel(cluster));
-  const placement = new Placement(simulation.context);
+  const placement = new HostSelector(simulation.context);
   simulation.seal(at);
   return { placement, simulation };
 }
@@ -122,7 +122,7 @@ describe("the chosen host", () => {
 
 describe("placement rules", () => {
   const groups = [{ count: 4 }];
-  const under = (rules: readonly Rule[], at: readonly number[], hosts = HOSTS) =>
+  const under = (rules: readonly PlacementRule[], at: readonly number[], hosts = HOSTS) =>
     place({ hosts, groups, rules }, at).placement;
 
   it("for anti-affinity exclude hosts that have another member", () => {
@@ -173,9 +173,9 @@ describe("placement rules", () => {
     state.releaseTarget(0);
     expect(placement.choose(1, STRICT, ANY)).toBe(1);
     expect(placement.obeysRules(1, 0, "must")).toBe(false);
-    state.setPhase(0, STARTING);
+    state.setPhase(0, INSTANCE_STARTING);
     expect(placement.obeysRules(1, 0, "must")).toBe(false);
-    for (const phase of [OFF, LOST]) {
+    for (const phase of [INSTANCE_OFF, INSTANCE_LOST]) {
       state.setPhase(0, phase);
       expect(placement.obeysRules(1, 0, "must")).toBe(true);
     }

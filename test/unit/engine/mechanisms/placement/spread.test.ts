@@ -4,10 +4,10 @@
  */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { DEFAULT_PLACEMENT } from "../../../../../src/engine/mechanisms/placement/options.ts";
-import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
-import { HOST_DOWN, LOST } from "../../../../../src/engine/state/phases.ts";
-import type { Rule } from "../../../../../src/model/rules.ts";
+import { DEFAULT_PLACEMENT_OPTIONS } from "../../../../../src/engine/mechanisms/placement/options.ts";
+import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { HOST_DOWN, INSTANCE_LOST } from "../../../../../src/engine/state/phases.ts";
+import type { PlacementRule } from "../../../../../src/model/rules.ts";
 import { rebalancing } from "../rebalancing/rebalancing-setup.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -16,7 +16,7 @@ const ANY = () => true;
 /**
  * Returns a hard spread rule over `places` domains of two hosts each. Hosts 0 and 1 are in the first domain.
  */
-function spreadRule(instances: number, places: number, more: Partial<Rule> = {}): Rule {
+function spreadRule(instances: number, places: number, more: Partial<PlacementRule> = {}): PlacementRule {
   return {
     name: "spread",
     kind: "spread",
@@ -30,7 +30,7 @@ function spreadRule(instances: number, places: number, more: Partial<Rule> = {})
   };
 }
 
-function tiny(rule: Rule, count: number, placement = {}) {
+function tiny(rule: PlacementRule, count: number, placement = {}) {
   return { hosts: Array.from(rule.placeOfHost, () => ({})), groups: [{ count }], rules: [rule], placement };
 }
 
@@ -38,11 +38,15 @@ function tiny(rule: Rule, count: number, placement = {}) {
  * Sets up placement with each instance i in the domain `at[i]`. `choose` returns the domain chosen for the
  * next instance.
  */
-function placed(rule: Rule, at: readonly number[], placement = {}) {
+function placed(rule: PlacementRule, at: readonly number[], placement = {}) {
   const simulation = new TinySimulation(tinyModel(tiny(rule, rule.instances.length, placement)));
-  const chooser = new Placement(simulation.context);
+  const chooser = new HostSelector(simulation.context);
   simulation.seal(at.map((place) => 2 * place));
-  return { simulation, chooser, choose: () => placeOf(chooser.choose(at.length, DEFAULT_PLACEMENT, ANY)) };
+  return {
+    simulation,
+    chooser,
+    choose: () => placeOf(chooser.choose(at.length, DEFAULT_PLACEMENT_OPTIONS, ANY)),
+  };
 }
 
 /** Returns the domain of `host`, or -1 if `host` is -1. */
@@ -88,8 +92,8 @@ describe("a hard spread", () => {
     const { simulation, choose } = placed(spreadRule(4, 2), [0, 1, 1]);
     // The first domain has one instance, and the second has two.
     expect(choose()).toBe(0);
-    simulation.state.setPhase(2, LOST);
-    simulation.state.setPhase(1, LOST);
+    simulation.state.setPhase(2, INSTANCE_LOST);
+    simulation.state.setPhase(1, INSTANCE_LOST);
     expect(choose()).toBe(1);
     // Each domain now counts one instance, and the first has more free capacity.
     simulation.state.reserveTarget(0, 2);
@@ -104,9 +108,9 @@ describe("a hard spread", () => {
   it("does not count a domain before its first host joins", () => {
     const hosts = [{}, {}, { joins: 100 }, { joins: 100 }];
     const simulation = new TinySimulation(tinyModel({ ...tiny(spreadRule(3, 2), 3), hosts }));
-    const chooser = new Placement(simulation.context);
+    const chooser = new HostSelector(simulation.context);
     simulation.seal([0, 0]);
-    const choose = () => placeOf(chooser.choose(2, DEFAULT_PLACEMENT, ANY));
+    const choose = () => placeOf(chooser.choose(2, DEFAULT_PLACEMENT_OPTIONS, ANY));
     expect(choose()).toBe(0);
     simulation.state.setHostPhase(2, HOST_DOWN);
     expect(choose()).toBe(-1);

@@ -1,8 +1,8 @@
 /** Shared setup for the rebalancing tests. */
-import { Demand } from "../../../../../src/engine/mechanisms/demand/demand.ts";
+import { CpuDemandTracker } from "../../../../../src/engine/mechanisms/demand/demand.ts";
 import { HostNetworkLinks } from "../../../../../src/engine/mechanisms/links.ts";
 import { Migrations } from "../../../../../src/engine/mechanisms/migration/migration.ts";
-import { Placement } from "../../../../../src/engine/mechanisms/placement/placement.ts";
+import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { Rebalancing } from "../../../../../src/engine/mechanisms/rebalancing/rebalancing.ts";
 import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -13,9 +13,9 @@ import { type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 export function rebalancing(tiny: TinyCluster, hosts: readonly number[]) {
   const simulation = new TinySimulation(tinyModel(tiny));
   const { context } = simulation;
-  const demand = new Demand(context);
-  const migrations = new Migrations(context, new HostNetworkLinks(context), new Placement(context));
-  const controller = new Rebalancing(context, migrations, demand, new Placement(context), {
+  const demand = new CpuDemandTracker(context);
+  const migrations = new Migrations(context, new HostNetworkLinks(context), new HostSelector(context));
+  const controller = new Rebalancing(context, migrations, demand, new HostSelector(context), {
     evict: () => {
       throw new Error("These tests expect migrations, not restarts.");
     },

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { HOST_DOWN, RUNNING } from "../../../../../src/engine/state/phases.ts";
+import { HOST_DOWN, INSTANCE_RUNNING } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { builtInCauseIndex } from "../../../../../src/model/parts.ts";
 import {
@@ -284,7 +284,7 @@ describe("placement rules", () => {
         [state.hostOf[instance], state.targetOf[instance]].filter((h) => h >= 0);
       expect(new Set([0, 1, 2].flatMap(at)).size).toBe([0, 1, 2].flatMap(at).length);
       expect([state.hostOf[3], state.hostOf[4]]).toEqual([0, 0]);
-      expect([...state.phase]).toEqual(new Array(9).fill(RUNNING));
+      expect([...state.phase]).toEqual(new Array(9).fill(INSTANCE_RUNNING));
     });
     expect(moves.length).toBeGreaterThan(0);
   });

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
 import { EmptiestHostIndex } from "../../../../../src/engine/mechanisms/storage/emptiest-host-index.ts";
-import { HostRanks } from "../../../../../src/engine/state/host-ranks.ts";
+import { HostTieBreakOrder } from "../../../../../src/engine/state/host-ranks.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
 import { modelFor } from "../../../../support/simulate.ts";
 
@@ -42,7 +42,7 @@ test.each([3, 30])(
     fc.assert(
       fc.property(bytes, fc.nat(2), (on, free) => {
         const arrays = new StateArrays();
-        const emptiest = new EmptiestHostIndex(model, arrays, new HostRanks(model, arrays));
+        const emptiest = new EmptiestHostIndex(model, arrays, new HostTieBreakOrder(model, arrays));
         for (const [host, hostBytes] of on.entries()) emptiest.update(host, hostBytes);
         const [isFree, accepts] = [(place: number) => place % 3 === free, (host: number) => host % 4 > 0];
         const hosts = [...on.keys()].filter(

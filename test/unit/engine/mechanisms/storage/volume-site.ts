@@ -2,8 +2,8 @@
 
 import { HostNetworkLinks } from "../../../../../src/engine/mechanisms/links.ts";
 import { Responders } from "../../../../../src/engine/mechanisms/responders/responders.ts";
-import { tieBreakerFor } from "../../../../../src/engine/mechanisms/storage/replica-placement.ts";
-import { checkVolumes } from "../../../../../src/engine/mechanisms/storage/volume-invariants.ts";
+import { replicaTieBreakerFor } from "../../../../../src/engine/mechanisms/storage/replica-placement.ts";
+import { checkVolumeInvariants } from "../../../../../src/engine/mechanisms/storage/volume-invariants.ts";
 import { Volumes } from "../../../../../src/engine/mechanisms/storage/volumes.ts";
 import { HOST_DOWN, HOST_IN_MAINTENANCE, HOST_UP } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
@@ -56,7 +56,7 @@ export const storeOn = (hosts: number): ReplicatedDatastore => ({
  */
 function* namesInOrder(hosts: number): Generator<string, never> {
   for (let n = 0; ; n++) {
-    const lots = Array.from({ length: hosts }, (_, host) => tieBreakerFor(`volume-${n}`)(host));
+    const lots = Array.from({ length: hosts }, (_, host) => replicaTieBreakerFor(`volume-${n}`)(host));
     if (lots.every((lot, host) => host === 0 || lot > lots[host - 1])) yield `volume-${n}`;
   }
 }
@@ -133,7 +133,7 @@ export class VolumeSite {
     const { context, model } = this.simulation;
     const { volumes } = this;
     const { replicas } = volumes;
-    checkVolumes(context, volumes);
+    checkVolumeInvariants(context, volumes);
     const bytes = new Float64Array(model.hosts.length);
     for (let piece = 0; piece < replicas.hostOf.length; piece++) {
       if (replicas.sets.isStriped[replicas.sets.setOf[piece]] === 0)
