@@ -6,10 +6,10 @@ import { percentage, quantity } from "./quantities.ts";
 import { durationDistribution } from "./time.ts";
 import { type SchemaType, setting, type ValueOf, word } from "./type.ts";
 
-/** The schema type of `activeMemoryType`, the fraction of a guest's memory that is in active use. */
+/** The schema type of `activeMemory`, the fraction of a guest's memory that is in active use. */
 export const activeMemoryType: SchemaType<number> = quantity("percentage", { isPositive: true, most: 1 });
 
-/** The default value of `activeMemoryType`, the fraction of a guest's memory that is in active use. */
+/** The default value of `activeMemory`, the fraction of a guest's memory that is in active use. */
 export const DEFAULT_ACTIVE_MEMORY: SourcedDefault = assumed(
   "60%",
   "a guest's free memory and cold file cache can be reclaimed without harm; no published figure found",
