@@ -55,8 +55,9 @@ export function siteCapacity(model: Model): SiteCapacity {
 }
 
 /**
- * Returns one entry per design: a warning if another design gets more usable capacity from the same or less
- * hardware, and otherwise undefined. Having fewer hosts does not by itself cause a warning.
+ * Returns one entry per design: a warning if another design gets at least `SHORTFALL_MIN` more usable
+ * capacity from the same or less hardware, and otherwise undefined. Having fewer hosts does not by itself
+ * cause a warning.
  */
 export function unequalCapacityWarnings(
   designs: readonly (SiteCapacity | undefined)[],

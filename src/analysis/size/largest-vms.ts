@@ -65,7 +65,7 @@ function needsOf({ resolved: { scenario } }: HostCountDesign, sized: ClusterToSi
  * Returns a failed check if some VM is too large for every host of `design`. Adding hosts cannot fix such a
  * failure.
  */
-export function failedOversizedVmCheck(
+export function findOversizedVmFailure(
   design: HostCountDesign,
   sized: ClusterToSize,
 ): FailedSizingCheck | undefined {

@@ -85,8 +85,8 @@ export class PlatformDesignEvaluator {
   }
 
   /**
-   * Returns the highest ratio of use to error budget among the SLOs for which `design` is over budget, or 0
-   * if there are none.
+   * Returns the largest multiple of an error budget that `design` uses (2 means twice the budget), or 0 if no
+   * SLO is over budget.
    */
   async excessOf(design: HostCountDesign): Promise<number> {
     const useOf = (evaluation: DesignEvaluation): number =>

@@ -1,6 +1,6 @@
 /**
- * The tuning constants of importance sampling, grouped by the file that uses them. Changing one changes the
- * samples, and therefore needs a new `ENGINE_VERSION`.
+ * The tuning constants of importance sampling, grouped by the file that mainly uses them. Changing one
+ * changes the samples, and therefore needs a new `ENGINE_VERSION`.
  */
 
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";

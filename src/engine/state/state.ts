@@ -126,7 +126,7 @@ export class ClusterState extends HostState {
   readonly rules: PlacementRuleTracker;
   /** The affinity group of each instance, or undefined if the model has none. */
   readonly affinity: AffinityGroupTracker | undefined;
-  /** The group of each instance, cached from the model to save a lookup. */
+  /** The settings of each instance: those of its group, with any overrides for that replica applied. */
   private readonly groups: readonly InstanceGroup[];
   private readonly positionOfHost: Int32Array;
   /** The undo log of the phase and the placement of each instance. */

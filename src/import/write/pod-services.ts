@@ -45,8 +45,8 @@ export class WorkloadServiceWriter {
   readonly #applications = new Map<string, string>();
 
   /**
-   * Names the services of the workloads in `first`, which get their names before all others. `pods` must
-   * already have named these workloads.
+   * Reserves a service name for each workload in `first` before any other service is named, so that later
+   * clashes cannot change these names. The workloads must already have their names in `pods`.
    */
   constructor(
     context: KubernetesWriteContext,

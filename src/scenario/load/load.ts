@@ -225,8 +225,9 @@ export function readScenario(
     written,
     raw: legacy === undefined ? context.raw : oldScenarioWithDefaults(legacy, values),
     values,
-    // Merge both lists, because they differ for a scenario in the 0.1.0 format. There, `values` omits every
-    // hosted control plane tenant but the first, and it adds 0.1.0 settings that override rows of `read`.
+    // Merge `read` and `values`, with `values` winning for the same path. They differ only for a 0.1.0
+    // scenario, where `values` adds the 0.1.0 settings but lists only the first of the clusters that share a
+    // hosted control plane.
     assumed: [...new Map([...read, ...values].map((value) => [value.path, value])).values()].filter(
       ({ range }) => range !== undefined,
     ),

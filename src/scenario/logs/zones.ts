@@ -61,8 +61,9 @@ export function timeZoneOfTimestampSuffix(name: string): TimeZone | undefined {
 }
 
 /**
- * Converts a time in `zone` to seconds since the Unix epoch. In the hour that repeats when daylight saving
- * time ends, it picks the first occurrence unless that is before `notBefore`.
+ * Converts a time to seconds since the Unix epoch. `zone` applies unless the time has its own. In the hour
+ * that repeats when daylight saving time ends, it picks the first occurrence unless that is before
+ * `notBefore`.
  */
 export function zonedTimeToEpoch(
   { seconds, hasZone }: IsoTime,

@@ -255,7 +255,7 @@ const types = new Map<Platform, ReturnType<typeof clusterOn>>();
  * Returns the schema type of a cluster on `platform`, building it on first use. All platforms but Kubernetes
  * have the same keys, but they accept different values.
  */
-export function clusterTypeForPlatform(platform: Platform): ReturnType<typeof clusterOn> {
+export function clusterSchemaTypeFor(platform: Platform): ReturnType<typeof clusterOn> {
   const type = types.get(platform) ?? (platform === kubernetes ? kubernetesCluster() : clusterOn(platform));
   types.set(platform, type);
   return type;
@@ -275,7 +275,7 @@ export const clusterType: SchemaType<ClusterSpec> = {
   words: "a cluster: {platform: vsphere, hosts: {esx: {count: 8}}, ...}",
   schema: {},
   get settings() {
-    return clusterTypeForPlatform(MACHINE_PLATFORMS[0]).settings;
+    return clusterSchemaTypeFor(MACHINE_PLATFORMS[0]).settings;
   },
   read: (node) => {
     if (!isMap(node.written))
@@ -299,7 +299,7 @@ export const clusterType: SchemaType<ClusterSpec> = {
       ...on.cluster,
       ...(node.defaults as DefaultTree | undefined),
     };
-    const keys = clusterTypeForPlatform(on).read(node.withDefaults(defaults, "platform default"));
+    const keys = clusterSchemaTypeFor(on).read(node.withDefaults(defaults, "platform default"));
     const policies = node.hasNoErrors ? clusterPolicies(node, on, keys) : ({} as ClusterPolicies);
     const isSelfManaged =
       single.management === undefined ||
@@ -354,13 +354,13 @@ function platformIn({ written }: ConfigNode): Platform {
 export function clusterJsonSchema(): SchemaType<ClusterSpec>["schema"] {
   const platformKeys = ["platform", "recovery", "rebalancing", "storage"];
   const keysIn = (platform: Platform) =>
-    clusterTypeForPlatform(platform).schema.properties as Record<string, object>;
+    clusterSchemaTypeFor(platform).schema.properties as Record<string, object>;
   const properties = {
     ...keysIn(MACHINE_PLATFORMS[0]),
     ...Object.fromEntries(platformKeys.map((key) => [key, {}])),
   };
-  const { required: _, ...schema } = clusterTypeForPlatform(MACHINE_PLATFORMS[0]).schema;
-  const { required: __, ...ofKubernetes } = clusterTypeForPlatform(kubernetes).schema;
+  const { required: _, ...schema } = clusterSchemaTypeFor(MACHINE_PLATFORMS[0]).schema;
+  const { required: __, ...ofKubernetes } = clusterSchemaTypeFor(kubernetes).schema;
   const runsOn = ({ name }: Platform): object => ({
     properties: { platform: { anyOf: [{ const: name }, { type: "object", required: [name] }] } },
     required: ["platform"],

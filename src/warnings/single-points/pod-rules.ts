@@ -1,7 +1,7 @@
 /**
- * Finds the placement rules that keep too many pods of a workload from sharing one node, hypervisor or
- * domain. If the nodes are VMs, there are two options: a rule for the VMs, which the platform enforces
- * whenever it moves one, and a rule for the pods, which Kubernetes checks only when it schedules one.
+ * Suggests placement rules that limit how many pods of a workload share one node, hypervisor or domain. If
+ * the nodes are VMs, there are two options: a rule for the VMs, which the platform enforces whenever it moves
+ * one, and a rule for the pods, which Kubernetes checks only when it schedules one.
  */
 
 import { sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";

@@ -14,7 +14,7 @@ function names(parts: Names): string {
 /**
  * The VM group in which the affected nodes run (`vms`), and what can move its VMs (`moved_by`), such as DRS.
  */
-export interface VmMoveFigures {
+export interface VmMoveWarningFigures {
   readonly vms: string;
   readonly moved_by: string;
 }
@@ -32,7 +32,10 @@ export const POD_WARNINGS = {
   },
   "replicas-can-converge": {
     description: "Moving VMs can put a workload's nodes on one hypervisor.",
-    message: (workloads: Names, { vms, moved_by, fix }: VmMoveFigures & { fix: "rule" | "node group" }) =>
+    message: (
+      workloads: Names,
+      { vms, moved_by, fix }: VmMoveWarningFigures & { fix: "rule" | "node group" },
+    ) =>
       `Nodes that run ${names(workloads)} can be moved onto one hypervisor by ${moved_by}. Kubernetes ` +
       "does not notice, and the failure of that hypervisor then causes an outage. " +
       (fix === "rule"
@@ -43,7 +46,7 @@ export const POD_WARNINGS = {
     description: "A node keeps its topology label when its VM moves.",
     message: (
       users: Names,
-      { label, vms, moved_by, domain_kind, example }: VmMoveFigures & StaleLabelFigures,
+      { label, vms, moved_by, domain_kind, example }: VmMoveWarningFigures & StaleLabelFigures,
     ) =>
       `${names(users)} ${users.length === 1 ? "relies" : "rely"} on the node label ${label}, but ${moved_by} ` +
       `can move the VMs of ${vms} to another ${domain_kind}, and their nodes keep the old label. ` +

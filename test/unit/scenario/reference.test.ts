@@ -11,7 +11,7 @@ import { vsphere } from "../../../src/catalog/platforms/vsphere.ts";
 import { type DefaultTree, isSourcedDefault } from "../../../src/catalog/sourced-default.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { isMap, type RawMap } from "../../../src/scenario/paths.ts";
-import { clusterTypeForPlatform } from "../../../src/scenario/schema/clusters.ts";
+import { clusterSchemaTypeFor } from "../../../src/scenario/schema/clusters.ts";
 import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { scenarioSchemaType } from "../../../src/scenario/schema/scenario.ts";
 import { scriptEventType } from "../../../src/scenario/schema/script.ts";
@@ -77,7 +77,7 @@ const TABLES: Readonly<Record<string, () => string>> = {
   "kinds of domains": kindsTable,
   "keys of the scenario": () => keysTable(scenarioSchemaType.settings ?? {}),
   "keys of workloads": () =>
-    keysTable(clusterTypeForPlatform(kubernetes).settings?.instances.type.each?.settings ?? {}),
+    keysTable(clusterSchemaTypeFor(kubernetes).settings?.instances.type.each?.settings ?? {}),
   "keys of script lines": () => keysTable(scriptEventType.settings ?? {}),
 };
 

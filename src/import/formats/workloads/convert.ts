@@ -49,8 +49,8 @@ export interface LiveApplications extends InventoryApplications {
 }
 
 /**
- * Converts the objects of one cluster to its workloads, and to the services and webhooks that are proposed
- * for them.
+ * Converts the Kubernetes objects of one cluster to its workloads and webhooks, and derives the services that
+ * the import will write to the estate for them.
  */
 export function applicationsOf(
   manifests: Manifests,
