@@ -3,7 +3,8 @@
  * as one that the scenario scripts for that moment.
  *
  * The simulation needs two things:
- * - A model from `withInjectableFailures`, which lets any host, instance or failure domain be failed on demand.
+ * - A model from `withInjectableFailures`, which lets any host, instance or failure domain be failed on
+ *   demand.
  * - The option `conditions: true`, which records the status changes that a preview reads.
  *
  * Parameters named `part` are component indices.

@@ -22,8 +22,8 @@ export interface LoopHooks {
  * current incident. With an infinite horizon, the loop runs until nothing is pending and the clock stays at
  * the last event.
  *
- * Throws a RangeError if `horizon` is NaN or before `queue.now`, and `RunawaySimulationError` if the simulation advances too
- * slowly to reach it.
+ * Throws a RangeError if `horizon` is NaN or before `queue.now`, and `RunawaySimulationError` if the
+ * simulation advances too slowly to reach it.
  */
 export function runUntil(
   queue: EventQueue,

@@ -10,8 +10,8 @@ import { momentsOf } from "./moments.ts";
  * Downtime per replication is heavily skewed, so this uses Hall's skewness-adjusted t. When one replication
  * in ten has any downtime, 95 % intervals from 50 to 200 replications cover 94 to 97 %, compared with 82 to
  * 91 % for plain t intervals (measured with exponential repair times). If all fractions are equal, there is
- * no variance and `intervalForIdenticalValues` gives the bounds. Throws a RangeError for an empty array, a negative
- * value or an invalid confidence.
+ * no variance and `intervalForIdenticalValues` gives the bounds. Throws a RangeError for an empty array, a
+ * negative value or an invalid confidence.
  */
 export function unavailabilityInterval(downtimeFractions: Float64Array, confidence: number): Interval {
   checkConfidence(confidence);

@@ -17,8 +17,8 @@ const ROUNDING = 1e-9;
  * It applies the delta method to log(part / rest), which is nearly normal even if a few long outages
  * dominate, and keeps the interval within [0, 1]. With x the part and y the rest, log(X / Y) varies like the
  * mean of x_i / mean(x) - y_i / mean(y). Replications whose whole is 0 carry no information and are omitted.
- * If the part is always 0 or always the whole, `intervalForIdenticalValues` gives the bounds. Source: A. Agresti,
- * "Categorical Data Analysis", 3rd ed., section 16.1.
+ * If the part is always 0 or always the whole, `intervalForIdenticalValues` gives the bounds. Source: A.
+ * Agresti, "Categorical Data Analysis", 3rd ed., section 16.1.
  */
 export function shareOfWholeInterval(
   parts: Float64Array,

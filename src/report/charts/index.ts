@@ -2,8 +2,8 @@
  * The charts of a report.
  *
  * Each function returns deterministic HTML, or undefined if there is nothing to draw. The HTML is an element
- * of class `chart` with a wide and a narrow SVG drawing, of which `THEME_CSS` shows the one that fits. It has no
- * script, inline style or external reference, and inherits the page's colors and font (see theme.ts). All
+ * of class `chart` with a wide and a narrow SVG drawing, of which `THEME_CSS` shows the one that fits. It has
+ * no script, inline style or external reference, and inherits the page's colors and font (see theme.ts). All
  * labels are escaped, so they may contain any text.
  */
 export type { ChartAccessibleText, ChartInterval, SurvivalChartCurve, SurvivalChartPoint } from "./chart.ts";

@@ -22,8 +22,8 @@ import { groupSimilarWarnings, mergedWarning, type WarningOccurrence } from "./m
 import { isPrecisionWarning, precisionShortfallLines } from "./shortfall.ts";
 
 /**
- * Lists each warning once, except those about precision, which `precisionShortfallLines` words. If the runs differ in
- * their warnings, each line names the runs that have it.
+ * Lists each warning once, except those about precision, which `precisionShortfallLines` words. If the runs
+ * differ in their warnings, each line names the runs that have it.
  * - `merged`: warnings that differ only in names or figures share a line.
  * - `varied`: the same, with the first of each kind first.
  * - `separate`: only identical warnings share a line.
