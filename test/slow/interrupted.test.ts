@@ -125,7 +125,9 @@ test("an interrupted sweep keeps its finished work", async () => {
   const { code, stdout, stderr } = await end;
   expect(code).toBe(130);
   expect(stderr).toContain("Completed work is kept");
-  expect(stdout).toMatch(/Of \d designs? simulated so far, \d meets? every SLO/);
+  expect(stdout).toMatch(
+    /(Of 1 design simulated so far, 1 meets|(Both|All 3) designs simulated so far meet) every SLO/,
+  );
   expect(stdout).toMatch(
     /! The sweep was interrupted with \d of 3 designs complete and \d partly simulated\./,
   );
