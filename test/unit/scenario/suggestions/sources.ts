@@ -17,7 +17,7 @@ const SUGGESTS =
   /\b(write|did you mean|expected one of|name one|specify|say|give(?! up))\b|`\w+: |\{[\w%-]+: |\w: \w+: \S/;
 
 /** Matches the functions whose string arguments document keys and defaults, and so are not suggestions. */
-const DESCRIBES = /^(optional|required|setting|sourced|assumed|named)$/;
+const DESCRIBES = /^(optional|required|setting|sourced|assumed|mapOfNamedEntries)$/;
 
 interface Node {
   readonly type?: string;
@@ -46,7 +46,7 @@ function suggestionsIn(node: Node): string[][] {
   if (DESCRIBES.test(called) || /^(words|description)$/.test((node.key ?? node.id)?.name ?? "")) return [];
   const parts = partsOf(node);
   const listsNames = node.expressions?.some(({ callee }) =>
-    /^(suggestion|expectedOneOfText)$/.test(callee?.name ?? ""),
+    /^(spellingSuggestionText|expectedOneOfText)$/.test(callee?.name ?? ""),
   );
   const kind = called === "reportUnknown" ? partsOf(node.arguments?.[1] ?? {}) : [];
   const inner = Object.values(node).filter((child) => typeof child === "object" && child !== null);
