@@ -6,8 +6,8 @@ import { BranchingSimulation } from "../src/engine/rare-events/branching-simulat
 import { Simulation } from "../src/engine/simulation.ts";
 import { withoutServiceSoftwareFaults } from "../src/model/causes/own-faults.ts";
 import type { Model } from "../src/model/model.ts";
+import { LruCache } from "./lru-cache.ts";
 import { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { LruCache } from "./recently-used.ts";
 import {
   type ReplicationTask,
   type ReplicationTaskResult,

@@ -1,7 +1,7 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { type AuxiliaryTask, runAuxiliaryTask } from "./auxiliary-tasks.ts";
+import { LruCache } from "./lru-cache.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { LruCache } from "./recently-used.ts";
 import { createTaskHandler } from "./simulators.ts";
 import type { ReplicationTaskWithModelIndex, ReplicationWorkerSetup } from "./task.ts";
 

@@ -1,5 +1,5 @@
 /**
- * The entry point of a worker thread for replications. It keeps one simulation per model and runs the tasks
+ * The entry point of a worker thread for replications. It reuses each model's simulation and runs the tasks
  * that it receives. The logic is in task.ts, so that it can be tested in-process.
  */
 import { workerData } from "node:worker_threads";

@@ -1,7 +1,7 @@
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation } from "../src/engine/simulation.ts";
+import { LruCache } from "./lru-cache.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { LruCache } from "./recently-used.ts";
 import {
   type ReplicationTaskResult,
   type ReplicationTaskWithModelIndex,

@@ -394,7 +394,7 @@ class RvtoolsExport {
   }
 
   /**
-   * Finds the host that `row` names. Hosts that share a name are told apart by vCenter, datacenter and
+   * Finds the host that `row` names. Hosts that share a name are distinguished by vCenter, datacenter and
    * cluster.
    */
   #findHost(row: HostReference): ListedHost | undefined {

@@ -27,7 +27,7 @@ export interface WorkerPoolOptions {
   readonly signal?: AbortSignal;
   /** The maximum number of tasks that a thread holds at a time. */
   readonly tasksPerThread?: number;
-  /** The size limit of the young generation of each thread's heap, in MB. Node's default is 48. */
+  /** The size limit of the young generation of each thread's heap, in MB. Node 20 defaults to 48. */
   readonly youngGenerationMb?: number;
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../src/index.ts";
-import { LruCache } from "../../../workers/recently-used.ts";
+import { LruCache } from "../../../workers/lru-cache.ts";
 import { createTaskHandler } from "../../../workers/simulators.ts";
 
 describe("LruCache", () => {
