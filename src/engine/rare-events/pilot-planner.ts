@@ -42,6 +42,7 @@ import {
   PILOT_ROUND_REPLICATIONS,
   PILOT_STOPPING_LIMITS,
   STATE_COPY_COST_IN_EVENTS,
+  SWEEP_BRANCH_BUDGET_SHARE,
   UNLUCKY_PLACEMENTS_PER_RUN,
   VARIANCE_REPLICATIONS_MIN,
   VARIANCE_ROUND,
@@ -174,9 +175,11 @@ export class PilotPlanner {
     }
     const final = planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
     const needed = scaleBranchPlan(final, forecast.scaleOf(final));
+    // An extra round of a sweep's pilot gets no more branches than the final plan may have.
+    const most = this.goal.isCoarse ? SWEEP_BRANCH_BUDGET_SHARE * full : full;
     const extension = {
       replications: rounds[2],
-      events: Math.min(full, EXTRA_PILOT_ROUND_SETTINGS.growth * this.roundEvents),
+      events: Math.min(most, EXTRA_PILOT_ROUND_SETTINGS.growth * this.roundEvents),
     };
     if (!this.isVarianceRound && this.isWorthExtending(forecast, needed, extension)) {
       this.extensionsLeft--;

@@ -153,11 +153,11 @@ export class BranchPlanForecaster {
   /**
    * Returns the factor, at most 1, by which to scale the rates of `plan` for a run to the target precision.
    * It never makes the branches much cheaper than the nominal path, so that a run to any precision stays
-   * efficient.
+   * efficient. `nominalCostRatio` is the cost of the nominal path divided by that of the unscaled branches.
    */
-  scaleOf(plan: BranchPlan): number {
+  scaleOf(plan: BranchPlan, nominalCostRatio = this.nominalEvents / this.branchEvents(plan)): number {
     const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;
-    const least = Math.max(BRANCH_EVENTS_MIN, share * this.nominalEvents) / this.branchEvents(plan);
+    const least = Math.max(BRANCH_EVENTS_MIN / this.branchEvents(plan), share * nominalCostRatio);
     const most =
       this.model.unknowns === undefined
         ? PLAN_SCALE_DOWN_LIMITS.replications

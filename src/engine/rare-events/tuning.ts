@@ -283,8 +283,8 @@ export const DEFAULT_TARGET_VARIANCE = 0.0006;
 /** The relative variance for which the plan of a sweep's design is sized. It corresponds to ±10 %. */
 export const SWEEP_TARGET_VARIANCE = 4 * DEFAULT_TARGET_VARIANCE;
 /**
- * The largest fraction of the full branch budget (`BRANCH_EVENT_BUDGET`) that the plan for one design of a
- * sweep may use.
+ * The largest fraction of the full branch budget (`BRANCH_EVENT_BUDGET`) that one design of a sweep may use
+ * for its own plan, or for an extra round of its pilot.
  */
 export const SWEEP_BRANCH_BUDGET_SHARE = 0.4;
 /**
