@@ -35,8 +35,8 @@ export interface BacktestSetup {
   readonly unnoticed: number;
   /**
    * Real outages to add to every simulated log, with one list per tested group of components. If the
-   * observation period was inferred from the real log's first or last outage, that log is certain to have an
-   * outage at the period's edge. The simulated logs need the same outage for a fair comparison.
+   * observation period was inferred from the real log's first or last outage, the real log always has an
+   * outage at the start or end of the period. The simulated logs need the same outage for a fair comparison.
    */
   readonly given: readonly (readonly OutageSpan<unknown>[])[];
   /** For each tested group, the share of the real outages whose duration is unknown. */

@@ -1,7 +1,7 @@
 /**
  * Runs the worker tasks of a contingency analysis. It fails each given set of components and reports the
- * effect on every service. One simulation serves all sets by restoring snapshots: one of the healthy system
- * and, for sequential failures, one after each failure but the last.
+ * effect on every service. One simulation serves all sets by restoring snapshots. There is a snapshot of the
+ * healthy system and, for sequential failures, a snapshot after each failure except the last.
  */
 
 import { FailureTestSimulation } from "../src/engine/failure-tests/failure-probe.ts";
@@ -153,8 +153,9 @@ export class ContingencySimulator {
 
   /**
    * Fails the components in `parts` one after another, and returns the number of events simulated. If the
-   * previous call began with the same failures, the state after them is restored from a snapshot instead of
-   * being simulated again. A new snapshot is taken before each further failure.
+   * previous call began with the same failures, the state after those failures is restored from a snapshot
+   * instead of being simulated again. A new snapshot is taken after each newly simulated failure except the
+   * last.
    */
   #failInSequence(parts: readonly number[]): number {
     const { model, apart, duration } = this.#setup;

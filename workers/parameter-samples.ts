@@ -14,9 +14,9 @@ import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
 import type { Simulator } from "./task.ts";
 
 /**
- * The largest number of hosts plus instances for which one simulation is cached per parameter sample, because
- * setting up so small a simulation costs more than a plain Monte Carlo replication. For larger models, only
- * the latest simulation is cached.
+ * The largest number of hosts plus instances in a small model. For a small model, setting up a simulation
+ * costs more than a plain Monte Carlo replication, so one simulation is cached per parameter sample. For
+ * larger models, and under importance sampling, only the latest simulation is cached.
  */
 const SMALL_MODEL_MAX = 100;
 

@@ -75,8 +75,9 @@ export class DisasterRecoverySimulator {
 }
 
 /**
- * Returns two lists with each service's outcome: one for the loss, and one for its repair. If a service stays
- * down until the repair, the data that it discards afterward is attributed to the loss.
+ * Returns two lists of outcomes, indexed by service: one for the disaster, and one for its repair. If a
+ * service stays down until the repair, any data that it discards after the repair counts as lost in the
+ * disaster.
  */
 function withRepair({ outcomes, repair }: DisasterOutcome): RecoveryOutcome[][] {
   const [loss, after] = [[...outcomes], [...repair()]];

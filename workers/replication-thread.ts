@@ -7,8 +7,8 @@ import type { ReplicationTaskWithModelIndex, ReplicationWorkerSetup } from "./ta
 
 /**
  * Returns the handler for the tasks of a `ReplicationPool`. `Sampler` is required for models with uncertain
- * parameters. Result rows are copied to the main thread, not transferred: once a thread has detached a
- * buffer, V8 checks every typed array access, which costs 13 % in speed.
+ * parameters. Result rows are copied to the main thread instead of being transferred, because a transfer
+ * detaches the buffer. V8 then checks every typed array access in that thread, which costs 13 % in speed.
  */
 export function createReplicationTaskHandler(
   setup: ReplicationWorkerSetup,

@@ -1,7 +1,7 @@
 /**
- * Finds and simulates a reproducible sample path: either a replication, or an importance-sampling branch,
- * which splits off a replication by forcing failures. Every model here already has the values that the
- * replication drew for the uncertain parameters.
+ * Finds and simulates a reproducible sample path, which is either a replication or one of its
+ * importance-sampling branches. In every model passed to this module, the uncertain parameters already have
+ * the values that the replication drew.
  */
 import { type BranchPath, beginBranchReplay } from "../src/engine/rare-events/branch-path.ts";
 import type { BranchPlan } from "../src/engine/rare-events/branch-plan.ts";
@@ -42,8 +42,8 @@ export interface SamplePathRequest {
   readonly branch: number | undefined;
   readonly plan: BranchPlan | undefined;
   /**
-   * The model that the run actually simulated, if it differs from `model`. The run then reweighted that
-   * simulation to the failure lifetimes of `model`.
+   * The model that the run's simulation was built from, if it differs from `model`. In that case, the run
+   * reweighted the simulation to the failure lifetimes of `model`.
    */
   readonly reweighted?: Model;
 }

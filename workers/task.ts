@@ -20,8 +20,8 @@ export interface ReplicationWorkerSetup {
    */
   readonly overlap?: number;
   /**
-   * The number of models without uncertain parameters whose simulations a thread keeps for reuse. By default,
-   * it keeps all of them. Results do not depend on it.
+   * The maximum number of models for which a thread keeps a simulation for reuse. It applies only to models
+   * without uncertain parameters. By default there is no limit. Results do not depend on this value.
    */
   readonly keptModels?: number;
 }

@@ -178,8 +178,8 @@ const OPTIONS = [
 ] as const satisfies (keyof RunOptions)[];
 
 /**
- * Throws a RangeError for unknown option names and for conflicting or invalid options. Callers in plain
- * JavaScript have no type checker to catch such mistakes.
+ * Throws a RangeError for an unknown option name or an invalid `method`. Callers in plain JavaScript have no
+ * type checker to catch such mistakes.
  */
 function checkNames(options: RunOptions): void {
   checkOptionNames(options, OPTIONS);

@@ -83,7 +83,10 @@ export class LoadedScenario {
     return this.#resolved.source.text;
   }
 
-  /** Returns the compiled model. For use by `run`, `compare` and `advise` only. */
+  /**
+   * Returns the compiled model. It is only for use by quorate's own API functions, such as `run`, `compare`
+   * and `advise`.
+   */
   compiled(): { readonly scenario: RunScenario; readonly model: Model; readonly resolved: ResolvedScenario } {
     return {
       scenario: describeScenarioForRun(this.#resolved, this.#model),

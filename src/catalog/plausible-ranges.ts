@@ -44,8 +44,9 @@ export const RANGE_OF_GUESSED_TIME: PlausibleRange = {
 };
 
 /**
- * The error factors of the two site-wide multipliers, which scale all assumed failure rates and all assumed
- * times of a site. Across eleven production systems, the observed factors are about 13 for rates and 10 for
- * times, partly because their operators record different things.
+ * The error factors of a site's two multipliers. One multiplier scales all assumed failure rates, and the
+ * other all assumed times. The factors are judgments from the spread among eleven production systems. The
+ * observed factors are larger, about 13 for rates and 10 for times, partly because the systems' operators
+ * record different things.
  */
 export const SITE_WIDE_ERROR_FACTORS = { rates: 10, times: 5 };

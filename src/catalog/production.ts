@@ -135,8 +135,8 @@ export const PRODUCTION_SETUPS: Readonly<Record<string, ProductionSetup>> = {
     rebalancing: "ads",
     prefersOwnStorage: true,
     hasAdmissionControl: true,
-    // According to Nutanix Sizer, an all-flash Controller VM takes 4 cores and 32 GB. AHV's 1 core and 8 GiB
-    // are assumed.
+    // The overhead is the sum of the Controller VM and AHV. According to Nutanix Sizer, an all-flash
+    // Controller VM takes 4 cores and 32 GB. AHV's 1 core and 8 GiB are assumed.
     hypervisor: { cores: 5, gib: 40 },
     datastores: { aos: { fill: 0.9 } },
   },

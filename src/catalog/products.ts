@@ -36,8 +36,8 @@ export interface ProductSpellings {
   /** The beginnings of the product's URL schemes. */
   readonly scheme?: string;
   /**
-   * Substrings that identify the product in a name in a scenario. The field is set only if the product has a
-   * single primary, or manages the failover of one.
+   * Substrings that identify the product in the names that a scenario uses. The field is set only if the
+   * product has a single primary, or manages the failover of a primary.
    */
   readonly primary?: string;
   /**
@@ -148,7 +148,8 @@ const PRODUCTS: Readonly<Record<string, ProductSpellings>> = {
 };
 
 /**
- * Returns the source of a regular expression that matches any product by the spellings in its field `kind`.
+ * Returns regular-expression source that matches the spellings of all products for one field of
+ * `ProductSpellings`, such as `scheme`.
  */
 export function anyProductPattern(kind: keyof ProductSpellings): string {
   const spellings = Object.values(PRODUCTS).flatMap((product) => product[kind]?.split(" ") ?? []);

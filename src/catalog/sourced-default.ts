@@ -8,7 +8,10 @@ export type DefaultValue =
 
 /** How far the true value of a failure rate or repair time may be from its default. */
 export interface PlausibleRange {
-  /** The true value lies between the default divided and multiplied by this factor, with 90% probability. */
+  /**
+   * With 90% probability, the true value lies in this range:
+   * default / errorFactor <= true value <= default * errorFactor
+   */
   readonly errorFactor: number;
   /** The evidence or judgment behind `errorFactor`. */
   readonly reason: string;
@@ -22,9 +25,9 @@ export interface SourcedDefault {
   /** True if the value is an assumption that has no published source. */
   readonly isAssumed?: true;
   /**
-   * The plausible range of a failure rate or repair time. The object's identity matters: each default has its
-   * own, and scaled copies of that default share it. Settings that share the object are assumed to be wrong
-   * by the same factor.
+   * The plausible range of a failure rate or repair time. Settings that share the same range object are
+   * assumed to be wrong by the same factor. Each default therefore has its own object, which the scaled
+   * copies of that default share.
    */
   readonly range?: PlausibleRange;
 }

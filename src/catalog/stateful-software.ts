@@ -7,12 +7,13 @@ import { anyProductPattern } from "./products.ts";
 /**
  * What the pods of a workload run:
  * - "server": unrecognized software behind a Service.
- * - "addressed": a single server whose clients may need that one pod, as those of a media server do.
+ * - "addressed": a server with one replica, whose clients may need that particular pod, such as a media
+ *   server.
  * - "worker": unrecognized software without a Service.
  * - "writer": unrecognized software with a writable persistent volume or host path.
- * - "singleton": a scheduler of jobs, each of which a second copy would run again.
+ * - "singleton": a job scheduler. A second copy would run every job again.
  * - "store": a database, cache or broker.
- * - "ephemeral-store": a store whose data is not on a persistent volume, so that a restart erases it.
+ * - "ephemeral-store": a store whose data is not on a persistent volume, so that a restart erases the data.
  */
 export const SOFTWARE_KINDS = [
   "server",

@@ -126,8 +126,8 @@ export async function compareAndReport(
     printNote(omittedInputsWarning(outcome.omittedInputs).message);
   }
   printResumeHint(interrupt, folder);
-  // The exit code reports a missed SLO only if every variant misses one, because any variant that meets them
-  // is a usable design.
+  // The exit code reports a missed SLO only if every variant misses one, because any variant that meets all
+  // its SLOs is a usable design.
   const isMissed = outcome.runs.every((result) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? EXIT_OBJECTIVE_MISSED : 0);
 }

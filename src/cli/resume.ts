@@ -99,8 +99,8 @@ async function resume(folder: string, flags: ResumableArguments, command: Comman
 async function resumeBatch(folder: string, batch: ResumableBatch, given: ResumeArguments): Promise<void> {
   const { restoreCommand } = await import("./resuming/restore.ts");
   await noteRecomputation(batch.runs.map(({ request }) => request));
-  // If the interrupted batch was replacing earlier results, it must not reuse them, unless `--replications`
-  // or `--precision` now sets a new size.
+  // If the interrupted batch was replacing earlier results, the resumed batch must not reuse those results,
+  // unless `--replications` or `--precision` now sets a new size.
   const resumes = batch.extends === true || specifiesRunSize(given);
   const members: (BatchMember & CompiledInputScenario)[] = [];
   for (const { folder: member, request } of batch.runs) {

@@ -189,7 +189,8 @@ export class Simulation {
   }
 
   /**
-   * Replaces the exponential `lifetimes` of the failure processes, one per process, for later replications.
+   * Sets the exponential lifetime distributions that later replications use. `lifetimes` has one entry per
+   * failure process.
    */
   reweight(lifetimes: readonly Distribution[]): void {
     this.mechanisms.failures.lifetime = lifetimes;

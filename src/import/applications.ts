@@ -24,8 +24,8 @@ export interface InventoryService {
   /** True if the service is up while at least one pod of any of its workloads is up. */
   readonly needsAny?: boolean;
   /**
-   * Why the import guesses that the service needs a majority of its pods, such as "its name". It is set only
-   * if the evidence is weak.
+   * The evidence, such as "its name", from which the import guesses that the service needs a majority of its
+   * pods. It is set only if the evidence is weak.
    */
   readonly quorumGuess?: string;
   readonly define?: ServiceKeysBuilder;
@@ -60,7 +60,10 @@ export function isEntryPoint({ members }: InventoryService): boolean {
   return members.length === 0;
 }
 
-/** Returns a service's keys in scenario syntax, given the names of its pods and of the Kubernetes API. */
+/**
+ * Returns a service's keys in scenario syntax. `names` supplies the scenario's names for pods, services and
+ * the Kubernetes API.
+ */
 export type ServiceKeysBuilder = (names: {
   podsOf(ids: readonly number[]): string;
   nameOf(service: InventoryService): string | undefined;
@@ -135,8 +138,8 @@ export interface InventoryWorkload {
   readonly budget?: InventoryDisruptionBudget;
   readonly real: RealWorkload;
   /**
-   * Why the import guesses that the workload is a data store, such as "its port 9092". It is set only if
-   * there is no firm evidence.
+   * The evidence, such as "its port 9092", from which the import guesses that the workload is a data store.
+   * It is set only if there is no firm evidence.
    */
   readonly storeGuess?: string;
   /** The remaining keys of the workload in scenario syntax, such as `maxSurge`. */

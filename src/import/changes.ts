@@ -40,7 +40,10 @@ export interface ImportChange {
 
 const NAMES_MAX = 3;
 
-/** The workload key that names its software. Only advice reads it, so it cannot change the downtime. */
+/**
+ * The workload key that names the workload's software. Only advice reads this key, so it cannot change the
+ * downtime.
+ */
 const SOFTWARE_KEY = "runs";
 /** The top-level scenario keys that only describe the inventory, and are skipped when edits are listed. */
 const DESCRIPTIVE_KEYS = ["vms", "gaps", "exported"];
@@ -55,7 +58,8 @@ export function changesBetweenImports(
   now: ImportSnapshot,
   known: readonly string[] = [],
 ): ImportChange[] {
-  // The names, folders and tags of VMs matter only through the services that select by them.
+  // Leave `vms` out of the comparison. The names, folders and tags of VMs matter only through the services
+  // that use them to select VMs.
   const [old, current] = [before, now].map(({ resolved, model }) =>
     JSON.stringify(
       [
@@ -176,8 +180,9 @@ export function describeScenarioEdits(
 }
 
 /**
- * Returns a message for each quorum that has a new kind of single point of failure in `now`, such as a rack,
- * where no rack could take it down in `before`. Quorums named in `exempt` are skipped.
+ * Returns a message for each quorum that has a new kind of single point of failure in `now`. For example, one
+ * rack can now take the quorum down, whereas no rack could in `before`. Quorums named in `exempt` are
+ * skipped.
  */
 export function newSinglePointMessages(before: Model, now: Model, exempt?: ReadonlySet<string>): string[] {
   const [old, current] = [before, now].map((model) => {

@@ -81,8 +81,8 @@ export interface InventoryCluster {
    */
   whyManual?: string;
   /**
-   * Why DRS does not work even if it is enabled, as a clause that begins like "DRS does not work in prod
-   * while".
+   * Why DRS does not work even if it is enabled, as a clause of the form "DRS does not work in CLUSTER while
+   * CAUSE".
    */
   drsOutage?: string;
   /** Whether vSphere HA leaves a VM down rather than violate an anti-affinity rule, if that is known. */
@@ -119,8 +119,8 @@ export interface ClusterFacts {
   /** True if stopped OpenStack servers still hold resources on the cluster's hosts. */
   hasStoppedServers?: boolean;
   /**
-   * Caches the result of each `HostRequirement` under the test's key, because thousands of VMs can share one
-   * test.
+   * Caches the host exclusions that each `HostRequirement` produces, because thousands of VMs can share one
+   * requirement.
    */
   readonly limits: Map<string, readonly HostExclusion[]>;
 }
@@ -145,12 +145,12 @@ export interface HostExclusion {
   readonly refusal: HostRefusal;
   readonly excluded: ReadonlySet<InventoryHost>;
   /**
-   * Set if the exports are ambiguous and the limit is a conservative assumption. The text is the condition
-   * that would lift the limit, as the clause after "unless". The estate omits such limits.
+   * Set if the exports are ambiguous, so that the exclusion is a conservative assumption. The text is the
+   * condition that would lift the exclusion, worded to follow "unless". The estate omits such exclusions.
    */
   readonly unless?: string;
   /**
-   * Set if the limit applies only to live migrations. The estate omits such limits too, because the
+   * Set if the exclusion applies only to live migrations. The estate omits such exclusions, because the
    * allowed hosts in an estate also restrict restarts.
    */
   readonly only?: "migration";
@@ -398,7 +398,10 @@ export interface InventoryRule {
   readonly priorities?: readonly number[];
   /** True if the VMs are to be in different zones, not only on different hosts. */
   readonly byZone?: boolean;
-  /** The topology domain of each node by name, if the domains are neither hosts nor zones. */
+  /**
+   * Maps each node's name to its topology domain. It is set only if the rule's domains are neither hosts nor
+   * zones.
+   */
   readonly domainOf?: ReadonlyMap<string, string>;
   /** For KubeVirt's pod affinity, true if the rule forces all `vms` onto the same host. */
   readonly bindsToOneHost?: boolean;
@@ -413,8 +416,8 @@ export interface InventoryRule {
    */
   readonly mostPerHost?: number;
   /**
-   * True if `mostPerHost` is the platform's default, but the real limit may be higher, because some of the
-   * VMs already share a host.
+   * True if some of the VMs already share a host, so that the real limit may be higher than `mostPerHost`,
+   * which holds the platform's default.
    */
   readonly isLimitUnknown?: boolean;
 }
@@ -423,7 +426,10 @@ export interface InventoryRule {
 export interface InventoryKubernetesCluster {
   readonly name: string;
   readonly nodes: readonly KubernetesNode[];
-  /** The KubeVirt cluster that has the same nodes. Only `whatif` simulates its pods. */
+  /**
+   * The KubeVirt cluster that has the same nodes as this cluster. If there is one, only `whatif` simulates
+   * this cluster's pods.
+   */
   readonly hypervisors?: InventoryCluster;
 }
 
@@ -450,13 +456,13 @@ export interface ImportNote extends NoteScope {
   readonly affects: readonly AffectedAnswer[];
   /** The singular noun for the objects, if the text counts them. */
   readonly noun?: string;
-  /** The names of the objects. An anonymized import does not print them. */
+  /** The names of the objects that the note is about. An anonymized import does not print them. */
   readonly names: readonly string[];
 }
 
 /**
- * The machines, settings and services that a note affects. If no services are given, it affects the objects
- * that it names.
+ * The machines, settings and services that a note affects. If the scope lists no services, the note affects
+ * the objects that the note names.
  */
 export interface NoteScope {
   /**

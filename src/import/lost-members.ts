@@ -10,8 +10,8 @@ import { sanitizeForDisplay } from "./files/table.ts";
 const MEMBER_KEYS = ["needs", "quorum", "primary", "standbys"];
 
 /**
- * Returns a clause, such as "shop lost 2 members", for each service that loses VMs. Services that are still
- * as the `estate` proposes them are skipped, because their members follow the inventory.
+ * Returns a clause, such as "shop lost 2 members", for each service that loses VMs. A service is skipped if
+ * the user has not changed the members that `estate` proposes, because those members follow the inventory.
  */
 export function describeLostMembers(
   before: ImportSnapshot,

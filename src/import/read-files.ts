@@ -27,9 +27,9 @@ const BYTES_MAX = 500e6;
 const HEAD_LENGTH = 2000;
 
 /**
- * Returns the inventory that the files and folders in `paths` describe, regardless of their order, and the
- * names of the formats found. Its notes name whatever was not used. Throws a UsageError if a file is invalid
- * or unsupported, unless that file was merely found in a folder.
+ * Returns the inventory that the files and folders in `paths` describe, and the names of the formats found.
+ * The order of `paths` does not matter. The inventory's notes name any unused input. Throws a UsageError if a
+ * file is invalid or unsupported, unless that file was merely found in a folder.
  */
 export async function readInventoryFiles(
   paths: readonly string[],

@@ -106,8 +106,8 @@ export async function recognizeInputFile(
     return recognizeListing(listingOf(file, text, parseJsonDocuments(file, text)), "JSON", formats);
   const syntax = syntaxOf(text);
   if (syntax === "yaml" && isOwnOutput(text)) return { is: "own output" };
-  // Tables come first, because a title such as "Exported: Monday" above the header looks like YAML.
-  // Kubernetes objects are exempt, because a ConfigMap can hold a table.
+  // Try to read the file as a table first, because a title such as "Exported: Monday" above the header looks
+  // like YAML. Skip this for a file of Kubernetes objects, because a ConfigMap can hold a table.
   const kinds = syntax === "yaml" ? kubernetesKindsIn(text) : [];
   const tables = kinds.length > 0 ? [] : [csvTable(file, text, isHeader)];
   const contents = knownAmong(

@@ -17,12 +17,12 @@ export interface HostRequirement {
    */
   readonly accepts: (host: InventoryHost) => boolean | undefined;
   /**
-   * The condition under which the hosts for which `accepts` returns undefined could run the VM. See
-   * `HostExclusion.unless`.
+   * The condition under which an undecided host could run the VM. A host is undecided if `accepts` returns
+   * undefined for it. See `HostExclusion.unless`.
    */
   readonly unless?: string;
   /**
-   * Distinguishes, in the cache of results, tests that have the same `refusal` but accept different hosts.
+   * An extra cache key that tells apart requirements that have the same `refusal` but accept different hosts.
    */
   readonly key?: string;
   /**
@@ -48,9 +48,9 @@ export function restrictVmHosts(cluster: InventoryCluster, vm: Vm, test: HostReq
 }
 
 /**
- * Applies a test that the target host of a live migration must pass. If no other host passes, marks the VM as
- * immovable for the reason `messageSuffix` and returns true. Otherwise, restricts the VM to the hosts that
- * pass, which also applies to restarts unless the test has `only`.
+ * Applies a test that the target host of a live migration must pass. If no host other than the VM's current
+ * one passes, marks the VM as immovable for the reason `messageSuffix` and returns true. Otherwise, restricts
+ * the VM to the hosts that pass. That restriction also applies to restarts, unless `test.only` is set.
  */
 export function restrictMigrationTargets(
   cluster: InventoryCluster,

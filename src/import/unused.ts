@@ -172,7 +172,10 @@ function unreadNames(usages: readonly Usage[], matters: (name: string) => boolea
   );
 }
 
-/** Returns the types of the items that no schema parsed, and the usage of the other items' fields. */
+/**
+ * Returns the types of the items that no schema parsed (`kinds`), and the read and unread fields of the other
+ * items (`usages`).
+ */
 function usageInListings(listings: readonly ObjectListing[]): { kinds: string[]; usages: Usage[] } {
   const usages = new Map<string, Usage>();
   const usageFor = (owner = "") => {

@@ -42,7 +42,7 @@ import { estimateKthSmallest, FarFutureEventList } from "./far-events.ts";
 import type { UndoJournal } from "./journal.ts";
 import { NONE } from "./none.ts";
 
-/** The number by which canceled heap entries may outnumber live ones before the heap is compacted. */
+/** The heap is compacted when its canceled entries outnumber its live entries by more than this number. */
 const DEAD_SLACK = 64;
 
 /**

@@ -52,8 +52,8 @@ export class FarFutureEventList {
   }
 
   /**
-   * Returns a cutoff time by which roughly the earliest eighth of the stored events are due, or the earliest
-   * `least` events if that is more. Returns Infinity if there are at most 2 * `least` events.
+   * Returns a cutoff time by which about max(`least`, `count` / 8) of the stored events are due. Returns
+   * Infinity if there are at most 2 * `least` events.
    */
   boundaryFor(least: number): number {
     const { count } = this;

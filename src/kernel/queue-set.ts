@@ -1,6 +1,7 @@
 /**
- * A set of FIFO queues of integers ("members"), one per owner (an integer key), stored in the simulation's
- * state arrays. A member is in at most one queue at a time. All operations take constant time.
+ * A set of FIFO queues of integers, stored in the simulation's state arrays. A queue's index is called its
+ * owner, and a queued integer is a member. A member is in at most one queue at a time. All operations take
+ * constant time.
  */
 
 import type { StateArrays } from "./arrays.ts";

@@ -28,11 +28,11 @@ const SEEDING_ROUNDS = 20;
 const UNSEEDED_STATE = Int32Array.of(0, 0, 2654435769, 1367130551);
 
 /**
- * Hashes the `name` of a random stream to a 128-bit key, from which the stream is seeded. The hash mixes in
- * each character with one round of seedrandom's `tychei`. Unlike the published Tyche-i, its round is not a
- * bijection: the last rotation of `d` takes 16 bits from `c`, so distinct states can merge. A fixed prefix
- * fills the generator's state before the name is mixed in. A closing "|" marks the end of the name, so that
- * "host1" is not hashed as a prefix of "host10".
+ * Hashes the `name` of a random stream to the 128-bit key that seeds the stream. Each character is mixed in
+ * with one round of seedrandom's `tychei`. That round differs from the published Tyche-i and is not a
+ * bijection: the last rotation of the state word `d` takes 16 bits from the word `c`, so distinct states can
+ * merge. A fixed prefix fills the generator's state before the name is mixed in. A closing "|" marks the end
+ * of the name, so that "host1" is not hashed as a prefix of "host10".
  */
 export function randomStreamKey(name: string): Int32Array {
   return seededState(`quorate/1|stream|${name}|`);
@@ -125,8 +125,9 @@ export class RandomStreams {
   }
 
   /**
-   * Has the same effect as `reseed`, but computes the key in place without a seedrandom object. Importance
-   * sampling reseeds for every branch, and most branches have only a few events.
+   * Has the same effect as `reseed`, but is faster because it computes the key in place, without a seedrandom
+   * object. Speed matters because importance sampling reseeds for every branch, and most branches have only a
+   * few events.
    */
   reseedForBranch(seed: string, replication: number): void {
     this.replication.set(UNSEEDED_STATE);

@@ -34,8 +34,8 @@ export class Timers {
   }
 
   /**
-   * The handlers of all timers, one for each group of timers that was allocated together. The handlers that
-   * would start random or scripted faults are replaced by no-ops, so that no new faults occur.
+   * A copy of `handlers` in which the handlers that would start random or scripted faults are no-ops, so that
+   * no new faults occur.
    */
   get handlersWithoutNewFaults(): readonly TimerHandler[] {
     return this.withoutNewFaultsByKind;

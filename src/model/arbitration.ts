@@ -5,11 +5,11 @@ import type { ComponentRef } from "./services.ts";
 /** One side of a stretched datastore, which has a full copy of the data and one vote. */
 export interface StorageSide {
   /**
-   * The index of the side's location or, if it has none, of its storage array. It is -1 in a two-node
-   * cluster.
+   * The domain index of the side's location, or of its storage array if the side has no location. It is -1 in
+   * a two-node cluster.
    */
   readonly place: number;
-  /** The hosts of the datastore's cluster in that location. */
+  /** The hosts of the datastore's cluster that are on this side. */
   readonly hosts: readonly number[];
 }
 
@@ -25,8 +25,8 @@ export interface DatastoreArbitration {
   readonly monitors: readonly ComponentRef[];
   /**
    * The time that a side must serve alone before it becomes the owner of the data, in seconds, or Infinity
-   * for never. Until the other side has caught up, the datastore is then unavailable without the owner, but
-   * needs one fewer replica or witness.
+   * for never. From then until the other side has caught up, the datastore needs one fewer replica or
+   * witness, but is unavailable without the owner.
    */
   readonly ownerAfter: Distribution;
   /** Whether the owner has a majority by itself, so that it survives the loss of the witness. */

@@ -20,9 +20,10 @@ export function isForceableColdStartFailure(
 }
 
 /**
- * Returns the machines that must all be off before `service` needs a cold start. These are the hosts and
- * instances that it needs or, if it needs only one, all hosts of that machine's cluster. If that is still a
- * single machine, the result is empty, because the machine's own failure modes cover its start.
+ * Returns the machines (hosts and instances) that must all be off before `service` needs a cold start. These
+ * are normally the machines that the service needs. If it needs only one, they are all hosts of that
+ * machine's cluster. If that cluster has a single host, the result is empty, because the machine's own
+ * failure modes cover its start.
  */
 export function machinesOffBeforeColdStart(model: Model, service: number): ComponentRef[] {
   const { clusters, hosts, groups, instances } = model;

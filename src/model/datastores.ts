@@ -64,8 +64,8 @@ export interface ReplicatedDatastore {
   /** The number of hosts or failure domains across which the datastore can spread a volume's replicas. */
   readonly places: number;
   /**
-   * For a striped datastore, the number of replicas in each place (see `placeOfHost`). Absent if each place
-   * holds one.
+   * For a striped datastore (the "spread" `layout`), the number of replicas in each place (see
+   * `placeOfHost`). Absent if each place holds one.
    */
   readonly copiesPerPlace?: number;
   /** The voters, if the datastore is stretched over two sites or has monitors. */
@@ -90,8 +90,8 @@ export interface ReplicatedDatastore {
   /** The maximum number of concurrent rebuilds at one host. */
   readonly rebuildsPerHost: number;
   /**
-   * The time after which a returning replica accepts writes although it is still stale, in seconds. If it is
-   * unset or never, the replica must first resynchronize.
+   * The time after which a returning replica accepts writes although it is still stale, in seconds. If this
+   * time is unset or infinite, the replica must first resynchronize.
    */
   readonly peering?: Distribution;
   /** The time that a returning replica takes to resynchronize, in seconds. */
@@ -106,22 +106,24 @@ export interface ReplicatedDatastore {
    */
   readonly maintenance: "anytime" | "while-available" | "when-whole";
   /**
-   * The minimum fraction of a striped datastore's hosts that must be "in" (reachable, or not yet given up
-   * on). Below it, the replicas of further lost hosts are not rebuilt automatically.
+   * The minimum fraction of a striped datastore's hosts that must be "in": either reachable, or with replicas
+   * that are not yet due for a rebuild. Below this fraction, the replicas of further lost hosts are not
+   * rebuilt automatically.
    */
   readonly minIn: number;
   /** Whether a volume's replicas go to different zones where possible. */
   readonly spreadsOverZones: boolean;
   /**
-   * For each host of the model, the domain index of its zone, or -1 for none. It is present only if the
-   * datastore spreads replicas over zones and has several.
+   * For each host of the model, the domain index of its zone, or -1 for none. Present only if the datastore
+   * spreads replicas over zones and there are several zones.
    */
   readonly zoneOfHost?: Int32Array;
   /** Whether the datastore restarts a guest whose volume timed out, so that no responder is needed. */
   readonly restartsGuests: boolean;
   /**
-   * The longest time between the connection losses of a flapping host, in seconds. A removed host must be
-   * healthy for this long to be readmitted. If it is 0, gray failures of hosts are not modeled.
+   * The longest gap between a host's connection losses for which they count as flapping, in seconds. A
+   * removed host must also be healthy for this long to be readmitted. If the value is 0, gray failures of
+   * hosts are not modeled.
    */
   readonly flappingWithin: number;
   /** The longest time for which one connection loss of a flapping host blocks I/O, in seconds. */

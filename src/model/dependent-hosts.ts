@@ -2,9 +2,9 @@
 import type { Model } from "./model.ts";
 
 /**
- * Returns for each domain the hosts that need it directly or through other domains, even redundantly, in
- * ascending order. It follows each host's own dependencies, because testing every host for every domain takes
- * quadratic time if each host has domains of its own, such as power supplies.
+ * Returns, for each domain, the hosts that depend on it, in ascending order. Indirect and redundant
+ * dependencies count. The function follows each host's own dependencies, because testing every host for every
+ * domain takes quadratic time if each host has domains of its own, such as power supplies.
  */
 export function dependentHostsByDomain({ hosts, domains }: Pick<Model, "hosts" | "domains">): number[][] {
   const dependents = domains.map((): number[] => []);

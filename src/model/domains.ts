@@ -21,8 +21,8 @@ export interface DomainRequirement {
    */
   readonly after?: Distribution;
   /**
-   * The batteries, as indexes of failure domains, that keep a component running for a while after it loses
-   * this dependency, such as power. That time ends early if all of them have failed.
+   * The batteries that provide the ride-through time (`after`), as indexes of failure domains. The
+   * ride-through ends early if all of them have failed.
    */
   readonly batteries?: readonly number[];
   /**

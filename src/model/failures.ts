@@ -147,9 +147,10 @@ export interface Crew {
    */
   readonly onCall?: Distribution;
   /**
-   * The monitoring service that alerts the crew, where `service` is -1 if nothing is monitored. While that
-   * service is down, the crew learns of failures after the extra delay `otherwise`, in seconds. That delay
-   * elapses only during `hours`, when users are present.
+   * How the crew is alerted to failures.
+   * - `service`: the monitoring service, or -1 if nothing is monitored.
+   * - `otherwise`: the extra delay until the crew learns of a failure while that service is down, in seconds.
+   * - `hours`: the hours when users are present. The delay elapses only during these hours.
    */
   readonly alarms?: {
     readonly service: number;

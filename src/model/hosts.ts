@@ -4,7 +4,10 @@ import { sumBy } from "../statistics/sum.ts";
 import type { DomainRequirement } from "./domains.ts";
 import type { HostSize } from "./host-size.ts";
 
-/** A powered-off VM: its vCPUs and bytes of memory, and the cores and bytes that placement counts for it. */
+/**
+ * A powered-off VM, with its size (vCPUs and bytes of memory) and the cores and bytes that placement reserves
+ * for it.
+ */
 export interface StoppedVm {
   readonly cpu: number;
   readonly memory: number;

@@ -51,9 +51,15 @@ export interface InstanceGroup {
    * `reservedCpu`, and includes the platform's overhead.
    */
   readonly reservedMemory: number;
-  /** The cores that each instance can claim on an overloaded host, by its own or its pool's reservation. */
+  /**
+   * The cores that are guaranteed to each instance on an overloaded host, through its own reservation or that
+   * of its resource pool.
+   */
   readonly guaranteedCpu: number;
-  /** The bytes that each instance keeps on an overloaded host, by its own or its pool's reservation. */
+  /**
+   * The memory that is guaranteed to each instance on an overloaded host, in bytes, through its own
+   * reservation or that of its resource pool.
+   */
   readonly guaranteedMemory: number;
   /**
    * The amount of memory, in bytes, that the guest needs to keep its active memory from being paged or
@@ -159,7 +165,7 @@ export interface Instance {
 
 /**
  * The ways in which the pods of one replica differ from the settings of its group. Only the models that
- * `whatif` builds from exports have variants.
+ * `whatif` builds from exports have such overrides.
  */
 export interface ReplicaOverrides extends Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory">> {
   readonly workload?: Partial<Workload>;

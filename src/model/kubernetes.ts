@@ -47,9 +47,13 @@ export interface MachineHealthCheck {
 }
 
 /**
- * Why an unhealthy machine is not replaced yet: too many are unhealthy ("health"), or the underlying platform
- * cannot create its VM ("platform"). A control plane machine also waits if it is the only one ("second
- * machine"), if another is being replaced ("other machine"), or if etcd would lose its quorum ("quorum").
+ * The reasons why an unhealthy machine is not replaced yet. The last three apply only to control plane
+ * machines.
+ * - "health": too many machines are unhealthy.
+ * - "platform": the underlying platform cannot create the VM.
+ * - "second machine": the machine is the only one.
+ * - "other machine": another machine is being replaced.
+ * - "quorum": etcd would lose its quorum.
  */
 export type MachineReplacementObstacle =
   | "health"

@@ -22,9 +22,14 @@ export const COMPONENT_CONDITIONS = [
   "absent",
   "cut-off",
   "stalled",
-  // These conditions apply only to instances. In order: powered off deliberately, failed and not yet acted
-  // on, queued for restart, waiting for a host, waiting for a person to intervene, starting, and starved of
-  // CPU or memory.
+  // The remaining conditions apply only to instances:
+  // - "off": powered off deliberately.
+  // - "lost": failed and not yet acted on.
+  // - "queued": queued for restart.
+  // - "stranded": waiting for a host.
+  // - "needs-people": waiting for a person to intervene.
+  // - "starting": starting up.
+  // - "starved": starved of CPU or memory.
   "off",
   "lost",
   "queued",
@@ -44,9 +49,10 @@ export interface Moment {
    */
   readonly conditions: Uint8Array;
   /**
-   * The current or most recent host of each instance. Like `conditions`, the array has one entry per
-   * component of any kind. For a service with a primary, the entry is the component that holds or last held
-   * that role. It is -1 for all other components, and for an instance that has never run.
+   * One entry for each component, indexed like `conditions`:
+   * - For an instance: its current or most recent host, or -1 if it has never run.
+   * - For a service with a primary: the component that is, or last was, the primary.
+   * - For any other component: -1.
    */
   readonly hosts: Int32Array;
 }

@@ -20,8 +20,8 @@ export class ComponentNumbering {
   readonly firstCommonCause: number;
   readonly firstCluster: number;
   /**
-   * The total number of hosts, instances, failure domains, quorums and services. Common causes and clusters
-   * are not counted. Their component indexes start at `count`.
+   * The total number of hosts, instances, failure domains, quorums and services. It excludes common causes
+   * and clusters, whose component numbers start at `count`.
    */
   readonly count: number;
 

@@ -18,15 +18,15 @@ export interface PlacementRule {
   /** For a "pin" (host affinity) rule, 1 for each allowed host. Empty for other kinds of rule. */
   readonly allowed: Uint8Array;
   /**
-   * For a "spread" rule, how many more instances a place (host or failure domain) may hold than the place
-   * with the fewest.
+   * For a "spread" rule, the largest allowed difference between the instance counts of the fullest and the
+   * emptiest place (host or failure domain).
    */
   readonly maxSkew?: number;
   /** For a "separate" rule, how many instances may share a place. The default is 1. */
   readonly mostPerPlace?: number;
   /**
-   * For a "pin" rule, true if it represents missing hardware or storage instead of a configured rule. Proxmox
-   * VE's HA does not know of such a restriction, and can choose a host that violates it.
+   * For a "pin" rule, true if the rule stands for hardware or storage that some hosts lack, and was not
+   * configured. Proxmox VE's HA does not know of such a restriction, and can choose a host that violates it.
    */
   readonly isUnknownToHa?: boolean;
   /**

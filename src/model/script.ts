@@ -55,10 +55,10 @@ export interface ScriptedImpairment {
 
 export interface ImpairmentPath extends RequirementWithDependent {
   /**
-   * The host failure to trigger when a scripted fault spreads along this path to a host. For example, a
+   * The host failure that a scripted fault triggers when it spreads along this path, as an index into
+   * `Model.processes`. It is unset if the path leads to a failure domain instead of a host. For example, a
    * partition of a switch spreads to a host that needs the switch. The host then stays failed as long as the
-   * switch is affected, and needs no repair crew. The value is an index into `Model.processes`. It is unset
-   * if the path leads to a failure domain instead of a host.
+   * switch is affected, and needs no repair crew.
    */
   readonly process?: number;
 }

@@ -16,11 +16,11 @@ export interface FailoverManagerPolicy {
   /** Whether the manager requires a lock store. For pods, the default lock store is their cluster's API. */
   readonly needsStore?: true;
   /**
-   * Whether a Kubernetes operator promotes standbys through the Kubernetes API. The primary then monitors
-   * only that API.
+   * Whether the manager is a Kubernetes operator that promotes standbys through the Kubernetes API. That API
+   * is then the primary's only lock store.
    */
   readonly isOperator?: true;
-  /** Whether a primary without its lock keeps serving unless it is cut off from all its standbys. */
+  /** Whether a primary that has lost its lock stops serving only if it also cannot reach any standby. */
   readonly stopsOnlyIfIsolated?: true;
   /** Whether a standby is promoted even if it lacks some synchronous writes. */
   readonly acceptsLoss?: true;
@@ -80,7 +80,10 @@ export interface FailoverSettings extends FailoverManagerPolicy {
    * Infinity for no failback.
    */
   readonly failback: number;
-  /** False if a standby that loses contact is promoted although the primary may still accept writes. */
+  /**
+   * Whether the primary is fenced before a failover. If false, a standby that loses contact with the primary
+   * is promoted while the primary may still accept writes.
+   */
   readonly isFenced: boolean;
 }
 

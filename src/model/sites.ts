@@ -13,7 +13,7 @@ export const SITE_LINK_DOMAIN_KIND = "site-link";
 /** The maximum number of sites that links can join, so that a set of sites fits in a bit mask. */
 export const LINKED_SITES_MAX = 30;
 
-/** Returns the domains that links join, in ascending order. */
+/** Returns the domain indexes of the sites at the ends of site links, in ascending order. */
 export function linkedSites(domains: readonly Domain[]): number[] {
   return [...new Set(domains.flatMap(({ between = [] }) => between))].sort((a, b) => a - b);
 }
@@ -57,8 +57,8 @@ export function namedVotersOf(store: Datastore): ComponentRef[] {
 }
 
 /**
- * Returns the named voters of a datastore and all site links, whose failure could separate the voters. The
- * result is empty if the datastore has no `arbitration`.
+ * Returns the named voters of a datastore, followed by all site links, because a failed link could separate
+ * the voters. The result is empty if the datastore has no `arbitration`.
  */
 export function votersAndLinks({ domains }: Pick<Model, "domains">, store: Datastore): ComponentRef[] {
   if (store.kind === "external" || store.arbitration === undefined) return [];
@@ -68,7 +68,7 @@ export function votersAndLinks({ domains }: Pick<Model, "domains">, store: Datas
   return [...namedVotersOf(store), ...links];
 }
 
-/** Returns the links, and the domains that serve as mirrored arrays, witnesses or monitors. */
+/** Returns the indexes of the domains that are site links, mirrored arrays, witnesses or monitors. */
 export function linkAndVoterDomains({ domains, stores }: Pick<Model, "domains" | "stores">): number[] {
   const links = domains.flatMap(({ between }, domain) => (between === undefined ? [] : [domain]));
   const voters = stores

@@ -11,8 +11,8 @@ export interface OutageTrace {
   /** The length of the period that the log covers, in seconds. */
   readonly length: number;
   /**
-   * The length in seconds of the pieces of the outage log that are resampled at random (a block bootstrap),
-   * or Infinity to replay the log as recorded.
+   * The length of the pieces of the outage log that a block bootstrap resamples at random, in seconds.
+   * Infinity means that the log is replayed as recorded.
    */
   readonly block: number;
   /** The start of each outage, in seconds from the beginning of the log. */

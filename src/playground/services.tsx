@@ -83,8 +83,8 @@ export function ServiceTiles({ plan, moment, live }: ServicesProps) {
 }
 
 /**
- * Renders the service's k-of-n condition with the least redundancy left, as a bar that shows how many
- * components are up and marks how many are required.
+ * Draws a bar for the service's k-of-n condition that has the least redundancy left. The bar shows how many
+ * components are up, and marks how many are required.
  */
 function Margin({ margin }: { readonly margin: ReturnType<typeof tightestConditionOf> }) {
   if (margin === undefined) return null;

@@ -31,9 +31,9 @@ import { sweepReport } from "./views/sweep/page.ts";
 import { engineVersionMismatchWarning } from "./views/warnings.ts";
 
 /**
- * Writes the HTML report of `folder` to `file`. Returns its path, its size in bytes and the path of any older
- * report that was kept. Rejects with a ResultsError if the results are missing or damaged or the file cannot
- * be written, and with a ScenarioError if the stored scenario is invalid.
+ * Writes the HTML report of `folder` to `file`. Returns the report's path, its size in bytes and the path of
+ * any older report that was kept. Rejects with a ResultsError if the results are missing or damaged, or if
+ * the file cannot be written. Rejects with a ScenarioError if the stored scenario is invalid.
  */
 export async function writeReport(
   folder: string,

@@ -55,8 +55,8 @@ export class Fingerprinter {
     const seconds = mean(duration);
     if (this.#durationRatio === undefined || !(seconds > 0 && seconds < Infinity)) return undefined;
     this.means.push(seconds);
-    // Including the duration's position distinguishes designs that differ in which components share a
-    // distribution.
+    // Include the duration's position in `means`, so that two designs get different fingerprints if different
+    // components share a distribution in each.
     return `${this.means.length} ${duration.kind} ${Math.floor(log(seconds) / log(this.#durationRatio))}`;
   }
 }

@@ -86,7 +86,7 @@ export async function planRunSizeWithPilot(
 /**
  * Decides whether to extend a run that has finished the replications planned in `previous`. The returned plan
  * has more replications if the estimates miss the precision goal and the run is below its maximum size.
- * `shares` holds the estimated unavailability of each service.
+ * `shares` holds, for each service, the estimate that is tested against the goal, such as its unavailability.
  */
 export function extendForPrecision(previous: RunSizePlan, shares: readonly RunSizingEstimate[]): RunSizePlan {
   if (previous.goal === undefined) return previous;

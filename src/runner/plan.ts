@@ -126,9 +126,9 @@ function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup):
 }
 
 /**
- * Extends a run with the default precision goal until it can confirm each `degraded` SLO that is still within
- * reach. The upper bound on degraded time from overloads that the run has not seen must fall within the SLO's
- * limit.
+ * Extends a run with the default precision goal until it can confirm each `degraded` SLO that the estimate so
+ * far meets. To confirm the SLO, the upper bound on the degraded time from unseen overloads must be within
+ * the SLO's limit.
  */
 export function extendForDegradedSlos(
   plan: RunSizePlan,
@@ -148,8 +148,8 @@ export function extendForDegradedSlos(
 }
 
 /**
- * A run tests an undecided verdict repeatedly, so each test divides the allowed error probability by this
- * number.
+ * The number by which the allowed error probability is divided in each test of an undecided verdict, because
+ * a run tests that verdict repeatedly.
  */
 const LOOKS = 10;
 

@@ -28,9 +28,9 @@ import {
 } from "./precision.ts";
 
 /**
- * If no service has an SLO, a run's size is decided by the entry points and by up to `LEADING.services`
- * services with the most downtime. In a model with more services than that, one of these counts only if its
- * downtime is at least `LEADING.share` of the largest.
+ * The limits on the services that decide a run's size, in addition to the entry points, if no service has an
+ * SLO. Up to `services` services with the most downtime count. If the model has more than `services`
+ * services, each must also have at least `share` times the largest downtime.
  */
 const LEADING = { services: 4, share: 0.01 };
 

@@ -1,20 +1,20 @@
 /**
- * Corrects the assumption that episodes arrive as a Poisson process, which fails if repairs are slow. An
- * episode prevents (blocks) the next one while it lasts, so episodes are spread more evenly over periods,
- * such as years, than independent arrivals. The correction is of first order in the blocked share of the
- * time.
+ * Corrects for episodes not arriving as a Poisson process, which matters if repairs are slow. An episode
+ * prevents (blocks) the next one while it lasts. Episodes are therefore spread over periods, such as years,
+ * more evenly than independent arrivals would be. The correction is of first order in the share of time that
+ * is blocked.
  */
 import type { ImportanceSampledEpisodes } from "./periods.ts";
 
 /**
- * Blocking is ignored if the mean time blocked per episode and the total time blocked per period are both
- * below this share of a period.
+ * The threshold, as a share of one period, below which blocking is ignored. Both the mean time blocked per
+ * episode and the total time blocked per period must be below it.
  */
 const NEGLIGIBLE = 0.002;
 
 /**
- * The largest blocked share of the time that the correction uses. A larger share is scaled down to this
- * value, because it would give negative probabilities.
+ * The largest share of time that the correction treats as blocked. A larger share would give negative
+ * probabilities, so it is scaled down to this value.
  */
 const SHARE_MAX = 0.1;
 
@@ -25,9 +25,9 @@ const SHARE_MAX = 0.1;
 const ERROR_PER_SHARE = 3;
 
 /**
- * Returns `episodes` with the correction for their dead time, during which no other episode can start, or
- * unchanged if that time is negligible. Episode i has the dead time `lengths[i]` + `tail`. These times and
- * the total observed time, `periods`, are measured in periods, such as years.
+ * Returns `episodes` with the correction for blocking, or unchanged if blocking is negligible. Episode i
+ * prevents other episodes from starting for the time `lengths[i]` + `tail`. `periods` is the total observed
+ * time. All times are measured in periods, such as years.
  */
 export function withDeadTimeCorrection(
   episodes: ImportanceSampledEpisodes,

@@ -44,9 +44,9 @@ export interface CheapestSelectionResult {
   /** The index of the cheapest design found to meet the limit, or undefined if there is none. */
   readonly selected: number | undefined;
   /**
-   * Whether every design cheaper than the selected one was found to have a mean above the limit. If no design
-   * is selected, this must hold for all designs. It stays false if a design is still undecided after
-   * `maximum` observations.
+   * True if every design cheaper than the selected one was found to have a mean above the limit. If no design
+   * is selected, every design must have been found above the limit. The flag stays false if a design is still
+   * undecided after `maximum` observations.
    */
   readonly decided: boolean;
   /** The result for each design, indexed by design number. */

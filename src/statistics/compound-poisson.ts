@@ -5,8 +5,8 @@
  */
 
 /**
- * The number of cells in the grid on which a compound Poisson distribution is computed. Sums are accurate to
- * about half a cell, and one distribution costs GRID_CELLS^2 / 2 operations.
+ * The number of cells, n, in the grid on which a compound Poisson distribution is computed. Sums are accurate
+ * to about half a cell, and one distribution costs n^2 / 2 operations.
  */
 export const COMPOUND_POISSON_GRID_CELLS = 500;
 
@@ -47,8 +47,8 @@ export function compoundPoissonMasses(
 ): Float64Array {
   const jumps = logGeneratingFunction(amounts, counts, periods, upTo);
   if (blocked !== undefined) {
-    // Correct for blocking, which rules out pairs of events that are too close together. The term for these
-    // pairs is a product of two power series, and is subtracted from `jumps`.
+    // Correct for blocking, which rules out pairs of events that are too close together. Subtract their term
+    // from `jumps`. That term is the convolution of `jumps` with the same series weighted by `blocked`.
     const times = counts.map((count, i) => count * blocked[i]);
     const pairs = convolve(logGeneratingFunction(amounts, times, periods, upTo), jumps);
     for (let cell = 0; cell <= COMPOUND_POISSON_GRID_CELLS; cell++) jumps[cell] -= pairs[cell];
@@ -114,8 +114,8 @@ export function convolve(a: Float64Array, b: Float64Array): Float64Array {
 function panjer(jumps: Float64Array, rate: number): Float64Array {
   const sums = new Float64Array(jumps.length);
   sums[0] = Math.exp(-rate);
-  // Visit only the nonzero cells of `jumps`, because most are zero unless the grid's scale matches the event
-  // sizes.
+  // Visit only the nonzero cells of `jumps`. Most cells are zero if the events are much smaller or much
+  // larger than the grid's range.
   const sizes = new Int32Array(jumps.length);
   const moments = new Float64Array(jumps.length);
   let count = 0;

@@ -29,10 +29,11 @@ export interface Interval {
 
 /**
  * A caveat about an interval:
- * - `approximate`: the estimate is synthesized from episodes, and widened to cover the unforced years.
+ * - `approximate`: the estimate is synthesized from episodes, and the interval is widened to cover the one
+ *   from years without importance sampling.
  * - `censored`: the value is a lower bound, because the horizon cut it off.
  * - `lasting effect`: the interval is widened for a failure whose effect the run has hardly sampled.
- * - `rule of three`: no or few events were seen, so the upper bound is that for none.
+ * - `rule of three`: few or no events were seen, so the upper bound is the one for zero events.
  * - `unforced years`: only the years without importance sampling were counted.
  * - `unseen failures`: the interval is widened for failures that the run never drew.
  * - `unvarying`: all observations had the same value, which was not 0.

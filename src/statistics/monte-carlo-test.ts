@@ -22,8 +22,8 @@ export interface TestStatistic {
 
 export interface PValues {
   /**
-   * The two-sided p-value: twice the fraction of values that are at least as far into the same tail as the
-   * observed one, capped at 1. It is NaN if the statistic was not tested.
+   * The two-sided p-value, min(1, 2 min(P(X <= x), P(X >= x))). Here x is the observed value, and X ranges
+   * over the observed and simulated values. It is NaN if the statistic was not tested.
    */
   readonly chance: number;
   /**

@@ -55,9 +55,9 @@ export function shareIntervalFromSums(sums: PartAndWholeSums, confidence: number
   }
   const restSquares = sums.wholeSquares - 2 * sums.products + sums.partSquares;
   const partTimesRest = sums.products - sums.partSquares;
-  // This sum gives the standard error of the share's logit, log(X / Y), by the delta method. X is `part` and
-  // Y is `rest`. The sum adds (x / X - y / Y)^2 over all replications, where x and y are one replication's
-  // contributions to X and Y.
+  // `spread` gives the standard error of the share's logit, log(`part` / `rest`), by the delta method. With x
+  // and y as one replication's contributions to `part` and `rest`:
+  // spread = sum over replications of (x / part - y / rest)^2
   const spread =
     sums.partSquares / (part * part) - (2 * partTimesRest) / (part * rest) + restSquares / (rest * rest);
   const error = Math.sqrt((Math.max(0, spread) * count) / (count - 1));

@@ -1,11 +1,11 @@
 /**
  * Estimates the distribution of downtime in a single period, such as a year. A period's downtime has two
  * parts:
- * - Downtime in the ordinary simulation, which covers whole periods.
- * - Episodes: rare outages that importance sampling finds by injecting failures into copies of the
- *   simulation.
- * A copy does not cover a whole period. The episodes are therefore assumed to arrive as a Poisson process,
- * apart from their blocking, and are added to the first part as a compound Poisson sum.
+ * - Downtime on the nominal path, which covers whole periods.
+ * - Episodes: rare outages that importance sampling finds in branches.
+ * A branch does not cover a whole period. The episodes are therefore assumed to arrive as a Poisson process,
+ * with a correction for blocking (see blocking.ts). They are added to the first part as a compound Poisson
+ * sum.
  *
  * Confidence intervals use the delta method. If S is a period's downtime, one more episode of size y changes
  * P(S <= x) by P(S + y <= x) - P(S <= x). The weighted sum of these changes is the influence of a
@@ -41,8 +41,8 @@ export interface PeriodDowntimeData {
   /** The length of one replication in periods, including any fractional period at its end. */
   readonly length: number;
   /**
-   * The stretches of downtime found by injecting extra failures into copies of the simulation, each with its
-   * importance-sampling weight. They add to `seen`, the downtime that occurred without injected failures.
+   * The episodes that importance sampling found in branches, each with its weight. Their downtime adds to
+   * `seen`, the downtime on the nominal paths.
    */
   readonly episodes: ImportanceSampledEpisodes;
 }
@@ -113,8 +113,8 @@ export class PeriodDowntimeEstimator {
   readonly #highest: number;
   readonly #shares = new Map<number, PeriodCdfs>();
   /**
-   * A second estimator with a weaker blocking correction, scaled by 1 - `doubt` (its relative uncertainty).
-   * The difference between the two estimators widens the confidence intervals.
+   * A second estimator whose blocking correction is scaled by 1 - `doubt`, where `doubt` is the correction's
+   * relative uncertainty. The difference between the two estimators widens the confidence intervals.
    */
   readonly #doubted: PeriodDowntimeEstimator | undefined;
 
@@ -173,8 +173,8 @@ export class PeriodDowntimeEstimator {
     // from. The rule of three (about 3 / replications at 95 % confidence) then gives the interval's width.
     const unseen = intervalForIdenticalValues(0, this.#data.replications, confidence).upper;
     if (share > 1 - ROUNDING) {
-      // A period without an outage is within any positive `level`. The share of such periods, which
-      // importance sampling estimates, can therefore raise the lower confidence bound.
+      // A period without an outage has less downtime than any positive `level`. The share of such periods,
+      // which importance sampling estimates, can therefore raise the lower confidence bound.
       const withoutOutage = level > 0 ? this.#smoothUpTo(0, confidence).lower : 0;
       return this.#interval(1, Math.max(1 - unseen, withoutOutage), 1, confidence);
     }

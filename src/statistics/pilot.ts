@@ -4,8 +4,8 @@ const pilotReplicationsMin = 30;
 const pilotNonZeroMin = 10;
 
 /**
- * The main run may have at most this many times as many replications as its pilot. A longer run needs a
- * larger pilot.
+ * The maximum ratio of replications in the main run to replications in its pilot. A longer run needs a larger
+ * pilot.
  */
 const runPerPilotMax = 10;
 

@@ -30,8 +30,8 @@ export function quantileInterval(
   const n = sorted.length;
   const tail = (1 - confidence) / 2;
   const trials = Math.floor(effectiveSize);
-  // Ranks start at 1. X(l), the l-th smallest observation, exceeds the true quantile if fewer than l
-  // observations lie below that quantile.
+  // The l-th smallest observation (counting from 1) exceeds the true quantile if B < l, where B is the number
+  // of observations below that quantile. The lower rank l must therefore satisfy P(B <= l - 1) <= tail.
   const lowerTrial = binomialQuantile(tail, trials, probability);
   // Let B be the number of observations below the quantile, which is binomial. The order statistic X(u) is
   // below the quantile if B >= u, so the upper rank u must satisfy 1 - P(B <= u - 1) <= tail.

@@ -5,17 +5,18 @@ import { momentsOf } from "./moments.ts";
 
 /**
  * Returns a ratio of totals with its confidence interval, such as mean outage duration = total downtime /
- * number of outages. Each replication contributes one non-negative pair (`numerators[i]`, `denominators[i]`).
+ * number of outages. Replication i contributes the non-negative pair y_i = `numerators[i]` and x_i =
+ * `denominators[i]`.
  *
  * By the delta method, the ratio R behaves like the mean of R + (y_i - R x_i) / mean(x), to which Hall's
- * skewness-adjusted t is applied. Replications without events (x = y = 0) carry no information about the
+ * skewness-adjusted t is applied. Replications without events (x_i = y_i = 0) carry no information about the
  * ratio and are omitted, which also gives the correct degrees of freedom when events are rare. The result's
- * `observations` counts the others. Source of the linearization: W. G. Cochran, "Sampling Techniques",
- * chapter 6.
+ * `observations` counts the remaining replications. Source of the linearization: W. G. Cochran, "Sampling
+ * Techniques", chapter 6.
  *
  * Without any event, the estimate is NaN and the bounds are 0 and Infinity. With events in only one
- * replication, there is an estimate with those same bounds. Throws a RangeError for unequal lengths or a
- * negative value.
+ * replication, there is an estimate, but the bounds are still 0 and Infinity. Throws a RangeError for unequal
+ * lengths or a negative value.
  */
 export function ratioInterval(
   numerators: Float64Array,

@@ -11,8 +11,8 @@ import { smallestIntegerWhere } from "./replications-needed.ts";
 /**
  * The upper end of the search in `replicationsToDecide`, as a multiple of the replications run so far. The
  * search needs a finite range, and this value is deliberately far above any expected answer. Even a sample
- * mean exactly equal to the threshold being tested needs a multiple of only about 60 at 95 % confidence, or
- * 240 at 99.99 %.
+ * mean that equals `limit` needs only about 60 times as many replications at 95 % confidence, or 240 times as
+ * many at 99.99 %.
  */
 const GROWTH_MAX = 10_000;
 

@@ -63,8 +63,8 @@ export function nextStageSize(observations: number, maximum: number): number {
 const unseenObservations = 3;
 
 /**
- * The number of non-zero observations needed before a candidate configuration can be accepted or ruled out.
- * The requirement is waived once it has `observationsToJudgeMostlyZeros` observations in total.
+ * The number of non-zero observations needed before a design can be accepted or ruled out. The requirement is
+ * waived once the design has `observationsToJudgeMostlyZeros` observations in total.
  */
 const nonZeroMin = 10;
 /**

@@ -6,19 +6,21 @@ import { addToMoments, emptyMoments, variance } from "./moments.ts";
 import { sum } from "./sum.ts";
 
 /**
- * The relative difference between a share's numerator and denominator below which they are treated as equal.
+ * A rounding tolerance. A part counts as equal to its whole if they differ by at most this fraction of the
+ * whole.
  */
 const ROUNDING = 1e-9;
 
 /**
  * Returns a part's share of a whole with its confidence interval, such as the share of all downtime that is
- * due to one cause. Each replication contributes one pair with 0 <= `parts[i]` <= `wholes[i]`.
+ * due to one cause. Each replication contributes one pair with 0 <= `parts[i]` <= `wholes[i]`. Let x_i be the
+ * part and y_i the rest of the whole. The delta method is applied to log(mean(x) / mean(y)), which varies
+ * like the mean of x_i / mean(x) - y_i / mean(y).
  *
- * It applies the delta method to log(part / rest), which is nearly normal even if a few long outages
- * dominate, and keeps the interval within [0, 1]. With x the part and y the rest, log(X / Y) varies like the
- * mean of x_i / mean(x) - y_i / mean(y). Replications whose whole is 0 carry no information and are omitted.
- * If the part is always 0 or always the whole, `intervalForIdenticalValues` gives the bounds. Source: A.
- * Agresti, "Categorical Data Analysis", 3rd ed., section 16.1.
+ * This logarithm is nearly normal even if a few long outages dominate, and using it keeps the interval within
+ * [0, 1]. Replications whose whole is 0 carry no information and are omitted. If the part is always 0 or
+ * always the whole, `intervalForIdenticalValues` gives the bounds. Source: A. Agresti, "Categorical Data
+ * Analysis", 3rd ed., section 16.1.
  */
 export function shareOfWholeInterval(
   parts: Float64Array,

@@ -3,10 +3,10 @@ import type { ColumnArray, ColumnDefinition } from "../tables/table.ts";
 import type { NameDictionary } from "./table-schema.ts";
 
 /**
- * Converts a column to Arrow data. Booleans are bit-packed, nulls get a validity bitmap, and string codes are
- * attached to the dictionary `names`. Null slots are written as 0, because NaN has many bit patterns and
- * files are compared byte by byte. Modifies `source`, and the result shares its memory. Throws if a value is
- * invalid for the column.
+ * Converts a column to Arrow data. Booleans are bit-packed, nulls get a validity bitmap, and a string column
+ * stores indexes into the dictionary `names`. Null slots are written as 0, because NaN has many bit patterns
+ * and files are compared byte by byte. The function modifies `source`, and the result shares memory with
+ * `source`. Throws if a value is invalid for the column.
  */
 export function arrowColumn(
   column: ColumnDefinition,

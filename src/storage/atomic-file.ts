@@ -9,9 +9,9 @@ const BUFFER_SIZE = 1 << 18;
 const TEMPORARY = /\.[0-9a-f]{8}\.tmp$/;
 
 /**
- * A file that is written under a fresh temporary name and renamed once it is fully on disk. Because the name
- * is fresh, writes never follow a symbolic link. Every failure throws a ResultsError and leaves an existing
- * file unchanged. Call `abort` to remove the temporary file.
+ * A file that is written under a new, unused temporary name and renamed once it is fully on disk. Because
+ * nothing exists under that name, writes never follow a symbolic link. Every failure throws a ResultsError
+ * and leaves any file at the final path unchanged. Call `abort` to remove the temporary file.
  */
 export class AtomicFileWriter {
   readonly path: string;

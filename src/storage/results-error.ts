@@ -1,6 +1,9 @@
 import { InputError } from "../input-error.ts";
 
-/** A results folder or file cannot be read or written. The message gives the path and the reason. */
+/**
+ * The error for a results folder or file that cannot be read or written. The message gives the path and the
+ * reason.
+ */
 export class ResultsError extends InputError {
   override readonly name = "ResultsError";
 }

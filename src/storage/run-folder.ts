@@ -4,7 +4,8 @@ import { RESULT_TABLES, VERDICTS } from "../tables/tables.ts";
 import { writeAtomically } from "./atomic-file.ts";
 
 /**
- * The manifest that every results folder contains. A folder with this file may be overwritten by a new run.
+ * The name of the manifest file that every results folder contains. A new run may overwrite a folder that has
+ * this file.
  */
 export const RUN_MANIFEST_FILE = "run.json";
 /** The file with the checksums of all result files, in the format of `sha256sum`. */

@@ -22,8 +22,8 @@ import { type OpenTableReader, withConstantColumn, withCopiedColumn, withMetadat
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
 
 /**
- * The amount of simulated time in the run that a table belongs to, which is needed to upgrade some tables
- * from older formats.
+ * The observed time of the run that a table belongs to. Upgrading some tables from older formats needs this
+ * time.
  */
 export interface RunObservedTime {
   /** The observed time of all replications together, in seconds. */
@@ -80,9 +80,9 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
 };
 
 /**
- * Opens the table at `path` in the current format. Without `run`, columns that depend on the size of the run
- * are not added to an older table. Rejects with a ResultsError if the file is missing, damaged or of a newer
- * format.
+ * Opens the table at `path` in the current format. If `run` is omitted, an older table does not get the
+ * columns that depend on the run's observed time. Rejects with a ResultsError if the file is missing, damaged
+ * or of a newer format.
  */
 export async function openTable(path: string, run?: RunObservedTime): Promise<OpenTableReader> {
   const file = await ArrowFileReader.open(path);

@@ -27,7 +27,7 @@ export class TableRowCollector<T extends TableDefinition> {
   private capacity: number;
   private rows = 0;
 
-  /** Creates an empty log whose arrays initially have room for `capacity` rows. */
+  /** Creates an empty collector whose arrays initially have room for `capacity` rows. */
   constructor(table: T, capacity = 256) {
     if (!Number.isInteger(capacity) || capacity < 1)
       throw new RangeError(`capacity ${capacity} is not positive`);
@@ -43,7 +43,7 @@ export class TableRowCollector<T extends TableDefinition> {
     ) as ColumnsOf<T>;
   }
 
-  /** The number of rows in the log. */
+  /** The number of rows collected. */
   get length(): number {
     return this.rows;
   }
@@ -70,7 +70,8 @@ export class TableRowCollector<T extends TableDefinition> {
   }
 
   /**
-   * Returns a view of the filled rows of the column at position `index`. It is valid until the log changes.
+   * Returns a view of the filled rows of the column at position `index`. The view is valid until the
+   * collector changes.
    */
   view(index: number): ColumnArray {
     return this.inOrder[index].subarray(0, this.rows);
@@ -98,7 +99,7 @@ export class TableRowCollector<T extends TableDefinition> {
     this.rows = length;
   }
 
-  /** Returns a copy of the rows in arrays of exactly their length, and clears the log. */
+  /** Returns a copy of the rows, in arrays without spare capacity, and clears the collector. */
   take(): ColumnBatch {
     const rows = this.rows;
     const columns = this.inOrder.map((array) => array.slice(0, rows));

@@ -66,8 +66,8 @@ export {
 };
 
 /**
- * The tables of a results folder, in documentation order. The list excludes sweep.arrow, the tables of a
- * batch and the timeline of `quorate replay`.
+ * The tables of a results folder, in documentation order. The list omits sweep.arrow, the tables specific to
+ * a batch, and the timeline of `quorate replay`.
  */
 export const RESULT_TABLES: readonly TableDefinition[] = [
   METRICS,

@@ -1,7 +1,7 @@
 /**
- * Determines which host names refer to the same host. Two names match if, ignoring case, one is the other
- * with more of its DNS domain: esx07, ESX07, esx07.corp and esx07.corp.example.com. The time taken is linear
- * in the total length of the names.
+ * Determines which host names refer to the same host. Two names match if they are equal apart from case and
+ * additional DNS domain labels at the end of one name, as with esx07, ESX07, esx07.corp and
+ * esx07.corp.example.com. The time taken is linear in the total length of the names.
  */
 
 /** A node in a trie of DNS labels, which holds the names that begin with the same labels. */

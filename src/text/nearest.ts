@@ -1,8 +1,8 @@
 /** Suggests corrections for misspelled keys and names, by edit distance (Damerau-Levenshtein). */
 
 /**
- * Returns the name most similar to `misspelled`, or undefined if every name differs from it in more than a
- * third of its letters. One edit is always allowed.
+ * Returns the name with the smallest edit distance to `misspelled`, or undefined if none is close enough. The
+ * distance may be at most a third of the longer string's length, but one edit is always allowed.
  */
 export function mostSimilarName(misspelled: string, names: Iterable<string>): string | undefined {
   let best: string | undefined;

@@ -214,7 +214,7 @@ export function missingUnitProblem(value: number, dimension: Dimension, usualUni
 function unitProblem(text: string, number: string, unit: string, dimension: Dimension): UnitProblem {
   const { name, example, units } = DIMENSIONS[dimension];
   // Guess which unit was meant, ignoring case. Appending "B" turns the Kubernetes form 16Gi into 16GiB. Gb/s
-  // is first rewritten as Gbit/s, or it would match GB/s, which means bytes.
+  // is first rewritten as Gbit/s, so that it does not match GB/s (gigabytes per second).
   const spelled = unit.replace(/(?<=^[kMGT])b\/s$/, "bit/s");
   const candidates = [spelled, `${unit}B`, `${unit}bps`].map((candidate) => candidate.toLowerCase());
   const sameButForCase = [...units.keys()].find((known) => candidates.includes(known.toLowerCase()));

@@ -1,6 +1,6 @@
 /**
- * Warns if a service's requirements (scenario key `needs`) can be misread as requiring a different number of
- * instances or hosts than they do.
+ * Warns if a service's requirement (scenario key `needs`) is ambiguous about how many instances or hosts must
+ * be up.
  */
 
 import { hostsOfGroupOrCluster } from "../scenario/compile/counts.ts";

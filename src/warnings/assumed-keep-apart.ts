@@ -10,9 +10,9 @@ import { instanceGroupPaths } from "./placement.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * Warns about hard placement rules that leave no eligible host for a restart. If the cluster lets restarts
- * violate such rules, it warns only if that is due to the assumed default of `keepApart` rather than the
- * user's own setting.
+ * Warns about hard placement rules that leave no eligible host for a restart. A cluster that lets restarts
+ * violate such rules gets a warning only if its `keepApart` setting is the assumed default rather than the
+ * user's own value.
  */
 export function restartBlockingRuleWarnings(
   { scenario, values }: ResolvedScenario,
@@ -26,8 +26,8 @@ export function restartBlockingRuleWarnings(
     return values.some(({ path, origin }) => path === key && origin === "assumption");
   });
   const paths = instanceGroupPaths(scenario, model);
-  // Also check hard spread rules, which can block restarts too. A failed domain always has the fewest
-  // instances, so the rule soon rejects every other domain.
+  // Hard spread rules can block restarts too, so check them as well. A failed domain always has the fewest
+  // instances, so a restart in any other domain soon exceeds the rule's allowed skew.
   const spreads = model.rules.flatMap(({ kind, must, instances }) => {
     if (kind !== "spread" || !must || instances.length < 2) return [];
     const { group } = model.instances[instances[0]];

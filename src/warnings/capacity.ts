@@ -57,8 +57,8 @@ const PLACEMENTS = 4;
 
 /**
  * Returns, for each cluster, the effect of losing its host with the most memory, or the worst effect if
- * several hosts tie. Hosts that are VMs count only in Kubernetes clusters. The entry is undefined if the
- * cluster has no instances or fewer than two hosts that count.
+ * several hosts tie. Hosts that are VMs are considered only in Kubernetes clusters. The entry is undefined if
+ * the cluster has no instances or fewer than two hosts to consider.
  */
 export function impactsOfLosingLargestHost(model: Model): (HostLossImpact | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));

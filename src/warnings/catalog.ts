@@ -453,7 +453,8 @@ export function redundancyLossText(
 
 /**
  * The details of a single point of failure. `placements` and `domain_kind` are set only if the placement of
- * instances determines whether a single point of failure exists, or which host or domain it is.
+ * instances matters: either the single point of failure exists in only some placements, or it is a different
+ * host or domain in different placements.
  */
 interface SinglePointFigures
   extends RedundancyLoss,
@@ -489,8 +490,9 @@ function possibleLossText(parts: WarningParts, figures: SinglePointFigures): str
 }
 
 /**
- * Ends a warning about a single point of failure with the number of members required, and any advice. The
- * number is omitted for a quorum, which always needs a majority, and when all members are lost.
+ * Returns the end of a warning about a single point of failure: the number of members that must be up, and
+ * any advice. The number is omitted if all members are lost, or if the group is a quorum, which always needs
+ * a majority.
  */
 function ending({ member_kind, lost, members, needed, advice }: SinglePointFigures): string {
   const isObvious = ["quorum member", "monitor"].includes(member_kind) || lost === members;

@@ -23,8 +23,9 @@ import type { ScenarioFinding } from "./warning.ts";
 const NESTED_SAMPLE = 400;
 
 /**
- * Finds the clusters that have too little memory after losing one host or location, and names the smallest
- * such loss in each. A loss that takes down all hosts is not a memory problem and is ignored.
+ * Finds the clusters that have too little memory after losing one host or location. Each warning names the
+ * host or location with the least memory whose loss causes a shortage. A loss that takes down all hosts is
+ * not a memory problem and is ignored.
  */
 export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): ScenarioFinding[] {
   const points = new SinglePointFinder(model);

@@ -1,4 +1,7 @@
-/** Warns if a quorum gets the timings of etcd only because its name matches no known kind. */
+/**
+ * Warns if a quorum is simulated with etcd's timings by default, because its name matches no known kind of
+ * quorum.
+ */
 import { anyProductPattern } from "../catalog/products.ts";
 import type { Model } from "../model/model.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
@@ -19,7 +22,7 @@ export function guessedQuorumKindWarnings(
   if (legacy !== undefined) return [];
   const written = new Set(values.flatMap(({ path, origin }) => (origin === "set by you" ? [path] : [])));
   // Collect the names of the management planes that are Kubernetes API servers, which really do run on etcd.
-  // A management plane counts as one if it detects host failures or manages pods.
+  // A management plane counts as an API server if it detects host failures or manages pods.
   const apiServers = model.clusters.flatMap(({ nodes, recovery, management }) => {
     const service = model.services[management];
     const isKubernetes = nodes !== undefined || recovery.detection === "management";
@@ -29,8 +32,8 @@ export function guessedQuorumKindWarnings(
     Object.entries(quorum).flatMap(([name, { members, hangsWithHost, isStacked }]): ScenarioFinding[] => {
       const memberNames = members.flatMap(({ names }) => names);
       const names = [name, service, ...memberNames];
-      // Skip a quorum without `hangsWithHost`, because its timings are not guessed. The flag is set only if
-      // the quorum is of no known kind and is not declared by a platform.
+      // `hangsWithHost` is set only if the quorum is of no known kind and is not declared by a platform.
+      // Without that flag, the quorum's timings are not guessed, so skip it.
       if (
         !hangsWithHost ||
         isStacked ||

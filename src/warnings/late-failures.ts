@@ -1,6 +1,7 @@
 /**
- * Warns about failure modes that would hardly ever occur, because their trigger recovers first, maintenance
- * resets their age or the simulated time is too short.
+ * Warns about failure modes that would hardly ever occur in the simulation. The domain that triggers the
+ * failure may recover first, maintenance may reset the component's age, or the simulated time may be too
+ * short.
  */
 import { isDeepStrictEqual } from "node:util";
 import { StateArrays } from "../kernel/arrays.ts";
@@ -56,8 +57,8 @@ function triggerEndsFirst({ trigger }: FailureModeSpec, model: Model): ScenarioF
 }
 
 /**
- * Warns if a wear-out failure mostly comes after the end of the simulated time. Components start new in every
- * replication, so far fewer fail than in the long run.
+ * Warns if a wear-out failure usually occurs only after the simulated time has ended. Components start new in
+ * every replication, so the simulated failure rate is far below the long-run rate.
  */
 function wearBeyondHorizon(
   path: KeyPath,
@@ -103,8 +104,8 @@ function maintenanceResetsWear(
 }
 
 /**
- * Warns if the interval between tests for hidden faults exceeds the simulated time. A replication starts
- * without hidden faults, so it then underestimates how common they are.
+ * Warns if the interval between tests for hidden faults exceeds the simulated time. Every replication starts
+ * without hidden faults, so the simulation then underestimates how common such faults are.
  */
 function testBeyondHorizon(
   path: KeyPath,

@@ -8,8 +8,8 @@ import type { EstateValueLookup } from "../scenario/load/imported-values.ts";
 
 /**
  * Returns the services in `reached` that represent the application's only database, such as a database
- * cluster and one of its pods. A cache or broker takes the role of the database if there is none. The result
- * is empty if there are several databases.
+ * cluster and one of its pods. If the application has no database, a cache or broker counts as its database.
+ * The result is empty if there are several databases.
  */
 export function servicesOfSoleDatabase(
   model: Model,

@@ -116,8 +116,9 @@ export function overcommittedMemoryWarnings({ clusters }: Scenario, model: Model
     );
     if (requested <= capacity || clusters[cluster.name].overcommit.memory < Number.POSITIVE_INFINITY)
       return [];
-    // Suggest the lowest valid memory overcommit factor. With a lower one, the instances would reserve more
-    // memory than the cluster has.
+    // Suggest a memory overcommit factor that is high enough for the instances' reservations to fit in the
+    // cluster's memory. It is rounded up to one decimal:
+    // factor = requested / (capacity − reserved)
     const reserved = cluster.instances.reduce(
       (sum, i) => sum + model.groups[model.instances[i].group].reservedMemory,
       0,

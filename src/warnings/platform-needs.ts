@@ -88,10 +88,12 @@ export function rebuildDiskRequirement(
 }
 
 /**
- * Returns the raw bytes used per byte of data, as the import measured it on vSAN. Returns undefined if there
- * is no measurement, if `store` is not vSAN, or if it is not stretched and the scenario sets its number of
- * copies. For a stretched datastore, the result is at least its number of replicas, because each site needs a
- * copy.
+ * Returns the raw bytes used per byte of data, as the import measured it on vSAN. For a stretched datastore,
+ * the result is at least its number of replicas, because each site needs a copy. Returns undefined in these
+ * cases:
+ * - There is no measurement.
+ * - `store` is not vSAN.
+ * - `store` is not stretched, and the scenario sets its number of copies.
  */
 export function measuredRawSpaceFactor(
   { exported, clusters }: Scenario,
@@ -135,7 +137,10 @@ function diskShortfall(resolved: ResolvedScenario, model: Model, cluster: Cluste
   ];
 }
 
-/** Warns if the VMs fit after the loss of a host only because the platform's own memory is not counted. */
+/**
+ * Warns if the VMs fit on the remaining hosts after a host failure, but would not fit if the platform's own
+ * memory were counted.
+ */
 function memoryShortfall(
   { written, scenario }: ResolvedScenario,
   model: Model,

@@ -27,9 +27,9 @@ export function twoSiteOmissionWarnings(
 }
 
 /**
- * Finds stretched clusters that use two arrays without declaring a mirror. Their hosts can use both arrays,
- * or their instances restart on the other site's array, so the simulation behaves as if they had a mirror
- * that never fails.
+ * Finds stretched clusters that use two arrays without declaring a mirror. In these clusters, hosts can use
+ * both arrays, or instances restart on the other site's array. The simulation therefore behaves as if the
+ * arrays had a mirror that never fails.
  */
 function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
   const { domains, hosts, stores, groups } = model;

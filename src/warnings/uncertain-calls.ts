@@ -53,8 +53,8 @@ export function uncertainCallWarnings(
   const uncertain = services.map(({ name, calls = [] }) =>
     calls.flatMap(({ service: callee, isOptional, isAssumed }) => {
       const path = ["services", name, "calls", services[callee].name];
-      // Only the calls of a service with its own `needs` count as inferred. An entry point has no pods, and
-      // its route states its calls explicitly.
+      // An imported call counts as inferred only if the caller has its own `needs`. That excludes an entry
+      // point, which has no pods and whose route states its calls explicitly.
       const isInferred =
         imported?.at(["services", name, "needs"]) &&
         imported.at(path) &&

@@ -1,6 +1,6 @@
 /**
- * Warns if each member of a group of hosts or domains depends on a whole group of domains of the same size,
- * needing any or all of them. A one-to-one pairing, such as one switch per rack, was probably intended.
+ * Warns if each member of a group of hosts or domains needs any or all of the domains in another group, and
+ * both groups have the same size. A one-to-one pairing, such as one switch per rack, was probably intended.
  */
 
 import type { Scenario } from "../scenario/index.ts";
@@ -9,9 +9,9 @@ import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The minimum group size for a warning if any one of the domains suffices. For example, if each of 3 racks
- * can use any of 3 power feeds, the user probably meant one feed per rack. A size of 2 gives no warning,
- * because two racks often do share two feeds.
+ * The smallest group size that gets a warning when each member needs only one of the other group's domains.
+ * For example, if each of 3 racks can use any of 3 power feeds, the user probably meant one feed per rack. A
+ * size of 2 gives no warning, because two racks often do share two feeds.
  */
 const PAIRS_MIN = 3;
 

@@ -16,8 +16,8 @@ import {
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The largest number of VMs that are assumed to end up on one host by chance. A group that goes down only if
- * it loses more members than this gets no warning.
+ * The largest number of VMs that are assumed to end up on one host by chance. A redundant group gets no
+ * warning if it survives the loss of this many members.
  */
 const MEETING_MAX = 3;
 

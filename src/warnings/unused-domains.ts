@@ -24,8 +24,8 @@ export function unusedDomainWarnings({ scenario, raw }: ResolvedScenario, model:
 
 /**
  * Returns the domains that hosts, datastores or services depend on, or that trigger a common-cause failure,
- * either directly or through other domains. Links always count as needed, because an unused domain at either
- * end gets its own warning.
+ * either directly or through other domains. Links always count as needed: if a link connects an unused
+ * domain, the warning is about that domain instead.
  */
 function neededDomains({ domains, hosts, stores, services, commonCauses }: Model): Set<number> {
   const direct = [

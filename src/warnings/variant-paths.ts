@@ -7,9 +7,10 @@ import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * Finds the paths in a variant that are probably misspelled. Variants often add components on purpose, so a
- * new entry is suspect only if just one of its keys is set or its name resembles an existing one. The variant
- * must also be valid without the entry. A numbered sibling, such as `web2` next to `web`, does not count as
- * similar.
+ * new entry is suspect only if the variant is valid without it and one of these applies:
+ * - The variant sets only one of the entry's keys.
+ * - The entry's name resembles an existing name. A numbered sibling, such as `web2` next to `web`, does not
+ *   count.
  */
 export function mistypedVariantPathWarnings(resolved: ResolvedScenario): ScenarioFinding[] {
   const { variant, variantChanges, legacy } = resolved;
@@ -35,8 +36,8 @@ export function mistypedVariantPathWarnings(resolved: ResolvedScenario): Scenari
 }
 
 /**
- * Returns whether `other` leads into the same new named entry as `path`. The new entry is the first one along
- * `path` that `base` lacks, and both paths must be equal up to and including its name.
+ * Returns whether `path` and `other` both lead into the same new named entry. That entry is the first one
+ * along `path` that `base` lacks. The paths must be equal up to and including the entry's name.
  */
 function sharesNewEntry(base: unknown, path: KeyPath, other: KeyPath): boolean {
   const depth = path.findIndex((_, i) => valueAt(base, path.slice(0, i + 1)) === undefined);

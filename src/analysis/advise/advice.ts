@@ -23,8 +23,8 @@ const SAVING = z.object({
   /** The downtime saved per year, summed over the advised services, in seconds. */
   saving_s_per_year: ESTIMATE_SCHEMA,
   /**
-   * The money that the lower downtime saves per year, which is the break-even price. It is null if downtime
-   * has no price.
+   * The yearly value of the saved downtime, which is the yearly cost at which the change breaks even. It is
+   * null if downtime has no price.
    */
   value_per_year: ESTIMATE_SCHEMA.nullable(),
   /** The added cost per year, or null if the scenario does not price the change. */
@@ -43,8 +43,8 @@ const SAVING = z.object({
    */
   order_holds: z.boolean().optional(),
   /**
-   * Present if the change was not simulated. The saving then has only an upper bound, which is all the
-   * downtime that the change could affect.
+   * Present if the saving was not estimated and has only an upper bound. The bound is all the downtime that
+   * the change could affect.
    */
   bounded: z.literal(true).optional(),
 });
@@ -65,7 +65,7 @@ const CHANGE = SAVING.extend({
   hazard: z
     .object({
       event: z.string(),
-      /** The downtime that the change adds to each such event, in seconds. */
+      /** The downtime that the change adds to each occurrence of the hazard `event`, in seconds. */
       added_s: z.number(),
       /**
        * The number of hazard events per year at which the added downtime cancels the saving, or null if the
@@ -80,8 +80,8 @@ const CHANGE = SAVING.extend({
   /** What the change needs in order to be safe. */
   precondition: z.string().optional(),
   /**
-   * A clause that describes the rollout, drain or placement that the change blocks. If present, the change
-   * counts as harmful, whatever it saves.
+   * A clause that describes the rollout, drain or placement that the change blocks. A change that has this
+   * field counts as harmful, whatever it saves.
    */
   stops_work: z.string().optional(),
 });
@@ -123,7 +123,7 @@ const UNREPLICATED = z.object({
   /** The advised services that need the workload. */
   affects: z.array(z.string()),
   /**
-   * The seconds per year in which the workload has too few pods without any changes, or null if this was not
+   * The seconds per year in which the workload has too few pods in the baseline, or null if this was not
    * measured.
    */
   downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
@@ -142,14 +142,17 @@ const SLO_SET = SAVING.extend({
 export const ADVICE_MANIFEST = z.object({
   ...SEARCH_MANIFEST_FIELDS,
   command: z.literal("advise"),
-  /** Whether the scenario has uncertain parameters, which the confirmed intervals then include. */
+  /**
+   * Whether the scenario has uncertain parameters. If so, the intervals of confirmed savings include that
+   * uncertainty.
+   */
   has_unknowns: z.boolean(),
   currency: z.string().nullable(),
   /** The services whose downtime the advice reduces. */
   services: z.array(z.string()),
   /**
-   * The summed downtime per year of the advised services, without and with the plan. Null if the search was
-   * interrupted before measuring it.
+   * The summed downtime per year of the advised services without the plan, or null if the search was
+   * interrupted before measuring it. `advised_downtime_s_per_year` is the same sum with the plan.
    */
   downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
   advised_downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
@@ -162,7 +165,7 @@ export const ADVICE_MANIFEST = z.object({
   cost_per_year: z.number().nullable(),
   /** The recommended changes, in order. */
   plan: z.array(CHANGE),
-  /** The whole plan, measured against the scenario as it is. */
+  /** The saving of the whole plan, compared with the unchanged scenario. */
   total: SAVING.nullable(),
   /** The changes that help, but are not in the plan. */
   alternatives: z.array(CHANGE),

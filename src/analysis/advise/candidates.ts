@@ -11,14 +11,14 @@ import type { PatchedDesign } from "./design.ts";
 import { findBlockedOperations } from "./stopped-work.ts";
 
 /**
- * If an entry applies to more subjects than this, they are tried as one combined change, which limits the
- * simulation time for large estates.
+ * The maximum number of subjects for which a catalog entry is tried separately. More subjects are tried as
+ * one combined change, which limits the simulation time for large estates.
  */
 const SEPARATE_MAX = 3;
 
 /**
- * The maximum number of workloads listed in the precondition about local state. Each workload's command also
- * carries `STATE_NOTE`.
+ * The maximum number of workloads named in the precondition that asks the user to confirm that they keep no
+ * local state. Each workload's command also starts with `STATE_NOTE`.
  */
 const CONFIRMED_NAMES_MAX = 12;
 

@@ -83,9 +83,9 @@ export async function searchFewerHosts(
 }
 
 /**
- * Returns whether removing hosts barely increases the downtime and degraded time that no SLO limits. If hosts
- * and downtime both have prices, the downtime must instead cost less than the removal saves. `from` and `to`
- * are the evaluations before and after the reduction.
+ * Returns whether removing hosts adds only negligible downtime and degraded time where no SLO limits them. If
+ * hosts and downtime both have prices, the added downtime must instead cost less than the removal saves.
+ * `from` and `to` are the evaluations before and after the removal.
  */
 export function isHostReductionHarmless(
   { targets, threshold }: ChangeScreener,

@@ -53,8 +53,8 @@ export class AdviceSearchState {
   readonly others = new Map<string, ChangeOutsidePlan>();
   total: DowntimeSaving | undefined;
   /**
-   * The evaluations of the baseline (`now`) and of the recommended design (`advised`), with no faults left
-   * out.
+   * The evaluation of the baseline, with all of the scenario's faults included. `advised` is the same
+   * evaluation of the recommended design.
    */
   now: DesignEvaluation | undefined;
   advised: DesignEvaluation | undefined;

@@ -16,8 +16,8 @@ import {
 } from "./single-points.ts";
 
 /**
- * A root cause is `large` if it accounts for at least this share of the downtime, and `fixed` once this share
- * of its downtime is removed.
+ * The thresholds for reporting a root cause as a remaining risk. A cause is large if it accounts for at least
+ * the share `large` of the downtime, and fixed once the share `fixed` of its downtime is removed.
  */
 const SHARE = { large: 0.1, fixed: 0.5 };
 

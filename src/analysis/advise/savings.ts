@@ -12,8 +12,8 @@ import type { AppliedChange } from "./candidates.ts";
 import type { PatchedDesign } from "./design.ts";
 
 /**
- * A second root cause is listed in `DowntimeSaving.risks` if the change saves at least this share as much on
- * it as on the first cause.
+ * A second root cause is listed in `DowntimeSaving.risks` if:
+ * saving on the second cause >= SECOND_RISK_SHARE * saving on the first cause
  */
 const SECOND_RISK_SHARE = 0.3;
 
@@ -59,8 +59,8 @@ export interface SavingOptions {
   readonly confidence: number;
   readonly isConfirmed: boolean;
   /**
-   * The share of time in which a service is down from faults that the evaluations omit. A saving has no
-   * effect during that time, so its lower bound is reduced by this share.
+   * The share of time in which a service is down from faults that the evaluations omit. A change saves
+   * nothing during that time, so the saving's lower bound is reduced by `hiddenShare * |estimate|`.
    */
   readonly hiddenShare: number;
 }

@@ -19,14 +19,14 @@ import { addedCostOf } from "./savings.ts";
 import { AT_RISK_ERROR_BUDGET_SHARE, type ChangeScreener } from "./screening.ts";
 
 /**
- * The limits of the search: `changes` is the most changes from which subsets are formed, and `subsets` is the
- * most subsets that each search simulates.
+ * The limits of the search. `changes` is the maximum number of changes from which subsets are formed.
+ * `subsets` is the maximum number of subsets that each search simulates.
  */
 const LIMITS = { changes: 8, subsets: 12 };
 
 /**
- * A change is considered only if, for some SLO, it removes at least this share of the amount by which the
- * error budget is exceeded.
+ * A change that is not already known to help is considered only if, for some SLO, it removes at least this
+ * share of the amount by which the error budget is exceeded.
  */
 const USEFUL_SHARE = 0.1;
 
@@ -45,8 +45,8 @@ const SAFE_USE = 0.5;
 type Chain = readonly AppliedChange[];
 
 /**
- * An SLO at risk is treated as exceeding its error budget by at least this share of the budget. This matters
- * for an SLO that is close to its limit.
+ * The minimum overrun assumed for an SLO at risk, as a share of its error budget. The effects of changes are
+ * divided by the overrun, which is near or below 0 for an SLO close to its limit.
  */
 const EXCESS_MIN = 0.02;
 
@@ -158,7 +158,10 @@ class SetSearch {
     return candidates.filter((candidate) => best.some(([each]) => each === candidate));
   }
 
-  /** Returns the subsets of `candidates` that could meet the SLOs if their effects did not overlap at all. */
+  /**
+   * Returns the subsets of `candidates` that could meet the SLOs if the separate effects of their changes
+   * simply added up.
+   */
   plausibleSubsets(candidates: readonly ChangeCandidate[]): Chain[] {
     const subsets = Array.from({ length: 2 ** candidates.length }, (_, bits) =>
       candidates.filter((_, i) => (bits >> i) & 1),

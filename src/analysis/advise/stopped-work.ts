@@ -22,8 +22,8 @@ export interface BlockedOperation {
 }
 
 /**
- * A design must still complete this share of the baseline's rollouts. It is below 1 because the horizon can
- * cut off the last rollout of a slower series.
+ * The minimum share of the baseline's completed rollouts that a design must also complete. It is below 1
+ * because the horizon can cut off the last rollout if a change slows the rollouts.
  */
 const KEPT_SHARE = 0.75;
 /** The number of initial placements in which unplaced instances are counted. */
@@ -60,8 +60,8 @@ function unplacedReplicas(design: PatchedDesign): BlockedOperation[] {
   });
   const added = ({ name }: SiteGroup): number => (after.get(name) ?? 0) - (before.get(name) ?? 0);
   const { groups } = catalogViewOf(design);
-  // Only a rise in the total counts, because in a cluster that is already too full, the placement decides
-  // which group has unplaced instances.
+  // A change blocks placement only if the total number of unplaced instances rises. In a cluster that is
+  // already too full, a rise in one group may only reflect a different placement.
   if (groups.reduce((sum, group) => sum + added(group), 0) < 0.5) return [];
   return groups
     .filter((group) => added(group) > 0)
@@ -136,7 +136,8 @@ function stoppedRollouts(
 interface Delivery {
   /**
    * The number of completed rollouts of each recurring change. A rollout can end with targets skipped, so the
-   * count is capped at the number of target updates divided by the number of targets.
+   * count is:
+   * min(rollouts ended, target updates / number of targets)
    */
   readonly rollouts: readonly number[];
   readonly drainsGivenUp: number;

@@ -17,8 +17,9 @@ import type { ChangeScreener, MeasuredChange } from "./screening.ts";
 const NEGLIGIBLE = { share: 0.05, seconds: 1 };
 
 /**
- * Returns `change` with only the workloads that produce its saving. If all workloads together gain too
- * little, the measured saving is noise from pod placement, and the result has only an upper bound.
+ * Returns `change` with only the workloads that produce its saving. If the workloads' own downtime falls too
+ * little in total, the measured saving is noise from pod placement. The returned change then has only an
+ * upper bound on its saving.
  */
 export async function trimToContributingWorkloads(
   screening: ChangeScreener,

@@ -129,9 +129,9 @@ export function testOutageLogAgainstSimulation(
         (row) => row[subject * BACKTEST_STATISTICS.length + BACKTEST_STATISTICS.indexOf(measure)],
       );
     const counts = valuesOf("count");
-    // If the outage log may not cover every component, test a group of components only if it has a failure.
-    // Row 0 is the real log. The other rows are simulated logs, which get the same filter so that the
-    // comparison is fair.
+    // If the outage log may not cover every component, a subject is tested only in logs in which it has a
+    // failure. Row 0 is the real log. The other rows are simulated logs, which get the same filter so that
+    // the comparison is fair.
     const isTested = (row: number) => coversAll || counts[row] > 0;
     const measures = BACKTEST_STATISTICS.filter(
       (measure) => parts.length > 1 || (measure !== "together" && measure !== "most"),
@@ -184,12 +184,13 @@ function unskewed(measure: BacktestStatistic): (value: number) => number {
 
 /**
  * Compares one statistic of the outage log, such as the outage count, with the simulations. `values` holds
- * the logged value, followed by the simulated values.
- * The last two parameters matter only for the outage count. They give the factor by which the model's failure
- * rates would have to change to fit the log:
- * - `given`: how many logged failures were used to infer the log's start or end date. These do not count as
- *   random.
- * - `failures`: the confidence interval of the expected failure count, estimated from the rest of the log.
+ * the logged value, followed by the simulated values. For the outage count, the last two parameters give the
+ * factor by which the model's failure rates must change to fit the log:
+ * factor = failures / (mean simulated count - given)
+ * - `given`: the number of logged failures that were used to infer the log's start or end date. They do not
+ *   count as random.
+ * - `failures`: the confidence interval of the expected failure count, estimated from the other logged
+ *   failures.
  */
 function testedStatistic(
   { measure, values, chance, chanceOfAny }: PValues & { measure: BacktestStatistic; values: Float64Array },

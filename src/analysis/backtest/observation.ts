@@ -63,9 +63,9 @@ export interface MappedOutageLog {
   /** Whether any outage has no end, and so counts as ongoing. */
   readonly hasOpenEnds?: boolean;
   /**
-   * Simulated outages of at most this many seconds are dropped, to imitate a log that omits short outages. It
-   * is nonzero only if the log has dates but no times of day. With times of day, durations are known, so a
-   * later step removes short outages from both the real and the simulated logs.
+   * The longest simulated outage that is dropped, in seconds, to imitate a log that omits short outages. It
+   * is nonzero only if the log has dates but no times of day. Otherwise durations are known, so a later step
+   * removes short outages from both the real and the simulated logs.
    */
   readonly unnoticed: number;
   /** The observed outages of each subject (group of components). */
@@ -204,8 +204,8 @@ function partOf(
 /**
  * Restricts each subject (a group of components to test against the log) to its monitored components, if
  * those are known. Groups of instances are dropped unless the user specified them or the log mentions an
- * instance. Every host failure also takes instances down, so a log that never mentions one evidently does not
- * cover them.
+ * instance. Every host failure also takes instances down, so a log that mentions no instance evidently does
+ * not cover instances.
  */
 function subjectsIn(
   subjects: readonly BacktestSubject[],

@@ -25,9 +25,9 @@ export interface BacktestRunOptions {
 }
 
 /**
- * The target number of simulation events for a backtest, which takes about half a minute on one core. Each
- * batch has two replications per parameter sample, and the event count of the first batch determines how many
- * batches run.
+ * The target number of simulation events for a backtest. Simulating that many takes about half a minute on
+ * one core. Replications run in batches of two per parameter sample, and the event count of the first batch
+ * determines how many batches run.
  */
 const EVENT_BUDGET = 1e7;
 const REPLICATIONS_MAX = 20 * PARAMETER_SAMPLE_HALF_COUNT;

@@ -3,8 +3,8 @@ import type { MultiRunOptions } from "../../runner/options.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 
 /**
- * The delay before each additional concurrent slot starts work, in milliseconds. A batch that ends sooner
- * would not recover the slot's startup cost.
+ * The delay between the starts of successive slots of `runInConcurrentSlots`, in milliseconds. For a batch
+ * that ends sooner, starting another slot would cost more time than it saves.
  */
 const SLOT_DELAY_MS = 500;
 

@@ -79,8 +79,9 @@ function ownRequest(batch: string, member: string): StoredRequest {
 }
 
 /**
- * Returns the folder in which a scenario is resumed, which is normally `member`. If `member` lay beside the
- * batch folder and is missing, for example because the batch was moved, returns a subfolder of the batch.
+ * Returns the folder in which a scenario is resumed, which is normally `member`. Returns a subfolder of the
+ * batch instead if `member` is a sibling of the batch folder and is missing, for example because the batch
+ * was moved.
  */
 function currentFolder(batch: string, member: string, { scenarios }: StoredRequest): string {
   const isLost = member.startsWith("../") && !entryExists(join(batch, member, SCENARIO_PATHS_FILE));

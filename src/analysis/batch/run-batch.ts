@@ -157,8 +157,8 @@ async function withBatchFolder<T>(
 }
 
 /**
- * Returns a rejection handler that prefixes the message of a `RunawaySimulationError` error with the
- * scenario's name. Other errors are rethrown unchanged.
+ * Returns a rejection handler that prefixes the message of a `RunawaySimulationError` with the scenario's
+ * name. Other errors are rethrown unchanged.
  */
 function naming({ model }: BatchMember): (error: unknown) => never {
   return (error) => {

@@ -46,8 +46,8 @@ export interface CalibrationOptions extends OutageLogCoverageOptions, SearchCont
 export interface Calibration {
   readonly period: Period;
   /**
-   * Counts of unplanned incidents: `observed` in the log, `timed` for those with a known duration, and
-   * `expected` by the scenario.
+   * The counts of unplanned incidents. `observed` is the number in the log, `timed` is the number of those
+   * with a known duration, and `expected` is the number that the scenario predicts.
    */
   readonly outages: { readonly observed: number; readonly timed: number; readonly expected: number };
   readonly factors: SiteFactors<FactorRange>;
@@ -141,7 +141,8 @@ async function calibrateOn(
     throw new UsageError(
       `${resolved.source.fileName} cannot explain the log with failures up to ${SITE_FACTOR_MAX} times as frequent or as long; ${ADD_CAUSES}, or filter the log with --where`,
     );
-  // The false-alarm probability is divided among two-sided tests of two statistics for each service.
+  // `FALSE_CONTRADICTION` is divided equally among 4 tails for each service: two statistics, each with a
+  // two-sided test.
   const errors = -normalQuantile(FALSE_CONTRADICTION / 4 / covered.length);
   const services = covered.map((each) => ({
     name: model.services[each.services[0]].name,

@@ -1,7 +1,7 @@
 /**
- * Corrects the estimate obtained by scaling sampled outages with the site factors, using a quasi-Poisson
- * regression on a full simulation. Scaling fails where a factor crosses a threshold, as when parts wear out
- * or a power cut outlasts a battery.
+ * Corrects the outage statistics that are estimated by scaling sampled outages with the site factors. The
+ * correction is a quasi-Poisson regression on a full simulation. Scaling fails where a factor crosses a
+ * threshold, as when parts wear out or a power cut outlasts a battery.
  */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
@@ -17,8 +17,8 @@ import type { PlainMonteCarloRun } from "./plain-runs.ts";
 import { siteFactorQuantiles } from "./posterior.ts";
 
 /**
- * One parameter sample as a point of the regression. `terms` holds 1 for the intercept, and then the
- * logarithm of each factor divided by its median.
+ * One parameter sample as a point of the regression. For the sample's site factors `rates` and `times`:
+ * terms = [1, log(rates / median rates), log(times / median times)]
  */
 interface RegressionPoint {
   readonly terms: readonly number[];
@@ -27,16 +27,17 @@ interface RegressionPoint {
 }
 
 /**
- * A correction is applied only if it changes the estimate by more than `share`, and its test statistic
- * exceeds `chiSquare`, the 99.9th percentile for three degrees of freedom.
+ * The thresholds for applying a correction. It must change the estimate by more than the fraction `share`,
+ * and its test statistic must exceed `chiSquare`, the 99.9th percentile of the chi-square distribution with
+ * three degrees of freedom.
  */
 const MATERIAL = { share: 0.03, chiSquare: 16.27 };
 /** The ridge penalty that shrinks each regression coefficient toward 0, measured in outages. */
 const RIDGE = 1;
 const SWEEPS = 60;
 /**
- * A correction is extrapolated up to this factor beyond the simulated range of a site factor, and is constant
- * from there on.
+ * Limits the extrapolation of a correction. For a site factor simulated from `lower` to `upper`, the
+ * correction is constant outside [lower / REACH, upper * REACH].
  */
 const REACH = 3;
 

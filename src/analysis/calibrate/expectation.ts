@@ -65,8 +65,9 @@ export function outageAsLogged(
 }
 
 /**
- * Returns a function that gives the expected statistics of a log for a failure-rate factor, with the
- * repair-time factor fixed at `times`. A grid of both factors therefore reads `sample` only once per row.
+ * Returns a function that maps a failure-rate factor to the expected statistics of a log, with the
+ * repair-time factor fixed at `times`. This lets a grid over both factors read `sample` only once for each
+ * value of `times`.
  */
 export function outageLogStatisticsPredictor(
   sample: readonly ScalableOutage[],
@@ -120,9 +121,9 @@ function shapeOfSums([weight, ...sums]: readonly number[]): DurationMoments {
 }
 
 /**
- * Returns the difference between the logarithms of the observed and expected mean durations, and its
- * variance. A sum of durations is approximated as lognormal (Fenton-Wilkinson), with the spread of the
- * scenario or of the outage log, whichever is wider.
+ * Returns log(observed mean duration / expected mean duration), corrected for bias, and the variance of that
+ * value. A sum of durations is approximated as lognormal (Fenton-Wilkinson), with the spread of the scenario
+ * or of the outage log, whichever is wider.
  */
 export function meanDurationDeviation(
   evidence: OutageLogEvidence,

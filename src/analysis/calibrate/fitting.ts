@@ -18,8 +18,8 @@ export const SITE_FACTOR_MAX = 100;
 const CORRECTIONS_MAX = 2;
 
 /**
- * Corrected factors are simulated again only if the logarithm of a range bound moves by more than `least`,
- * and by more than the fraction `share` of the range's logarithmic width.
+ * Corrected site factors are simulated again only if a bound of a factor's range [lower, upper] moves enough:
+ * |log(new bound / old bound)| > max(least, share * log(upper / lower))
  */
 const SHIFT = { least: 0.05, share: 0.1 };
 
@@ -35,8 +35,8 @@ export async function fitSiteFactors(
 ): Promise<{ readonly run: PlainMonteCarloRun; readonly corrections: number } | undefined> {
   let ranges = posteriorSiteFactorRanges(incidents, evidence);
   for (let corrections = 0; [...ranges.rates, ...ranges.times].every(Number.isFinite); corrections++) {
-    // Scaling overestimates the factor if components wear out, so even a factor above the limit is capped and
-    // simulated before it is rejected.
+    // A factor above `SITE_FACTOR_MAX` is not rejected at once, but is capped and simulated first, because
+    // scaling the sampled outages overestimates the factor if components wear out.
     const run = await runs.run({ rates: writable(ranges.rates), times: writable(ranges.times) });
     const correction =
       corrections < CORRECTIONS_MAX && scalingCorrectionFrom(run, services, incidents, evidence);

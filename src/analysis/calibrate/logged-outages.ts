@@ -12,7 +12,10 @@ import {
 import { firstIndexAbove, longestOfSimultaneousOutages, scaledOutageDuration } from "./outage-sample.ts";
 import type { PlainMonteCarloRun } from "./plain-runs.ts";
 
-/** A service that the log covers, or a set of identical ones. `subject` is its index in the observation. */
+/**
+ * A service that the log covers, or a set of identical services. `subject` is its index in
+ * `MappedOutageLog.subjects`.
+ */
 export interface ServiceCoveredByOutageLog {
   readonly subject: number;
   readonly services: readonly number[];
@@ -22,8 +25,9 @@ export interface ServiceCoveredByOutageLog {
 type LoggedIncident = readonly OutageSpan<string>[];
 
 /**
- * A logged outage resembles planned work if their durations differ by at most one of these assumed factors.
- * `known` applies if the log is known to contain planned work, and `inferred` applies otherwise.
+ * The assumed maximum factor by which the duration of a logged outage may differ from that of a planned
+ * outage and still match it. `known` applies if the log is known to contain planned work, and `inferred`
+ * applies otherwise.
  */
 const RESEMBLANCE = { inferred: 1.5, known: 4 };
 

@@ -28,15 +28,17 @@ export interface ScalableOutage {
   readonly isPlanned: boolean;
   readonly replication: number;
   /**
-   * The two parts of the duration. The site factor for repair times multiplies `manual`, but not `automatic`.
+   * The part of the duration that the site factor for repair times multiplies. `automatic` is the rest of the
+   * duration, which is not scaled.
    */
   readonly manual: number;
   readonly automatic: number;
 }
 
 /**
- * Returns how much the site factors multiply the frequency of outages that need `order` coinciding failures.
- * Each failure after the first must occur during a repair, so repair times count too.
+ * Returns the multiplier that the site factors apply to the frequency of outages that need `order` coinciding
+ * failures. Each failure after the first must occur during a repair, so for `order` > 0:
+ * multiplier = rates^order * times^(order - 1)
  */
 export function outageFrequencyMultiplier(order: number, { rates, times }: SiteFactors): number {
   return order === 0 ? 1 : exp(order * log(rates) + (order - 1) * log(times));
@@ -118,8 +120,8 @@ export function scalableOutagesOf(batches: readonly ColumnBatch[], model: Model)
 }
 
 /**
- * Keeps only the longest of the outages of one incident that begin together, because the outages of a real
- * log are counted in the same way.
+ * Among the outages of one incident that begin together, keeps only the longest, because the outages of a
+ * real log are counted in the same way.
  */
 export function longestOfSimultaneousOutages(sample: readonly ScalableOutage[]): ScalableOutage[] {
   return groupByKey(sample, ({ incident }) => incident).flatMap(([, outages]) => {

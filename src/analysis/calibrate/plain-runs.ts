@@ -37,9 +37,9 @@ export interface PlainMonteCarloRun {
 }
 
 /**
- * The size of a plain Monte Carlo run. It simulates at most `years` years, and at least `samples` parameter
- * samples. Within those limits, it may spend the fraction `share` of the events that importance sampling
- * used, or `least` events if that is more.
+ * The limits on the size of a plain Monte Carlo run. It simulates at most `years` years, and at least
+ * `samples` parameter samples. Within those limits, its budget of simulation events is:
+ * max(least, share * events used by importance sampling)
  */
 const SIZE = { years: 10_000, samples: 20, share: 0.6, least: 600_000 };
 

@@ -22,9 +22,9 @@ export type FactorRange = readonly [lower: number, upper: number];
 const Z_90 = normalQuantile(0.95);
 
 /**
- * The integration grid has `cells` cells per axis, and initially spans `sigmas` standard deviations on each
- * side of the prior's median. It is evaluated in `passes` passes, each of which narrows it to the cells
- * within `depth` of the highest log density.
+ * The settings of the integration grid. It has `cells` cells per axis, and initially spans `sigmas` standard
+ * deviations on each side of the prior's median. Each of the `passes` passes narrows it to the cells whose
+ * log density is at most `depth` below the highest.
  */
 const GRID = { cells: 60, passes: 3, sigmas: 5, depth: 12 };
 

@@ -81,8 +81,8 @@ export function resampledPeriods(
   );
   const count = Math.max(PERIODS.least, Math.min(PERIODS.most, Math.floor(PERIODS.outages / most)));
   const [rateLevels, timeLevels] = [0, 1].map(() => shuffledIndexes(count, uniform));
-  // For each class of outage, the time of the first occurrence is stratified across the periods, so that the
-  // share of periods without an outage is exact.
+  // For each class (the outages with the same `order`), the time of the first outage is stratified across the
+  // periods, so that the share of periods without an outage is exact.
   const firstLevels = classes.map(() => shuffledIndexes(count, uniform));
   const periods = new ServiceAccumulator(0, seconds, undefined, service);
   for (let i = 0; i < count; i++) {
@@ -240,7 +240,8 @@ function byYear(
 }
 
 /**
- * Returns the planned outages of a year, moved by less than a week so that each keeps its time of the week.
+ * Returns the planned outages of a year. Their times are shifted by less than a week, so that each outage
+ * falls on the same weekday and time of day as in the simulation.
  */
 function calendarOf(
   outages: readonly DrawnOutage[],

@@ -34,7 +34,7 @@ import { writeStudyTables } from "../study/tables.ts";
 import { compareVariants, type Difference, servicesWithUnseenFailures } from "./comparison.ts";
 
 export interface ComparisonSetup extends MultiRunOptions {
-  /** Maps the name of each service that the other variants renamed to its name in the baseline. */
+  /** For each service that a variant renamed, maps the new name to the name in the baseline. */
   readonly formerNames?: ReadonlyMap<string, string>;
 }
 

@@ -73,8 +73,9 @@ interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit
  * Compares every pair of variants, the later against the earlier, for each service that both have. A set of
  * identical services is represented by its aggregate only. For one service and metric, the confidence
  * intervals of all pairs hold simultaneously at the level `confidence`. The variants' `models` determine
- * whether their infrastructure downtime and their rebalancing are compared too. With `formerNames`, every
- * service of the last variant is compared, including the members of sets.
+ * whether infrastructure downtime and rebalancing are compared too. `formerNames` maps renamed services to
+ * their old names. If it is given, every service of the last variant is compared, including the members of
+ * sets.
  */
 export function compareVariants(
   variants: readonly RunAccumulator[],
@@ -151,9 +152,10 @@ function lossDifferences(
 }
 
 /**
- * Compares one service across the variants that have it. Degraded time is compared only if any occurred,
- * infrastructure downtime only if software downtime is the same in all variants, and the chance of a breach
- * only if they have the same first windowed SLO.
+ * Compares one service across the variants that have it. Three metrics are conditional:
+ * - Degraded time is compared only if any occurred.
+ * - Infrastructure downtime is compared only if software downtime is material and the same in all variants.
+ * - The chance of a breach is compared only if all variants have the same first windowed SLO.
  */
 function serviceDifferences(
   variants: readonly RunAccumulator[],
@@ -232,7 +234,7 @@ function explains(infrastructure: Difference, total: Difference, downtime: numbe
 
 /**
  * Compares the migrations of variants that rebalance differently. Unmet CPU demand is compared only between
- * variants that differ in nothing else, because only there is the difference a benefit of rebalancing.
+ * variants that differ in nothing else, because other changes could also affect it.
  */
 function rebalancingDifferences(
   variants: readonly RunAccumulator[],

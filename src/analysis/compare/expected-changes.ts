@@ -1,6 +1,6 @@
 /**
- * Estimates the expected changes between two versions of a scenario. An expected change is the mean over the
- * uncertain parameters, so its interval has only sampling error.
+ * Estimates how much each metric is expected to change between two versions of a scenario. The expected
+ * change is the mean over the uncertain parameters, so its interval covers only sampling error.
  */
 import { widenedByMargins } from "../../metrics/definitions/service/lasting-margins.ts";
 import type { Model } from "../../model/model.ts";
@@ -34,8 +34,8 @@ export function withSimultaneousIntervals(
     const values = samples[1].map((value, i) => value - samples[0][i]);
     const meanOf = (sample: Float64Array): Interval =>
       pairedDifference(new Float64Array(sample.length), sample, row.confidence, comparisons).difference;
-    // Sampling the parameters adds error of its own if a renamed parameter gives the versions different
-    // samples, or if the run is too short to use every sample.
+    // The choice of parameter samples adds error in two cases: a renamed parameter gives the two versions
+    // different samples, or the run is too short to use every sample.
     const sampling =
       uncertainty.isNone ||
       values.length < 2 ||

@@ -28,7 +28,10 @@ export function unseenFailureBounds(
   );
 }
 
-/** Returns what each unseen failure could add to the cost of downtime per second. */
+/**
+ * Returns, by cause, the most that failures which this run never sampled could add to the downtime cost, per
+ * second of simulated time.
+ */
 export function unseenFailureCostBounds(run: RunAccumulator): UnseenFailureBounds {
   const costs = new Map<string, number>();
   for (const { service, perSecond } of run.model.cost?.downtime ?? [])

@@ -6,8 +6,8 @@ import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
- * Returns a number for each event in the script of a contingency model. Two events have the same number only
- * if they fail hosts with the same hardware, dependencies and roles.
+ * Returns an equivalence class number for each event in the script of a contingency model. Two events share a
+ * class only if they fail hosts with the same hardware, dependencies and roles.
  */
 export function hostEquivalenceClasses(model: Model): number[] {
   const traits = hostTraits(model);
@@ -21,8 +21,8 @@ export function hostEquivalenceClasses(model: Model): number[] {
 }
 
 /**
- * Returns the traits that distinguish each host: its settings, followed by a number for each special set of
- * hosts that contains it, such as a quorum or a location in a placement rule.
+ * Returns the traits that distinguish each host: its settings, followed by the IDs of the host sets that it
+ * belongs to. Examples of such sets are a quorum, and a location in a placement rule.
  */
 function hostTraits(model: Model): (string | number)[][] {
   const { hosts, clusters, rules, stores, instances, services, quorums, commonCauses, processes } = model;

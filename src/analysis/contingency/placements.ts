@@ -48,24 +48,24 @@ export function placementCountsBySetSize(
 }
 
 /**
- * The worst effect that a group of equivalent failure sets has on one service. `shares` sums, over those
- * sets, the share of placements that have this effect.
+ * The worst effect that a group of equivalent failure sets has on one service. Each set has this effect in
+ * some share of the placements, and `shares` is the sum of those shares.
  */
 interface PooledEffect {
   readonly effect: number;
   shares: number;
   seconds: number;
   /**
-   * The median downtime of each failure set. `PooledFailureSets.batches` later replaces the list with its
-   * median.
+   * The median downtime of each failure set. `PooledFailureSets.batches` later reduces the list to one
+   * element, the median of these medians.
    */
   medians: number[];
 }
 
 /**
- * Pools the results of equivalent failure sets. For example, if any pair of hosts holds two quorum members in
- * 2 % of placements, a sample of placements reveals this for only some pairs, although it is true of all
- * equivalent pairs.
+ * Pools the results of equivalent failure sets. For example, suppose that each pair of hosts holds two quorum
+ * members in 2 % of placements. A sample of placements reveals this risk for only some pairs, although all
+ * equivalent pairs share it.
  */
 export class PooledFailureSets {
   readonly #classOf: readonly number[];

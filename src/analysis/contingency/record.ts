@@ -166,11 +166,10 @@ export class ContingencyAccumulator {
   }
 
   /**
-   * Groups the sets of components that fail together, so that similar cases are reported once. The sets in a
-   * group have the same size and differ only by interchangeable components. Two components are
-   * interchangeable if swapping them gives the same collection of sets. Any two single-component sets pass
-   * that test, so they must also match in type, such as hosts of one cluster. Sets that have their effect
-   * in every placement are grouped separately, and come first.
+   * Groups failure sets, so that similar cases are reported once. The sets in a group have the same size and
+   * differ only by interchangeable components, which can be swapped without changing the collection of sets.
+   * Any two sets of size 1 pass that test, so their components must also have the same type, such as host of
+   * one cluster. Sets that affect the service in every placement are grouped separately, and come first.
    */
   #groups(sets: readonly FailureSetImpact[]): FailureSetPattern<FailureSetImpact>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);

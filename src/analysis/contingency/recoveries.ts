@@ -37,10 +37,10 @@ export type DisasterRecoveryRow = Omit<RowOf<typeof RECOVERIES>, "variant">;
 
 export interface DisasterRecoveryTable {
   readonly replications: number;
-  /** Whether the replications place the loss at different times of the week. */
+  /** Whether each replication simulates the loss at a different time of the week. */
   readonly isSpread: boolean;
   readonly services: readonly Service[];
-  /** The rows, ordered by loss, case and service. */
+  /** The rows, ordered by their `loss`, `case` and `service` columns. */
   readonly rows: readonly DisasterRecoveryRow[];
 }
 

@@ -50,8 +50,8 @@ export class EvaluationRunner {
   }
 
   /**
-   * Sets the fraction of the whole search that is usually done when the upcoming work ends, for progress
-   * reports.
+   * Sets `share` as the fraction of the whole search that progress reports should reach at the end of the
+   * next piece of work. It is an estimate for a typical search.
    */
   expect(share: number): void {
     this.#span = [this.#span[1], share];
@@ -59,8 +59,8 @@ export class EvaluationRunner {
 
   report(progress: Progress): void {
     const [from, to] = this.#span;
-    // More rounds may follow, so finishing the replications planned so far advances the progress through only
-    // part of `#span`.
+    // More rounds may follow, so the progress stays short of the end of `#span` even when all replications
+    // planned so far are done.
     if (progress.phase === "run")
       this.#share = Math.max(
         this.#share,

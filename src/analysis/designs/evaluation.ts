@@ -57,7 +57,7 @@ export class DesignEvaluation {
     return REPLICATION_EVENTS + relativeEventCost(this.model) * events;
   }
 
-  /** Returns the work that extends the evaluation to `replications`. */
+  /** Returns the job that brings the evaluation's total number of replications up to `replications`. */
   workUpTo(replications: number): DesignSimulationJob {
     const first = this.replications;
     return {

@@ -33,8 +33,8 @@ export interface ExperimentSetup {
   /** The indexes of the services for which importance sampling is tuned. The default is all services. */
   readonly focus?: readonly number[];
   /**
-   * The results of an earlier probe for lasting effects (harm that outlasts a repair), run on a version of
-   * this design with more faults. If present, the probe is not repeated.
+   * The findings of an earlier probe for lasting effects (harm that outlasts a repair). That probe ran on a
+   * version of the design with more faults. If this field is present, the probe is not repeated.
    */
   readonly probed?: LastingEffectFindings;
 }

@@ -13,7 +13,10 @@ import type { DesignEvaluation } from "./evaluation.ts";
 import { isOverErrorBudget, sloStatusesOf } from "./slo-status.ts";
 import type { TargetServices } from "./targets.ts";
 
-/** An estimate with its interval. A bound is null if no replication shows a difference. */
+/**
+ * An estimate with its interval. A bound is null if it is not finite, as when no replication shows a
+ * difference between two designs.
+ */
 export const ESTIMATE_SCHEMA = z.object({
   estimate: z.number(),
   lower: z.number().nullable(),
@@ -109,8 +112,9 @@ export const SEARCH_MANIFEST_FIELDS = {
 
 /**
  * Estimates the mean of paired differences. One very long outage can push the lower bound below zero although
- * every replication shows a saving. The bound is then also computed for capped differences, which is valid
- * because capping can only lower the mean.
+ * every replication shows a saving. If the bound is not positive, it is recomputed with the differences
+ * capped at their 75th percentile, and the higher bound is used. This is valid because capping can only lower
+ * the mean.
  */
 export function meanDifference(differences: Float64Array, confidence: number): Interval {
   const intervalOf = (values: Float64Array): Interval =>

@@ -20,8 +20,8 @@ export function scenarioAndOutageLogTexts(
 ): Map<string, string> {
   const scenario: RawMap = { ...withSharedRanges(resolved), variants };
   if (isMap(scenario.gaps)) {
-    // A merged file does not show which values the user supplied, so import gaps (missing information) that
-    // the user has filled would be reported again. Only the unfilled gaps are kept.
+    // The merged file does not show which values the user supplied, so it would report import gaps (missing
+    // information) that the user has already filled. To prevent this, only the unfilled gaps are kept.
     const open = new Set(importGapWarnings(resolved, compile(resolved)).map(({ figures }) => figures.gap));
     scenario.gaps = Object.fromEntries(Object.entries(scenario.gaps).filter(([name]) => open.has(name)));
   }
@@ -59,7 +59,8 @@ function withSharedRanges({ written, ranges }: ResolvedScenario): RawMap {
 }
 
 /**
- * Formats `scenario` with its innermost maps and its lists on one line each. Shared objects become aliases.
+ * Formats `scenario` as YAML, with each list and each innermost map on a single line. Shared objects become
+ * aliases.
  */
 function yamlOf(scenario: RawMap): string {
   const document = new Document(scenario);

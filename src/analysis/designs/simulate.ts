@@ -55,7 +55,10 @@ export async function simulateDesigns<T>(
   for await (const _ of runConcurrentlyInOrder(next, simulate, 1 + Math.ceil(workers / 4)));
 }
 
-/** Merges the importance sampling plans that pilots have `learned`. Returns undefined if there are none. */
+/**
+ * Merges the importance sampling plans in `learned`, which come from pilots. Returns undefined if `learned`
+ * is empty.
+ */
 export function mergedSamplingPlanFor(learned: readonly BranchPlan[], model: Model): BranchPlan | undefined {
   return learned.length === 0 ? undefined : mergeBranchPlans(learned, forcibleFailureClasses(model), model);
 }

@@ -74,7 +74,7 @@ export function isOverErrorBudget({ verdict, use }: SloStatus): boolean {
   return verdict === "missed" || (verdict === "undecided" && use > 1);
 }
 
-/** Returns whether an SLO that was within its budget `before` is over it `after`. */
+/** Returns whether any SLO is within its error budget in `before`, but over its budget in `after`. */
 export function breaksSlo(before: SloStatuses, after: SloStatuses): boolean {
   return after.some((slo, i) => isOverErrorBudget(slo) && !isOverErrorBudget(before[i]));
 }

@@ -18,8 +18,8 @@ export interface TargetServices {
 
 /**
  * Returns the services whose downtime has a price. Without prices, returns the services with an SLO plus the
- * entry points. If there are no entry points, it uses the non-internal services that nothing depends on
- * instead.
+ * entry points. If there are no entry points, the non-internal services that nothing depends on take their
+ * place.
  */
 export function targetServicesOf(model: Model): TargetServices {
   const priced = model.cost?.downtime.filter(({ perSecond }) => perSecond > 0) ?? [];

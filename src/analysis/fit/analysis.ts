@@ -109,8 +109,8 @@ const AIC_CLOSE = 2;
 const AIC_UNSUPPORTED = 10;
 
 /**
- * This factor and the next limit how far a fit may extrapolate. The exponential fit is recommended instead if
- * the upper confidence bound of the fitted mean exceeds both of these:
+ * `BEYOND_LONGEST` and `BEYOND_EXPONENTIAL` limit how far a fit may extrapolate. The exponential fit is
+ * recommended instead if the upper confidence bound of the fitted mean exceeds both of these:
  * - `BEYOND_LONGEST` times the longest observation
  * - `BEYOND_EXPONENTIAL` times the observed time per failure
  */
@@ -154,9 +154,9 @@ export function fitAndRecommend(observed: ObservedTimes, options: FitAnalysisOpt
 }
 
 /**
- * Prepares the observed durations for fitting. A duration of 0 has no density and stands for one below the
- * clock's resolution, so it is replaced by half the shortest positive duration. Observations censored at 0
- * carry no information and are dropped.
+ * Prepares the observed durations for fitting. A duration of 0 has no probability density, and really means a
+ * duration below the clock's resolution. It is therefore replaced by half the shortest positive duration.
+ * Observations censored at 0 carry no information and are dropped.
  */
 function prepareData({ ended, censored, words }: ObservedTimes): {
   data: LifetimeSample | undefined;

@@ -30,9 +30,9 @@ const USUAL_NAMES: Readonly<Record<"censored" | "count", readonly string[]>> = {
 };
 
 /**
- * Finds the input column that serves the purpose `role`, such as holding the durations. It uses the name that
- * the user specified or, without one, tries common names. Among those, it accepts only columns that pass
- * `isPlausible`. Returns undefined if there is no such column.
+ * Finds the input column for `role`, such as the column of durations. Uses the name that the user specified,
+ * if any. Otherwise it tries common names, and accepts only a column that passes `isPlausible`. Returns
+ * undefined if there is no such column.
  */
 export function findColumnForRole(
   names: readonly string[],
@@ -56,7 +56,7 @@ export function findColumnForRole(
 
 /**
  * Returns whether the column `name` holds repair times. A generic name such as "duration" counts only if the
- * other column `names` show that the rows are outages.
+ * table's other headers, in `names`, show that the rows are outages.
  */
 export function isRepairColumn(name: string, names: readonly string[] = []): boolean {
   const kind = durationKindImpliedByColumn(name);

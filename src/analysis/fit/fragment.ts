@@ -115,8 +115,8 @@ export function failureModeYamlLines(analyses: readonly FitAnalysis[]): string[]
     if (value === undefined)
       return [`# ${key}: the fitted parameters are outside the range that scenarios accept`];
     const afr = key === "lifetime" ? annualizedFailureRate(analysis) : undefined;
-    // A log measures lifetimes from repair to failure regardless of restarts, so only a repair may reset the
-    // component's age.
+    // A log measures each lifetime from a repair to the next failure, and ignores restarts. To match this,
+    // the scenario must reset the component's age only on repair.
     const renewed = key === "lifetime" ? ["renewed: repair"] : [];
     const lines = afr === undefined ? [`${key}: ${value}`, ...renewed] : [`afr: ${afr}`];
     if (analysis.verdict.kind === "none-fits")

@@ -116,8 +116,8 @@ export function fitInputFromOutageLog(log: ParsedOutageLog, fleet: ObservedFleet
 }
 
 /**
- * The maximum number of censored operating times that --population may add. It adds one for each component
- * that the log does not list, in each period of continuous monitoring.
+ * The maximum number of censored operating times that --population may add. The option adds one time per
+ * period of continuous monitoring for each component that the log does not list.
  */
 const UNLISTED_TIMES_MAX = 1_000_000;
 
@@ -177,8 +177,8 @@ function addComponentTimes(
 
 /**
  * Adds the operating and repair times of a component within `bounds`, given the periods in which it was
- * `monitored`. A gap censors the operating or repair time in progress, and the component counts as new at its
- * next up sample. Returns the number of outages whose start was observed.
+ * `monitored`. A gap in monitoring censors the operating or repair time in progress. After the gap, the
+ * component counts as new once it is seen to be up. Returns the number of outages whose start was observed.
  */
 function addMonitoredTimes(
   outages: readonly LoggedOutage[],

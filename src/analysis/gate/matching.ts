@@ -137,8 +137,9 @@ function uniquelyDescribed(side: Side, signature: Signature): Map<string, string
 }
 
 /**
- * Describes a component for a service's signature by the name of its group. If the other version has no group
- * of that name, the group's scenario keys and values are used instead.
+ * Returns the text that stands for a component in a service's signature, which is normally the name of its
+ * group. If the other version has no group of that name, the group's scenario keys and values are used
+ * instead.
  */
 function describe(side: Side, part: ComponentRef): string[] {
   const { model, resolved, other, currentNames } = side;

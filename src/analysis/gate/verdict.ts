@@ -100,8 +100,8 @@ function newlyMissed({ runs, match, expected }: GateEvidence, failOn: string): s
         was?.verdict === verdict
       )
         return [];
-      // An SLO near its target can move into or out of "undecided" by sampling error alone, so that change
-      // does not fail the gate.
+      // Sampling error alone can move an SLO near its target into or out of "undecided". Such a move does not
+      // fail the gate if all of the service's differences are undecided too.
       if (isNoise && same !== undefined && [same.verdict, verdict].includes("undecided")) return [];
       return `${name} ${verdict === "missed" ? "now misses" : "is no longer shown to meet"} its SLO (${words})`;
     });

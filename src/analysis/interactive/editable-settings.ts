@@ -25,8 +25,8 @@ const RATES: Readonly<Record<string, string>> = {
 };
 
 /**
- * The labels for the settings of a stretched datastore, keyed by their path within the datastore.
- * `SERVICE_DATA_KEYS` does the same for the data settings of a service.
+ * The labels for the settings of a stretched datastore, keyed by their path within the datastore. `DATA_KEYS`
+ * does the same for the data settings of a service.
  */
 const STORAGE_KEYS: Readonly<Record<string, string>> = {
   witness: "storage witness",

@@ -50,8 +50,8 @@ function scriptDuration(milliseconds: number): string {
 }
 
 /**
- * Converts whole milliseconds to seconds with the same rounding as the script parser. Returns Infinity for
- * undefined.
+ * Converts whole milliseconds to seconds with the same rounding as the script parser. Returns Infinity if
+ * `milliseconds` is undefined.
  */
 export function scriptSecondsFromMilliseconds(milliseconds: number | undefined): number {
   if (milliseconds === undefined) return Infinity;
@@ -82,9 +82,8 @@ export function nextUnusedActionTimeMs(time: number, faults: readonly InjectedFa
 }
 
 /**
- * Adds the user action `fault` to `faults` and returns the new list. If the action fails a component,
- * overlapping actions on that component are removed. An action overlaps if it starts while the component is
- * down, or less than 1 s before the component fails.
+ * Returns a copy of `faults` with the user action `fault` added. If `fault` fails a component, it replaces
+ * the existing actions on that component that start during this failure or less than 1 s before it.
  */
 export function withInjectedFault(faults: readonly InjectedFault[], fault: InjectedFault): InjectedFault[] {
   const isReplaced = ({ part, at }: InjectedFault) =>
@@ -127,8 +126,8 @@ export function faultsDivergeAt(first: readonly InjectedFault[], second: readonl
 }
 
 /**
- * Converts `faults` to script entries. A failure that is never repaired gets the duration `horizon`, in
- * seconds, because a failed instance would restart instead of staying down if its entry had no `for`.
+ * Converts `faults` to script entries. A failure that is never repaired gets `horizon`, in seconds, as its
+ * duration (the key `for`). Without a duration, a failed instance would restart instead of staying down.
  */
 export function scriptEntriesOf(faults: readonly InjectedFault[], horizon: number): Record<string, string>[] {
   return faults

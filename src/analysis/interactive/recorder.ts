@@ -55,8 +55,8 @@ const MILESTONES = 12;
 const RECENT = 3;
 
 /**
- * The causes of routine activity, such as maintenance. It occurs thousands of times, so it is not reported in
- * detail.
+ * The causes of routine incidents, such as maintenance. These incidents occur thousands of times, so they are
+ * not reported in detail.
  */
 const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 

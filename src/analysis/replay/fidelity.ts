@@ -34,14 +34,14 @@ export async function matchesStoredOutages(
     }
     if (to > replication) break;
   }
-  // With importance sampling, the replay may show more outages than were stored. The run leaves out the kinds
-  // of outage that it measures by injecting failures, to avoid counting them twice.
+  // With importance sampling, the replay may show more outages than were stored. The run measures some kinds
+  // of outage by forcing failures, and omits their unforced occurrences to avoid counting them twice.
   return run.plan !== undefined || stored === outages.length;
 }
 
 /**
- * Returns a warning that a replayed timeline may differ from the stored run, or undefined if the engine
- * version is the same and the outages do not differ from the stored ones.
+ * Returns a warning that a replayed timeline may differ from the stored run. Returns undefined if the engine
+ * version is the same and `matches`, the result of comparing the outages, is not false.
  */
 export function fidelityWarning({ provenance }: StoredRun, matches: boolean | undefined): string | undefined {
   const notice = engineMismatchNotice(provenance);

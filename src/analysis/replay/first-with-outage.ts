@@ -4,7 +4,8 @@ import { startSamplePathSimulation } from "../../runner/replay/sample-path.ts";
 
 /**
  * The limits that keep the search for a replication with an outage to a second or two. The search is skipped
- * for scenarios with more than `hosts` hosts, where every replication has component failures to watch.
+ * if a scenario has more hosts than the limit `hosts`, because every replication of such a large site has
+ * component failures to watch.
  */
 const SEARCH_LIMITS = { replications: 20, events: 300_000, hosts: 100 };
 const SLICES = 50;

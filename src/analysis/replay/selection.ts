@@ -86,8 +86,8 @@ export const TEXT_INCIDENT_LIMITS: IncidentDisplayLimits = { incidents: 5, contr
 export const JSON_INCIDENT_LIMITS: IncidentDisplayLimits = { incidents: Infinity, contributing: Infinity };
 
 /**
- * The resolution of the times in a query, in seconds. Events are collected for this much longer, to allow for
- * rounding.
+ * The resolution of the times in a query, in seconds. Event collection continues this far past its end time,
+ * to allow for rounding.
  */
 const TIME_RESOLUTION = 0.1;
 

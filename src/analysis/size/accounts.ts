@@ -61,8 +61,9 @@ function amountsOf({ count, cpu, memory, disk }: ExportedVmTotal = {}): Amounts 
 }
 
 /**
- * Returns the rows of the table. The carried, left and adjusted rows add up to today's total, and the carried
- * and added rows add up to the design's total.
+ * Returns the rows of the reconciliation table. By their `fate`, the rows add up as follows:
+ * today's total = carried + left + adjusted
+ * the design's total = carried + added
  */
 export function reconciliationRows(
   today: HostCountDesign,

@@ -11,7 +11,10 @@ export function gibText(bytes: number): string {
   return `${threeDigitNumberText(bytes / 2 ** 30)} GiB`;
 }
 
-/** Rounds a required size up to the three digits that are printed, so that ordering that size suffices. */
+/**
+ * Rounds a required size up to the three significant digits that are printed, so that the printed size is
+ * large enough to buy.
+ */
 export function roundUpToThreeDigits(bytes: number): number {
   const step = Number(`1e${Math.max(0, Number(bytes.toExponential().split("e")[1]) - 2)}`);
   return step * Math.ceil(bytes / step);

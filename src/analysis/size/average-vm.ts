@@ -43,8 +43,9 @@ function sampleOf(model: Model): { vm: number; weight: number }[] {
 }
 
 /**
- * Adds a service for each sampled VM, to measure its downtime. Returns `design` unchanged if it has SLOs,
- * because the services with SLOs are compared instead, or if it would exceed the limit on services.
+ * Adds a service for each sampled VM, to measure its downtime. Returns `design` unchanged if the new services
+ * would exceed the limit on services. A design with SLOs is also unchanged, because its services with SLOs
+ * are compared instead.
  */
 export function withServicesForSampledVms(design: HostCountDesign): HostCountDesign {
   const { model } = design;

@@ -47,7 +47,10 @@ export interface SizingRequirements {
 export interface HostGroupTraits {
   /** The product of the cores and the memory of one host. */
   readonly size: number;
-  /** A key that is equal for host groups that are allowed by the same mandatory host affinity rules. */
+  /**
+   * A key that encodes which mandatory host affinity rules allow this group's hosts. Groups that the same
+   * rules allow have equal keys.
+   */
   readonly pins: string;
   /** A key that is equal for groups in the same locations. */
   readonly places: string;
@@ -156,7 +159,7 @@ export function findClusterInModel(model: Model, sized: ClusterToSize): Cluster 
 
 /**
  * Returns the hosts that can run VMs. Dedicated controllers are recognized by their lack of disks and left
- * out, because a cluster without VMs has no placement rules that would exclude them.
+ * out. Placement rules alone would not exclude them, because a cluster without VMs has no such rules.
  */
 export function vmHostsOf(model: Model, cluster: Cluster): number[] {
   return hostsAllowedByAffinity(model, cluster).filter(

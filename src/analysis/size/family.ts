@@ -49,8 +49,9 @@ export interface DesignFamilyInputs {
 }
 
 /**
- * The limits of a compact cluster, whose hypervisors also run the control plane. It has from `least` to
- * `most` hosts, and its control plane manages at most `others` hosts of other clusters.
+ * The limits of a compact cluster, whose hypervisors also run the control plane. `least` and `most` bound its
+ * number of hosts. `others` is the maximum number of hosts in other clusters that its control plane may
+ * manage.
  */
 export const COMPACT_CLUSTER_LIMITS = { least: 3, most: 4, others: 3 };
 
@@ -99,7 +100,7 @@ export class DesignFamily {
       ),
       this.#stated(cluster, "storage") ? {} : storageLayoutPatch(today, moved, cluster, isOwn(cluster)),
       liftHostRestrictionsPatch(moved, cluster.name),
-      // The key `stopped` is removed, because a sizing counts stopped VMs from the totals of the exports
+      // Drop the cluster's `stopped` key: `size` takes stopped VMs from the scenario's `exported` totals
       // instead.
       moved.scenario.clusters[cluster.name].stopped
         ? { [formatKeyPath(["clusters", cluster.name, "stopped"])]: null }
@@ -143,8 +144,9 @@ export class DesignFamily {
   }
 
   /**
-   * A failed check if the hosts are too small however many there are, or else undefined. A host is too small
-   * if the platform's overhead uses it up or leaves too few cores for some VM.
+   * The failed check if the hosts are so small that no number of them would suffice, and otherwise undefined.
+   * A host is too small if the platform's overhead takes all its cores or memory, or leaves too few cores for
+   * some VM.
    */
   get tooSmall(): FailedSizingCheck | undefined {
     for (const { name, today } of this.clusters)
@@ -264,8 +266,8 @@ export class DesignFamily {
   }
 
   /**
-   * Returns a list that holds `cluster`, reduced to the host groups that remain after the move to the
-   * platform. The list is empty if no group remains. Dedicated controllers are not sized.
+   * Returns `cluster` as a one-element list, with only the host groups that remain after the move to the
+   * platform. Returns an empty list if no group remains. Dedicated controllers are not sized.
    */
   #keptIn({ scenario }: ResolvedScenario, cluster: ClusterToSize): ClusterToSize[] {
     const kept = Object.entries(cluster.today).filter(([path]) => {

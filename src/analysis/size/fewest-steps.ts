@@ -1,9 +1,9 @@
 /** Searches for the smallest number that passes a costly test. */
 
 /**
- * Returns the smallest number from 0 to `most` that `passes`, or undefined if none does. Every number above a
- * passing one must pass too. The search tries each number up to `singly`, then doubles until one passes, and
- * then bisects.
+ * Returns the smallest number from 0 to `most` for which `passes` is true, or undefined if there is none. If
+ * a number passes, every larger number must pass too. The search counts up by one as far as `singly`, then
+ * doubles the number until it passes, and then bisects.
  */
 export async function smallestPassingCount(
   passes: (steps: number) => Promise<boolean>,

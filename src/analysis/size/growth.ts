@@ -18,9 +18,9 @@ export interface PlannedGrowth {
 }
 
 /**
- * Returns the patch that raises CPU, demand, memory and data by the share `growth`. It adds VMs of the mean
- * size and one smaller VM for the remainder, because an even split could make a larger growth easier to place
- * than a smaller one.
+ * Returns the patch that raises CPU, demand, memory and data by the share `growth`. The patch adds VMs of the
+ * mean size, and one smaller VM for the remainder. Splitting the growth into equal VMs instead could make a
+ * larger growth easier to place than a smaller one.
  */
 export function plannedGrowthOf(
   { scenario, written }: ResolvedScenario,

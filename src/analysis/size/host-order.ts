@@ -9,9 +9,11 @@ import type { ClusterToSize, HostCounts } from "./design.ts";
 
 /**
  * Returns `counts` after `steps` hosts have joined a cluster. Each step chooses a host group by these
- * criteria: 1. Groups that serve different affinity rules keep today's proportions. 2. The location with the
- * fewest hosts comes first. 3. Hosts that exist today are reused before any is bought. 4. Larger hosts come
- * first.
+ * criteria, in order:
+ * - Groups that serve different affinity rules keep today's proportions.
+ * - The location with the fewest hosts comes first.
+ * - Hosts that exist today are reused before any is bought.
+ * - Larger hosts come first.
  */
 export function countsAfterAddingHosts(
   counts: HostCounts,

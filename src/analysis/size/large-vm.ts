@@ -7,8 +7,8 @@ import type { FailedSizingCheck } from "./sizing.ts";
 import { groupsOfVms } from "./usage.ts";
 
 /**
- * The share of an average host from which a VM counts as large. Such a VM may fit on no host, although the
- * cluster has enough free capacity in total.
+ * A VM counts as large if it needs at least this share of an average host's memory or CPU. Such a VM may fit
+ * on no host, although the cluster has enough free capacity in total.
  */
 const LARGE_SHARE = 0.2;
 

@@ -28,8 +28,8 @@ interface Division {
 
 /**
  * Returns the coarsest split of the cluster into locations of one kind, such as rooms, or undefined if there
- * is none. The coarsest split has the fewest locations. A split into two counts only if together they hold
- * all hosts.
+ * is none. The coarsest split has the fewest locations. A split into two locations counts only if every host
+ * that can run VMs is in one of them.
  */
 export function coarsestLocationSplit(model: Model, sized: ClusterToSize): Division | undefined {
   const cluster = findClusterInModel(model, sized);
@@ -78,8 +78,9 @@ function witnessOf(
 }
 
 /**
- * Returns the patch that moves all data to the platform's own storage if `isOwn`, and that stretches a
- * distributed datastore if it spans two locations. `target` is the scenario on that platform.
+ * Returns the patch that sets a cluster's storage. If `isOwn` is true, the patch moves all data to the
+ * platform's own storage. It also stretches a distributed datastore that spans two locations. `target` is the
+ * scenario after the move to the platform.
  */
 export function storageLayoutPatch(
   today: HostCountDesign,

@@ -21,9 +21,9 @@ export function hostRestrictedGroupsOf({ scenario }: ResolvedScenario, name: str
  * `name`.
  */
 export function liftHostRestrictionsPatch(target: ResolvedScenario, name: string): RawMap {
-  // If the platform has dedicated controllers, `in` is set to the whole cluster, which is safe because the
-  // controllers have no disks for VMs. Otherwise `in` is removed, because naming the cluster would let VMs
-  // run on its controllers.
+  // Setting `in` to the whole cluster includes its controllers. That is safe if the platform has dedicated
+  // controllers, because they have no disks for VMs. On other platforms it would let VMs run on the
+  // controllers, so `in` is removed instead.
   const { on } = target.scenario.clusters[name];
   const places = on.management?.controllers === "apart" ? name : null;
   return Object.fromEntries(

@@ -14,9 +14,10 @@ import { weightedServicesOfSampledVms, withServicesForSampledVms } from "./avera
 import type { HostCountDesign } from "./design.ts";
 
 /**
- * A design is simulated in growing rounds, starting with `first` replications unless it has uncertain
- * parameters. The rounds end when the interval's relative half-width is within `precision`, or when the
- * computing cost reaches `work`, in simulated events.
+ * The settings for simulating a design in growing rounds:
+ * - `first`: the replications in the first round, unless the design has uncertain parameters.
+ * - `precision`: the interval's relative half-width at which the rounds end.
+ * - `work`: the computing cost, in simulated events, at which the rounds end regardless of precision.
  */
 const ROUNDS = { first: 12, precision: 0.07, work: 4_000_000 };
 

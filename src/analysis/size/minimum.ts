@@ -25,14 +25,20 @@ const STEPS_MAX = 1024;
  * and adds hosts until the simulated checks pass.
  */
 const EXTRA_STEPS = {
-  /** Usually few extra steps suffice, so this many are tried one by one before the search doubles. */
+  /**
+   * The number of extra steps that are tried one by one before the search starts to double the count. A few
+   * steps usually suffice.
+   */
   singly: 4,
   /**
    * The second stage may add as many steps as the first stage needed, plus this margin, which gives a very
    * small cluster room to grow.
    */
   margin: 8,
-  /** With a large VM, the search may add a step for each VM, up to this many. */
+  /**
+   * If the cluster has a large VM, the second stage may add as many steps as the cluster has VMs, up to this
+   * limit.
+   */
   forLargeVm: 128,
 };
 
@@ -185,8 +191,8 @@ class ClusterSearch {
   }
 
   /**
-   * Returns the passing host counts together with the check that fails with one step fewer than `passing`.
-   * `smallest` has one host in each group.
+   * Returns host counts with the same total as `passing`, and the check that fails with one step fewer. The
+   * counts are grown from `smallest`, which has one host in each group.
    */
   async #withLimit(smallest: HostCounts, passing: HostCounts): Promise<ClusterMinimum> {
     const steps = sumBy(Object.keys(this.#cluster.today), (path) => passing[path] - 1);

@@ -12,8 +12,8 @@ import { type DesignWithLimitingChecks, smallestDesignByCapacity } from "./minim
 import type { FailedSizingCheck } from "./sizing.ts";
 
 /**
- * The smallest design of a platform and its measurement, whose pilot may still be running. If no design is
- * feasible, it is the failed check instead.
+ * The smallest design of a platform and a promise of its evaluator, whose pilot may still be running. If no
+ * design is feasible, the preparation is the failed check instead.
  */
 type Preparation =
   | { readonly minimum: DesignWithLimitingChecks; readonly measurement: Promise<PlatformDesignEvaluator> }

@@ -26,8 +26,8 @@ import { DesignFamily, type DesignFamilyInputs } from "./family.ts";
 import { type PriceSheet, readPrices } from "./prices.ts";
 
 /**
- * The name of the design that keeps today's platforms. It is the default if the site has several platforms,
- * or a single one for which the catalog has no production setup.
+ * The platform name that stands for keeping today's platforms. It is the default if the site has several
+ * platforms, or if the catalog has no production setup for its only platform.
  */
 const CURRENT_PLATFORM = "present";
 

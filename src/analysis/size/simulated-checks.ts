@@ -20,8 +20,8 @@ import type { FailedSizingCheck } from "./sizing.ts";
 import { invalidDesignAsFailedCheck } from "./totals.ts";
 
 /**
- * The name of the patching rollout that the checks add. It also seeds their random draws, so it must not
- * change.
+ * The name of the patching rollout that the checks add. The name also seeds the checks' random draws, so it
+ * must not change.
  */
 const ROLLOUT = "drill_of_size";
 
@@ -81,8 +81,8 @@ function checkOf({ unplaced, needed_cores }: OverloadFigures): FailedSizingCheck
 }
 
 /**
- * Returns the VMs that a drain stops however many hosts there are, because they cannot live-migrate
- * elsewhere.
+ * Returns the VMs that cannot live-migrate to another host. A drain stops these VMs regardless of the number
+ * of hosts.
  */
 export function nonMigratableVms(model: Model, cluster: number): number[] {
   const { clusters, instances, groups, rules, affinityGroups = [] } = model;

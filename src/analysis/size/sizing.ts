@@ -126,8 +126,8 @@ const CLUSTER = z.object({
   /** The number of VMs that patching stops, because they cannot migrate. */
   fixed_vms: z.int().optional(),
   /**
-   * The groups whose soft anti-affinity rule needs every host, so that each drain puts two of their VMs on
-   * one host.
+   * The instance groups whose soft anti-affinity rule needs every host of the cluster. Each drain therefore
+   * puts two VMs of such a group on one host.
    */
   joined_by_patching: z.array(z.string()).optional(),
 });
@@ -156,7 +156,7 @@ const DESIGN = z.object({
   change_s_per_year: ESTIMATE_SCHEMA.nullable(),
   /** The worst verdict on any SLO, or null without SLOs. */
   verdict: z.enum(["met", "missed", "undecided"]).nullable(),
-  /** Present if assumed values could reverse a verdict. */
+  /** Present if other plausible values of the assumed rates and repair times could reverse an SLO verdict. */
   verdict_reversible: z.literal(true).optional(),
   /**
    * The earlier designs in the list whose downtime differs significantly from this design's. `holds` is true

@@ -31,10 +31,7 @@ import {
 /** The factor by which demand may exceed capacity, to allow for floating-point rounding. */
 const ROUNDING = 1 + 1e-9;
 
-/**
- * A cluster that has at most this many hosts today need not have a spare host on which to rebuild lost
- * replicas.
- */
+/** The largest number of hosts today at which a cluster needs no spare host for rebuilding lost replicas. */
 const SMALL_SITE = 3;
 
 /**
@@ -97,8 +94,9 @@ function failedStandby(design: HostCountDesign, sized: ClusterToSize): FailedSiz
 }
 
 /**
- * Returns a failed check if the demand in a balance exceeds what its capacity allows, given the required
- * headroom or vCPU ratio.
+ * Returns a failed check if the demand `need` is too high for the remaining capacity `left`. The limit is:
+ * - for threads, `left * vcpuRatio`;
+ * - for cores and memory, `left * (1 - headroom)`.
  */
 export function failedHeadroomCheck(
   { resource, lost, tiedTo, need, left }: ResourceBalance,
@@ -142,7 +140,10 @@ function failedRules(
   return undefined;
 }
 
-/** Returns the groups whose soft anti-affinity needs every host, so that each drain breaks it. */
+/**
+ * Returns the instance groups whose soft anti-affinity rule needs every host, so that draining any host
+ * violates the rule.
+ */
 export function groupsColocatedByPatching(model: Model, sized: ClusterToSize): string[] {
   const cluster = findClusterInModel(model, sized);
   const hosts = vmHostsOf(model, cluster).length;
@@ -268,9 +269,10 @@ export function failedReplicaHostCheck(
 }
 
 /**
- * Checks that each quorum survives the cluster's required failures. It covers quorums in which every host
- * votes, and quorums of VMs, which it assumes to be spread evenly. Unlike the capacity checks, it can start
- * to fail when a host is added, because one location may then hold half of the votes.
+ * Checks that each quorum keeps its majority after the failures that the cluster must survive. It covers
+ * quorums in which every host votes, and quorums of VMs, which are assumed to be spread evenly over the
+ * hosts. Unlike the capacity checks, this check can start to fail when a host is added, because one location
+ * may then hold half of the votes.
  */
 export function failedQuorumCheck(model: Model, sized: ClusterToSize): FailedSizingCheck | undefined {
   const cluster = findClusterInModel(model, sized);

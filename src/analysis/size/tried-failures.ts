@@ -46,8 +46,8 @@ function obstacleOf({ instances, groups, clusters }: Model, vm: number): Failure
 /**
  * Returns the failures to try:
  * - the fullest hosts;
- * - the host of one VM for each obstacle to a restart, and of one VM without any;
- * - each host to which VMs are confined;
+ * - the host of one VM for each reason that can prevent a restart, and the host of one VM that can restart;
+ * - each host that is the only allowed host of some VM;
  * - as many controllers at once as the cluster must be able to lose;
  * - each location.
  */

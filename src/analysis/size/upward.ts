@@ -19,8 +19,9 @@ import { addHostsKeepingQuorumBalance, type DesignWithLimitingChecks } from "./m
 const WORTH = { share: 0.1, seconds: 60 };
 
 /**
- * The search for a design that meets the SLOs gives up when extra hosts stop helping. From `steps` growth
- * steps on, each doubling of the extra hosts must cut the use of the error budget by at least `share`.
+ * The limits at which the search for a design that meets the SLOs gives up, because extra hosts have stopped
+ * helping. Once the number of growth steps reaches `steps`, each doubling of the extra hosts must reduce the
+ * use of the error budget by at least the fraction `share`.
  */
 const FUTILE = { steps: 4, share: 0.1 };
 

@@ -31,7 +31,8 @@ export interface ResourceBalance {
   /** A name for what has failed, such as "2 hosts" or a location. It is absent for normal operation. */
   readonly lost?: string;
   /**
-   * If the balance covers only VMs that an affinity rule confines to some hosts, the number of those hosts.
+   * The number of hosts to which an affinity rule confines the VMs of this balance. It is absent if the
+   * balance covers the whole cluster.
    */
   readonly tiedTo?: number;
   readonly need: number;
@@ -48,8 +49,8 @@ export const UNSIMULATED_VM_KINDS = {
 } as const satisfies Record<string, readonly ExportedVmKind[]>;
 
 /**
- * Returns the totals of the exported VMs of the given `kinds` that need capacity. Placeholders and replicas
- * need it only after a disaster, so they count for a design but not for the baseline.
+ * Returns the totals of the exported VMs of the given `kinds` that need capacity. The kinds "placeholders"
+ * and "replicas" need capacity only after a disaster, so they count for a design but not for the baseline.
  */
 export function vmTotalsNeedingCapacity(
   { resolved }: HostCountDesign,
@@ -153,8 +154,8 @@ function needCounter(
   const growth = sized.terms?.growth ?? 0;
   const others = vmTotalsNeedingCapacity(design, sized, UNSIMULATED_VM_KINDS.compute);
   const own = groupsOfVms(model, findClusterInModel(model, sized).instances);
-  // VMs that are not simulated are assumed to be as busy as the cluster's simulated VMs. A standby or empty
-  // cluster uses all VMs of the site instead.
+  // VMs that are not simulated are assumed to be as busy as the cluster's simulated VMs. For a standby or
+  // empty cluster, they are assumed to be as busy as the VMs of the whole site.
   const peers =
     own.length > 0 && !sized.standby
       ? own

@@ -36,8 +36,8 @@ export function allowedVcpusPerThread(resolved: ResolvedScenario, sized: Cluster
 }
 
 /**
- * Returns the patch that sets the cluster's CPU overcommit to the platform's default vCPUs per thread, or to
- * `ratio` rounded up if that is higher.
+ * Returns the patch that sets the cluster's CPU overcommit to allow this many vCPUs per thread:
+ * max(the platform's default, ceil(`ratio`))
  */
 export function cpuOvercommitPatch(target: ResolvedScenario, sized: ClusterToSize, ratio: number): RawMap {
   const { ratio: usual = Infinity } =

@@ -36,8 +36,8 @@ export class VaryingInputCollector {
 
   /**
    * Returns the inputs that differ between designs and that some scenario sets explicitly. An input with only
-   * default values is added if it is needed to tell two designs apart. This leaves out the defaults that
-   * merely follow from the platform.
+   * default values is included only if it is needed to tell two designs apart. Defaults that merely follow
+   * from the platform are therefore left out.
    */
   varying(): VaryingInput[] {
     const changed = new Set(this.#changes.flatMap((changes) => [...changes.keys()]));
@@ -66,8 +66,8 @@ export class VaryingInputCollector {
 }
 
 /**
- * Refines a partition of the designs by their values of one input. `kinds` holds the class number of each
- * design, and the result holds the new numbers.
+ * Splits classes of designs further, so that the designs in a class also share the value of one input.
+ * `kinds` holds the class number of each design. Returns the new class numbers.
  */
 function refined(kinds: readonly number[], { values }: VaryingInput): number[] {
   return assignNumbersToDistinctKeys(

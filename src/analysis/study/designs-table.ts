@@ -18,8 +18,8 @@ export interface DesignsTable {
 }
 
 /**
- * Builds designs.arrow. `keys` holds the cells of `keyColumns`, which identify each design. At most `most`
- * inputs get a column.
+ * Builds designs.arrow. `keyColumns` are the columns that identify a design, and `keys` holds each design's
+ * cells in them. `most` limits the number of inputs that get a column.
  */
 export function designsTable(
   keys: readonly Readonly<Record<string, CellValue>>[],

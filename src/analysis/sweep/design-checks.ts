@@ -86,9 +86,9 @@ export class DesignWarningFinder {
   }
 
   /**
-   * Returns warnings about overrides that look like mistakes. A parameter whose values include both null and
-   * something else deliberately toggles an entry. It gets a warning only if its path looks mistyped or it
-   * removes a default.
+   * Returns warnings about overrides that look like mistakes. A parameter with both null and non-null values
+   * is taken to switch an entry on and off deliberately. Such a parameter gets a warning only if its path
+   * looks mistyped or it removes a default.
    */
   #overrideWarnings(resolved: ResolvedScenario): Warning[] {
     const unchanged = (): ResolvedScenario | undefined => {

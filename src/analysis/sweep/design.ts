@@ -46,7 +46,7 @@ export interface DesignMatrix {
   readonly rows: readonly number[];
   /**
    * For each row of the sweep's sampling plan, one coordinate per parameter, from 0 (the low end of the
-   * parameter's range) to 1 (the high end). Empty for grid and one-at-a-time plans.
+   * parameter's range) to 1 (the high end). Empty for grid, table and one-at-a-time plans.
    */
   readonly positions: readonly Float64Array[];
 }

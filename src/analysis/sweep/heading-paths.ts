@@ -2,7 +2,10 @@
 import { asMap, isMap, type KeyPath, valueAt } from "../../scenario/paths.ts";
 import { scenarioJsonSchema } from "../../scenario/schema/scenario.ts";
 
-/** Returns `path` with each key spelled as in the effective values `raw`, or else as in the schema. */
+/**
+ * Returns `path` with the letter case of each key corrected to match `raw`, the scenario's effective values.
+ * A key that `raw` lacks is matched against the schema.
+ */
 export function withScenarioSpelling(path: readonly string[], raw: unknown): KeyPath {
   const spelled: string[] = [];
   for (const key of path) {

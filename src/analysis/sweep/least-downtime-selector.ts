@@ -28,18 +28,21 @@ const PILOT = 100;
 
 /**
  * Finds the design point with the least downtime by sequential indifference-zone selection. The indifference
- * zone is the largest difference in downtime that counts as a tie. Unless the user specifies it, it is scaled
- * to the downtime seen in a pilot run. This avoids spending many replications on a difference of minutes when
- * every point is down for days.
+ * zone is the largest difference in downtime that counts as a tie. By default, the zone is scaled to the
+ * downtime seen in a pilot run. This avoids spending many replications on a difference of minutes when every
+ * point is down for days.
  *
- * The winner is then tested against its SLOs. If it misses one, the others are tested in order of downtime
- * until one does not, and those that are left are ranked again. Ranking and testing each get half of the
- * error probability.
+ * The winner is then tested against its SLOs. If it misses one, the other points are tested in order of
+ * downtime, up to the first that misses none. The points that missed are removed, and the rest are ranked
+ * again. Ranking and testing each get half of the error probability.
  */
 export class LeastDowntimeSelector implements DesignSelector {
   readonly #input: DesignSelectorInput;
   readonly #options: DesignSelectorOptions;
-  /** The index of the service that ranks the designs: the first that has an SLO, or else the first. */
+  /**
+   * The index of the service whose downtime ranks the designs: the first service with an SLO, or the first
+   * service if none has one.
+   */
   readonly #service: number;
   /** The lower limit on the default indifference zone, in seconds of downtime per year. */
   readonly #minIndifference: number;
@@ -111,7 +114,10 @@ export class LeastDowntimeSelector implements DesignSelector {
     };
   }
 
-  /** Passes the new replications to the ranking, and returns those that it still needs. */
+  /**
+   * Passes the new replications to the ranking, and returns requests for the replications that the ranking
+   * still needs.
+   */
   #rank(): ObservationRequest[] {
     const ranking = this.#ranking ?? this.#startRanking();
     for (const [place, point] of this.#remaining.entries()) {

@@ -69,7 +69,10 @@ const TIE: z.ZodType<LowestDowntimeTie> = z.object({
   negligible_s_per_year: z.number(),
 });
 
-/** A design point that cannot carry its load. `OverloadFigures` describes the figures. */
+/**
+ * The schema of a design point that cannot carry its load. `OverloadFigures` documents the fields that
+ * describe the overload.
+ */
 const OVERLOADED = z.object({
   point: z.int(),
   /** The value of each parameter as written. */
@@ -212,8 +215,8 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
 }
 
 /**
- * Builds `omitted_causes`, with one entry for each reported service and set of omitted outage causes, listing
- * the designs concerned.
+ * Builds `omitted_causes`. Designs that omit the same outage causes for a service share one entry. Only
+ * `services` are included.
  */
 function omissionsJson(
   designs: readonly DesignWithFindings[],

@@ -2,9 +2,9 @@
 import { formatKeyPath, parseKeyPath } from "../../scenario/paths.ts";
 
 /**
- * Shortens each path to its last two keys, or to as many as distinguish it from the other paths. A cluster
- * setting such as `platform` needs only its last key, except for `cost`, which would be mistaken for the cost
- * of the design.
+ * Shortens each path to its last two keys, or to more if that is needed to distinguish it from the other
+ * paths. A cluster setting such as `platform` needs only its last key. The exception is a cluster's `cost`,
+ * which would be mistaken for the cost of the design.
  */
 export function shortestDistinctPathNames(paths: readonly string[]): string[] {
   const keys = paths.map(parseKeyPath);

@@ -6,14 +6,18 @@ import { reportedServiceNames, reportedServicesOfDesign } from "./candidates.ts"
 import type { OverloadsByDesign, PlannedSweep } from "./outcome.ts";
 import type { SweepDesignResult } from "./point-record.ts";
 
-/** Checks all design points, or as many as it can before `signal` aborts. */
+/**
+ * Returns the design points that cannot carry their load. If `signal` aborts, the remaining points are not
+ * checked.
+ */
 export function findOverloadedDesigns(sweep: PlannedSweep, signal?: AbortSignal): Promise<OverloadsByDesign> {
   return check(sweep, [...sweep.candidates.keys()], "all", signal);
 }
 
 /**
- * Checks the capacity of the design points that meet every SLO, cheapest first, until one can carry its load,
- * and returns those that cannot. A sweep without `--select` reports the passing point as the cheapest.
+ * Checks the capacity of the design points that meet every SLO, cheapest first, and stops at the first point
+ * that can carry its load. Returns the overloaded points that came before it. A sweep without `--select`
+ * reports the point at which the check stopped as the cheapest.
  */
 export function findOverloadedAmongCheapest(
   sweep: PlannedSweep,

@@ -27,14 +27,15 @@ import { measureSecondsPerReplication } from "./speed.ts";
 const FULL_PILOTS = 3;
 
 /**
- * The maximum number of additional structures that get a brief pilot, for `listed` and for `sampled` designs.
- * The limit for sampled designs is lower, because users rarely examine them individually.
+ * The maximum number of additional model structures that get a brief pilot. `sampled` applies to Latin
+ * hypercube, Morris and Sobol sweeps, and `listed` to all others. The limit for sampled designs is lower,
+ * because users rarely examine them individually.
  */
 const BRIEF_PILOTS = { listed: 100, sampled: 9 };
 
 /**
- * The number of designs that are timed to predict the duration of the sweep. This many are taken from the
- * designs with negligible downtime, and as many from the rest.
+ * The number of designs per group that are timed to predict the duration of the sweep. The two groups are the
+ * designs with negligible downtime and the rest.
  */
 const TIMED_DESIGNS = 3;
 
@@ -205,7 +206,10 @@ export class SweepPilots {
     );
   }
 
-  /** Wraps the `runner` of a design, so that it follows its plan and uses the checkpoints of `job`. */
+  /**
+   * Wraps the `runner` of a design, so that it follows the design's importance sampling plan and uses the
+   * checkpoints of `job`.
+   */
   runnerOf(job: ResumableJob, runner: ReplicationRunner, model: Model, point: number): ReplicationRunner {
     const plan = this.planOf(point, model);
     const sampling = plan === undefined ? runner : withImportanceSampling(runner, plan);

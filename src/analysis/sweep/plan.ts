@@ -39,7 +39,7 @@ export interface SweepRequest {
   readonly parameters: readonly SweepParameter[];
   readonly set: readonly string[];
   readonly plan: DesignGenerationMethod;
-  /** The text of a table of designs, and its rows. */
+  /** The text of the `--designs` file, whose parsed rows are in `points`. */
   readonly table?: string;
   readonly points?: readonly DesignPoint[];
   readonly seed: string;

@@ -89,7 +89,7 @@ export interface DesignFindings {
 
 export interface DesignServiceEstimates extends ServiceEstimates {
   /**
-   * The service's mean downtime, in seconds per year, in each of the `REPLICATION_GROUP_COUNT` batches into
+   * The service's mean downtime, in seconds per year, in each of the `REPLICATION_GROUP_COUNT` groups into
    * which the replications are divided.
    */
   readonly groupMeans: ReplicationGroupMeans;
@@ -112,8 +112,9 @@ export const REPLICATION_GROUP_COUNT = 30;
 
 /**
  * The maximum number of outages kept per service, at 56 bytes each. A sweep with `--select` holds the records
- * of up to 200 design points in memory, and this many outages estimate any quantile well enough. SLOs for
- * windows or years are judged from the stored outages, so they get the larger limit of a run.
+ * of up to 200 design points in memory, and this many outages estimate any quantile well enough. A design
+ * with an SLO for windows or years uses the larger limit of `quorate run` instead, because such SLOs are
+ * judged from the stored outages.
  */
 const OUTAGES_MAX = 20_000;
 

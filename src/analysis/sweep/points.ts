@@ -58,8 +58,9 @@ export function checkParameterPathsExist(
 }
 
 /**
- * For each sweep parameter, returns the value that the unmodified scenario has for it. A list or a map counts
- * only as the user wrote it, without defaults. If a parameter sets several scenario keys, the first is used.
+ * For each sweep parameter, returns its value in the unmodified scenario. A list or a map is returned as the
+ * user wrote it, without defaults. If a parameter sets several scenario paths, the value at the first path is
+ * returned.
  */
 export function baselineValuesOf(
   parameters: readonly SweepParameter[],

@@ -6,8 +6,8 @@ import type { WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
 import type { CompiledDesign, PlannedSweep, SweepSetup } from "./outcome.ts";
 
 /**
- * The number of designs whose models and simulations are in memory together. Each batch needs a new thread
- * pool, which takes about 200 ms to start.
+ * The number of designs whose models and simulations are in memory together. Each group of this size needs a
+ * new thread pool, which takes about 200 ms to start.
  */
 export const DESIGNS_PER_WORKER_POOL = 32;
 
@@ -18,8 +18,8 @@ export const DESIGNS_PER_WORKER_POOL = 32;
 const PRESCAN_DURATION_RATIO = 1.5;
 
 /**
- * The size of the young generation of each thread's heap, in MB. Building one simulation after another makes
- * V8 grow it to its limit, although a running simulation allocates little.
+ * The size limit for the young generation of each thread's heap, in MB. Building one simulation after another
+ * makes V8 grow the young generation to its limit, although a running simulation allocates little.
  */
 const YOUNG_GENERATION_MB = 12;
 
@@ -49,8 +49,8 @@ export class SweepPools {
   ) {
     this.#sweep = sweep;
     this.#options = { workers, signal, youngGenerationMb: YOUNG_GENERATION_MB };
-    // A selection returns to every design at each stage. Other sweeps never work on more designs at a
-    // time than their pilots do.
+    // With `--select`, threads keep the simulations of all designs, because every stage revisits them. Other
+    // sweeps need to keep only as many as there are concurrent pilots.
     this.#keptModels = select === undefined ? concurrentPilotCount(workers) : Infinity;
   }
 

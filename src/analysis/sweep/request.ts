@@ -7,8 +7,8 @@ import { readDesigns } from "./read-designs.ts";
 import type { SweptScenario } from "./scenarios.ts";
 
 /**
- * Builds a sweep from a request. `file` names the table of designs in messages, and `note` says which rows
- * were skipped. Throws a UsageError for an invalid request.
+ * Plans a sweep from a request. `file` is the name that messages use for the table of designs. The returned
+ * `note` warns about skipped rows. Throws a UsageError for an invalid request.
  */
 export function requestedSweep(
   scenarios: readonly SweptScenario[],

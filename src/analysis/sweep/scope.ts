@@ -26,8 +26,8 @@ interface Condition {
 /** The maximum number of parameter values that one condition spells out. */
 const VALUES_MAX = 3;
 /**
- * The maximum number of alternatives in a phrase, and the maximum total number of conditions in those
- * alternatives.
+ * The maximum number of alternatives in a phrase. `CONDITIONS_MAX` limits the total number of conditions in
+ * those alternatives.
  */
 const ALTERNATIVES_MAX = 3;
 const CONDITIONS_MAX = 4;

@@ -4,9 +4,9 @@ import type { ObservationRequest } from "../../statistics/selection.ts";
 import type { SweepDesignSummary } from "./candidates.ts";
 
 /**
- * The default for the smallest difference in downtime that a sweep must detect (the indifference zone), as a
- * fraction of the error budget. A sweep that minimizes downtime also takes this fraction of the lowest
- * downtime in its pilot run, and uses the larger result.
+ * The default indifference zone, as a fraction of the error budget. The zone is the smallest difference in
+ * downtime that a sweep must detect. A sweep that minimizes downtime uses:
+ * zone = this fraction × max(error budget, lowest downtime in the pilot run)
  */
 export const DEFAULT_INDIFFERENCE_SHARE = 0.1;
 

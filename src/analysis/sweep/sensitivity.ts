@@ -43,8 +43,8 @@ export const SENSITIVITY_REPLICATIONS_MIN = 10;
 
 /**
  * Returns how strongly each swept parameter affects `service`, using only the parameter combinations flagged
- * in `isComplete`. The list is empty if too few are complete, or if the sweep's sampling method supports no
- * sensitivity measure. `uniform` supplies random numbers for the bootstrap.
+ * in `isComplete`. The list is empty if too few are complete, or if the method that generated the design
+ * points supports no sensitivity measure. `uniform` supplies random numbers for the bootstrap.
  */
 export function sensitivityOf(
   service: string,

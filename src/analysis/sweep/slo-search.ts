@@ -32,11 +32,12 @@ export interface SequentialSloTesterOptions extends DesignSelectorOptions {
 }
 
 /**
- * Tests design points in a given order, by sequential testing. Observations are the quantity that an SLO
- * limits, divided by the limit, so an SLO is met if their mean is at most 1. The SLOs are tested in turn,
- * each with a `CheapestSelectionProcedure`. For example, take points A, B and C in that order. If A meets SLO
- * 1 but misses SLO 2, A is eliminated. If B meets SLO 2, B is then tested against SLO 1. Each point is tested
- * at most once per SLO, and each test gets an equal share of the error probability.
+ * Tests design points against their SLOs in a given order, by sequential testing. Each observation is the
+ * quantity that an SLO limits divided by the limit, so the SLO is met if the mean observation is at most 1.
+ * The SLOs are tested in turn, each with a `CheapestSelectionProcedure`. For example, take points A and B in
+ * that order. If A meets SLO 1 but misses SLO 2, A is eliminated. If B meets SLO 2, B is then tested against
+ * SLO 1. Each point is tested at most once per SLO, and each test gets an equal share of the error
+ * probability.
  */
 export class SequentialSloTester {
   /**
@@ -159,10 +160,12 @@ export class SequentialSloTester {
   }
 
   /**
-   * Returns whether `count` replications that used none of an SLO's budget show that the SLO is met. They do
-   * if the upper bound from the rule of three is within the limit. Except for an RTO or RPO,
-   * `observationsToJudgeMostlyZeros` replications also suffice where zeros are plausible: if the SLO is not a
-   * long-run availability target, all failures are scripted, or `hasSeenDowntime` is set.
+   * Returns whether `count` replications that used none of an SLO's budget show that the SLO is met.
+   * - An RTO or RPO is met if all failures are scripted, or if `count` reaches
+   *   `replicationsToConfirmChanceLimit`.
+   * - Any other SLO is met if the upper bound from the rule of three is within the limit. It is also met if
+   *   `count` reaches `observationsToJudgeMostlyZeros` and zeros are plausible: the SLO is not a long-run
+   *   availability target, all failures are scripted, or `hasSeenDowntime` is set.
    */
   #isMetByZeros(point: number, { slos }: Constraint, count: number, error: number): boolean {
     const slo = slos.get(point) as Slo;
@@ -190,7 +193,10 @@ export class SequentialSloTester {
   }
 }
 
-/** Returns the SLOs to test. A design point with fewer SLOs than another repeats its last one. */
+/**
+ * Returns the SLOs to test. If a service has fewer SLOs at one design point than at another, its last SLO is
+ * repeated to fill the list.
+ */
 function constraintsOf(
   { candidates, services }: DesignSelectorInput,
   order: readonly number[],

@@ -2,8 +2,8 @@
 import type { ReplicationRunner } from "../../../workers/task.ts";
 
 /**
- * The minimum duration of a measurement. A shorter one would mostly measure JIT compilation, so it is
- * repeated with more replications.
+ * The minimum duration of a measurement, in seconds. A shorter measurement would mostly reflect JIT
+ * compilation, so it is repeated with more replications.
  */
 const SECONDS_MIN = 0.03;
 const REPLICATIONS_MAX = 256;

@@ -10,8 +10,9 @@ import type { DesignAccumulator, SweepDesignResult } from "./point-record.ts";
 const SECOND_STAGE_FACTOR = 4;
 
 /**
- * A design skips the second stage only if its verdicts are decided at this fraction of the usual error
- * probability. Testing a verdict twice then raises the error probability by only this fraction.
+ * The fraction of the usual error probability that the test after the first stage uses. A design skips the
+ * second stage only if this stricter test decides all its verdicts. Testing a verdict twice then raises the
+ * error probability by only this fraction.
  */
 const FIRST_LOOK_SHARE = 0.1;
 

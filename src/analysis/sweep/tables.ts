@@ -48,7 +48,7 @@ export const SCENARIO_COLUMN: ColumnDefinition = {
 /** The service metrics that the sweep table includes. Columns measured in seconds get the suffix `_s`. */
 const METRICS = labeledMetrics(SERVICE_METRICS, "beside").map(withColumn);
 
-/** The metrics that the table also includes if any service has data, an RTO or an RPO. */
+/** The additional metrics that the table includes if any service stores data or has an RTO or an RPO. */
 const RECOVERY_METRICS = labeledMetrics(SERVICE_METRICS, "page")
   .filter(
     ({ name }) =>

@@ -55,9 +55,9 @@ function negligibleFor({ objective }: DesignServiceEstimates): number {
 
 /**
  * Returns whether two designs may have equal downtime, judged by their own confidence intervals and then by
- * the interval of their paired difference. The paired interval covers only sampled failures. So if the
- * interval of `lowest` was widened for lasting effects, the designs also count as equal unless it lies wholly
- * below the estimate of `other`.
+ * the interval of their paired difference. The paired interval covers only sampled failures. The designs
+ * therefore also count as equal if the interval of `lowest` was widened for lasting effects and reaches the
+ * estimate of `other`.
  */
 function mayBeEqual(
   lowest: SweepDesignResult,

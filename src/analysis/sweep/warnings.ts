@@ -38,8 +38,8 @@ export function designWarnings(names: readonly string[], designs: readonly Desig
 function subjectOf(warning: Warning): string {
   const { parts, figures, location } = warning;
   const { path, setting, gap, cause, points, platform, subject: recovered } = figures;
-  // In a warning about single points of failure, `parts` lists those components first, followed by what they
-  // take down.
+  // In a warning about single points of failure, `points` is their number. `parts` lists those components
+  // first, followed by what they take down.
   const named = typeof points === "number" ? parts.slice(0, points + 1) : parts[0];
   const subject = location?.path ?? path ?? setting ?? gap ?? cause ?? named;
   return JSON.stringify([warningGroupKey(warning), subject, platform, recovered]);

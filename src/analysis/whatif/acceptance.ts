@@ -105,7 +105,7 @@ export class HarmAcceptancePolicy {
 
   /**
    * Returns `outcome` with its accepted findings marked. A gap in the exports becomes an accepted finding if
-   * any harm that it could hide is accepted anyway.
+   * every harm that it could hide is accepted anyway.
    */
   apply(outcome: QuestionOutcome): QuestionOutcome {
     const finishes = outcome.drains.every(({ undecided }) => !undecided);
@@ -206,7 +206,7 @@ function patternsFor(subjects: readonly string[]): string[] {
   return names.length <= SUGGESTED_NAMES_MAX ? names : [...new Set(names.map((name) => name.split("/")[0]))];
 }
 
-/** Rounds up to a multiple of 30 s, and above two minutes to a whole minute. */
+/** Rounds `seconds` up to a multiple of 30 s, or to a whole minute if it exceeds two minutes. */
 function roundedUp(seconds: number): number {
   const unit = seconds <= 2 * MINUTE ? 30 : MINUTE;
   return Math.ceil(seconds / unit) * unit;

@@ -107,7 +107,7 @@ export interface WhatIfAcceptance {
   readonly force?: boolean;
 }
 
-/** What every answer says about the site and the options, whatever the question. */
+/** The fields that every answer has, whatever the question. They describe the site and the options. */
 export interface WhatIfContext {
   /** Sentences that list what was already broken or out of service in the exports. */
   readonly already: readonly string[];
@@ -178,7 +178,7 @@ export interface WhatIfAnswer extends WhatIfContext {
   }[];
   readonly failures: readonly string[];
   readonly findings: readonly WhatIfFinding[];
-  /** The workloads that have a pod on a drained node, or lose one. */
+  /** The workloads that have a pod on a drained node, or that lose a pod. */
   readonly workloads: readonly WhatIfWorkload[];
   /** The gaps in the input that could change the verdict, as sentences. */
   readonly unknowns: readonly string[];

@@ -18,8 +18,8 @@ export type SimulateQuestions = (
 ) => (QuestionOutcome | undefined)[];
 
 /**
- * Takes the `cautious` outcomes, which assume the worse case, and turns each harm that depends on an
- * assumption into a gap (an unknown). The assumptions are lifted cumulatively, so that a harm that depends on
+ * Turns each harm in the `cautious` (worse-case) outcomes that depends on an assumption into a gap (an
+ * unknown). The assumptions are dropped one after another and stay dropped, so that a harm that depends on
  * several is found too.
  */
 export function reportAssumedOutagesAsGaps(

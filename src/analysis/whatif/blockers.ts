@@ -106,7 +106,8 @@ function blockingPods(probe: QuestionSimulationState, node: number): WhatIfFindi
   const { site, simulation } = probe;
   const { model, state } = simulation.context;
   const exported = (pod: number): SiteInstance => site.instances[replicaOfPod(pod)] as SiteInstance;
-  // A drain leaves the pods of DaemonSets in place, and `refusedEvictionFindingsOn` reports other refusals.
+  // Skip the pods of DaemonSets, which a drain leaves in place, and the pods that `refusedEvictionFindingsOn`
+  // already reports.
   const remaining = simulation.mechanisms
     .kubernetes!.pods.podsOn(node)
     .filter((pod) => exported(pod).workload?.kind !== "DaemonSet" && !exported(pod).noEviction);

@@ -31,7 +31,8 @@ export function platformCheckScopeOf(
     ]),
   );
   return {
-    // A target without hosts, such as a switch or a power feed, can affect any cluster, so all are in scope.
+    // If no target belongs to a cluster, all clusters are in scope, because a target such as a switch or a
+    // power feed can affect any of them.
     clusters: named.size === 0 ? clusters : clusters.filter((_, cluster) => named.has(cluster)),
     hasDrains: questions.some((question) => drainTargetsOf(question).length > 0),
   };
@@ -71,8 +72,8 @@ export function platformCheckResultsOf(
 }
 
 /**
- * Returns one sentence per platform, listing its reasons for refusing a migration that quorate cannot check
- * from any export.
+ * Returns one sentence per platform. It lists the reasons why the platform may refuse a migration and that
+ * quorate cannot check from any export.
  */
 export function uncheckedRefusalSentences({ clusters }: PlatformCheckScope): string[] {
   return [...new Set(clusters.map(({ table }) => table))].map(

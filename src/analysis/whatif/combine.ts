@@ -94,7 +94,7 @@ function combinedGaps(outcomes: readonly SeedOutcome[]): SiteGap[] {
   ).map(([, same]) => same.reduce((a, b) => (harmOf(a) > harmOf(b) ? a : b)));
 }
 
-/** Keeps one finding for each kind and subject, or for each kind and workload. */
+/** Merges the findings of all seeds into one finding for each `findingKey`. */
 function combinedFindings(outcomes: readonly SeedOutcome[]): WhatIfFinding[] {
   const seen = outcomes.flatMap(({ findings }, seed) => findings.map((finding) => ({ finding, seed })));
   const findings = groupByKey(seen, ({ finding }) => findingKey(finding)).map(([, same]) => {
@@ -122,8 +122,8 @@ function forWorkload(finding: WhatIfFinding, count: number): WhatIfFinding {
 
 /**
  * Sorts the findings so that causes precede the interruptions that they lead to, and causes with more
- * dependents come first. Ties are broken in favor of findings that occur with every seed, and then of the
- * longest.
+ * dependents come first. Among ties, findings that occur with every seed come first, and then those with the
+ * longest downtime.
  */
 function causesFirst(findings: readonly WhatIfFinding[]): WhatIfFinding[] {
   const dependents = new Map(groupByKey(findings, ({ through }) => through));

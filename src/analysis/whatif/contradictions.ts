@@ -1,6 +1,6 @@
 /**
  * Finds services and VMs that work according to the exports, but start out down in the model. The simulation
- * cannot harm them any further, so a question that affects them is at best unknown.
+ * cannot show any further harm to them, so a question that affects them never gets the verdict safe.
  */
 import type { Model } from "../../model/model.ts";
 import type { ComponentRef } from "../../model/services.ts";
@@ -63,8 +63,8 @@ function workingHostOf({ model, instances }: LiveSite, { kind, index }: Componen
 }
 
 /**
- * Returns a gap for each running VM on a host that is listed as down. Only the host's agent may be down, in
- * which case the VM really runs.
+ * Returns a gap for each VM that is listed as running on a host that is listed as down. The VM may really be
+ * running, if only the host's agent is down.
  */
 function vmGaps({ model, hosts, instances }: LiveSite): SiteGap[] {
   return instances.flatMap((vm, index) => {
@@ -82,7 +82,7 @@ function vmGaps({ model, hosts, instances }: LiveSite): SiteGap[] {
 }
 
 /**
- * Returns copies of `gap` that concern `hosts`, and the loss of any hypervisor or failure domain on which
+ * Returns copies of `gap` that apply to `hosts`, and to the loss of any hypervisor or failure domain on which
  * those hosts depend.
  */
 function gapsOnHosts(model: Model, hosts: readonly number[], gap: SiteGap): SiteGap[] {

@@ -11,8 +11,8 @@ import type { QuestionSimulationState } from "./probe-state.ts";
 export function powerOffVmsStoppedByDrain({ site, simulation }: QuestionSimulationState, host: number): void {
   for (const vm of simulation.context.state.instancesOn(host)) {
     const { stops, isAgent } = site.instances[vm] ?? {};
-    // A VM that stays off because of its KubeVirt run strategy (the check `automation`) is left to the
-    // engine.
+    // Skip a VM that stays off because of its KubeVirt run strategy (the check `automation`). The engine
+    // handles that case itself.
     if ((stops && stops.check !== "automation") || isAgent) simulation.mechanisms.instances.powerOff(vm);
   }
 }
@@ -46,7 +46,8 @@ export function evacuateEssentialDataCopies(
   const { model, state } = simulation.context;
   if (!site.clusters[model.hosts[host].cluster].movesCopies) return { seconds: 0, findings: [] };
   const { replicas } = simulation.mechanisms.volumes;
-  // `hostFor` skips hosts with a load of 1 here, which excludes this host and those that are already drained.
+  // Give this host and the already drained hosts a load of 1, so that `hostFor` does not choose them as
+  // targets.
   const load = Int32Array.from(state.draining).fill(1, host, host + 1);
   let seconds = 0;
   for (let replica = replicas.firstOn[host], next = NONE; replica !== NONE; replica = next) {

@@ -273,7 +273,7 @@ function whyPreempted(
   return { sentence, check: "capacity" };
 }
 
-/** Says why a VM was restarted by a drain, or why its restart after a failure waited for a person. */
+/** Explains why a drain restarted a VM, or why the VM's restart after a failure had to wait for a person. */
 function whyRestarted(
   { site, simulation }: QuestionSimulationState,
   vm: number,

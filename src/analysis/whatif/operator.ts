@@ -37,8 +37,8 @@ const RESPONSE_TIME_MAX = 30 * DAY;
 const QUIET_TIME = HOUR;
 
 /**
- * The assumed seconds for which a reboot keeps a VM or a physical machine off. The value for a physical
- * machine is near the middle of the default time for patching one.
+ * The assumed time for which a reboot keeps a VM or a physical machine off, in seconds. The value for a
+ * physical machine is near the middle of the default time that patching such a machine takes.
  */
 export const REBOOT_TIME = { vm: 5 * MINUTE, machine: 20 * MINUTE };
 
@@ -68,8 +68,8 @@ export class SimulatedEngineer {
   }
 
   /**
-   * Advances the simulation by `seconds`, repeatedly, until no VM is starting or waiting for responders and
-   * the site has settled. Otherwise a slow response would look like a VM that stays down.
+   * Advances the simulation in steps of `seconds` until no VM is starting or waiting for responders, and the
+   * site has settled. Without this wait, a VM with slow responders would appear to stay down.
    */
   waitForRecovery(seconds: number): void {
     const { simulation, recorder } = this.#probe;

@@ -77,8 +77,8 @@ export function simulateQuestionOutcomes(
 }
 
 /**
- * Adds to `actual` the findings and gaps that appear only in a forced drain, because pods without a
- * controller block the actual drain before it reaches them.
+ * Adds to `actual` the findings and gaps that appear only in a forced drain. They are missing from `actual`
+ * because pods without a controller block the normal drain first.
  */
 function withHidden(actual: QuestionOutcome, forced: QuestionOutcome | undefined): QuestionOutcome {
   const known = new Set(actual.findings.map(findingKey));
@@ -92,8 +92,8 @@ function withHidden(actual: QuestionOutcome, forced: QuestionOutcome | undefined
 }
 
 /**
- * Adds a gap for each unsuitable node that Proxmox VE's HA would choose before release 5.1.2, when it counted
- * only HA-managed guests. No export shows which release is installed.
+ * Adds a gap for each unsuitable node that an older Proxmox VE HA would choose. Before release 5.1.2, HA
+ * counted only HA-managed guests when it chose a node. No export shows which release is installed.
  */
 function withOlderHa(
   site: LiveSite,

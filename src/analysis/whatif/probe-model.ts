@@ -152,7 +152,8 @@ function withoutOwnActivity(cluster: Cluster): Cluster {
     rebalancing: { ...cluster.rebalancing, enabled: false, repairsRules: false },
     maintenance: { ...cluster.maintenance, whenBlocked: "wait", stopsWhenBlocked: false },
     ...(cluster.kubernetes && {
-      // Each node has its own limit on pods, which the resource `POD_SLOT_RESOURCE` enforces instead.
+      // Turn off the cluster-wide limit on pods per node. Each node has its own limit, which the resource
+      // `POD_SLOT_RESOURCE` enforces.
       placement: { ...cluster.placement, maxPerHost: Infinity },
       kubernetes: { ...cluster.kubernetes, deadlockRepair: undefined },
     }),

@@ -32,8 +32,9 @@ import type { LiveSite, QuestionTarget, SiteGap, SiteWorkload } from "./site.ts"
 import { slowStartGaps } from "./slow-starts.ts";
 
 /**
- * The `drains` happen one after another. The `reboots` are then drained and switched off together. The
- * `failures` occur next, before the rebooted machines return.
+ * The actions that `whatif` simulates. First, the targets in `drains` are drained one after another. Those in
+ * `reboots` are then drained and switched off together. Those in `failures` fail next, before the rebooted
+ * machines return.
  */
 export interface WhatIfQuestion {
   readonly drains: readonly QuestionTarget[];

@@ -109,7 +109,7 @@ function nodeRefusals({ site, simulation }: QuestionSimulationState, replica: nu
 }
 
 /**
- * Returns why `vm` cannot be migrated to or restarted on any other host, depending on `move`. Returns
+ * Returns why no other host can take `vm` in a migration or a restart, as selected by `move`. Returns
  * undefined if a host can take it.
  */
 export function whyNoHostTakes(

@@ -4,7 +4,7 @@ import type { QuestionTarget, SiteGap } from "./site.ts";
 
 /**
  * Returns a gap for each pod that is Pending although it seems to fit a node, because the unknown cause may
- * affect new pods too. `unfitting` lists the Pending pods that fit no node.
+ * affect new pods too. Also returns `unfitting`, the Pending pods that fit no node.
  */
 export function pendingPodGaps({ site, simulation }: QuestionSimulationState): {
   gaps: SiteGap[];

@@ -19,8 +19,8 @@ function isExceeded(site: LiveSite, { hosts, spare, step }: HostLossLimit, lost:
 }
 
 /**
- * Returns a `blocked` finding for each host reserve that would be exceeded by draining `host` in addition to
- * the `earlier` hosts.
+ * Returns a `blocked` finding for each `HostLossLimit` that would be exceeded by draining `host` in addition
+ * to the `earlier` hosts.
  */
 export function hostLossLimitDrainBlockers(
   site: LiveSite,

@@ -105,7 +105,7 @@ export interface SiteInstance {
   readonly immovable?: InstanceCheckFinding;
   /** Why a drain restarts the VM instead of migrating it. */
   readonly restarts?: InstanceCheckFinding;
-  /** Set if a drain shuts the VM down for good. */
+  /** Why a drain shuts the VM down and leaves it off. It is absent if a drain does not do so. */
   readonly stops?: InstanceCheckFinding;
   /** Set if the VM stays down after its host has failed. */
   readonly notRestarted?: InstanceCheckFinding;
@@ -117,8 +117,8 @@ export interface SiteInstance {
   /** Why a drain does not move the VM by itself, as a clause such as "DRS is off in prod". */
   readonly whyManual?: string;
   /**
-   * The placement rules that bind the VM to certain hosts, each as a phrase for messages, such as "the rule
-   * licenses".
+   * The placement rules that bind the VM to certain hosts. Each is a phrase for messages, of the form "the
+   * rule NAME".
    */
   readonly rules?: readonly string[];
 }
@@ -194,8 +194,8 @@ export interface HostLossLimit<Host = number> {
   /** The number of `hosts` that may be out of service. */
   readonly spare: number;
   /**
-   * Restricts when the reserve applies. With "drain", only drained hosts count. With "failure", it applies
-   * only once one of its hosts has failed.
+   * Restricts when this limit applies. With "drain", only drained hosts count. With "failure", the limit
+   * applies only once one of `hosts` has failed.
    */
   readonly step?: "drain" | "failure";
   /**
@@ -218,8 +218,8 @@ export interface SiteAssumption {
   /** Returns a copy of the site without this assumption, so that the more favorable case applies. */
   readonly lift: (site: LiveSite) => LiveSite;
   /**
-   * If true, the assumption affects only `blocked` findings, and the result of `lift` is ignored if any drain
-   * is still blocked in it.
+   * If true, the assumption affects only `blocked` findings. The outcome on the site that `lift` returns is
+   * then ignored if any drain is still blocked there.
    */
   readonly mustUnblock?: boolean;
   /**
@@ -248,8 +248,8 @@ export interface SiteGap extends GapComponents {
   /** If true, the gap matters only if all of `instances` are disturbed. */
   readonly needsAll?: boolean;
   /**
-   * Restricts when the gap matters: "drain" only if one of its components is drained, and "failure" only if
-   * one is lost.
+   * Restricts when the gap matters. With "drain", one of the gap's components must be drained. With
+   * "failure", one of them must be lost.
    */
   readonly step?: "drain" | "failure";
   /** The gap matters if a question drains or fails one of these failure domains by name. */
@@ -262,8 +262,8 @@ export interface SiteGap extends GapComponents {
    */
   readonly mayBlock?: boolean;
   /**
-   * The name of the component that the finding is about, if `isRemark` is set. The default is the name of the
-   * first of `hosts`.
+   * The name of the component that the gap's "noted" finding is about. It is used if `isRemark` is set, and
+   * defaults to the name of the first host in `hosts`.
    */
   readonly subject?: string;
   /** True if the gap cannot change the verdict, and is only listed as a finding of the kind "noted". */

@@ -1,6 +1,7 @@
 /**
  * Flags outages that may last longer than simulated, because a live pod took longer to start than the model
- * assumes. The observed time is no proof, because it can include an image pull or the setup of a node.
+ * assumes. The observed start time does not prove a longer outage, because it can include an image pull or
+ * the setup of a node.
  */
 import { inverseTransformValue } from "../../kernel/distributions.ts";
 import { transitiveDependencies } from "../../model/structure/terms.ts";

@@ -112,8 +112,8 @@ export function answerFromOutcome(
 }
 
 /**
- * Returns `safe_with` if further options would make all `questions` safe. Otherwise returns `next_steps`, if
- * there are any.
+ * Returns the answer's field `safe_with` if extra `whatif` options would make all `questions` safe. Otherwise
+ * returns the field `next_steps`, if there are any steps.
  */
 export function safeOptionsAndNextSteps(
   site: LiveSite,
@@ -129,7 +129,7 @@ export function safeOptionsAndNextSteps(
   return next_steps.length > 0 ? { next_steps } : {};
 }
 
-/** Returns the field `safe_with`, if further options would make all `questions` safe. */
+/** Returns the answer's field `safe_with` if extra `whatif` options would make all `questions` safe. */
 function safeWithSuggestionFor(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],

@@ -6,10 +6,10 @@
 
 /**
  * How the yearly simulation of an imported scenario treats a check:
- * - "obeyed": it concerns a lasting property, which the simulation obeys.
- * - "momentary": it concerns the state at export time, which only `whatif` applies.
- * - `{ gap }`: the simulation ignores it, and the import reports the gap with that public name.
- * - "gaps": the import reports each kind of fault as a gap of its own.
+ * - "obeyed": the check concerns a lasting property, and the simulation obeys it.
+ * - "momentary": the check concerns the state at export time, so only `whatif` applies it.
+ * - `{ gap }`: the simulation ignores the check, and the import reports a gap whose public name is `gap`.
+ * - "gaps": the import reports a separate gap for each kind of fault that the check finds.
  */
 export type PlatformCheckTreatment = "obeyed" | "momentary" | "gaps" | { readonly gap: string };
 
@@ -24,11 +24,14 @@ export interface PlatformCheckDefinition {
   readonly topic: string;
   /** The condition that must hold for the check to pass, as a sentence. */
   readonly requires: string;
-  /** The sheet, column or command that supplies the input. It is short, because a footer lists several. */
+  /**
+   * The sheet, column or command that supplies the check's input data. Keep the text short, because a footer
+   * in the output lists several inputs.
+   */
   readonly input: string;
   /** The vendor's name for the refusal, or where the vendor describes it. */
   readonly source: string;
-  /** How the yearly simulation treats the check. It is set for every check of a hypervisor platform. */
+  /** How ordinary runs (as opposed to `whatif`) treat the check. Required for hypervisor platforms. */
   readonly simulation?: PlatformCheckTreatment;
   /** True if the check applies only to drains, and cannot change the outcome of a failure. */
   readonly isDrainOnly?: boolean;

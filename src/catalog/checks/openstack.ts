@@ -1,4 +1,7 @@
-/** The checks of OpenStack. Sources are paths in openstack/nova, and inputs are `openstack` commands. */
+/**
+ * The conditions that OpenStack checks before it moves or starts a VM. Each `source` is a path in the
+ * openstack/nova repository, and each `input` is an `openstack` subcommand.
+ */
 import { CEPH_CHECK } from "./ceph.ts";
 import type { PlatformCheckTable } from "./definition.ts";
 

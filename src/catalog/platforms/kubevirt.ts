@@ -57,9 +57,10 @@ const BACKOFF =
   "kubevirt, pkg/virt-controller/watch/vm/vm.go calculateStartBackoffTime: retry n waits 10 s x n x n plus up to 50 %, at most 300 s, and retries never stop";
 
 /**
- * Returns the range of delays from a node's failure until it is marked NotReady. The grace period of `grace`
- * seconds counts from the last heartbeat, which is up to 10 s before the failure. The controller's polling
- * adds up to 5 s. `later` adds the seconds that a subsequent step takes.
+ * Returns the range of delays from a node's failure until it is marked NotReady, plus `later` seconds for a
+ * subsequent step. The grace period of `grace` seconds counts from the last heartbeat, up to 10 s before the
+ * failure. The controller's polling adds up to 5 s. In seconds, the range is:
+ * (grace - 10 + later)..(grace + 5 + later)
  */
 const notReady = (grace: number, later = 0) => `${grace - 10 + later}s..${grace + 5 + later}s`;
 

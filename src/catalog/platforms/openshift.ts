@@ -73,8 +73,8 @@ export const openshift: Platform = {
     },
   },
   options: {
-    // OpenShift 4.20 uses KubeVirt's migration defaults. HyperConverged 1.19 changes them to 20 s per GiB and
-    // one migration per node.
+    // OpenShift 4.20 uses KubeVirt's migration defaults. Version 1.19 of the HyperConverged operator changes
+    // those defaults to a timeout of 20 s per GiB and one migration per node.
     ...kubevirt.options,
     maxPods: maxPodsOption(sourced(250, "OpenShift docs, managing the maximum number of pods per node")),
     "node-monitor-grace-period": {

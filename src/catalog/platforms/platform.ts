@@ -69,7 +69,7 @@ export interface PlatformOption {
   /**
    * Translates this option's `value` into the platform-independent parameters that the simulator uses.
    * `tuned` gives access to the platform's other options by name, for parameters that depend on several
-   * options. Quantities are in SI units. `isWritten` is false if `value` is the default.
+   * options. Quantities are in SI units. `isWritten` is true if the scenario sets the option explicitly.
    */
   readonly sets: (
     value: never,
@@ -176,8 +176,8 @@ export interface Platform {
   readonly onSlowNetwork?: PolicyDefaults;
   readonly recovery: RecoveryOrRebalancingMethods;
   /**
-   * The manual recovery method (`people`) to use when a single instance group selects it. By default, the
-   * group uses the cluster's `recovery.people`.
+   * The recovery method that applies when an instance group, rather than its cluster, selects manual recovery
+   * (`people`). The default is this platform's `recovery.people`.
    */
   readonly manualGroupRecovery?: RecoveryOrRebalancingMethod;
   readonly rebalancing: RecoveryOrRebalancingMethods;

@@ -1,8 +1,8 @@
 /**
  * Proxmox VE 9. The hosts form a corosync quorum, which shares the configuration and serves as the management
- * plane. The HA manager restarts the guests assigned to it. A host that runs such guests and loses quorum is
- * reset by its watchdog; once its lock expires, the other hosts take it and start the guests. If the whole
- * cluster loses quorum, every host with HA guests resets itself.
+ * plane. The HA manager restarts the guests that are configured for HA. A host that runs such guests and
+ * loses quorum is reset by its watchdog. Once that host's lock expires, the other hosts take the lock and
+ * start the guests. If the whole cluster loses quorum, every host with HA guests resets itself.
  *
  * Sources are paths in proxmox/pve-ha-manager, proxmox/pve-docs, proxmox/pve-cluster (pmxcfs),
  * proxmox/qemu-server and ceph/ceph.

@@ -108,8 +108,8 @@ export const WAIT_FOR_HOST_RECOVERY: RecoveryOrRebalancingMethod = {
 
 /**
  * Returns the recovery method `none`, which restarts nothing on other hosts. A returning host starts its
- * instances only if the option `autostart` is set. `source` justifies that option's default, and `basis`
- * marks the default as sourced or assumed.
+ * instances only if the method's option `autostart` is true. The argument `autostart` is that option's
+ * default, and `source` justifies it. `basis` is the function `sourced` or `assumed`.
  */
 export function noRecovery(source: string, autostart = false, basis = sourced): RecoveryOrRebalancingMethod {
   return {

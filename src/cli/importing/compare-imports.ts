@@ -33,8 +33,9 @@ export interface ImportComparisonArguments {
 const CONFIDENCE = 0.95;
 
 /**
- * Compares the previous import with the new one. If interrupted, it sets the exit code and returns undefined.
- * A change in the `exempt` services and quorums is listed, but is not a failure.
+ * Compares the previous import with the new one. If the simulation is interrupted, sets the exit code and
+ * returns undefined. Changes to the services and quorums in `exempt` are listed, but do not fail the
+ * comparison.
  */
 export async function compareImports(
   before: ImportSnapshot,

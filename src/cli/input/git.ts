@@ -22,8 +22,9 @@ export class GitRepository {
   }
 
   /**
-   * Returns the repository that contains `folder`. If that is a submodule of the repository of the current
-   * working directory, it returns the outer repository, because the user's revision refers to that one.
+   * Returns the repository that contains `folder`. If that repository is a submodule of the working
+   * directory's repository, returns the latter instead, because the user's revision refers to the outer
+   * repository.
    */
   static around(folder: string): GitRepository | undefined {
     const rootOf = (path: string, inherits = false): string | undefined =>

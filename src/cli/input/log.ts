@@ -11,7 +11,7 @@ interface LogFile {
 }
 
 /**
- * Decodes the file or folder `path` and returns the result of `read` on its text. Rethrows a OutageLogError
+ * Decodes the file or folder `path` and returns the result of `read` on its text. Rethrows an OutageLogError
  * as a UsageError that gives the file, line and column of each problem.
  */
 export async function parseOutageLogFile<T>(path: string, read: (text: string) => T): Promise<T> {

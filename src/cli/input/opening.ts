@@ -74,8 +74,8 @@ export async function readPlayStart(
 }
 
 /**
- * Finds the worst simulated timeline of a stored run, unless the user chose a `replication`. Also returns a
- * warning if the installed simulation engine may not reproduce the stored results.
+ * Finds the worst replication or branch of a stored run, unless the user chose a `replication`. Also returns
+ * a warning if the installed simulation engine may not reproduce the stored results.
  */
 async function selectFromRun(
   run: StoredRun,

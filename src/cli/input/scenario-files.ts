@@ -81,8 +81,8 @@ async function entriesOf(folder: string): Promise<FolderEntry[]> {
     return isScenario ? { path } : { path, reason: "not_a_scenario" };
   });
   const classified = entries.map((entry): FolderEntry => {
-    // Skip a file that another scenario includes, but only if it includes no file itself. Files whose
-    // includes form a cycle are thus loaded, which reports the error.
+    // Skip a file that another scenario includes, unless the file has an `include` of its own. This exception
+    // ensures that files in an include cycle are loaded, so that the loader reports the cycle.
     const isFragment =
       included.has(identityOf(entry.path)) && classifyYamlFile(entry.path).include === undefined;
     return isFragment ? { ...entry, reason: "included" } : entry;

@@ -114,8 +114,8 @@ function nameInRun(file: string): { readonly name?: string } {
 }
 
 /**
- * Returns `read` with its model set to record only metrics if `isAsked` is true, and otherwise returns it
- * unchanged.
+ * Returns the scenario `read`. If `isAsked` is true, the returned scenario's model is set to record only
+ * metrics.
  */
 export function withMetricsOnly(
   read: CompiledInputScenario,

@@ -26,8 +26,8 @@ export async function readSweptScenarios(
     for (const variant of names) {
       const { model, variants: own } = baselines[i];
       const isBaseline = !own.includes(variant) && [BASELINE_VARIANT_NAME, model.name].includes(variant);
-      // With several files, every design uses the same variant, so each is named after its file's scenario
-      // instead.
+      // With several files, all scenarios use the same variant, so each keeps its file's scenario name
+      // instead of taking the variant's name.
       const name = files.length > 1 ? model.name : variant;
       const changes = files.length * names.length > 1 ? { ...overrides, name } : overrides;
       read.push(...(await readScenarios([file], changes, { variant: isBaseline ? undefined : variant })));

@@ -48,7 +48,8 @@ function methodOption(note = ""): Option {
 export const SAMPLING_METHOD_OPTION = methodOption().default("forced");
 
 /**
- * The options that may change when a run is resumed: its size, the number of workers and the output format.
+ * The options that may change when a run is resumed, such as its size, the number of workers and the output
+ * format.
  */
 export interface ResumableArguments {
   readonly replications?: number;
@@ -188,8 +189,8 @@ export function withExecutionOptions(command: Command): Command {
 
 /**
  * Throws a UsageError if both `--replications` and `--precision` are given, or if `--max-replications` is
- * given without a precision. A scenario in the 0.1.0 format can supply the precision itself. For that case,
- * `groups` holds the compiled scenarios, grouped by the run options that they share.
+ * given without a precision. A scenario in the 0.1.0 format can supply the precision itself, so `groups` is
+ * checked for one. Each group holds compiled scenarios that share their run options.
  */
 export function checkRunOptions(options: RunSizeArguments, groups: readonly (readonly Model[])[] = []): void {
   const { replications, precision, maxReplications } = options;

@@ -19,7 +19,7 @@ export function parseReplications(text: string): number {
   return parseWhole(text, " of replications", REPLICATIONS_MAX);
 }
 
-/** Parses the number of design points in a sweep. */
+/** Parses the number of designs in a sweep. */
 export function parseDesignCount(text: string): number {
   return parseWhole(text, "", SWEEP_DESIGNS_MAX);
 }

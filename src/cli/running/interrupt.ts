@@ -72,8 +72,8 @@ export function installInterruptHandlers(
 }
 
 /**
- * Returns whether the command should print its result. It should not if a resumed run was interrupted again,
- * which leaves no new result.
+ * Returns whether the command should print its result. Returns false if a resumed run was interrupted again,
+ * because such a run has no new result.
  */
 export function shouldPrintResult(
   { signal }: InterruptState,

@@ -25,9 +25,9 @@ const REPAINT_MS = 100;
  */
 const POLL_MS = 1000;
 /**
- * Without a terminal, a progress line is printed every `LINE_AFTER_MS` milliseconds. It is printed sooner
- * once a further fraction `LINE_SHARE` of the work is done and `LINE_SHARE_AFTER_MS` milliseconds have
- * passed.
+ * The interval between progress lines without a terminal, in milliseconds. A line is printed sooner if, since
+ * the last line, the fraction `LINE_SHARE` of the work has been done and `LINE_SHARE_AFTER_MS` milliseconds
+ * have passed.
  */
 const LINE_AFTER_MS = 10_000;
 const LINE_SHARE = 0.1;
@@ -44,7 +44,7 @@ const GAP = "  ";
 
 const PROVISIONAL_LINES = 8;
 
-/** The expected duration of a task is announced on a line of its own if it exceeds this many seconds. */
+/** The threshold, in seconds, above which a task's expected duration is announced on a line of its own. */
 const ANNOUNCED_SECONDS_MIN = 60;
 
 interface TimedProgress extends Progress {
@@ -174,8 +174,8 @@ export class ProgressPrinter {
     const columns = Math.max(0, terminalWidthOf(this.#out) - 1);
     const text = fittingText(progress, this.#label, this.#current, columns);
     const bar = this.#bar(progress, columns - text.length - GAP.length);
-    // Move the cursor back up to the progress line, so that a later message can erase both that line and the
-    // provisional result below it.
+    // Print the provisional result below the progress line. Then move the cursor back up to that line, so
+    // that a later message can erase both.
     const lines = this.#provisional.map(
       (line) => `\n${escapeUnsafeCharacters(line).replaceAll("\n", " ").slice(0, columns)}`,
     );

@@ -14,9 +14,9 @@ type Settings = Pick<Model, "legacy">;
 export const LEGACY_DEFAULT_REPLICATIONS = 200;
 
 /**
- * A sentinel precision that means "use the precision that the scenario file states for each service". As an
- * overall target, it is met by any estimate. It is a number so that request.json can store it and `quorate
- * resume` can repeat the run.
+ * A sentinel precision that means "use the precision that the scenario file states for each service". The
+ * value is so large that any estimate meets it as an overall target. It is a number so that request.json can
+ * store it and `quorate resume` can repeat the run.
  */
 export const PRECISION_FROM_SCENARIO = Number.MAX_VALUE;
 

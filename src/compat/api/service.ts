@@ -49,9 +49,9 @@ function outagesOf(metrics: Metrics, record: ServiceAccumulator): OutageDuration
   const { outage_duration_mean: mean, outage_duration_median: median, outage_duration_p95: p95 } = metrics;
   if (mean === undefined || median === undefined || p95 === undefined) return undefined;
   const { length: count, replications } = record.outages;
-  // Restore the meaning that `observations` had in release 0.1.0. For the mean, it counts the replications
-  // that had an outage. For the median and p95, it counts the outages. Current estimates count all
-  // replications instead.
+  // Restore the meaning that `observations` had in release 0.1.0. For the mean, the field counts the
+  // replications that had an outage. For the median and p95, it counts the outages. In current estimates, the
+  // field counts all replications.
   return {
     count,
     replications,
@@ -100,8 +100,8 @@ export function legacyObjectiveFieldsOf(
       left: metrics.error_budget_left!,
       ...(leftShare && { leftShare }),
     },
-    // The current API gives NaN for the replications needed to decide the SLO in two cases: only one
-    // replication was run, or no number would suffice. Release 0.1.0 gives Infinity in the second case.
+    // In the current API, `replications_to_decide` is NaN in two cases: only one replication was run, or no
+    // number of replications would decide the SLO. Release 0.1.0 gives Infinity in the second case.
     ...(toDecide && {
       replicationsToDecide:
         Number.isNaN(toDecide.estimate) && record.replications > 1

@@ -74,7 +74,7 @@ function hostsOf(
 ): { hosts: OldYamlMap; array: unknown } {
   const { places } = context;
   // In 0.1.0, the failure mode that a bad patch triggers is defined on the hosts. The current format defines
-  // it on the maintenance rollout, so it is removed from the hosts.
+  // that mode on the maintenance rollout, so remove the mode from the hosts.
   const bad = String(asMapOrEmpty(asMapOrEmpty(maintenance).badPatch).failure);
   const groups = hostGroupsOf(asMapOrEmpty(written));
   const dependencies = groups.map(([, spec]) => places.of(spec.in));
@@ -137,8 +137,8 @@ function netBandwidth(network: unknown, share: unknown, platform: unknown): unkn
 }
 
 /**
- * Returns a copy of the map `failures` that omits the failure mode `name` if it has `lifetime: never` (it
- * occurs only when triggered).
+ * Returns a copy of the map `failures`. The copy omits the failure mode `name` if that mode has `lifetime:
+ * never`, which means that it occurs only when triggered.
  */
 function without(failures: unknown, name: string): unknown {
   return isMap(failures)

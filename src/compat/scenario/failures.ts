@@ -30,9 +30,9 @@ export function translateTimeDistribution(value: unknown): unknown {
 }
 
 /**
- * Removes the duplicate parameters from a lognormal distribution pasted from `quorate fit --json`, which
- * prints them both at the top level and under the key `lognormal`. Only the key `lognormal` is kept, because
- * that is the 0.1.0 form.
+ * Removes the duplicate parameters from a lognormal distribution pasted from `quorate fit --json`. That
+ * command prints each parameter twice: at the top level and under the key `lognormal`. Only the key
+ * `lognormal` is kept, because that is the 0.1.0 form.
  */
 export function dedupeLognormalParameters(distribution: OldYamlMap): OldYamlMap {
   const { lognormal, ...parameters } = distribution;

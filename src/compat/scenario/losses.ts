@@ -149,9 +149,9 @@ function clusterAspects(
   const { maintenance = {}, admission = {} } = spec;
   const changeOf = (model: Model) =>
     model.changes.findIndex(({ stages }) => model.hosts[stages[0].subjects[0]].cluster === index);
-  // Whether rollouts are the only source of host maintenance, with no proactive HA and no scripted
-  // maintenance. A rollout can override the cluster's `work` and `whenBlocked` settings, so in this case only
-  // the rollout's values need to be compared.
+  // True if rollouts are the only source of host maintenance, with no proactive HA and no scripted
+  // maintenance. A rollout can override the cluster's `work` and `whenBlocked` settings. If this is true, the
+  // rollout's overrides are therefore compared instead of the cluster's values.
   const isOnlyInRollouts =
     original.clusters[index].proactive.mode === "off" &&
     !old.script?.some(({ maintain }) => maintain !== undefined);

@@ -37,10 +37,10 @@ export class NameTranslator {
   }
 
   /**
-   * Translates a 0.1.0 reference to hosts, `cluster` or `cluster/group`, into the bare cluster or group name
-   * if that is unambiguous, and otherwise into `cluster/group` for each host group. A service with the same
-   * name also makes a name ambiguous, unless `isCounted` is set. Set it when the name follows a count, as in
-   * `2 of web`, where it cannot mean a service.
+   * Translates a 0.1.0 reference to hosts, which is `cluster` or `cluster/group`. Returns the bare cluster or
+   * group name if that is unambiguous, and otherwise `cluster/group` for each host group. A service with the
+   * same name also makes a name ambiguous, unless `isCounted` is true. `isCounted` means that the name
+   * follows a count, as in `2 of web`, and so cannot be a service.
    */
   hosts(name: string, isCounted: boolean): string[] {
     const [cluster, group] = name.split("/");

@@ -30,8 +30,8 @@ import { translateOldScenario } from "./translate.ts";
  */
 export interface LegacyScenario {
   /**
-   * The scenario as written, after applying the selected variant and the overrides and reading the files of
-   * empirical distributions.
+   * The scenario as written, with the selected variant and the overrides applied. The values of empirical
+   * distributions have been read from their files.
    */
   readonly written: OldYamlMap;
   readonly expansion: HostedControlPlaneExpansion;

@@ -135,8 +135,8 @@ export class DomainTranslator {
 
   /**
    * Translates a 0.1.0 `level`, the label that groups failure domains, into a name that selects those domains
-   * in the current format. That is normally their kind, such as `rack`. If only one entry under `domains` has
-   * the level and the kind would also select other entries, it is that entry's name.
+   * in the current format. The result is normally the domains' kind, such as `rack`. If the kind would also
+   * select other entries under `domains`, and only one entry has the level, the result is that entry's name.
    */
   called(level: unknown): unknown {
     const names = domainsOfLevel(this.#domains, level);

@@ -82,10 +82,10 @@ function needOf(term: OldYamlMap, names: NameTranslator): string[] {
 }
 
 /**
- * Shortens a converted scenario by merging a hosted control plane's tenant services (`NAME-1`, `NAME-2`, ...)
- * into one service with a `count`, and their instance groups into `etcd` and `api`, which the key `per`
- * repeats for each tenant. Does nothing if the tenants differ, or if the cluster already has a group named
- * `etcd` or `api`. It also merges only the last control plane listed, so that the order of services is
+ * Shortens a converted scenario by merging the tenants of a hosted control plane. Their services (`NAME-1`,
+ * `NAME-2`, ...) become one service with a `count`. Their instance groups become `etcd` and `api`, which the
+ * key `per` repeats for each tenant. Does nothing if the tenants differ, or if the cluster already has a
+ * group named `etcd` or `api`. Only the last control plane listed is merged, so that the order of services is
  * preserved.
  */
 export function mergeTenantServices(

@@ -21,15 +21,16 @@ import { addTriggeredFailures } from "./triggered-failures.ts";
 
 interface TranslateOptions {
   /**
-   * When translating a variant, its baseline scenario in the current format. A maintenance rollout that also
-   * exists in the baseline keeps the baseline's name.
+   * The baseline scenario in the current format, if a variant is being translated. A maintenance rollout that
+   * also exists in the baseline keeps the name that it has there.
    */
   readonly base?: OldYamlMap;
   readonly recordings?: ReadonlyMap<string, OutageLogContents>;
   /**
-   * True if the translated scenario will be simulated, and false if it is for `quorate convert`. When true,
-   * common causes keep referring to domains by their 0.1.0 `level`, and the effect and default grace period
-   * of losing a domain are not translated, because the code in apply/ sets them on the model.
+   * True if the translated scenario will be simulated, and false if it is for `quorate convert`. If true,
+   * common causes keep referring to domains by their 0.1.0 `level`. The effect of losing a domain and the
+   * default of its grace period (`lasts`) are not translated either. The code in apply/ sets all of these on
+   * the model.
    */
   readonly isForRun?: boolean;
 }

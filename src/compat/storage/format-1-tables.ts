@@ -7,9 +7,10 @@ import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
 import { DEPRECATED_COMPONENT_COLUMN } from "./old-columns.ts";
 
 /**
- * Adds the columns of format 2 to a table of format 1: `part` as a copy of the column `component`, an
- * importance-sampling weight of 1 and no branch (0.1.0 had only plain Monte Carlo), and nulls for values that
- * 0.1.0 did not record.
+ * Adds the columns of format 2 to a table of format 1:
+ * - `part` is a copy of the column `component`.
+ * - The importance-sampling weight is 1 and there is no branch, because 0.1.0 had only plain Monte Carlo.
+ * - Values that 0.1.0 did not record are null.
  */
 export function tableFromFormat1(source: OpenTableReader, table: string): OpenTableReader {
   const hasComponent = source.columns.some(({ name }) => name === DEPRECATED_COMPONENT_COLUMN.name);

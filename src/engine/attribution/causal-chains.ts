@@ -1,6 +1,7 @@
 /**
- * For each service that is down, stores the chains of components that led from the root causes to its outage,
- * such as rack, host, instance, service. The chains reflect the moment when the outage began.
+ * For each service that is down, stores the chains of components that lead from the service to the root
+ * causes of its outage, such as service, instance, host, rack. The chains reflect the moment when the outage
+ * began.
  */
 
 import type { StateArrays } from "../../kernel/arrays.ts";

@@ -86,8 +86,8 @@ export class DisplayStatusTracker {
   private rows: (readonly [time: number, part: number, condition: number, host: number])[] = [];
 
   /**
-   * Allocates simulation state arrays, so it must be called before the engine is sealed, which fixes the
-   * layout of its state.
+   * Allocates simulation state arrays. Create the tracker before the engine is sealed, because sealing fixes
+   * the layout of the engine's state.
    */
   constructor(context: MechanismContext, reasons: DownReasonRecords, degradation: DegradationTracker) {
     this.degradation = degradation;

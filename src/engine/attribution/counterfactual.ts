@@ -23,8 +23,8 @@ export class CounterfactualEvaluator {
   private readonly terms: RequirementCache;
   private readonly partOf: (incident: number) => number;
   /**
-   * For each component, the sequence number of the last query (a call of `evaluate`) that found that it would
-   * be up. If that number equals `query`, the component need not be evaluated again.
+   * For each component, the sequence number of the last query (a call of `evaluate`) in which the component
+   * was found to be up. If that number equals `query`, the component need not be evaluated again.
    */
   private readonly upIn: Float64Array;
   /**
@@ -36,8 +36,8 @@ export class CounterfactualEvaluator {
   private query = 0;
   private pass = 0;
   /**
-   * For each component, the number of the last evaluation pass that assumed it to be down in order to break a
-   * dependency cycle. If that pass then finds the component up, it must be repeated.
+   * For each component, the number of the last evaluation pass that assumed the component to be down in order
+   * to break a dependency cycle. If that pass then finds the component up, the pass must be repeated.
    */
   private readonly takenAsDown: Float64Array;
   /**
@@ -120,10 +120,10 @@ export class CounterfactualEvaluator {
   }
 
   /**
-   * Returns whether `service` would be up if the components marked in `excluded` had never failed. It walks
-   * the service's dependencies, which can form a cycle: the management plane may run on instances that need
-   * it to restart. When the walk comes back to a component that it is still evaluating, it assumes that the
-   * component is down. If that assumption proves wrong, the walk is repeated.
+   * Returns whether `service` would be up if the components marked in `excluded` had never failed. The
+   * service's dependencies can form a cycle. For example, the management plane may run on instances that
+   * cannot restart without it. When the walk of the dependencies returns to a component that is still being
+   * evaluated, that component is assumed to be down. If the assumption proves wrong, the walk is repeated.
    */
   private evaluate(service: number): boolean {
     this.query++;
@@ -179,9 +179,9 @@ export class CounterfactualEvaluator {
   }
 
   /**
-   * Returns whether `service` would have a primary if the excluded components had never failed. It would if
-   * an excluded component caused the loss of the primary, or if the failover waits for a down component that
-   * would then be up.
+   * Returns whether `service` would have a primary if the excluded components had never failed. This is true
+   * if an excluded component caused the loss of the primary. It is also true if the failover is waiting for a
+   * down component that would be up without those failures.
    */
   private wouldHavePrimary(service: number): boolean {
     const { roles, up } = this.reasons;

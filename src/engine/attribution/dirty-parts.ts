@@ -60,8 +60,8 @@ export class DirtyComponentSet {
   }
 
   /**
-   * Returns whether all components count as changed, and clears that flag. The flag is set initially, by
-   * `addAll` or its rollback, and when too many individual components have changed.
+   * Returns whether all components count as changed, and clears that flag. The flag starts out set. It is set
+   * again by `addAll`, by rolling back an `addAll`, and when too many individual components have changed.
    */
   takeAll(): boolean {
     const isAllDirty = this.isAllDirty;

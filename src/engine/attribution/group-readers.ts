@@ -1,6 +1,6 @@
 /**
- * Finds, for each instance group, the services whose downtime attribution can change when one of its
- * instances does.
+ * Finds, for each instance group, the services whose downtime attribution can be affected by a change in one
+ * of the group's instances.
  */
 import type { Model } from "../../model/model.ts";
 import type { ComponentRef } from "../../model/services.ts";

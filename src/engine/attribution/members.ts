@@ -61,8 +61,8 @@ export class DownMemberTracker {
   private readonly downParts: BitSet;
   private readonly classes = new Map<number, SameCauseMemberGroup>();
   /**
-   * The values of the map `classes`, cached as an array. It is reset to undefined when an equivalence class
-   * is added or removed.
+   * The values of the map `classes`, cached as an array. The cache is reset to undefined when a
+   * `SameCauseMemberGroup` is added or removed.
    */
   private classList: SameCauseMemberGroup[] | undefined = [];
   /**

@@ -300,9 +300,9 @@ export class OutageAttribution {
 
   /**
    * Finds the causal chains of a new outage, after all events at its start time have run. Only the triggering
-   * incident and the incidents needed to explain the outage keep their chains. For example, if the trigger
-   * would have caused the outage together with either of two older incidents, the older of those two is
-   * dropped.
+   * incident and the incidents needed to explain the outage keep their chains. For example, if either of two
+   * earlier incidents is enough to cause the outage together with the trigger, only the more recent of the
+   * two is kept.
    */
   private findChains(service: number): void {
     this.isNew[service] = 0;

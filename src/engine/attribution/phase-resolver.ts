@@ -1,8 +1,8 @@
 /**
  * Determines the recovery phase of a service that is down: the step that it waits for, such as a boot or a
- * repair. If a k-of-n requirement needs d more components, its down components are ordered from nearest to
- * farthest from recovery, and the d-th gives its phase. A service with several unmet requirements takes the
- * phase that is farthest from recovery.
+ * repair. If a k-of-n requirement needs d more components, its down components are sorted from nearest to
+ * farthest from recovery, and the requirement takes the phase of the d-th one. A service with several unmet
+ * requirements takes the phase that is farthest from recovery.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
@@ -158,10 +158,10 @@ export class RecoveryPhaseResolver {
 
   /**
    * Returns the recovery phase of a quorum group that has lost its majority. Members are assumed to return in
-   * the order of `RECOVERY_PHASES`, and the member that would complete the majority gives the phase. Members
-   * that lost their disks do not count, because they cannot be replaced without a majority. If too few
-   * members have disks, the phase is `RESTORE_PHASE`. If none can vote either, the group first waits for a
-   * member with a disk to return.
+   * the order of `RECOVERY_PHASES`, and the result is the phase of the member that would complete the
+   * majority. Members that lost their disks do not count, because they cannot be replaced without a majority.
+   * If too few members have disks, the result is `RESTORE_PHASE`. However, if no member can vote at all, the
+   * group first waits for a member with a disk to return, and takes that member's phase.
    */
   private phaseOfMissingVoters(quorum: number): RecoveryPhase {
     const { firstMember, memberPart, diskIncident, up } = this.reasons;
@@ -225,9 +225,9 @@ export class RecoveryPhaseResolver {
   private phaseOfLostInstance(instance: number): RecoveryPhase {
     const phase = this.reasons.instancePhase[instance];
     const host = this.reasons.instanceHost[instance];
-    // While no host of the cluster is in service, the instance must also wait for a host. Take the phase of
-    // the host that is expected back first, and return it if it is further from recovery than the instance's
-    // own phase. For example, waiting for a repair outranks waiting for detection.
+    // While no host of the cluster is in service, the instance must also wait for a host. Return the phase of
+    // the host that is expected back first, if that phase is farther from recovery than the instance's own.
+    // For example, waiting for a repair outranks waiting for detection.
     const cluster = this.state.clusterOf(instance);
     if (phase > BOOT_PHASE && phase <= DETECTION_PHASE && !this.reasons.isAnyHostServing(cluster)) {
       const nearest = this.nearestHostPhase(cluster);

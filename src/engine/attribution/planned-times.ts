@@ -49,7 +49,7 @@ export class PlannedDowntimeTracker {
       if (planned.has(incidents.causeOf(incident))) this.isWorkFound = true;
       else this.isFailureFound = true;
       // A failure that planned work triggers, such as a stuck start, shares the incident of that work. Look
-      // for such failures along the chain, so that their downtime does not count as planned.
+      // for such failures along the causal chain, so that their downtime does not count as planned.
       for (let step = 0; step < depth; step++)
         for (let i = start[chain[step]]; i < start[chain[step] + 1]; i++)
           if (reasons.processIncident[items[i]] === incident) this.isFailureFound = true;

@@ -43,8 +43,8 @@ export class DownReasonRecorder extends Listener {
    */
   private readonly ownerOf: Int32Array;
   /**
-   * For each service, the clusters whose instances may need it in order to start, as their management plane
-   * or as a pod's startup dependency.
+   * For each service, the clusters whose instances may be unable to start without that service, because it is
+   * the cluster's management plane or a pod's startup dependency.
    */
   private readonly gatedClusters: readonly Set<number>[];
   /** For each domain, the hosts that depend on it directly or indirectly. */

@@ -170,8 +170,9 @@ export class DownReasonRecords {
    */
   moment = 0;
   /**
-   * The cached result of the latest `holdersDown` call. `down` lists the unavailable components that store
-   * replicas of the volume with the ID `set`. The entry is valid while its `moment` equals `this.moment`.
+   * The cached result of the latest `holdersDown` call. `set` is the ID of the volume, and `down` lists the
+   * unavailable components that store its replicas. The entry is valid while its `moment` equals
+   * `this.moment`.
    */
   private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
   /** The number of hosts in each cluster that are up and have their storage. */
@@ -299,8 +300,8 @@ export class DownReasonRecords {
   }
 
   /**
-   * Returns an ID for the instance's volume, or -1 if its disk is in no datastore. Volumes that always go up
-   * and down together have the same ID.
+   * Returns an ID for the instance's volume, or -1 if the instance's disk is not on a datastore. Volumes that
+   * always go up and down together have the same ID.
    */
   volumeOf(instance: number): number {
     const set = this.holders.dataSetOf(instance);
@@ -334,7 +335,7 @@ export class DownReasonRecords {
     return this.isPaused[instance] === 1 ? "pause" : "volume";
   }
 
-  /** Returns what keeps an instance that is not running from running again. */
+  /** Returns what prevents a lost or stopped instance from running again. */
   ofLostInstance(instance: number): LostInstanceReason {
     const phase = this.instancePhase[instance];
     if (phase === STORAGE_PHASE) return "volume";

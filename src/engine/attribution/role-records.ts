@@ -71,7 +71,8 @@ export class PrimaryLossRecords {
   }
 
   waiting(service: number, wait: PrimaryWaitReason, primary: number, incident: number): void {
-    // A failover that responders perform manually stays in the `OPERATOR` phase.
+    // If responders perform the failover manually, the service stays in the `OPERATOR` phase during the
+    // failover.
     const isManual = wait === "failover" && this.isWaiting(service) && this.phase[service] === OPERATOR;
     this.incident[service] = incident;
     this.primary[service] = primary;

@@ -92,8 +92,9 @@ export class RequirementShortfallCache {
   }
 
   /**
-   * Records whether the grace period of a lost dependency has run out, such as the time that a host survives
-   * without cooling. `part` is the host or domain, and `position` is the index in its list of dependencies.
+   * Records whether a lost dependency has outlasted its grace period, such as the time that a host survives
+   * without cooling. `part` is the host or domain, and `position` is the dependency's index in that
+   * component's `requirements`.
    */
   setInEffect(part: number, position: number, isInEffect: boolean): void {
     this.isInEffect[this.groupOf[part].first + position] = isInEffect ? 1 : 0;

@@ -1,8 +1,7 @@
 /**
- * A fast path for outage attribution that finds the sole cause of a host or instance being down. If exactly
- * one incident keeps the component down, walking the fault tree would find only that incident, and the
- * counterfactual check (would the component be up without this failure?) would succeed, so both steps can be
- * skipped.
+ * A fast path for outage attribution that finds the one incident that keeps a host or instance down. If there
+ * is exactly one, two steps can be skipped. The walk of the fault tree would find only that incident, and the
+ * counterfactual check (would the component be up without this failure?) would succeed.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { PackedLists } from "../../model/lists.ts";
@@ -220,8 +219,8 @@ export class SoleCauseFinder {
   }
 
   /**
-   * Returns the single incident that explains why a component is down, -1 if there is none, or `MULTI_CAUSE`
-   * if there are several. It considers the active failures that the first argument lists for `owner`, and the
+   * Returns the single incident that keeps a component down, -1 if no incident does, or `MULTI_CAUSE` if
+   * several do. The candidates are the active failures that the first argument lists for `owner`, and the
    * outages of the failure domains in `lacking` (component indices).
    */
   private causeAmong({ start, items }: PackedLists, owner: number, lacking: readonly number[]): number {

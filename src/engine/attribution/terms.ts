@@ -17,8 +17,8 @@ export interface RequirementState {
   readonly need: number;
   readonly members: DownMemberTracker;
   /**
-   * The index of `members` in `RequirementCache.members`. Requirements over the same components share one
-   * entry there.
+   * The index of this requirement's `members` tracker in the array `RequirementCache.members`. Requirements
+   * over the same components share one tracker.
    */
   readonly index: number;
 }
@@ -40,8 +40,8 @@ export interface DownReasonCallbacks {
   originOf(incident: number): number;
   phaseOf(part: number): RecoveryPhase;
   /**
-   * If no host of `cluster` is in service, all its instances must wait for one, and this returns the phase of
-   * the host nearest to recovery. Otherwise it returns `NO_PHASE`.
+   * Returns the recovery phase of the host of `cluster` that is nearest to recovery, or `NO_PHASE` if any
+   * host is in service. While no host is in service, all instances of the cluster must wait for one.
    */
   clusterPhaseOf(cluster: number): RecoveryPhase;
 }
@@ -54,9 +54,9 @@ export class RequirementCache {
   private readonly ofCluster: readonly RequirementState[];
   private readonly members: DownMemberTracker[] = [];
   /**
-   * For each entry of `members`, 1 if its cached record of down components is updated on every change, and 0
-   * if the record is stale and will be rebuilt on its next use. An entry covers one set of components, such
-   * as a service's replicas or a cluster's hosts.
+   * For each tracker in `members`, 1 if the tracker is updated on every change, or 0 if it is stale and will
+   * be rebuilt on its next use. A tracker records which components of one set are down, such as a service's
+   * replicas or a cluster's hosts.
    */
   private readonly isCurrent: Uint8Array;
   /**
@@ -70,9 +70,9 @@ export class RequirementCache {
    */
   private readonly dependents: number[][];
   /**
-   * For each instance, by component index, the host whose `dependents` list the instance was last added to.
-   * The value is -1 if there is no such host or that list has been cleared. Checking it avoids adding the
-   * instance to the same list again.
+   * For each instance, by component index, the host under which the instance was last listed in `dependents`.
+   * The value is -1 if the instance was never listed or that host's list has been cleared. This prevents
+   * duplicate entries in a list.
    */
   private readonly listedAt: Int32Array;
   /**

@@ -44,8 +44,8 @@ export function failureEventHandlers(
   const namedByScript = new Set(model.script.flatMap(({ mode, processes }) => (mode ? processes : [])));
 
   /**
-   * Returns whether `process` counts as a random failure: either it occurs spontaneously, or a script injects
-   * it by name to imitate such a failure.
+   * Returns whether `process` counts as a random failure. It does if it can occur spontaneously, or if the
+   * script names its failure mode to imitate a spontaneous failure.
    */
   function isRandom(process: number): boolean {
     const { lifetime, atStart } = model.processes[process];

@@ -159,8 +159,8 @@ export function hostSupplyEventHandlers(context: MechanismContext, mechanisms: M
       else migrations.hostCutOff(host);
       if (isOfAgent && !state.isolates(host, effect)) return;
       if (state.hostPhase[host] !== HOST_UP) return;
-      // Check whether the host is the primary before calling `detection.hostCutOff`, which can elect another
-      // one.
+      // Check whether this is the cluster's primary host first, because `detection.hostCutOff` can elect
+      // another primary host.
       const wasPrimary = detection.primaryOf(model.hosts[host].cluster) === host;
       detection.hostCutOff(host);
       isolation.hostCutOff(host, wasPrimary);
@@ -169,8 +169,8 @@ export function hostSupplyEventHandlers(context: MechanismContext, mechanisms: M
 
     effectEnded(host, effect) {
       if (effect === "down") {
-        // A host can fail to start when its power returns. `powerReturned` decides that at random. It must
-        // run before `hosts.repaired`, which would otherwise start the host.
+        // `powerReturned` draws whether the host fails to start now that it has power. That call must come
+        // first, because `hosts.repaired` would otherwise start the host.
         failures.powerReturned(host);
         hosts.repaired(host, true);
       }

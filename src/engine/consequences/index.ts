@@ -1,13 +1,13 @@
 /**
- * Decides which mechanisms react to each event, and in which order. Comments in these files mark the orders
- * that correctness depends on. They follow three rules:
- * 1. A mechanism that can prevent a component from being up reacts before `refresh` publishes that it is up.
- * 2. The state of hosts and volumes is published before that of the instances on them.
+ * Decides which mechanisms react to each event, and in which order. Where correctness depends on the order of
+ * calls, a comment in the handler says so. Three rules govern those cases:
+ * 1. A mechanism that can keep a component down reacts before `refresh` announces that the component is up.
+ * 2. The state of hosts and volumes is announced before the state of the instances on them.
  * 3. A mechanism that wants free capacity schedules an attempt for the same instant, and so sees the final
- * state. The first to schedule one gets the capacity.
+ *    state. The first mechanism to schedule an attempt gets the capacity.
  *
- * Any other order is arbitrary, but changing it can still change results: timers that are due at the same
- * time fire in the order in which they were scheduled.
+ * Outside these rules the order is arbitrary, but changing it can still change results, because simultaneous
+ * timers fire in the order in which they were scheduled.
  */
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";

@@ -150,8 +150,9 @@ export class DisasterTest {
 
   /**
    * Observes the services for at least `least` seconds, and then until all are up or `RECOVERY_TIME_LIMIT`
-   * has passed. If responders were called, it reruns the test without them to find the services that need
-   * them. The callback `repeat` must replay the test up to the start of the observation.
+   * has passed. If responders were called, the test is run again without responders, to find the services
+   * that cannot recover unaided. The callback `repeat` must replay the test up to the start of the
+   * observation.
    */
   private observe(least: number, repeat: () => void): RecoveryOutcome[] {
     const { simulation, watch } = this;
@@ -195,7 +196,7 @@ class RecoveryWatch extends Listener {
   private readonly dataLoss: Float64Array;
   /**
    * For each service, 1 if it was down for a manual switchover or a restore from backup. The rerun without
-   * responders misses such work, because it does not wait for them.
+   * responders cannot detect this manual work, because the work proceeds without waiting for responders.
    */
   private readonly isManual: Uint8Array;
   /** The time in seconds at which the latest manual switchover of a primary began. */

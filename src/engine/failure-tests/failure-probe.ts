@@ -19,8 +19,8 @@ export class FailureTestSimulation extends Simulation {
   }
 
   /**
-   * Restores the healthy state, injects the scripted `events` and simulates the next `seconds`. Returns the
-   * number of simulation events processed.
+   * Restores the healthy state, injects the scripted `events` and simulates for `seconds` seconds. Returns
+   * the number of simulation events processed.
    */
   tryFailure(events: readonly number[], seconds: number): number {
     if (this.healthy === undefined) throw new Error("the probe has not begun");

@@ -13,11 +13,13 @@ import type { ClusterState } from "../state/state.ts";
 import { FailureTestSimulation } from "./failure-probe.ts";
 import type { SampledPlacement } from "./sampled-placements.ts";
 
-/** The seed is constant, so that the outcome depends only on the scenario. */
+/**
+ * The random seed of all peak load tests. It is constant, so that the outcome depends only on the scenario.
+ */
 const SEED = "peak load";
 /**
- * The failure occurs after one hour, so that load balancing can act first. The test then allows two days for
- * recovery, including manual work.
+ * The timing of a peak load test, in seconds. The failure occurs after one hour, so that load balancing can
+ * act first. The test then allows two days for recovery, including manual work.
  */
 const TIMES = { at: HOUR, apart: 0, duration: 2 * DAY };
 /** The factor by which `withAmpleHosts` enlarges every host. */

@@ -24,8 +24,8 @@ const SAMPLE_MIN = 8;
  */
 const WORK_MAX = 150_000;
 /**
- * The Kubernetes scheduler scores every node for every pod. In the work budget `WORK_MAX`, this many scores
- * cost as much as one component.
+ * The number of Kubernetes scheduler scores that cost as much as one component in the work budget `WORK_MAX`.
+ * The scheduler scores every node for every pod.
  */
 const SCORES_PER_COMPONENT = 50;
 
@@ -54,9 +54,9 @@ export function sampledPlacements(model: Model, limit = SAMPLE_MAX, work = 0): r
 }
 
 /**
- * Returns a function that explains why an instance fits on no host. It examines the first of the sampled
- * `placements` in which that instance has no host, and returns undefined if admission control refused the
- * instance.
+ * Returns a function that explains why an instance fits on no host. That function examines the first of the
+ * sampled `placements` in which the instance has no host, and returns undefined if admission control refused
+ * the instance.
  */
 export function createPlacementFailureExplainer(
   model: Model,

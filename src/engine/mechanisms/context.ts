@@ -35,11 +35,11 @@ export type ComponentFilter = (part: number) => boolean;
 /** A class that simulates one aspect of the platform, such as migration. */
 export interface Mechanism {
   /**
-   * Returns whether the mechanism still has work left from a failure after every affected component is back,
-   * such as restoring redundancy or delivering a delayed failure. An importance-sampling branch runs until no
-   * mechanism has such work. A mechanism that never has any sets this property to `false`. If `isIncluded` is
-   * false for a component, work on it may be ignored, and must be ignored if routine operations can also
-   * cause that work.
+   * Returns whether a failure has left work that outlasts the recovery of all affected components, such as
+   * restoring redundancy or delivering a delayed failure. An importance-sampling branch runs until no
+   * mechanism has such work. A mechanism that never has any sets this property to `false`. Work on a
+   * component that `isIncluded` rejects may be ignored. It must be ignored if routine operations can cause
+   * the same work.
    */
   readonly hasUnfinishedWork: ((isIncluded: ComponentFilter) => boolean) | false;
 }

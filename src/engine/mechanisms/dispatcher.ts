@@ -11,9 +11,8 @@ export abstract class Listener extends Events {}
 
 /**
  * Event handlers written as an object literal. TypeScript rejects unknown keys in a literal, which catches
- * misspelled event names. It has no such check for a class instance, so classes must extend `Listener`
- * instead. The index signature enforces this, because object literals satisfy an index signature implicitly
- * and class instances do not.
+ * misspelled event names. Class instances get no such check, so classes must extend `Listener` instead. The
+ * index signature keeps class instances out of this type, because only object literals satisfy it implicitly.
  */
 export type EventHandlers = Partial<Events> & { readonly [key: symbol]: never };
 

@@ -17,9 +17,9 @@ import type { MigrationOutcome, MigrationReason } from "./migration/outcomes.ts"
 import { SiteEvents } from "./sites/events.ts";
 
 /**
- * The list of events, with one method for each. A method does nothing until `connect` attaches listeners. A
- * `part` parameter is the index of a component (host, instance, failure domain, quorum group or service),
- * numbered as in `ComponentNumbering`.
+ * The list of events, with one method for each. A method does nothing until `connectListeners` attaches
+ * listeners. A `part` parameter is the index of a component (host, instance, failure domain, quorum group or
+ * service), numbered as in `ComponentNumbering`.
  */
 export class Events extends SiteEvents {
   /**
@@ -34,8 +34,8 @@ export class Events extends SiteEvents {
   noted(_event: TimelineEvent, _subject: number, _at?: number): void {}
 
   /**
-   * A random failure is about to occur or to be announced. `_source` identifies it, such as the crash of one
-   * particular host. `FailureSourceNumbers` defines the numbering.
+   * A random failure, or the advance warning of one, is about to occur. `_source` identifies the failure,
+   * such as the crash of one particular host. `FailureSourceNumbers` defines the numbering.
    */
   sourceFailing(_source: number): void {}
   /**
@@ -113,8 +113,8 @@ export class Events extends SiteEvents {
   /** A network fault has begun, and the host is up but unreachable. */
   hostCutOff(_host: number): void {}
   /**
-   * A network fault or storage stall on a host has ended, and the host is not cut off from the network by any
-   * other fault.
+   * A network fault or storage stall on a host has ended, and no remaining fault cuts the host off from the
+   * network.
    */
   hostReconnected(_host: number): void {}
   /**
@@ -124,8 +124,8 @@ export class Events extends SiteEvents {
    */
   hostSlowed(_host: number, _pause: number): void {}
   /**
-   * The platform has started (`_isAwaited` is true) or stopped waiting for the missing network and datastore
-   * heartbeats of a running host.
+   * The platform has started or stopped waiting for the missing network and datastore heartbeats of a running
+   * host. `_isAwaited` is true if the wait has started.
    */
   heartbeatsAwaited(_host: number, _isAwaited: boolean): void {}
 
@@ -204,7 +204,9 @@ export class Events extends SiteEvents {
    * is waiting for has changed.
    */
   rolloutWaiting(_change: number, _target: number, _obstacle: MaintenanceObstacle, _blocker: number): void {}
-  /** A rollout has stopped waiting for `_target`, because it can continue or because it was stopped. */
+  /**
+   * A rollout has stopped waiting to update `_target`, because the rollout can continue or has been stopped.
+   */
   rolloutWaitEnded(_change: number, _target: number): void {}
 
   /** A rollout of a change has begun. */
@@ -239,8 +241,8 @@ export class Events extends SiteEvents {
    */
   instanceStranded(_instance: number): void {}
   /**
-   * The HA manager of Proxmox VE would choose a host that cannot run the instance, or finds no host (-1).
-   * Only `whatif` emits this event.
+   * The HA manager of Proxmox VE would choose a host that cannot run the instance, or would find no host, in
+   * which case `_host` is -1. Only `whatif` emits this event.
    */
   haChoiceRefused(_instance: number, _host: number, _reason: PlacementRefusal | undefined): void {}
   /** Responders have been notified that an instance needs a manual start. */
@@ -335,8 +337,8 @@ export class Events extends SiteEvents {
   /** A quorum group is about to stop serving, because a member still runs but does not respond. */
   quorumStalled(_quorum: number, _wait: UnresponsiveMemberRole): void {}
   /**
-   * A quorum group is about to serve again without an election. `wasBlocked` is true if it had a leader, but
-   * its clients were waiting for a silent member.
+   * A quorum group is about to serve again without an election. `_wasBlocked` is true if the group had a
+   * leader during the interruption, but its clients were waiting for an unresponsive member.
    */
   quorumResumed(_quorum: number, _wasBlocked: boolean): void {}
   /**
@@ -344,7 +346,10 @@ export class Events extends SiteEvents {
    * of `incident`. The member is given by its component index.
    */
   clientsBlocked(_quorum: number, _member: number, _incident: number): void {}
-  /** The clients of a quorum group no longer wait for a silent member, or the group has lost its leader. */
+  /**
+   * The clients of a quorum group have stopped waiting for an unresponsive member, or the group has lost its
+   * leader.
+   */
   clientsReleased(_quorum: number): void {}
   /**
    * A defragmentation of the etcd members on the host or instance `_part` has begun, and will last
@@ -418,8 +423,8 @@ export class Events extends SiteEvents {
    */
   capacityFreed(_cluster: number): void {}
   /**
-   * The CPU demand of a cluster has changed. `demanded` and `unmet` are in cores, and apply from the time
-   * `since`, in seconds, which may be in the past, until the next such event.
+   * The CPU demand of a cluster has changed. `_demanded` and `_unmet` are in cores, and apply from the time
+   * `_since` until the next such event. `_since` is in seconds and may be in the past.
    */
   demandChanged(_cluster: number, _demanded: number, _unmet: number, _since: number): void {}
   /**

@@ -1,8 +1,8 @@
 /**
- * The life cycle of a host. A host is up until one of its failure modes strikes or it loses power, and
- * returns when no such reason remains. After a power loss it first boots, whereas a repair already includes
- * the reboot. Maintenance takes a host out of service and puts it back, unless a failure in the meantime
- * keeps it down. A host that is added later is absent until then, which does not count as a failure.
+ * The life cycle of a host. A host goes down when it fails or loses power, and returns once it has power and
+ * no active failure. After a power loss it first boots, whereas a repair already includes the reboot.
+ * Maintenance takes a host out of service and puts it back, unless a failure in the meantime keeps it down. A
+ * host that joins its cluster later is absent until it joins, and that absence does not count as a failure.
  */
 
 import { sample } from "../../kernel/distributions.ts";

@@ -40,8 +40,9 @@ export class InstanceLifecycle implements Mechanism {
   }
 
   /**
-   * Powers `instance` on at `host` after a delay of `handling` seconds, moving it to `host` if it was lost on
-   * another. If `getsStuck` is true, the start never completes and a responder must fix the instance.
+   * Powers `instance` on at `host` after a delay of `handling` seconds. An instance that was lost on a
+   * different host is moved to `host`. If `getsStuck` is true, the start never completes and a responder must
+   * fix the instance.
    */
   startOn(instance: number, host: number, handling: number, getsStuck = false): void {
     const { state, engine, events } = this.context;

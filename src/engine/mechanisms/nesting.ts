@@ -12,7 +12,8 @@ import type { QuorumGroups } from "./quorums/groups.ts";
 
 /**
  * A nested host is a host that runs as a VM in another cluster. This constant and the next two describe how
- * that VM's state affects the nested host. `NO_EFFECT` means that the VM causes it no trouble.
+ * that VM's state affects the nested host. `NO_EFFECT` means that the host is neither cut off nor down
+ * because of its VM.
  */
 const NO_EFFECT = 0;
 const CUT_OFF = 1;
@@ -50,8 +51,8 @@ export class NestedClusters implements Mechanism {
   }
 
   /**
-   * Passes a change in the availability of a running instance on to the nested host that the instance acts
-   * as, such as a Kubernetes node that is a VM. If the instance has stopped, `instanceChanged` does this
+   * Passes a change in the availability of a running instance on to the nested host that it backs, such as a
+   * Kubernetes node. Does nothing if the instance has stopped, because `instanceChanged` is then called
    * later.
    */
   availabilityChanged(instance: number): void {
@@ -101,7 +102,10 @@ export class NestedClusters implements Mechanism {
     }
   }
 
-  /** Stalls the disks of the quorum members on `host`, at any depth of nesting, for `pause` seconds. */
+  /**
+   * Stalls the disks of all quorum members on `host` for `pause` seconds. These include the host itself, its
+   * instances, and any hosts and instances nested in them.
+   */
   hostDiskStalled(host: number, pause: number): void {
     const { state } = this.context;
     this.quorums.diskStalled(host, pause);
@@ -110,7 +114,10 @@ export class NestedClusters implements Mechanism {
     }
   }
 
-  /** Stalls the disks of the quorum members in `instance`, at any depth of nesting, for `pause` seconds. */
+  /**
+   * Stalls the disks of all quorum members in `instance` for `pause` seconds. These include the instance
+   * itself and any hosts and instances nested in it.
+   */
   instanceDiskStalled(instance: number, pause: number): void {
     this.quorums.diskStalled(this.context.parts.firstInstance + instance, pause);
     if (this.innerHost[instance] !== NONE) this.hostDiskStalled(this.innerHost[instance], pause);

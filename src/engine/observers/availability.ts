@@ -161,10 +161,10 @@ export class AvailabilityObserver extends Listener {
   }
 
   /**
-   * Returns the importance-sampling weight of the outage of `service` that is ending. The chance of breaching
-   * an SLO window is correct only if each scheduled outage occurs exactly once. For services with such SLOs,
-   * a scheduled outage therefore has weight 1 on the nominal path, which is a plain replication, and 0 in
-   * branches. The mean stays unbiased.
+   * Returns the importance-sampling weight of the outage of `service` that is ending. The estimated chance of
+   * breaching an SLO within a time window is correct only if each planned or scripted outage occurs exactly
+   * once. For a service with such an SLO, these outages therefore have weight 1 on the nominal path, which is
+   * a plain replication, and 0 in branches. The mean stays unbiased.
    */
   private weightOf(service: number): number {
     const { attribution, path } = this;

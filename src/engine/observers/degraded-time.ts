@@ -1,7 +1,7 @@
 /**
- * Measures the time in which each service is degraded, by cause and by the resource that is lacking. Unlike
- * an outage, which counts with the importance-sampling weight at its end, this time counts as it passes, with
- * the weight of each moment. A service that is always degraded therefore adds almost no variance.
+ * Measures how long each service is degraded, by cause and by the resource that is lacking. Each moment of
+ * degraded time counts with the importance-sampling weight at that moment, whereas an outage counts with the
+ * weight at its end. A service that is always degraded therefore adds almost no variance.
  */
 import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";

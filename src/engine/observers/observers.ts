@@ -201,7 +201,8 @@ export class Observers {
   }
 
   /**
-   * Censors the outages, incidents and failures that are ongoing when the sample path reaches the horizon.
+   * Closes the outages, incidents and failures that are still in progress when the nominal path or a branch
+   * reaches the horizon. Their durations are censored at that time.
    */
   cutOff(): void {
     this.attribution.settle();

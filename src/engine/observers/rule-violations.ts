@@ -1,7 +1,7 @@
 /**
  * Records how long placement rules are violated. A restart may violate a hard rule, and a soft rule is
  * violated when no other placement works. A rule is checked when one of its instances moves, is lost or
- * starts, and a spread rule also when a host joins. A violation of zero duration is ignored.
+ * starts. Spread rules are also checked when a host joins. A violation of zero duration is ignored.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -54,8 +54,8 @@ export class RuleViolationObserver extends Listener {
   }
 
   /**
-   * The earlier incident that caused a violation of an anti-affinity or spread rule, if the loss of an
-   * instance has ended that violation at the current instant. Otherwise -1.
+   * The incident in which a violation of an anti-affinity or spread rule began, if the loss of an instance in
+   * a later incident has just ended that violation. It is -1 if that has not happened at the current instant.
    */
   get displacedBy(): number {
     const { now, incident } = this.engine.queue;

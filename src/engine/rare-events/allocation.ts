@@ -1,12 +1,13 @@
 /**
- * Neyman allocation of branches to cells, such as "host crashes during maintenance". Each array has one entry
- * per cell:
+ * Divides a budget of branches among cells by Neyman allocation. A cell pairs a stratum with a failure class,
+ * such as "host crashes during maintenance". Each array has one entry per cell:
  * - `expected`: the number of natural failures per replication.
  * - `branches`: the number of injected failures per replication.
  * - `cost`: the events needed to simulate one injected failure.
  * - `values`: for each statistic, the mean of (impact of one failure / mean of the statistic)^2.
  *
- * The workers wait for this code, and a model can have thousands of statistics, so it uses plain loops.
+ * The code uses plain loops for speed, because the workers wait for it and a model can have thousands of
+ * statistics.
  */
 import { REWEIGHTING_ROUNDS } from "./tuning.ts";
 

@@ -13,7 +13,10 @@ export class BranchCountdowns {
    * has started.
    */
   readonly counts: Int32Array;
-  /** For each branch stream, the factor (1, 1/2, 1/4, ...) by which its planned frequency is multiplied. */
+  /**
+   * For each branch stream, the factor on its planned branching rate. It starts at 1 and halves repeatedly
+   * during a long branch (see `BRANCHES_PER_HALVING`).
+   */
   readonly scales: Float64Array;
   /**
    * For each branch stream, the countdown to its next branch, measured in expected branches (rate times

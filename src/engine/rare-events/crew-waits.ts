@@ -61,8 +61,9 @@ function workOf({ processes, commonCauses }: Model, queue: readonly number[]): R
 }
 
 /**
- * Returns the rough mean wait that `work` causes in a crew of `size` people, of whom `load` are busy on
- * average. It is the mean remaining work, times the chance that all colleagues are busy too.
+ * Returns the rough mean wait, in seconds, that `work` causes in a crew of `size` people, of whom `load` are
+ * busy on average:
+ * wait = mean remaining time of `work` * chance that the rest of the crew is also busy
  */
 function waitBehind({ rate, repairs, takes }: RepairWork, size: number, load: number): number {
   const busy = takes * Math.max(1, repairs / size);

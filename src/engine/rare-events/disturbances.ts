@@ -15,8 +15,8 @@ import { BACKGROUND_FAILURE_RATE_RATIO } from "./tuning.ts";
 
 export class ActiveFailureCounter {
   /**
-   * For each clock, the number of overlapping failures that determine the stratum. Much more frequent
-   * background failures are left out (see `addFailure`).
+   * For each clock, the number of overlapping failures, which determines the stratum. Failures that are much
+   * more frequent than the first one counted are left out (see `addFailure`).
    */
   readonly failures: Int32Array;
   /**
@@ -44,8 +44,8 @@ export class ActiveFailureCounter {
   }
 
   /**
-   * Counts a failure of `sourceClass`. If it is much rarer than the first one counted, the count restarts at
-   * 1. If it is much more frequent, the count is unchanged.
+   * Counts a new failure of `sourceClass` on `clock`. If that class is much rarer than the class of the first
+   * failure counted, the count restarts at 1. If it is much more frequent, the count is unchanged.
    */
   addFailure(clock: number, sourceClass: number): void {
     const first = this.failures[clock] === 0 ? Infinity : this.classes[this.firstClass[clock]].rate;

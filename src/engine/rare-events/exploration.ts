@@ -80,9 +80,9 @@ export function withExplorationBranches(
   const usual: (number | undefined)[] = [];
   for (const cell of open)
     if (expected[cell] >= expected[usual[cell % classes] ?? cell]) usual[cell % classes] = cell;
-  // A burst of branches in a rarely visited stratum can start only from a path of high weight. If the
-  // stratum's first failure is forced, only low-weight branches reach it, so its cells need no
-  // `MAX_OVERSAMPLING` limit.
+  // Whether the cells of a stratum need the `MAX_OVERSAMPLING` limit. Only a path of high weight can start a
+  // burst of branches in a rarely visited stratum. If the stratum's first failure is forced, only low-weight
+  // branches reach the stratum, so no limit is needed.
   const mayBurst = (stratum: number): boolean => {
     if (stratum < FIRST_FAILURE_STRATUM) return stratum === MAINTENANCE_STRATUM;
     const first = usual[firstFailureClassOf(stratum, strata)];
@@ -95,9 +95,9 @@ export function withExplorationBranches(
 }
 
 /**
- * Merges the cells of deep strata into the coarser cells that the model would have without deep strata, and
- * spreads `events` evenly over these pools. Returns the number of branches for each original cell, in
- * proportion to its share of its pool's natural failures.
+ * Spreads `events` evenly over pools of cells, and returns the number of branches for each cell. A pool holds
+ * the cells that would be one cell if the strata were not deep. Within a pool, each cell gets branches in
+ * proportion to its natural failures.
  */
 function pooledShares({ strata, expected, cost }: PlanCells, events: number): Float64Array {
   const { classes } = strata;
@@ -142,8 +142,8 @@ function affordable(candidates: readonly number[], { strata, cost }: PlanCells, 
 }
 
 /**
- * Returns whether a plan with these `frequencies` would inject failures in a stratum in which a failure is in
- * progress and the pilot has injected none yet.
+ * Returns whether a plan with these `frequencies` would inject failures in a new stratum. A stratum is new if
+ * a failure is in progress in it and the pilot has started no branch there yet.
  */
 export function exploresNewStratum(pilot: PilotStatistics, frequencies: Float64Array): boolean {
   const { classes, exposure, branches, replications } = pilot;

@@ -1,7 +1,7 @@
 /**
  * Finds the branches that leave a service degraded after everything has been repaired. A daily peak or a
- * pending migration can also degrade it at that moment, so the branch and its parent are compared a day
- * later.
+ * pending migration can also degrade the service when a branch ends, so the branch and its parent are
+ * compared a day later.
  */
 import { DAY } from "../../text/units.ts";
 import type { Simulation } from "../simulation.ts";

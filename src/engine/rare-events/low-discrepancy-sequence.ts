@@ -27,10 +27,9 @@ export const SEQUENCE_DIMENSIONS = { timing: 0, member: 1, repair: 2 };
 const STEPS_ALONG_PATH = [2, 3, 5].map(Math.sqrt);
 /**
  * The step sizes of the Weyl sequences that keep similar branches from repeating each other's choices. A
- * branch is a copy of the simulation with an injected failure. It draws three numbers in [0, 1) to choose
- * further failures: their time, what fails, and the repair time. The nth branch that began with the same kind
- * of failure adds n * step to each number, modulo 1. Across those branches, each number then covers [0, 1)
- * evenly. Each nesting depth uses three of these steps.
+ * branch draws three numbers in [0, 1) to choose further failures: their time, what fails, and the repair
+ * time. Within the nth top-level branch of a branch stream, each number is shifted by n * step, modulo 1.
+ * Across those branches, each number then covers [0, 1) evenly. Each nesting depth uses three of these steps.
  */
 const STEPS_ACROSS_PATHS = [7, 11, 13, 17, 19, 23, 29, 31, 37, 41, 43, 47].map(Math.sqrt);
 

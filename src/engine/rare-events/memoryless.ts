@@ -9,8 +9,8 @@ import { sectorsOf } from "./sectors.ts";
 type Process = Model["processes"][number];
 
 /**
- * The lists of `Model` that may have entries in a memoryless model. Any other list, including one that is
- * added later, may imply state that outlasts a repair.
+ * The names of the array fields of `Model` that may be nonempty in a memoryless model. Any other array field,
+ * including one that is added later, may imply state that outlasts a repair.
  */
 const LISTS: readonly string[] = [
   "causes",

@@ -1,8 +1,9 @@
 /**
  * Scans for the outages that a model's failures can cause, so that a plain Monte Carlo run can tell which
- * ones it has missed. The prescan simulates the model without its failure rates (see
- * `withUniformFailureRates`), and forces each class of failure alone, during planned work and on top of other
- * failures. Its weights can then be scaled to any design that has the same structure.
+ * ones it has missed. The prescan simulates the model with uniform failure rates in place of its own (see
+ * `withUniformFailureRates`). It forces each class of failure in three situations: alone, during planned work
+ * and on top of other failures. The outages' weights can then be scaled to any design that has the same
+ * structure.
  */
 import { isExponential, isNever, mean } from "../../kernel/distributions.ts";
 import { NONE } from "../../kernel/none.ts";
@@ -67,7 +68,8 @@ export function scaleOutagesToModelRates(
   const factors = new Map<number, number>();
   const factorOf = (source: number): number => {
     const process = timed[source];
-    // A failure on demand has the same probability in the structure as in the model, so it needs no scaling.
+    // `withUniformFailureRates` keeps the probability of a failure on demand, so such a failure needs no
+    // scaling.
     if (process === undefined || isNever(process.lifetime)) return 1;
     const isConstant = isExponential(process.lifetime) && process.aged === undefined;
     const rate = isConstant ? 1 / mean(process.lifetime) : expectedFailures(model, process) / model.horizon;
@@ -169,13 +171,13 @@ class Prescan {
   }
 
   /**
-   * Returns the outages of extra rounds that raise the probability of a rare failure on demand that cannot be
-   * forced, one kind at a time. The weights are scaled back to the real probability.
+   * Runs extra rounds for each kind of rare failure on demand that cannot be forced, with the probability of
+   * that kind raised. Returns their outages, with the weights scaled back to the real probability.
    */
   private outagesAfterRareDraws(plan: BranchPlan, round: Round): PrescannedOutage[] {
     return rareFailuresOnDemand([round.statistics.probed!], 1).flatMap(({ raised }) => {
-      // A round expects only three such failures, so one prescan in twenty would see none if it ran a single
-      // round.
+      // Several rounds are run, because a round expects only three of these failures and has a 1 in 20 chance
+      // of seeing none.
       const samples: PrescannedOutage[][] = [];
       while (samples.length < OUTAGE_PRESCAN_SIZE.rounds && this.canRepeat(round)) {
         const { outages, statistics } = this.simulate(plan, { raised });

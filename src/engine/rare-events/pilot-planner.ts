@@ -87,7 +87,10 @@ export class PilotPlanner {
   roundsLeft: readonly number[];
   /** Whether the next round only measures the variance between replications, with hardly any branches. */
   isVarianceRound = false;
-  /** The plan for the next round or, after the last, the final plan with the full budget. */
+  /**
+   * The plan for the next pilot round. After the last round, it is the final plan, whose budget is
+   * `branchFraction` times the full budget.
+   */
   plan: BranchPlan;
 
   /**
@@ -204,8 +207,8 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns the event budget for branches after the first round: the number of branches that
-   * `BRANCHES_AFTER_FIRST_ROUND` specifies, times the mean cost of a branch in the first round.
+   * Returns the branch budget per replication, in events, for the rounds after the first:
+   * budget = branches from `BRANCHES_AFTER_FIRST_ROUND` * mean cost of a branch in the first round
    */
   private firstEvents(): number {
     const { branches, events, nominalEvents } = this.statistics;
@@ -257,8 +260,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns the combined statistics of all rounds and of the unlucky placements, which are weighted by their
-   * probability. Similar services are averaged, and `focus` is applied if it is set.
+   * Returns the combined statistics of all rounds and of the unlucky placements. Each set of unlucky
+   * placements is weighted by its probability. Similar services are averaged. If `focus` is set, only its
+   * services shape the result.
    */
   private pooled(): PilotStatistics {
     const pooled = emptyPilotStatisticsFor(this.model, this.sources.length);
@@ -310,9 +314,9 @@ export class PilotPlanner {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, pooled, plan);
     const fromPlacement: number[] = [];
     for (const { service, variance } of this.harmfulPlacements()) fromPlacement[service] = variance;
-    // The fraction is not reduced for data losses and breaches, because they occur in few branches and the
-    // pilot understates their variance. Nor is it reduced after a round that is too small to measure any
-    // variance.
+    // The fraction is never reduced on the evidence of data losses or of RTO and RPO breaches, because they
+    // occur in few branches and the pilot understates their variance. Their observed variance is therefore
+    // set to Infinity. The same applies to all statistics if the round is too small to measure any variance.
     const firstRecovery = STATISTICS_PER_SERVICE * this.model.services.length;
     const firstUnknown = round.length < VARIANCE_REPLICATIONS_MIN ? 0 : firstRecovery;
     this.branchFraction = bestBranchFraction(

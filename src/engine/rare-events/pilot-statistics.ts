@@ -30,9 +30,9 @@ export interface PilotStatistics extends StrataLayout {
    */
   events: number;
   /**
-   * The statistics being estimated, summed over replications: all services' downtimes, then their outage
-   * counts, then their downtimes from infrastructure causes, then the degraded times that an SLO limits.
-   * The entries of `RecoveryTotalsAccumulator` follow.
+   * The statistics being estimated, summed over replications. The array holds four blocks with one value per
+   * service: downtime, outage count, downtime caused by infrastructure, and degraded time (only if an SLO
+   * limits it). The entries of `RecoveryTotalsAccumulator` follow.
    */
   readonly totals: Float64Array;
   /**

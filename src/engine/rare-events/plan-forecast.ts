@@ -1,4 +1,7 @@
-/** Predicts the variance and the cost of a plan from pilot statistics, and sizes a plan for a precision. */
+/**
+ * Predicts the variance and the cost of a branch plan from pilot statistics, and scales the plan down to what
+ * the target precision needs.
+ */
 
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
@@ -57,7 +60,10 @@ export class BranchPlanForecaster {
    */
   private readonly floors: readonly number[];
 
-  /** If `isWary`, the predictions allow for outages that the pilot may have missed. */
+  /**
+   * Creates a forecaster from the statistics of `pilot`. If `isWary`, the predictions allow for outages that
+   * the pilot may have missed.
+   */
   constructor(
     model: Model,
     pilot: PilotStatistics,
@@ -66,8 +72,8 @@ export class BranchPlanForecaster {
   ) {
     this.isCoarse = isCoarse;
     const years = (pilot.replications * (model.horizon - model.warmUp)) / YEAR;
-    // A service whose downtime has a price gets no floor, because that downtime enters the costs however far
-    // it is below the error budget.
+    // If the scenario puts a price on downtime, no service gets a floor, because priced downtime adds to the
+    // costs even when it is far below the error budget.
     const isPriced = (model.cost?.downtime.length ?? 0) > 0;
     // A service that was never down in the pilot gets no floor, because a run that sees no outage cannot
     // bound its downtime.
@@ -114,8 +120,11 @@ export class BranchPlanForecaster {
   }
 
   /**
-   * The largest ratio of downtime to floor among the services with an SLO. It is Infinity if no service has
-   * an SLO, if a service with an SLO has no floor, or if the model has data, an RTO or an RPO.
+   * The largest ratio of a service's downtime to its negligible downtime (`floors`), among the services with
+   * an SLO. It is Infinity in any of these cases:
+   * - No service has an SLO.
+   * - A service with an SLO has no floor.
+   * - The model has data, an RTO or an RPO.
    */
   get floorRatio(): number {
     const ratios = this.model.services.flatMap((service, i) => {
@@ -152,8 +161,9 @@ export class BranchPlanForecaster {
 
   /**
    * Returns the factor, at most 1, by which to scale the rates of `plan` for a run to the target precision.
-   * It never makes the branches much cheaper than the nominal path, so that a run to any precision stays
-   * efficient. `nominalCostRatio` is the cost of the nominal path divided by that of the unscaled branches.
+   * The scaled branches never cost much less than the nominal path, so that the plan stays efficient at other
+   * precisions too.
+   * `nominalCostRatio` = cost of the nominal path / cost of the unscaled branches
    */
   scaleOf(plan: BranchPlan, nominalCostRatio = this.nominalEvents / this.branchEvents(plan)): number {
     const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;

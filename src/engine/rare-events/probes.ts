@@ -97,7 +97,8 @@ export function degradedTimeIndex({ services }: Model, service: number): number 
 /**
  * Returns the lasting effects of the `probed` classes, found by comparing their probes with the `baselines`.
  * `downtimes` holds the pilot's mean downtime of each service. A baseline is left out if a harmful class
- * failed in it by chance, because it would make every effect look like noise.
+ * failed in it by chance, because that failure would inflate the variance between baselines and hide every
+ * effect.
  */
 export function lastingEffectsFromProbes(
   model: Model,
@@ -170,9 +171,9 @@ export function meanWidenedByErrorMargin(values: readonly number[]): number {
 
 /**
  * Returns an effect for each service that the branches of `outcomes` left degraded, unless the `known`
- * effects already explain most of that degraded time. A degradation can last until the horizon, which is half
- * of the observed time on average. The effect uses the whole observed time as its bound, to allow for the
- * sampling error of the few probes.
+ * effects already explain most of that degraded time. A degradation that lasts until the horizon covers half
+ * of the observed time (horizon minus warm-up) on average. The effect's bound is the whole observed time, to
+ * allow for the sampling error of the few probes.
  */
 export function effectsOfResidualDegradation(
   model: Model,

@@ -7,9 +7,11 @@ import type { Model } from "../../model/model.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
- * Returns a failure probability for each entry of `Model.causes`, which is 0 unless the cause has wear-out or
- * follows a calendar. For wear-out, it is the probability per component over a year, or over the horizon if
- * that is longer. Otherwise it is the probability per rollout or per scheduled demand.
+ * Returns a failure probability for each entry of `Model.causes`:
+ * - For a cause with wear-out, the probability per component over a year, or over the horizon if that is
+ *   longer.
+ * - For a cause that follows a calendar, the probability per rollout or per scheduled demand.
+ * - For any other cause, 0.
  */
 export function nonPoissonFailureChances(model: Model): number[] {
   const { causes, processes, commonCauses, badChanges, operatorErrors, horizon } = model;
@@ -21,13 +23,14 @@ export function nonPoissonFailureChances(model: Model): number[] {
     lifetime.kind === EXPONENTIAL || isNever(lifetime)
       ? 0
       : cumulativeProbability(lifetime, Math.max(YEAR, horizon));
-  // If the hazard depends on age, failures within one year still form a Poisson process, but its rate differs
-  // between years.
+  // Skip a process with an `age` unless the horizon is at least two years. Its failures within one year still
+  // form a Poisson process, and only the rate differs between years.
   for (const { cause, lifetime, age } of processes)
     if (age === undefined || horizon >= 2 * YEAR) raise(cause, chanceOf(lifetime));
   for (const { cause, interval } of commonCauses) raise(cause, chanceOf(interval));
   for (const { cause, probability } of [...badChanges, ...operatorErrors]) raise(cause, probability);
-  // A failure on demand is attributed to the cause that triggers it, and follows that cause's schedule.
+  // A failure on demand is attributed to the planned or scripted cause that triggers it, and follows that
+  // cause's schedule. Each such cause therefore gets the highest on-demand failure probability below 1.
   const triggered = [
     ...commonCauses.flatMap(({ trigger, probability }) => (trigger ? probability : [])),
     ...processes.flatMap(({ owner, atStart }) => (atStart && owner !== "service" ? atStart.chance : [])),

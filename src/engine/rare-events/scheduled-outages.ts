@@ -27,8 +27,8 @@ export class ScheduledOutageTracker extends Listener {
    */
   private readonly isOut: Uint8Array;
   /**
-   * The index of the first in a block of timers, two per scripted event. They begin and end the event's lead
-   * time (see `leadTime`).
+   * The index of the first timer in a block that has two timers per scripted event. One starts the event's
+   * lead time (see `leadTime`), and the other ends it.
    */
   private readonly timer: number;
 

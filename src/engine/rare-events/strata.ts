@@ -42,10 +42,9 @@ export interface StrataLayout {
   /** The number of failure classes. */
   readonly classes: number;
   /**
-   * Whether the model uses the finer, "deep" layout. In it, strata with several failures are also split by
-   * the class of the first failure, and states with missing copies of data get separate strata. A data loss
-   * can take a chain of rare failures, which would get hardly any branches in a stratum shared with routine
-   * failures.
+   * Whether the strata are deep: those with several failures are split by the class of the first, and states
+   * with missing copies of data have their own. Otherwise the rare chains of failures that lose data would
+   * share a stratum with routine failures and get hardly any branches.
    */
   readonly isDeep?: boolean;
 }
@@ -93,8 +92,8 @@ export function stratumForFailureCount(
 }
 
 /**
- * Returns the class of the first failure in `stratum`. A failure must be in progress in that stratum, and
- * exactly one unless the strata are deep.
+ * Returns the class of the first failure in `stratum`. The stratum must have exactly one failure in progress,
+ * or at least one if the strata are deep.
  */
 export function firstFailureClassOf(stratum: number, { classes }: StrataLayout): number {
   return (stratum - FIRST_FAILURE_STRATUM) % classes;
@@ -115,7 +114,10 @@ export function stratumForMissingCopies(level: number, first: number, { classes 
   return FIRST_FAILURE_STRATUM + (MAX_FAILURES + level - 1) * classes + first;
 }
 
-/** Returns whether copies of some data are missing in a deep stratum. */
+/**
+ * Returns whether `stratum` stands for states in which copies of a service's data are missing. `strata` must
+ * be deep.
+ */
 export function hasMissingCopies(stratum: number, strata: StrataLayout): boolean {
   return layerOf(stratum, strata) >= MAX_FAILURES;
 }

@@ -48,11 +48,11 @@ export const DEFAULT_BRANCH_EVENTS = 100;
  */
 export const STATE_COPY_COST_IN_EVENTS = 10;
 /**
- * Estimates how the CPU time per event grows with model size:
- * relative cost = 1 + hosts / HOSTS_PER_COST_UNIT
- * The hosts outside the largest sector count as three times the square root of their number.
- * The value was measured with 200 hosts. An event in which 2,000 hosts fail together costs more than the
- * formula predicts.
+ * The number of hosts that add 1 to the relative CPU time per event:
+ * relative cost = 1 + (largest + 3 * sqrt(others)) / HOSTS_PER_COST_UNIT
+ * - `largest` is the number of hosts in the largest sector, and `others` the number in all other sectors.
+ * - The value was measured with 200 hosts. An event in which 2,000 hosts fail together costs more than the
+ *   formula predicts.
  */
 export const HOSTS_PER_COST_UNIT = 100;
 /**
@@ -63,15 +63,15 @@ export const DEMAND_STEPS_PER_EVENT = 1000;
 /** The time needed to place one instance at the start of a replication, in events of a small model. */
 export const PLACEMENT_COST_IN_EVENTS = 1;
 /**
- * Importance sampling measures the mean impact of each kind of injected failure separately in each category
- * of system state. Each such mean is shrunk toward the mean over all categories, which counts as this many
- * extra observations.
+ * The weight of the prior mean, as a number of extra branches. Importance sampling measures the mean impact
+ * of each failure class separately in each stratum, and shrinks each of these means toward the prior mean,
+ * which is the class's mean across strata.
  */
 export const PRIOR_WEIGHT_IN_BRANCHES = 20;
 /**
- * In deep strata, caps the prior mean toward which a cell's impact is shrunk (see
- * `PRIOR_WEIGHT_IN_BRANCHES`), so that the prior accounts for at most this share of a statistic. Otherwise a
- * failure that once completed a rare chain would look costly in every common state.
+ * The largest share of a statistic that a cell's prior mean impact may account for in deep strata (see
+ * `PRIOR_WEIGHT_IN_BRANCHES`). Without this cap, a failure class that once completed a rare chain of failures
+ * would look harmful in every common state.
  */
 export const PRIOR_SHARE_MAX = 0.1;
 /**
@@ -92,10 +92,11 @@ export const FIRST_FAILURE_BUDGET_SHARE = 0.3;
  */
 export const SECONDARY_VARIANCE_RATIO = 3;
 /**
- * Restricts importance sampling to kinds of failure that seldom overlap. Each kind gets a score: its natural
- * rate times the mean time to recover from a failure of that same kind. For example, 0.1 crashes per hour
- * with a 2-hour recovery score 0.2. In each system state, the scores are added up, smallest first. Kinds that
- * take the sum above this limit are not injected, and occur only naturally.
+ * The limit on how much forced failures may overlap. Each failure class gets a score:
+ * score = natural failure rate * mean time to recover
+ * - For example, 0.1 crashes per hour with a 2-hour recovery score 0.2.
+ * - In each stratum, the scores are added up, smallest first. Classes that take the sum above this limit are
+ *   not forced, and occur only naturally.
  */
 export const FAILURE_OVERLAP_MAX = 0.7;
 
@@ -111,9 +112,9 @@ export const REPLICATION_EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
 
 // countdowns.ts
 /**
- * Within a branch, a branch stream's frequency halves after this many of its sub-branches, so that a long
- * branch does not start too many. The count is an expected value, because halving the frequency right after
- * an actual sub-branch would bias the estimate.
+ * The number of nested branches after which a branch stream's frequency halves within a branch, so that a
+ * long branch does not start too many. Expected rather than actual branches are counted, because halving the
+ * frequency right after an actual branch would bias the estimate.
  */
 export const BRANCHES_PER_HALVING = 8;
 
@@ -131,18 +132,24 @@ export const NEGLIGIBLE_CREW_WAIT_FRACTION = 0.01;
 
 // disturbances.ts
 /**
- * A new failure is not counted if the first failure in progress is at least this many times rarer. For
- * example, a weekly host crash during a once-a-decade power outage leaves the count at 1, so frequent
- * failures do not hide rare ones.
+ * A new failure does not count toward the stratum if it is at least this many times as frequent as the first
+ * failure in progress. For example, a weekly host crash during a once-a-decade power outage leaves the
+ * failure count at 1, so frequent failures do not hide rare ones.
  */
 export const BACKGROUND_FAILURE_RATE_RATIO = 10;
 
 // episodes.ts
 /** The maximum number of incidents tracked per episode. Further incidents do not delay its end. */
 export const INCIDENTS_PER_EPISODE_MAX = 16;
-/** How long to wait before polling `isSettled` again, as a fraction of the time since the first failure. */
+/**
+ * How long to wait before checking again whether an episode's background work is done (`isSettled`), as a
+ * fraction of the episode's duration so far.
+ */
 export const POLL_DELAY_EPISODE_FRACTION = 0.1;
-/** The minimum delay until `isSettled` is polled again, in seconds. */
+/**
+ * The minimum wait before checking again whether an episode's background work is done (`isSettled`), in
+ * seconds.
+ */
 export const MIN_POLL_SECONDS = 60;
 
 // exploration.ts
@@ -160,7 +167,9 @@ export const MAX_OVERSAMPLING = 1e6;
 export const EXPLORATION_BRANCHES_MIN = 0.5;
 
 // lasting-effects.ts
-/** An effect is negligible below this share of the service's downtime or degraded time. */
+/**
+ * A lasting effect is negligible if it adds less than this share of the service's downtime or degraded time.
+ */
 export const NEGLIGIBLE_EFFECT_FRACTION = 0.02;
 /**
  * The number of natural failures with a lasting effect that a run must expect to see before its confidence
@@ -168,10 +177,12 @@ export const NEGLIGIBLE_EFFECT_FRACTION = 0.02;
  */
 export const HARMFUL_FAILURES_PER_RUN_MIN = 10;
 /**
- * A class's branches run until the horizon only if it has at most this many expected failures per replication
- * and sector. Such branches can overestimate the class's harm, with a relative error of half its expected
- * failures. The higher limit, `adopted`, applies to a class taken over from a similar model, to preserve
- * common random numbers.
+ * The most expected failures per replication and sector that a class may have for its branches to run until
+ * the horizon. Such branches can overestimate the class's harm by a relative error of (expected failures) /
+ * 2.
+ * - `own` applies if the model's own pilot found the lasting effect.
+ * - `adopted` applies to a class taken over from a similar model. It is higher to preserve common random
+ *   numbers.
  */
 export const FOLLOWED_CLASS_FAILURES_MAX = { own: 0.02, adopted: 0.05 };
 
@@ -191,10 +202,13 @@ export const COPY_TRACKED_SERVICES_MAX = 16;
 
 // outage-prescan.ts
 /**
- * The size of a prescan. It averages up to `rounds` replications, and its budget is `events` events of a
- * small model. In each state, a round aims to force each class `branches` times, or once per member if that
- * is more, and `deepFactor` times as often after two failures. Whatever the budget, each class is forced
- * alone at least `branchesMin` times.
+ * The size of an outage prescan:
+ * - `rounds`: the most replications that are averaged.
+ * - `events`: the budget, in events of a small model.
+ * - `branches`: how often a round aims to force each class in each state. A class with more members is forced
+ *   once per member.
+ * - `branchesMin`: how often each class is at least forced alone, whatever the budget.
+ * - `deepFactor`: the multiplier on the branches in states with two or more failures.
  */
 export const OUTAGE_PRESCAN_SIZE = {
   rounds: 4,
@@ -206,27 +220,32 @@ export const OUTAGE_PRESCAN_SIZE = {
 
 // pilot-planner.ts
 /**
- * The number of replications in each round of the pilot. Each round reaches one more simultaneous failure.
- * `deep` applies to models with deep strata, and `large` to other models that exceed `LARGE_MODEL_EVENTS`.
+ * The number of replications in each round of the pilot. Each round explores states with one more
+ * simultaneous failure than the previous round. `deep` applies to models with deep strata, `large` to other
+ * models that exceed `LARGE_MODEL_EVENTS`, and `usual` to the rest.
  */
 export const PILOT_ROUND_REPLICATIONS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
 /** A model counts as large if its nominal path costs more than this many events of a small model. */
 export const LARGE_MODEL_EVENTS = 100_000;
 /**
- * The number of branches per replication after the pilot's first round: `perClass` for each class, and at
- * least `least`. More are run if they would cost less than the nominal path.
+ * The number of branches per replication in the pilot's rounds after the first:
+ * branches = max(least, perClass * number of failure classes)
+ * - More are run if the branches would otherwise cost less than the nominal path.
  */
 export const BRANCHES_AFTER_FIRST_ROUND = { least: 100, perClass: 15 };
 /**
- * Configures the extra pilot rounds of a model that needs a long run. There are at most `rounds` of them, and
- * each has `growth` times the branch budget of the previous round. The whole pilot may cost at most the
- * fraction `share` of a default-precision run, and at most `events` events of a small model.
+ * Configures the extra pilot rounds of a model that needs a long run:
+ * - `growth`: the factor by which each round's branch budget exceeds the previous one.
+ * - `rounds`: the maximum number of extra rounds.
+ * - `share`: the maximum cost of the whole pilot, as a fraction of a default-precision run.
+ * - `events`: the maximum cost of the whole pilot, in events of a small model.
  */
 export const EXTRA_PILOT_ROUND_SETTINGS = { growth: 3, rounds: 3, share: 0.2, events: 4_000_000 };
 /**
- * The pilot needs no extra rounds once two conditions hold. The relative variance of its own estimates is at
- * most `variance`, and allowing for outages that it may have missed raises the run's predicted cost by at
- * most the fraction `doubt`.
+ * The pilot needs no extra rounds once both of these limits are met:
+ * - `variance`: the largest relative variance of the pilot's own estimates.
+ * - `doubt`: the largest fraction by which the run's predicted cost may rise when the forecast allows for
+ *   outages that the pilot may have missed.
  */
 export const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
 /**
@@ -236,9 +255,10 @@ export const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
  */
 export const DEEP_EXPLORATION_ROUNDS = { replications: 2, rounds: 4 };
 /**
- * The full budget for the branches of a replication: `least` events of a small model, or `perNominalEvent`
- * times the cost of the nominal path if that is more. Branches within a replication are evenly spaced, so
- * many in one give less variance than the same number spread over several.
+ * The full budget for the branches of a replication. It is `least` events of a small model, or
+ * `perNominalEvent` times the cost of the nominal path if that is more. Branches within a replication are
+ * evenly spaced, so many branches in one replication give less variance than the same number spread over
+ * several replications.
  */
 export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
@@ -259,8 +279,8 @@ export const FINAL_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.1, waryShare: 0.3 };
  */
 export const VARIANCE_ROUND = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 /**
- * The number of unlucky placements that a run must expect before it may stop. With fewer, it could stop
- * because it has seen none, and its sample variance would be unreliable.
+ * The expected number of replications with an unlucky placement that a run must reach before it may stop. A
+ * shorter run might see no such placement and stop early on an unreliable sample variance.
  */
 export const UNLUCKY_PLACEMENTS_PER_RUN = 10;
 /** The minimum number of replications from which the variance between replications is estimated. */
@@ -294,11 +314,12 @@ export const SWEEP_BRANCH_BUDGET_SHARE = 0.4;
  */
 export const SYSTEMATIC_SAMPLING_GAIN = 3;
 /**
- * Limits how far a plan is scaled down. A smaller plan lets a run with a loose precision goal overshoot it
- * less. The scaled plan must reach the default precision within `replications` replications, and at no more
- * than `cost` times the cost of the best plan size. With uncertain parameters, `withUnknowns` replaces
- * `replications`, and leaves a margin so that the first pass of `PARAMETER_SAMPLE_HALF_COUNT` replications
- * suffices.
+ * Limits how far a plan is scaled down. A smaller plan helps a run with a loose precision goal avoid needless
+ * work. The scaled plan must reach the default precision within these limits:
+ * - `cost`: the maximum cost, as a multiple of the cost at the best plan size.
+ * - `replications`: the maximum number of replications.
+ * - `withUnknowns`: replaces `replications` if parameters are uncertain. It leaves a margin so that the first
+ *   pass of `PARAMETER_SAMPLE_HALF_COUNT` replications suffices.
  */
 export const PLAN_SCALE_DOWN_LIMITS = {
   cost: 1.2,
@@ -345,8 +366,9 @@ export const POISSON_CHANCE_MAX = 0.04;
 // scheduled-outages.ts
 
 /**
- * The time before a scripted event that already counts as a scheduled outage: `repairs` times the repair
- * time, but at most `most` seconds.
+ * Sets the lead time, the period before a scripted event that already counts as a scheduled outage. In
+ * seconds:
+ * lead time = min(repairs * typical repair time, most)
  */
 export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
 
@@ -357,9 +379,9 @@ export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
  */
 export const SEPARATE_CLASS_RATE_RATIO = 10;
 /**
- * An outage of at least `sectors` whole sectors is a mass outage. Its assumed cost is `perInstance` events
- * per affected instance. Attributing the downtime multiplies that cost by the number of affected sectors
- * divided by `sectors`.
+ * The assumed cost of a mass outage, which is an outage of at least `sectors` whole sectors. The last factor
+ * is the cost of attributing the downtime:
+ * events = perInstance * affected instances * (affected sectors / sectors)
  */
 export const MASS_OUTAGE_COST_MODEL = { sectors: 8, perInstance: 2 };
 /**
@@ -384,8 +406,8 @@ export const DEEP_STRATA_VALUE_COUNT_MAX = 2_000_000;
 
 // stuck-starts.ts
 /**
- * Limits how many of a sector's instances have their stuck starts forced. If all the chosen instances
- * restart, at most this many may be expected to get stuck.
+ * The maximum expected number of stuck starts in a sector if all its instances with forced stuck starts
+ * restart at once. It limits how many instances have their stuck starts forced.
  */
 export const EXPECTED_STUCK_STARTS_MAX = 0.3;
 
@@ -399,9 +421,10 @@ export const EXPECTED_FAILURES_PER_PROBE = 3;
 
 // unlucky-placements.ts
 /**
- * Limits the number of placements that are screened. `placements` caps it directly, and `components` caps the
- * hosts and instances summed over all placements. With few hosts no placement is very rare, so it is also
- * capped at `perPairOfHosts` times the squared host count, or at `least` if that is more.
+ * Limits the number of placements that are screened. The lowest of three caps applies:
+ * - `placements`
+ * - `components` / (hosts + instances)
+ * - max(`least`, `perPairOfHosts` * hosts^2), because with few hosts no placement is very rare.
  */
 export const PLACEMENT_SCREENING_LIMITS = {
   placements: 2000,
@@ -433,7 +456,8 @@ export const UNSEEN_OUTAGE_PRIOR = 0.1;
  */
 export const ASSUMED_CRITICAL_COMPONENTS = 2.5;
 /**
- * A pair of system state and failure class is assumed to hide no long outage once its branches are expected
- * to have hit the critical components (see `ASSUMED_CRITICAL_COMPONENTS`) more than this many times.
+ * The expected number of branches that must hit a cell's critical components (see
+ * `ASSUMED_CRITICAL_COMPONENTS`) to rule out a hidden long outage in that cell. A cell pairs a stratum with a
+ * failure class.
  */
 export const HARMLESS_FAILURES_TO_RULE_OUT = 4;

@@ -81,9 +81,9 @@ export function expectedFailures(model: Model, process: FailureProcess): number 
   const period = Math.min(model.horizon, renewalPeriod(model, process));
   const first =
     aged === undefined ? cumulativeProbability(lifetime, period) : chanceOfBoth(lifetime, aged, period);
-  // Estimate the failures per period as the geometric series `first / (1 - first)`, since each further
-  // failure is at most as likely as the first. Cap that at the long-run count from the mean lifetime, or at 1
-  // if that count is lower.
+  // Each further failure is at most as likely as the first, so the geometric series `first / (1 - first)`
+  // estimates the failures per period. The estimate is capped at `max(1, longRun)`, where `longRun` is the
+  // count that the mean lifetime implies.
   const longRun = period / (mean(lifetime) + (aged === undefined ? 0 : mean(aged)));
   return (model.horizon / period) * Math.min(first / (1 - first), Math.max(1, longRun));
 }

@@ -22,8 +22,8 @@ import type { ExpectedOnDemandFailures, OnDemandFailureBoost } from "./unforced-
 type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversampling">;
 
 /**
- * A kind of failure on demand that a short run may not see, with the factor on its probability that makes it
- * occur in a probe.
+ * A kind of failure on demand that a short run may not see. `raised` holds the factor by which a probe
+ * multiplies its probability to make it occur.
  */
 export interface RareFailureOnDemand {
   readonly source: UnforcedSource;
@@ -31,8 +31,8 @@ export interface RareFailureOnDemand {
 }
 
 /**
- * Returns the mean, over the probe `outcomes`, of the `ExpectedOnDemandFailures` field `figure` for one
- * `kind` of failure on demand.
+ * Returns the mean expected number of one `kind` of failure on demand over the probe `outcomes`. `figure`
+ * selects the field of `ExpectedOnDemandFailures` to average.
  */
 export function meanOnDemandFailureCount(
   outcomes: readonly ProbeOutcome[],
@@ -105,8 +105,8 @@ export function directEffectsOfUnforcedFailure(
 
 /**
  * Returns an effect for each service that could be harmed when a failure of an unforced class overlaps with
- * another failure. Branches sample overlaps with forced failures if the class is frequent, but never overlaps
- * between two unforced failures. `direct` holds the effects of the class on its own.
+ * another failure. If the unforced class is frequent, branches sample its overlaps with forced failures. They
+ * never sample overlaps between two unforced failures. `direct` holds the effects of the class on its own.
  */
 export function effectsOfOverlappingFailures(
   model: Model,

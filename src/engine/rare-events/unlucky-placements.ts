@@ -65,8 +65,9 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
 }
 
 /**
- * Returns the indices of the `exposures` that exceed the median by at least half of the largest excess. When
- * finding the largest excess, outliers are skipped as long as they sum to a negligible share of all excesses.
+ * Returns the indices of the worst `exposures`, which satisfy:
+ * exposure - median >= (largest excess over the median) / 2
+ * - The largest excess ignores top outliers, as long as they sum to a negligible share of all excesses.
  */
 function worstOf(exposures: readonly number[]): number[] {
   const descending = Float64Array.from(exposures).sort().reverse();

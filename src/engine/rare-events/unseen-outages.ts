@@ -2,7 +2,7 @@
  * Allows for the outages that a small pilot may have missed. A service can have frequent short outages, such
  * as elections, yet get most of its downtime from the joint failure of one particular pair of hosts. Each
  * cell (a pair of system state and failure class) is therefore assumed to hide a long outage with some
- * probability, which falls with each of its branches.
+ * probability. That probability falls as the pilot runs more branches in the cell.
  */
 import { exp } from "../../statistics/numerics/elementary.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";

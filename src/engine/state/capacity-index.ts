@@ -11,8 +11,8 @@ import { NONE } from "../../kernel/none.ts";
 import type { HostTieBreakOrder } from "./host-ranks.ts";
 
 /**
- * The absolute tolerance, in cores or bytes, for sums of reservations that exceed a capacity only by
- * rounding.
+ * The amount, in cores or bytes, by which a sum of reservations may exceed a capacity, to allow for rounding
+ * errors.
  */
 const ROUNDING = 1e-6;
 /**

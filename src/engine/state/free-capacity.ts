@@ -33,18 +33,17 @@ const MAX_PLACE_SHARE = 1 / 8;
 export class FreeCapacityIndexes {
   readonly indexes: CapacityIndexes;
   /**
-   * For each cluster, the search structure that finds a host with free capacity among all the cluster's
-   * hosts. It is wrapped in a one-element list to have the same type as the structures that placement rules
-   * split by failure domain.
+   * For each cluster, the capacity index over all its hosts. The index is wrapped in a one-element list to
+   * match the type of the indexes that placement rules split by failure domain.
    */
   readonly whole: readonly DisjointCapacityIndexes[];
   private readonly model: Model;
   private readonly rules: PlacementRuleTracker;
   /**
-   * For each placement rule, extra indexes that speed up the search for a host with free capacity, or
-   * undefined if it has none. A host affinity rule that allows at most half the hosts has one index over
-   * those hosts. In a large cluster, a rule that spreads instances over racks, for example, can have one
-   * index per rack. A final index holds the hosts that are in no rack.
+   * For each placement rule, extra capacity indexes that speed up the search for a host, or undefined if the
+   * rule has none. A host affinity rule that allows at most half the hosts has one index over those hosts. In
+   * a large cluster, a rule that spreads instances over domains such as racks can have one index per rack,
+   * plus a last one for the hosts in no rack.
    */
   private readonly ofRule: readonly (DisjointCapacityIndexes | undefined)[];
 
@@ -95,14 +94,11 @@ export class FreeCapacityIndexes {
   }
 
   /**
-   * Narrows the search for a host under a placement rule, such as one that spreads instances over racks.
-   * Selects the racks (or other failure domains, or hosts) that hold at least `least` and fewer than `limit`
-   * of the rule's instances. The instance being placed is not counted. Returns one search tree of hosts per
-   * selected rack.
-   * Returns undefined if the number of racks would exceed `most`, or `MAX_PLACE_SHARE` times the cluster's
-   * host count.
-   * `position` is an index into `rules.ofInstance.items`, which has one entry per pair of instance and rule.
-   * `rules.byCount` must be defined for the rule.
+   * Returns one capacity index for each place (host or failure domain) that holds n of a placement rule's
+   * other instances, where `least` <= n < `limit`. This narrows the search for a host. Returns undefined if
+   * the number of such places would exceed min(`most`, `MAX_PLACE_SHARE` * hosts in the cluster). `position`
+   * is an index into `rules.ofInstance.items`, and identifies both the rule and the instance being placed,
+   * which is not counted. `rules.byCount` must be defined for the rule.
    */
   withOthers(
     position: number,

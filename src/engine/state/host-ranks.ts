@@ -70,9 +70,9 @@ export class HostTieBreakOrder {
 
   /**
    * Returns a tiny random amount to add to the score of `host`, so that hosts with equal scores are chosen in
-   * random order. Each integer `round`, such as the number of items that the host already holds, gives an
-   * independent order. With a single order, the items of successive rounds would land on the same hosts in
-   * lockstep. The amount is 0 while the listed order applies.
+   * random order. Each integer `round`, such as the number of items already on the host, gives an independent
+   * order. Otherwise, every round of placements would visit the hosts in the same sequence. The amount is 0
+   * if the host order is not random.
    */
   tieBreak(host: number, round: number): number {
     if (!this.isRandom) return 0;

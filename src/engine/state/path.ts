@@ -1,12 +1,11 @@
 /**
  * Tracks which copy of the simulation is running, and that copy's importance-sampling weight (likelihood
- * ratio). The copy is either the nominal path or a branch, in which an extra failure is injected. An
- * outage counts with the weight in effect when the outage ends. The weight is:
- * - Small in a branch.
- * - Normally 1 in the original.
- * - 0 while the original goes through a failure that branches also simulate, so that the failure is not
- *   counted twice. The last case applies only to the sectors (groups of clusters) that the failure reaches,
- *   and a branch counts only for those sectors.
+ * ratio). The copy is either the nominal path or a branch, in which an extra failure is injected. An outage
+ * counts with the weight in effect when the outage ends. The weight is:
+ * - Small in a branch, which counts only for the sectors (groups of clusters) that its failure reaches.
+ * - Normally 1 on the nominal path.
+ * - 0 on the nominal path during a failure that branches also simulate, so that the failure is not counted
+ *   twice. This applies only to the sectors that the failure reaches.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import { type Distribution, sample } from "../../kernel/distributions.ts";
@@ -34,8 +33,8 @@ export class CurrentSamplePath {
   readonly idle: Uint8Array;
   private readonly branchNow: Int32Array;
   /**
-   * A one-element array that holds 1 once load balancing must be simulated on this path, because it has
-   * caused an outage or because the branch runs to the horizon.
+   * A one-element array that holds 1 once load balancing must be simulated on this path, because load
+   * balancing has caused an outage or the branch runs to the horizon.
    */
   private readonly balancing: Uint8Array;
   private readonly ratioNow: Float64Array;
@@ -102,8 +101,8 @@ export class CurrentSamplePath {
   }
 
   /**
-   * Whether this path is an importance-sampling branch that may save time by skipping demand updates and load
-   * balancing. They are still simulated while a host may be overloaded.
+   * Whether this path is an importance-sampling branch that may skip demand updates and load balancing to
+   * save time. Even such a branch simulates both while a host is at risk of overload.
    */
   get isCalm(): boolean {
     return this.branch !== NONE && this.balancing[0] === 0;

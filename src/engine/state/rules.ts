@@ -70,10 +70,11 @@ export class PlacementRuleTracker {
    */
   readonly to: Int32Array;
   /**
-   * Tracks which failure domains have a host yet. Hosts can join a cluster late, and topology spread ignores
-   * domains without a host. There is one entry per way of grouping hosts, such as by rack. Its key is the
-   * array that gives each host's rack. `isThere` is 1 for each rack in which a host has joined. `rules` lists
-   * the placement rules to update when a rack gets its first host.
+   * Tracks the failure domains in which a host has joined, because hosts can join a cluster late and topology
+   * spread ignores domains without a host. There is one entry per way of grouping hosts, such as by rack:
+   * - The key is the array that gives each host's rack.
+   * - `isThere` is 1 for each rack in which a host has joined.
+   * - `rules` lists the placement rules to update when a rack gets its first host.
    */
   private readonly awaiting = new Map<
     Int32Array,
@@ -217,12 +218,12 @@ export class PlacementRuleTracker {
   }
 
   /**
-   * Lists how many of a placement rule's other instances one instance could share a failure domain (or host)
-   * with, in ascending order. For example, racks that hold 0, 2, 2 and 3 other instances give [0, 2, 3]. The
-   * list may also contain counts that no rack has: 0, for one, is always included.
+   * Counts a placement rule's other instances in each failure domain (or host), and returns the distinct
+   * counts in ascending order. For example, racks that hold 0, 2, 2 and 3 other instances give [0, 2, 3]. The
+   * result always includes 0, and may include other counts that no rack has.
    *
-   * Each instance has one entry in `ofInstance.items` for each of its rules. `position` is the index of that
-   * entry. The rule must have an entry in `byCount`.
+   * `position` is an index into `ofInstance.items`, and identifies both the rule and the instance that is not
+   * counted. The rule must have an entry in `byCount`.
    */
   possibleOtherCounts(position: number): number[] {
     const rule = this.ofInstance.items[position];

@@ -41,8 +41,9 @@ export class ClusterState extends HostState {
   readonly isBare: Uint8Array;
 
   /**
-   * The cores reserved on each host. Like the memory reservations (in bytes) and the `allocated` arrays, this
-   * includes incoming migrations. The reservations also include stopped VMs.
+   * The cores reserved on each host, including those of incoming migrations and stopped VMs. `reservedMemory`
+   * is the equivalent in bytes. `allocatedCpu` and `allocatedMemory` include incoming migrations, but not
+   * stopped VMs.
    */
   readonly reservedCpu: Float64Array;
   readonly reservedMemory: Float64Array;
@@ -124,7 +125,7 @@ export class ClusterState extends HostState {
   readonly ranks: HostTieBreakOrder;
   readonly totals: ClusterTotals;
   readonly rules: PlacementRuleTracker;
-  /** The affinity group of each instance, or undefined if the model has none. */
+  /** Tracks the affinity group of each instance. It is undefined if the model has no affinity groups. */
   readonly affinity: AffinityGroupTracker | undefined;
   /** The settings of each instance: those of its group, with any overrides for that replica applied. */
   private readonly groups: readonly InstanceGroup[];

@@ -7,9 +7,9 @@ import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
 /**
- * A tally counts items (such as instances) per location (such as a host). If it has many locations but at
- * most this many items, it stores only the occupied locations, because a short linear search is cheaper than
- * a counter for every location.
+ * The most items (such as instances) that a sparse tally may count. A tally with many places (such as hosts)
+ * and so few items stores only the occupied places, because a short linear search is cheaper than a counter
+ * for every place.
  */
 const SPARSE_ITEMS_MAX = 32;
 
@@ -30,14 +30,13 @@ export interface TallySize {
 
 export class PlacementTallies {
   /**
-   * The lowest count in each tally. A tally is a set of counters, such as the number of instances in each
-   * rack. In that example, the lowest count is that of the emptiest rack. Only racks registered with the
-   * method `open` are compared.
+   * For each tally, the lowest count at any place, such as the number of a placement rule's instances in the
+   * emptiest rack. Only places that were registered with the method `open` are compared.
    */
   readonly fewest: Int32Array;
   /**
-   * The highest count in each tally. A tally is one set of counters, such as one placement rule's instances
-   * per rack. Its entry is then the number of instances in the fullest rack.
+   * For each tally, the highest count at any place, such as the number of a placement rule's instances in the
+   * fullest rack.
    */
   readonly most: Int32Array;
   /**
@@ -79,9 +78,9 @@ export class PlacementTallies {
   }
 
   /**
-   * Registers one more empty location, such as a rack that just got its first host. `tally` selects a set of
-   * counters, such as one placement rule's instances per rack. Its lowest count, `fewest[tally]`, becomes 0.
-   * The rack need not be identified, because this only increments the number of empty racks.
+   * Registers one more empty place in `tally`, such as a rack that just got its first host but holds no
+   * instances yet. The lowest count, `fewest[tally]`, becomes 0. The place need not be identified, because
+   * this only increments the number of empty places.
    */
   open(tally: number): void {
     this.add(this.firstLevel[tally], 1);

@@ -19,8 +19,8 @@ interface HostState {
 export class ClusterTotals {
   private readonly model: Model;
   /**
-   * For each instance group, an ID for the resources that each of its instances reserves. Groups in the same
-   * cluster with equal CPU and memory reservations have the same ID.
+   * For each instance group, the ID of its reservation size. Groups in the same cluster have the same ID if
+   * their instances reserve equal CPU and memory.
    */
   readonly claimOf: Int32Array;
   /**

@@ -48,7 +48,10 @@ export interface EventPhrase {
 
 const DOMAIN = 0;
 const EFFECT = 1;
-/** Migrations sort before host events, because a host is drained before it enters maintenance. */
+/**
+ * The `layer` of migration events. They sort before host events, because a host is drained before it enters
+ * maintenance.
+ */
 const MIGRATION = 2;
 const HOST = 3;
 const VOLUME = 4;
@@ -58,8 +61,8 @@ const QUORUM = 6;
 export const SERVICE_LAYER = 7;
 
 /**
- * Returns a factory for phrases that share the fields of `common`. In the text of a phrase, braces hold the
- * singular and the plural form, separated by a vertical bar.
+ * Returns a factory for phrases that share the fields of `common`. In a phrase's text, braces hold the
+ * singular and plural forms, as in "{fails|fail}".
  */
 function phrasesAbout(
   common: Omit<EventPhrase, "singular" | "plural">,

@@ -10,8 +10,8 @@ export interface ListingPage {
   readonly file: string;
   readonly items: readonly RawMap[];
   /**
-   * The object that wraps the items, which is empty for a bare list. `key` names its field that holds the
-   * items.
+   * The object that wraps the items, or an empty object for a bare list. `key` names the field of this object
+   * that holds the items.
    */
   readonly envelope: RawMap;
   readonly key?: string;

@@ -6,8 +6,8 @@ type Schema = z.core.$ZodType;
 
 /**
  * Records the paths of the non-empty fields of `value`. A path goes into `paths.read` if one of `schemas`
- * declares the field, and otherwise into `paths.unread`, without its nested fields. Paths look like
- * `spec.taints`, without list indexes.
+ * declares the field, and otherwise into `paths.unread`. The fields nested in an unread field are not
+ * recorded. Paths look like `spec.taints`, without list indexes.
  */
 export function addUnreadFields(
   value: unknown,

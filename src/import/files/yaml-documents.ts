@@ -44,7 +44,10 @@ export function yamlDocuments(file: string, text: string): InputDocument[] {
 
 type ErrorAt = (offset: number, problem: string) => UsageError;
 
-/** Yields the syntax tree of each document, and stops early if it becomes too large or too deep. */
+/**
+ * Yields the syntax tree of each document. Throws a UsageError as soon as the text has too many tokens or is
+ * nested too deeply.
+ */
 function* tokensOf(text: string, errorAt: ErrorAt): ReturnType<Parser["parse"]> {
   const parser = new Parser();
   let count = 0;

@@ -118,8 +118,8 @@ function addTree(nodes: z.infer<typeof TREE>["nodes"], { places }: Inventory): v
 }
 
 /**
- * Returns each host that has OSDs, with their number and how many of them are up. An OSD that is out (its
- * reweight is 0) is not counted, because Ceph has moved its data to the others.
+ * Returns each host that has OSDs, with its number of OSDs and how many of them are up. An OSD that is out
+ * (its reweight is 0) is not counted, because Ceph has moved its data to other OSDs.
  */
 function osdHostsOf(nodes: z.infer<typeof TREE>["nodes"]): CephState["osdHosts"] {
   const byId = new Map(nodes.map((node) => [node.id, node]));

@@ -27,8 +27,8 @@ export interface ImportFormat {
   readonly knowsTable?: (table: Pick<InputTable, "file" | "sheet" | "header">) => boolean;
   readonly knowsListing?: (listing: ObjectListing) => boolean;
   /**
-   * Returns true if only the file's name says which object `listing` describes. Two such files with equal
-   * content are then not duplicates.
+   * Returns true if only the file name, and not the content, identifies the object that `listing` describes.
+   * Two such files are not duplicates even if their content is equal.
    */
   readonly isNamedByFile?: (listing: ObjectListing) => boolean;
   /**

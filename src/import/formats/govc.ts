@@ -72,7 +72,7 @@ const CONFIG = z.object({
     .array(
       z.object({
         key: id,
-        // This older field is only a fallback for the one in `dasSettings`.
+        // The older top-level `restartPriority` is only a fallback for `dasSettings.restartPriority`.
         restartPriority: text,
         dasSettings: z.object({ restartPriority: text, isolationResponse: text }).optional(),
       }),
@@ -282,8 +282,9 @@ function inCamelCase(value: unknown): unknown {
 }
 
 /**
- * Finds the cluster that a govc file describes, because the file's content does not name one. The search uses
- * the file name, then the most matching VM and host IDs, and otherwise accepts the only cluster.
+ * Finds the cluster that a govc file describes, because the file's content does not name one. Among the
+ * clusters that match the file name, or among all if none does, it picks the one that shares the most VM and
+ * host IDs with the file. A file without IDs needs a single candidate.
  */
 function clusterOf(
   { rule, group, dasVmConfig, vsanHostConfig }: Config,

@@ -14,9 +14,11 @@ import { rvtools } from "./rvtools.ts";
 import { kubernetesWorkloads, liveKubernetesWorkloads } from "./workloads/format.ts";
 
 /**
- * The import formats in reading order. The order matters: govc adds to the clusters from RVTools, KubeVirt
- * takes its hosts from the Kubernetes nodes, and workloads run on the remaining nodes and take the observed
- * calls. Of the formats that give locations, a later one overrides an earlier one.
+ * The import formats in reading order. The order matters:
+ * - govc adds to the clusters from RVTools.
+ * - KubeVirt takes its hosts from the Kubernetes nodes.
+ * - Kubernetes workloads run on the remaining nodes, and use the observed calls.
+ * - If several formats give locations, a later one overrides an earlier one.
  */
 export const IMPORT_FORMATS: readonly ImportFormat[] = [
   rvtools,

@@ -254,9 +254,9 @@ function noteRepeatedNames(nodes: readonly Node[], inventory: Inventory): void {
 }
 
 /**
- * Adds a note about the clusters that look like fragments of another one, because they have only workers. A
- * managed cluster also lists only workers, so a cluster is noted only if it has a single node, or if another
- * cluster has no workers.
+ * Adds a note about clusters that have only workers, and so may be fragments of another cluster. A managed
+ * cluster also lists only workers, so a cluster is noted only if it has a single node, or if another cluster
+ * has no workers.
  */
 function noteFragments(clusters: readonly ListedCluster[], inventory: Inventory): void {
   const hasOnlyControlPlane = clusters.some(({ nodes }) => nodes.every(({ role }) => role !== "worker"));

@@ -109,8 +109,8 @@ function kindFromFields(item: RawMap): string | undefined {
     return has("spec.selector") ? "VirtualMachineInstanceReplicaSet" : "VirtualMachine";
   if (has("spec.cpu.guest") && has("spec.memory.guest"))
     return isNamespaced ? "VirtualMachineInstancetype" : "VirtualMachineClusterInstancetype";
-  // Volume claims and managed clusters also report a capacity. Unlike nodes, they have a namespace or other
-  // keys in their spec.
+  // A capacity alone does not identify a node, because volume claims and managed clusters also report one.
+  // Unlike nodes, they have a namespace, or `spec` keys that nodes lack.
   const hasNodeSpec = Object.keys(isMap(item.spec) ? item.spec : {}).every((key) => NODE_SPEC_KEYS.test(key));
   const isNode = has("status.nodeInfo") || (has("status.capacity.cpu") && hasNodeSpec);
   return isNode && !isNamespaced ? "Node" : undefined;

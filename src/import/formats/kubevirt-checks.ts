@@ -223,7 +223,7 @@ function checkCpuOfMigration(
     },
     messageSuffix,
   );
-  // KubeVirt still reports such a VM as migratable, so even the strategy LiveMigrateIfPossible waits for a
-  // target instead of restarting it.
+  // KubeVirt reports a VM as migratable even if no other node supports its CPU. So even the strategy
+  // LiveMigrateIfPossible waits for a target instead of restarting the VM.
   if (isStuck && vm.settings.migration === undefined) addVmRestriction(vm, "cpu", "blocks", messageSuffix);
 }

@@ -12,7 +12,7 @@ import { isListedCluster, type ListedNode, nodesInListing } from "./kubernetes-n
 export interface HostingCluster {
   readonly name: string;
   readonly folder: string;
-  /** The nodes by name. It is empty if no file lists them. */
+  /** The nodes, keyed by name. The map is empty if no file lists the nodes. */
   readonly nodes: Map<string, ListedNode>;
   readonly listings: ObjectListing[];
   /** The names of the nodes, including those that only the VMs mention. */
@@ -22,8 +22,8 @@ export interface HostingCluster {
 }
 
 /**
- * Returns the clusters that host the VMs in `listings`. They are removed from the inventory's Kubernetes
- * clusters, because they are virtualization platforms and not guests.
+ * Returns the clusters that host the VMs in `listings`. Also removes these clusters from
+ * `inventory.kubernetes`, because they are virtualization platforms and not guests.
  */
 export function extractKubevirtClusters(
   listings: readonly ObjectListing[],

@@ -221,7 +221,8 @@ function podLabelsOf(name: string, labels: KubevirtGuest["podLabels"]): Kubevirt
 
 /**
  * Infers whether a VM is running when its VirtualMachineInstance is not in the files. If the files list other
- * instances (`hasInstances`), its `printableStatus`, if present, must be Running, Migrating or Paused.
+ * VirtualMachineInstances (`hasInstances`), a VM with a `printableStatus` counts as running only if that
+ * status is Running, Migrating or Paused.
  */
 function isRunning({ spec, status: { printableStatus } }: Machine, hasInstances: boolean): boolean {
   if (printableStatus === undefined) return spec.running ?? spec.runStrategy !== "Halted";

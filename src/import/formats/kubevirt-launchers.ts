@@ -20,7 +20,7 @@ interface LauncherNeeds {
 }
 
 const DEVICES = ["kvm", "tun"].map((name) => `devices.kubevirt.io/${name}`);
-/** The number of devices of one type at or above which a node is assumed never to run out of them. */
+/** A node with at least this many devices of one type is assumed never to run out of them. */
 const PLENTY = 100;
 const TSC_FREQUENCY = "scheduling.node.kubevirt.io/tsc-frequency-";
 /**

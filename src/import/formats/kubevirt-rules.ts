@@ -253,8 +253,8 @@ function sharedTerms(
     const [{ owner, term, must, requirements, namespaces }] = same;
     const owners = new Set(same.map((use) => use.owner));
     const scope = term.namespaceSelector ? labelRequirementsOf(term.namespaceSelector) : undefined;
-    // The exports lack namespace labels. If a selector uses any label other than the namespace's name, assume
-    // that it matches the namespaces of the term's owners.
+    // The exports lack namespace labels. If the selector uses any label other than the namespace's name,
+    // assume that it selects the namespaces of the VMs that have this term.
     const isOpaque = scope?.some(({ key }) => key !== NAMESPACE_LABEL);
     if (isOpaque) leaveOut([...owners], "namespace-selector", must);
     const own = new Set([...owners].map(({ guest }) => guest.metadata.namespace));

@@ -207,8 +207,8 @@ function checkVm(cluster: InventoryCluster, vm: Vm, listed: z.infer<typeof VM>):
 }
 
 /**
- * Records a doubt if `vm` is neither on nor off. Such a VM is left out of the model, but may still occupy its
- * host.
+ * Records an open question in `cluster.facts.doubts` if `vm` is neither on nor off. Such a VM is left out of
+ * the model, but may still occupy its host.
  */
 function checkPowerState(cluster: InventoryCluster | undefined, vm: z.infer<typeof VM>): void {
   const { name, powerState = "unknown", host } = vm;

@@ -1,4 +1,7 @@
-/** Runs the checks of OpenStack on the servers, server groups and aggregates of a cloud. */
+/**
+ * Applies the conditions under which OpenStack refuses to place or move a server to the exported servers,
+ * server groups and aggregates.
+ */
 import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
@@ -8,7 +11,10 @@ import { addVmRestriction, restrictVmHosts } from "../restrictions.ts";
 import type { ComputeNodeInventory } from "./openstack-inventories.ts";
 import type { Flavor, Hypervisor, Server } from "./openstack-lists.ts";
 
-/** A server in the export. `host` holds the resources of the server, even while the server is stopped. */
+/**
+ * A server in the export. `host` is the host on which its resources are allocated, even while the server is
+ * stopped.
+ */
 export interface ListedServer {
   readonly server: Server;
   readonly flavor: Flavor | undefined;
@@ -177,8 +183,8 @@ export const AGGREGATE_SPEC_PREFIX = "aggregate_instance_extra_specs:";
 
 /**
  * Records which hosts certainly accept each running server. Such a host has the aggregate properties that the
- * server's flavor asks for, and is in the same restrictive aggregates as the server's current host. Whether
- * any other host accepts it depends on the scheduler's configuration.
+ * server's flavor asks for, and shares with the server's current host the same set of aggregates that Nova
+ * may filter on. Whether any other host accepts the server depends on the scheduler's configuration.
  */
 export function restrictHostsByAggregates(
   cluster: InventoryCluster,
@@ -196,8 +202,8 @@ export function restrictHostsByAggregates(
     );
   const propertiesOf = (host?: InventoryHost): NonNullable<HostAggregate["properties"]> =>
     aggregatesOf.get(host)?.flatMap(({ properties = [] }) => properties) ?? [];
-  // A property can list several values. A flavor spec with an operator is assumed to match the values that
-  // the server's current host has.
+  // A property can list several values, separated by commas. A flavor spec with an operator such as `>=` is
+  // not evaluated, but is assumed to match the values of the server's current host.
   const valuesOf = (host: InventoryHost | undefined, wanted: string): string[] =>
     propertiesOf(host).flatMap(([key, value]) => (key === wanted ? value.split(/\s*,\s*/) : []));
   const keys = new Set([...aggregatesOf.keys()].flatMap((host) => propertiesOf(host).map(([key]) => key)));

@@ -60,8 +60,9 @@ export function applyPlacementInventories(
   const others = [...hypervisors.keys()].filter((host) => !found.has(host));
   const unmatched = groupByKey(unnamed, ({ cpu, memory }) => `${cpu.total} ${memory.total}`).flatMap(
     ([size, same]) => {
-      // Inventories that name no host are still usable if there are exactly as many as hosts of that size,
-      // and their allocation ratios and reserves agree. It then does not matter which belongs to which host.
+      // Inventories that name no host are grouped by their CPU and memory totals. A group is usable if it has
+      // one inventory for each remaining host of that size, and all have the same allocation ratios and
+      // reserves. The inventories are then interchangeable.
       const hosts = others.filter(({ cores, memory = 0 }) => `${cores} ${memory / MIB}` === size);
       const limits = new Set(same.map(({ cpu, memory }) => limitsOf(cpu) + limitsOf(memory)));
       if (hosts.length !== same.length || limits.size > 1) return same;

@@ -112,8 +112,8 @@ export const COMPUTE_SERVICES = listOf(
 );
 
 /**
- * The values that quorate understands in OpenStack's enumerated fields. The status of a server is not among
- * them, because openstack-checks.ts handles unknown ones.
+ * The values that quorate understands in OpenStack's enumerated fields. The server field `Status` is omitted,
+ * because openstack-checks.ts handles its unknown values.
  */
 export const OPENSTACK_ENUMERATIONS = {
   state: { field: "State", values: ["up", "down"] },

@@ -66,7 +66,7 @@ interface Cloud {
   readonly listings: readonly ObjectListing[];
   readonly cluster: InventoryCluster;
   readonly inventory: Inventory;
-  /** Returns the hypervisor that a host name denotes, with or without its DNS domain. */
+  /** Returns the inventory host with the given name, which may include or omit the DNS domain. */
   readonly listed: (name: string) => InventoryHost | undefined;
 }
 
@@ -201,7 +201,7 @@ function noteStoppedServers({ inventory }: Cloud, servers: readonly ListedServer
   );
 }
 
-/** Returns the last entry for each key, and notes the keys whose entries disagree. */
+/** Returns the last entry for each key, and adds a note about the keys that have conflicting entries. */
 function lastOfEach<T>(
   entries: readonly T[],
   keyOf: (entry: T) => string,
@@ -366,7 +366,8 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
  */
 function imageDiskOf(server: Server, flavor: Flavor | undefined): number | undefined {
   const image = server["Image ID"] ?? server["Image Name"] ?? server.Image;
-  // The client prints "N/A (booted from volume)", and older ones print nothing.
+  // For a server that was booted from a volume, the client prints "N/A (booted from volume)" as the image.
+  // Older clients print nothing.
   if (image === undefined || image.startsWith("N/A") || flavor?.Disk === undefined) return undefined;
   return (flavor.Disk + (flavor.Ephemeral ?? 0)) * GIB;
 }

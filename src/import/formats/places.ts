@@ -59,7 +59,8 @@ const COLUMNS: ColumnHeadings<"host" | LocationLevel> = {
 
 /**
  * The heading patterns for switch and power feed columns, in order of preference. Only the first matching
- * pattern is used. Otherwise a PDU and its feed would look redundant, although a host needs both.
+ * pattern is used. Otherwise a PDU and the feed that supplies it would be read as two redundant supplies,
+ * although a host needs both.
  */
 const SUPPLY_HEADINGS: Readonly<Record<HostSupplyKind, readonly RegExp[]>> = {
   switch: [
@@ -184,7 +185,8 @@ function splitNames(cell: string, isOneOfSeveral: boolean): { names: string[]; i
     .split(isClear ? /[;|\n]/ : /(?:,|[+&](?=.)| \/ )(?![^()]*\))/)
     .map((name) => name.trim());
   if (isClear) return { names, isDoubtful: false };
-  // The names in a list usually differ only in a number or a final letter, as in "sw1, sw2" or "A+B".
+  // The names in a real list usually differ only in a number or a final letter, as in "sw1, sw2" or "A+B". If
+  // they differ in more, the split is doubtful.
   const stems = new Set(
     names.map((name) =>
       name

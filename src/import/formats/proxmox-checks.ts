@@ -29,7 +29,8 @@ export const PROXMOX_ENUMERATIONS = {
     values: `started stopped disabled ignored request_start request_start_balance request_stop fence recovery
       migrate relocate freeze error`.split(/\s+/),
   },
-  // A node in any other HA state is about to be fenced, or has left the cluster.
+  // The HA states of a node that is a working member of the cluster. A node in any other HA state is about to
+  // be fenced, or has left the cluster.
   nodeHaState: { field: "hastate", values: ["online", "maintenance"] },
   nodeStatus: { field: "status", values: ["online", "offline", "unknown"] },
   affinity: { field: "affinity", values: ["positive", "negative"] },
@@ -83,7 +84,8 @@ export function restrictNodesByStorage(cluster: InventoryCluster, storages: read
       restrictVmHosts(cluster, vm, {
         check: "datastores",
         refusal: refusalForLackOf(`the storage ${name}`),
-        // A node that is offline reports no storage, but will have it again.
+        // An offline node is accepted. It reports no storage now, but will have its storage again when it
+        // returns.
         accepts: (host) => nodes.has(host.name) || host.state === "offline" || (isOnly ? false : undefined),
         unless: "the guest has no disk on that storage, which the exports do not say",
       });

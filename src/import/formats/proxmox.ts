@@ -112,8 +112,8 @@ export const proxmox: ImportFormat = {
 };
 
 /**
- * Groups the files by cluster. Each file is a cluster, except that files of one folder are joined if they
- * list different types of resources on the same nodes, as the option `--type` produces.
+ * Groups the files by cluster. Each file normally describes one cluster. Files in the same folder are joined
+ * if they list different resource types on the same nodes, as separate exports with `--type` do.
  */
 function byCluster(listings: readonly ObjectListing[]): ObjectListing[][] {
   const valuesOf = (some: readonly ObjectListing[], key: string) =>

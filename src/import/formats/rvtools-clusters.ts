@@ -35,9 +35,9 @@ function checkHost(cluster: InventoryCluster, host: InventoryHost, { hostRows, v
   // as disconnected.
   else if (vms.length > 0 && vms.every((vm) => /^disconnected$/i.test(vm.text("connection") ?? "")))
     host.state = "disconnected";
-  // Check whether the export lists fewer running VMs than the host reports. If stopped VMs make up the
-  // difference, the user probably lacks permission to see the provider's VMs, so this is only a remark.
-  // Otherwise, rows were filtered out.
+  // Check whether the export lists fewer running VMs than the host reports. If it lists enough VMs once
+  // stopped ones are counted, the user probably lacks permission to see a hosting provider's VMs, so the
+  // doubt is only a remark. Otherwise, rows were filtered out of the export.
   const reported = Number(row?.text("vmCount"));
   const running = vms.filter(isPoweredOn).length;
   if (!(running < reported)) return;

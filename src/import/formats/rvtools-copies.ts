@@ -21,13 +21,14 @@ export interface VmWithStorageRow {
 const FACTORS = [4, 3, 2, 1.5, 4 / 3, 1.25];
 const MIRRORED = 2;
 /**
- * A VM matches an entry of `FACTORS` if its ratio of provisioned space to disk capacity reaches this fraction
- * of the entry. The margin is needed because swap files make the ratio inexact.
+ * The margin for matching a VM to a `factor` in `FACTORS`, which is needed because swap files make the ratio
+ * inexact. The VM matches if:
+ * (provisioned space - memory) / disk capacity >= TOLERANCE * factor
  */
 const TOLERANCE = 0.96;
 /**
- * If the VMs' total used space exceeds this fraction of the datastore's raw used space, their figures are
- * assumed to include mirror copies.
+ * The threshold for detecting mirror copies. The VMs' used space is assumed to include such copies if:
+ * total used space of the VMs > RAW_SHARE * raw used space of the datastore
  */
 const RAW_SHARE = 0.7;
 
@@ -72,8 +73,8 @@ function usualFactor(vms: readonly VmWithStorageRow[], details: VmDetailsReader)
     return sumBy(vms, ({ row }) => row.number("disk")) > RAW_SHARE * used ? MIRRORED : undefined;
   }
   const median = factors[(factors.length - 1) >> 1];
-  // A snapshot also doubles the provisioned space, so a factor of four counts as four copies only in a
-  // stretched cluster.
+  // A factor of 4 can also mean two copies and a snapshot, which doubles the provisioned space. It therefore
+  // counts as four copies only in a stretched cluster.
   const isStretched = new Set(cluster?.hosts.map(({ faultDomain }) => faultDomain)).size === 2;
   return median === 4 && !isStretched ? MIRRORED : median;
 }

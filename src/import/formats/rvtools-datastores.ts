@@ -66,9 +66,9 @@ export class DatastoreChecks {
   }
 
   /**
-   * Returns a test that accepts only the hosts that mount the datastore `name`. If the export does not
-   * identify these hosts, it records the missing input and returns undefined. It also records a doubt if too
-   * few hosts mount the datastore to cover the cluster.
+   * Returns a requirement that accepts only the hosts that mount the datastore `name`. If the export does not
+   * identify these hosts, it records the missing input and returns undefined. In that case it also records a
+   * doubt if fewer hosts mount the datastore than the cluster has.
    */
   mountTest(
     { row, vm, cluster }: RvtoolsVm,
@@ -94,8 +94,9 @@ export class DatastoreChecks {
   }
 
   /**
-   * Returns whether the datastore's list of hosts is complete and includes the VM's own host. A list without
-   * that host is anonymized, and one with too few hosts is truncated.
+   * Returns whether the datastore's list of hosts is complete and includes the VM's own host. A list that
+   * lacks that host is assumed to be anonymized, and a list that is shorter than the datastore's host count
+   * is assumed to be truncated.
    */
   #listsHostOf(datastore: DatastoreRow, { host }: Vm): boolean {
     const isWhole = this.#details.hostsOf(datastore).length >= (datastore.number("hosts") ?? 1);

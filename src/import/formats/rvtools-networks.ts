@@ -87,7 +87,7 @@ export class NetworkChecks {
       accepts: (host) => this.#portGroups.get(host)?.has(network) ?? false,
     });
     const { switch: switchName, vlan } = this.#portGroups.get(vm.host)?.get(network) ?? {};
-    // vSphere matches standard port groups by name, so a VM can move into another VLAN.
+    // vSphere matches standard port groups by name only, so a migration can put the VM into a different VLAN.
     const other =
       vlan && cluster.hosts.find((host) => (this.#portGroups.get(host)?.get(network)?.vlan ?? vlan) !== vlan);
     if (other)

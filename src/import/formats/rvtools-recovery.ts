@@ -7,8 +7,8 @@ import { recordDrsOutageWithoutVcls } from "./vsphere.ts";
 
 export function recordInactiveHaAndDrs(vms: readonly RvtoolsVm[]): void {
   for (const { row, vm, cluster } of vms) {
-    // If HA is turned off for the VM or its cluster, `whatif` already reports that responders restart it, so
-    // only an unexpected lack of protection is recorded.
+    // Record a lack of HA protection only if HA is turned on. If it is off for the VM or its cluster,
+    // `whatif` already reports that responders must restart the VM.
     const expectsHa = cluster.settings.recovery !== "people" && vm.settings.recovery === undefined;
     if (expectsHa && !cluster.isStandalone && !isCellSet(row.text("isProtected") ?? "true"))
       addVmRestriction(vm, "automation", "not restarted", "stays down, because HA does not protect it now");

@@ -287,7 +287,7 @@ export function isIgnoredRvtoolsSheet({ file, header }: Head): boolean {
 
 /**
  * Returns true if a cell is not empty and has a value other than false, 0 or a placeholder such as "n/a". An
- * unexpected value counts as set and is not an error, because such cells are only reported.
+ * unexpected value counts as set, and is not an error.
  */
 export function isCellSet(text: string | undefined): boolean {
   return !isEmptyOrOneOf(text, "false", "no", "0", "falsch", "faux", "falso", "onwaar", "-", "n/a");

@@ -45,7 +45,7 @@ export function reportUnmatchedRows(
     ofHosts.map((row) => row.text("host")),
   );
   // An unmatched row of a running VM means that vInfo lacks the VM, or lists it under another name. Either
-  // way its host has more to move than the model shows.
+  // way, a drain of the VM's host must move more than the model shows.
   for (const [host, rows] of groupByKey(ofVms.filter(isPoweredOn), hostIn))
     for (const { name, hosts, facts } of clusters) {
       const own = host

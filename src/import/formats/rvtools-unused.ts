@@ -1,6 +1,6 @@
 /**
- * Accounts for the parts of an RVTools export that are not modeled. Settings that can change a result are
- * named if they differ from their defaults, and parts that cannot change a result are declared irrelevant.
+ * Accounts for the parts of an RVTools export that are not modeled. Notes report the settings that can change
+ * a result and differ from their defaults. Parts that cannot change a result are declared irrelevant.
  */
 
 import { groupByKey } from "../../text/format/grouped.ts";
@@ -115,8 +115,9 @@ export function noteUnmodeledVsphereSettings(
 }
 
 /**
- * Returns patterns for the comma-separated `headings`, in which `*` stands for any text. They also match the
- * headings of `-DBColumnNames`, which start with the sheet's name and have no spaces.
+ * Returns a pattern for each heading in the comma-separated `list`, in which `*` stands for any text. The
+ * patterns also match the headings of the RVTools option `-DBColumnNames`, which start with the sheet's name
+ * and have no spaces.
  */
 function headings(list: string): RegExp[] {
   return list.split(/,\s*/).map((heading) => {

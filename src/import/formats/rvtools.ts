@@ -66,8 +66,8 @@ export const rvtools: ImportFormat = {
 };
 
 /**
- * Throws a UsageError if two exports list the same host. Adds notes on the hosts and clusters that only share
- * a name. `files` maps each export to a file that stands for it in messages.
+ * Throws a UsageError if two exports list the same host. Adds notes about distinct hosts or clusters that
+ * have the same name. `files` maps each export to the file name that messages use for it.
  */
 function checkRepeatedNames(inventory: Inventory, files: ReadonlyMap<string, string>): void {
   const clusters = inventory.clusters.filter(({ scope }) => scope !== undefined);
@@ -416,7 +416,7 @@ function hostOf(row: SheetRowReader<"vHost">): InventoryHost {
     row.number("cores") || (row.number("sockets") ?? 0) * (row.number("coresEach") ?? 0) || undefined;
   const usage = row.number("usage");
   const memory = mebibytesToBytes(row.number("memory"));
-  // A host that is not connected reports a usage of 0.
+  // A host that is not connected reports a memory usage of 0, so 0 is treated as unknown below.
   const memoryShare = Number.parseFloat(row.text("memoryUsage") ?? "") / 100;
   return {
     name: row.text("name") ?? "",

@@ -28,7 +28,7 @@ export function parseEsxiRelease(version = ""): number | undefined {
 }
 
 /**
- * Pairs of an ESXi release and the hardware version that it first supported (govmomi,
+ * Pairs of an ESXi release and the newest virtual hardware version that it supports (govmomi,
  * vim25/types/esxi_version.go). All updates of 6.7 report themselves as 6.7.0, so that release is given the
  * hardware version of its last update.
  */

@@ -40,12 +40,16 @@ export function applyClusterConfig(cluster: InventoryCluster, config: ClusterCon
   applyDrsOutage(cluster);
 }
 
-/** From this release on, DRS works without vCLS (Broadcom, article 312147). */
+/**
+ * The first vSphere release in which DRS works without vCLS (Broadcom, article 312147). The value means
+ * 9.0.0, in the format of `parseEsxiRelease`.
+ */
 const WITHOUT_VCLS_RELEASE = 900;
 
 /**
  * Records that DRS does not work, because the cluster has no running VM of vSphere Cluster Services (vCLS).
- * `cause` is a clause that says why. Recent releases do not need vCLS, and are left unchanged.
+ * `cause` is a clause that says why. It does nothing for a cluster on a recent release, which does not need
+ * vCLS.
  */
 export function recordDrsOutageWithoutVcls(cluster: InventoryCluster, cause: string): void {
   // The need for vCLS depends on the vCenter release, which is at least as new as the newest host's ESXi
@@ -100,7 +104,7 @@ export function clusterSettings(config: ClusterConfig): RawMap {
 
 /**
  * Converts a VM's vSphere HA restart priority to scenario settings. The priority "disabled" means that
- * operators restart the VM.
+ * responders must restart the VM.
  */
 export function restartSettings(priority: string | undefined): Vm["settings"] {
   const word = priority?.toLowerCase() ?? "";

@@ -1,4 +1,4 @@
-/** Finds the hypervisors that also run Ceph, and records how many of them Ceph needs. */
+/** Finds the hypervisors that also run Ceph, and records how many of them may be down before Ceph stops. */
 import { majoritySize } from "../../model/structure/terms.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { hostFinder } from "../../text/host-names.ts";
@@ -56,8 +56,8 @@ function addOsdReserves(
     subject: "Ceph",
     messageSuffix: `stops its I/O, because fewer than ${COPIES_MIN} hosts keep working OSDs${already}`,
   });
-  // Losing more hosts than this makes the verdict unknown rather than unsafe, because the pools' sizes and
-  // CRUSH rules decide whether those hosts hold copies of the same data.
+  // The number of further hosts that can safely be lost. Losing more makes the verdict unknown rather than
+  // unsafe, because the pools' sizes and CRUSH rules decide whether those hosts hold copies of the same data.
   const spare = COPIES - COPIES_MIN - impaired.length;
   facts.reserves.push({
     check: "data-copies",

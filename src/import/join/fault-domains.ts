@@ -77,8 +77,8 @@ function faultDomainsOf(inventory: Inventory, cluster: InventoryCluster): VsanFa
 }
 
 /**
- * Returns a key that is shared by fault domains that would become the same location. It ignores zones,
- * because a single zone is not modeled and so separates nothing.
+ * Returns a key that is shared by fault domains that would become the same location. The key ignores zones,
+ * because zones are modeled only if there are several, so a lone zone separates nothing.
  */
 function keyOf({ name, hosts: [{ place }] }: VsanFaultDomain): string {
   return JSON.stringify([name, place.site, place.room, place.row]).toLowerCase();
@@ -132,8 +132,8 @@ function enclose(
   const racks = domains.map(({ hosts }) => new Set(hosts.map((host) => pathOf(host, "rack"))));
   const isRackShared =
     new Set(racks.flatMap((own) => [...own])).size < racks.flatMap((own) => [...own]).length;
-  // The two halves of a stretched cluster are sites, unless the location data already separates them. In the
-  // other cases, a fault domain becomes a row, which adds a name but no failures.
+  // The two halves of a stretched cluster become sites, unless the location data already separates them. Any
+  // other fault domain becomes a row, which adds a name but no failures.
   const isSite = isStretched && !ABOVE_RACK.some(isMatched);
   if (!isSite && (isRackShared || isNamed("rack") || (isStretched && hasRepeatedRackNames(all))))
     return undefined;

@@ -7,9 +7,9 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster } from "../inventory.ts";
 
 /**
- * Gives every VM its `usedMemory`, and records whether the exports measure all hosts or all VMs. A host's
- * unexplained memory use is divided among its unmeasured VMs in proportion to their sizes. If that amount is
- * unknown or not positive, they are assumed to use all their memory.
+ * Gives every VM its `usedMemory`, and records whether the exports measure all hosts or all VMs. The memory
+ * that a host uses beyond its measured VMs is divided among its unmeasured VMs in proportion to their sizes.
+ * If that remainder is unknown or not positive, those VMs are assumed to use all their memory.
  */
 export function fillMissingMemoryUse({ platform, hosts, vms, facts }: InventoryCluster): void {
   if (platform !== "vsphere" && platform !== "proxmox") return;

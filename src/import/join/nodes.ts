@@ -81,7 +81,7 @@ function addZones({ hosts, vms }: InventoryCluster): void {
     group.every(({ zone }) => zone === group[0].zone) ? group[0]?.zone : undefined;
   const onHosts = new Map(groupByKey(nodes, ({ host }) => host));
   // If all Kubernetes nodes are in one zone, assume that all hosts are in it too. Skip this if any host
-  // already has a zone. The hosts may then span several zones, of which Kubernetes uses only one.
+  // already has a zone, because the hosts may then span several zones, of which Kubernetes uses only one.
   const clusterZone = hosts.some(({ place }) => place.zone !== undefined) ? undefined : agreed(nodes);
   for (const host of hosts)
     host.place = { ...host.place, zone: host.place.zone ?? clusterZone ?? agreed(onHosts.get(host)) };

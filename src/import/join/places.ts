@@ -110,8 +110,8 @@ function mergePlaces(
 }
 
 /**
- * For each of `levels`, such as the room, fills in the missing values of `hosts` if the others agree on one
- * value. The hosts must be known to be together, as in one rack. This is needed because a spreadsheet with
+ * Fills in the locations that some of `hosts` lack at each of `levels`, if the other hosts agree on one
+ * value. The caller must know that the hosts are together, as in one rack. For example, a spreadsheet with
  * merged cells gives the room for only one host.
  */
 export function fillSharedLocations(hosts: readonly InventoryHost[], levels: readonly LocationLevel[]): void {

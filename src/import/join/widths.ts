@@ -44,7 +44,7 @@ export function recordHostSizeLimits(cluster: InventoryCluster, inventory: Inven
   }
   recordMissingCheckInputs(cluster, { width: undecided.length === 0 });
   // The note is needed only if the hosts differ in size. The imported scenario caps a VM at the cores of the
-  // largest host, so equal hosts always accept it.
+  // largest host, so if all hosts are equal, the VM fits on each of them.
   const isUnequal = sizes.some(({ least }) => least.threads > smallest.threads);
   addNote(inventory, "unknown-threads", isUnequal ? undecided : [], { machines: undecided });
 }

@@ -27,8 +27,8 @@ interface Claims {
     modeled: InstanceGroup,
   ) => Partial<Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "usedMemory">>;
   /**
-   * The share of a host's memory that a drain may fill with memory that guests really use. See
-   * `Cluster.usedMemoryLimit`.
+   * The share of a host's memory up to which a drain may fill the host, measured by the guests' real memory
+   * use. See `Cluster.usedMemoryLimit`.
    */
   readonly usedMemoryLimit?: number;
 }
@@ -181,8 +181,9 @@ function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
 }
 
 /**
- * Returns the capacity of an OpenStack cluster. For hosts without a Placement inventory, the cautious
- * allocation ratios are the highest that any such host has reached now, and at least 1.
+ * Returns the capacity of an OpenStack cluster. A host without a Placement inventory has unknown allocation
+ * ratios. For such hosts, the cautious estimate uses the highest current ratio of allocated to offered
+ * resources among them, but at least 1.
  */
 function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capacity {
   const vmsOn = new Map(groupByKey(source.vms, ({ host }) => host));

@@ -10,8 +10,8 @@ export function addControlPlaneAssumptions(
   { source, hosts }: ClusterDraft,
 ): void {
   const indexes = new Set(hosts.values());
-  // Only a cluster with an even number of nodes may have an unlisted QDevice, because Proxmox VE supports
-  // none otherwise (pvecm.adoc).
+  // Proxmox VE supports a QDevice only in a cluster with an even number of nodes (pvecm.adoc), so only such a
+  // cluster may have one that the exports omit.
   if (source.platform === "proxmox" && hosts.size % 2 === 0)
     assumptions.push({
       check: "quorum",

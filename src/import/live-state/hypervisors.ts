@@ -54,8 +54,8 @@ export function addHypervisorLiveState(
 }
 
 /**
- * Returns the checks whose inputs the exports lack. If the hosts are Kubernetes nodes, the cluster was
- * exported without its pods, which nearly every check needs.
+ * Returns the checks whose inputs the exports lack. If any host has a Kubernetes `node`, the cluster was
+ * exported without its pods. Nearly every check needs the pods, so all checks but `fields` are then returned.
  */
 function missingInputsOf({ platform, hosts, facts }: ClusterDraft["source"]): ReadonlySet<string> {
   if (!hosts.some(({ node }) => node !== undefined)) return facts.missingInputs;

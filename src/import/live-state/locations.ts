@@ -35,9 +35,9 @@ export function addFailureDomainTargets(
     const domain = domainNamed.get(name) as number;
     const indexes = hosts.flatMap((host) => indexOf.get(host) ?? []);
     draft.targets.push({ name: called, aliases: [name], kind, hosts: indexes, domain });
-    // Find the hosts without a location that may be in this domain. For zones and vSAN fault domains, only
-    // hosts of the same cluster are candidates. If a location table was imported, it should cover all hosts,
-    // so any host is a candidate for the other kinds.
+    // Find the hosts without a location that may be in this domain. For a zone, or if no location table was
+    // imported (as with vSAN fault domains), only hosts of the same cluster are candidates. Otherwise any
+    // host is a candidate, because the table should cover all hosts.
     const peers =
       kind === "zone" || inventory.places.length === 0
         ? clusters.flatMap(({ source }) =>

@@ -1,6 +1,6 @@
 /**
- * Adds the affinity rules between the VMs of one cluster. A scenario cannot express them, because `whatif`
- * gives each VM its own group.
+ * Adds the affinity rules between the VMs of one cluster. The scenario that `whatif` generates cannot express
+ * them, because it gives each VM its own group.
  */
 import type { LiveSite, SiteInstance } from "../../analysis/whatif/site.ts";
 import type { Model } from "../../model/model.ts";

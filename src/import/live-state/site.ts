@@ -17,8 +17,8 @@ import { addDatastoreTargets } from "./storage.ts";
 import { dropCallsToDownServices } from "./working-services.ts";
 
 /**
- * The assumption about the order in which a drain migrates VMs. No export gives that order, although one VM
- * can take the only free space that would fit another.
+ * The assumption about the order in which a drain migrates VMs. No export gives that order, but it matters,
+ * because one VM can take the only free space that would fit another.
  */
 const ORDER_OF_MIGRATIONS: SiteAssumption = {
   check: "capacity",

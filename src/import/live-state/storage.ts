@@ -40,8 +40,8 @@ export function addDatastoreReplicas(
   const isOnHosts = hostReplicatedDataPredicate(model, index);
   if (!model.groups.some(isOnHosts)) return { movesCopies: false };
   const lift = (site: LiveSite): LiveSite => withNeverFailingStorage(site, isOnHosts);
-  // The exports say where the copies really are, and `facts.reserves` enforces that, so the simulated
-  // placement of copies is turned off.
+  // The exports say where the copies really are, and `facts.reserves` limits how many of those hosts may be
+  // down. The simulated placement of copies is therefore turned off.
   if (source.facts.areCopiesLocated) {
     model.groups = [...lift(draft).model.groups];
     return { movesCopies: false };

@@ -1,4 +1,7 @@
-/** Corrects a model that starts with a service down, although the exports show that it works. */
+/**
+ * Handles services that work according to the exports but would start down in the model, by dropping their
+ * calls to services that are down.
+ */
 import type { ComponentRef } from "../../model/services.ts";
 import { componentUpPredicate } from "../../model/structure/terms.ts";
 import type { LiveSiteDraft } from "./draft.ts";
@@ -28,8 +31,8 @@ export function upAtExportPredicate(draft: LiveSiteDraft): (part: ComponentRef) 
 }
 
 /**
- * Removes the calls from a service with a ready pod to services that are down. With these calls, it would be
- * down from the start, and the loss of its own pods would go unnoticed.
+ * For each service that has a ready pod, removes its calls to services that are down. Otherwise the caller
+ * would be down from the start, and the loss of its own pods would go unnoticed.
  */
 export function dropCallsToDownServices(draft: LiveSiteDraft): void {
   const { services } = draft.model;

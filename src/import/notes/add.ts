@@ -8,10 +8,13 @@ type WithNotes = Pick<Inventory, "notes">;
 interface NoteOptions extends NoteScope {
   /**
    * If true, the note is printed as a warning instead of an assumption, because the exports give a reason to
-   * doubt it.
+   * doubt the assumption.
    */
   readonly isWarning?: boolean;
-  /** Marks a case that cannot change a verdict of `whatif`, such as a constraint that is only preferred. */
+  /**
+   * True if the note cannot change a verdict of `whatif`, for example because it is about a constraint that
+   * is only preferred.
+   */
   readonly isPreference?: boolean;
   /** Overrides the noun of the note's definition, for definitions that apply to several kinds of objects. */
   readonly noun?: string;

@@ -11,9 +11,10 @@ import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 export type NoteHeading = "check" | "assumed" | "left out" | "rounded";
 
 /**
- * The type of the objects that a note is about. It selects the components that the gap concerns; if the
+ * The type of the objects that a note is about. The type determines which components the gap concerns. If the
  * objects are not components, the gap concerns everything. A `guest` is an OpenStack server or a Proxmox
- * guest: `whatif` finds it among the VMs, but its gap in the estate concerns every service.
+ * guest. `whatif` looks up a guest among the VMs, but in the estate, a gap about a guest concerns every
+ * service.
  */
 export type NoteObjectType =
   | "cluster"
@@ -51,18 +52,16 @@ export interface NoteDefinition {
   readonly kind: NoteHeading;
   readonly objects: NoteObjectType;
   /**
-   * The singular noun for the objects, if it differs from their type. With null, the text only names them.
+   * The singular noun for the objects, if it differs from their type. If it is null, the note's text lists
+   * the objects' names without a count or noun.
    */
   readonly noun?: string | null;
   readonly affects: readonly [AffectedAnswer, ...AffectedAnswer[]];
-  /**
-   * The `whatif` check that the note leaves undecided. It defaults to the check that the exports are
-   * complete.
-   */
+  /** The `whatif` check that the note leaves undecided. The default is the check for complete exports. */
   readonly check?: PlatformCheckName;
   /**
-   * The gap's sort position, lowest first. Only the gaps that can change an answer most have a rank, and they
-   * are listed before all others.
+   * The gap's sort position, lowest first. Only the gaps with the largest effect on an answer have a rank,
+   * and they are listed before all others.
    */
   readonly rank?: number;
   /** Whether the gap is listed after all gaps without this flag. */

@@ -20,8 +20,8 @@ export interface ClassifiedVm extends VmConstraints {
   /** The VM's settings. `storage` is set only if it differs from the cluster's default storage. */
   readonly settings: Vm["settings"];
   /**
-   * The hosts that the VM's rules allow and that can run it. It is set only if that excludes some of the
-   * allowed hosts.
+   * The hosts that the VM's rules allow and that can run the VM. It is set only if some of the allowed hosts
+   * cannot run the VM.
    */
   readonly compatible?: readonly InventoryHost[];
 }

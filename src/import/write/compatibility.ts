@@ -23,8 +23,8 @@ function isInEstate({ unless, only }: HostExclusion): boolean {
 }
 
 /**
- * Returns a function that gives the `open` hosts that can run a VM, or undefined if all of them can. It also
- * gives undefined if none can, because the exports show that the VM does run.
+ * Returns a function that gives the `open` hosts that can run a VM, or undefined if all of them can. If none
+ * seems able to, the function also gives undefined, because the exports show that the VM does run.
  */
 export function compatibleHostFinder(
   open: readonly InventoryHost[],
@@ -83,8 +83,8 @@ export function noteCpuRestrictedVms(context: ClusterWriteContext, members: read
 }
 
 /**
- * Returns a word for the name of a restricted group, which tells it apart from unrestricted VMs of the same
- * kind.
+ * Returns the word that is added to the name of a restricted group, to distinguish the group from
+ * unrestricted VMs of the same kind.
  */
 export function restrictedGroupLabelOf({
   vm,

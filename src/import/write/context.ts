@@ -21,7 +21,7 @@ export interface ClusterWriteContext {
    */
   readonly prefixOf: (node: Pick<NodeRole, "of">) => string;
   /**
-   * The names, with their numbers removed, of the nodes that run workloads, such as `worker` for worker-3.
+   * The names of the nodes that run workloads, without their trailing numbers, such as `worker` for worker-3.
    */
   readonly nodeStems: ReadonlySet<string>;
   readonly notes: ImportNote[];

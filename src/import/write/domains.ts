@@ -116,8 +116,8 @@ export class EstateDomains {
   }
 
   /**
-   * Returns the name of the innermost location that `machine` shares with the hosts of the estate or, if
-   * `level` is given, of the shared location of that kind. The machine need not be one of those hosts.
+   * Returns the name of the innermost location that contains both `machine` and a host of the estate. If
+   * `level` is given, only locations of that kind count. `machine` need not be a host of the estate.
    */
   placeAround(machine: InventoryHost, level?: LocationLevel): string | undefined {
     const place = this.#levels

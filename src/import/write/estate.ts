@@ -71,7 +71,10 @@ export interface EstateLayout {
   readonly apis: readonly string[];
 }
 
-/** The number of services within the scenario's limit that the import leaves free for the user to define. */
+/**
+ * The number of services that the import leaves for the user to define, out of the maximum that a scenario
+ * allows.
+ */
 const SERVICES_FREE = 100;
 
 /**
@@ -126,8 +129,8 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     },
   );
   noteOmittedStretchedStorage({ domains, sites, notes }, clusters);
-  // The workloads may define as many services as remain within the scenario's limit. One is set aside for
-  // each cluster, because its platform may add one.
+  // The workloads may define as many services as remain within the scenario's limit. One service is set aside
+  // for each cluster, because the cluster's platform may add a service.
   let room = MODEL_SIZE_LIMITS.services - clusters.length - SERVICES_FREE - basic.length;
   const withPods = unfinished.map((finish) => {
     const cluster = finish(room);
@@ -159,7 +162,8 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
     ]),
     ...block(
       "clusters",
-      // A cluster with workloads replaces the bare-metal cluster of its nodes, which has the same name.
+      // A Kubernetes cluster with workloads replaces the entry of the same name that lists only its
+      // bare-metal nodes.
       [...new Map([...written, ...withPods].map(({ name, lines }) => [name, lines])).values()].flat(),
     ),
     ...block(

@@ -21,7 +21,10 @@ const KINDS: Readonly<Record<ExclusionReason, ExportedVmKind>> = {
   "without a cluster": "unsized",
 };
 
-/** A group whose total size shrank by less than this fraction counts as rounded, and not as reduced. */
+/**
+ * The fraction by which a group's total size may fall short of the exports and still count as rounded rather
+ * than reduced.
+ */
 const ROUNDING = 0.01;
 
 /**

@@ -21,8 +21,8 @@ interface GapScope extends Pick<ImportGap, "services" | "groups" | "clusters" | 
 export class GapScopeResolver {
   readonly #withPods: readonly GeneratedKubernetesCluster[];
   /**
-   * Maps an object's type and exported name to its place in the estate: the instance group of a workload, or
-   * the clusters that contain any other object.
+   * The owners of each object, by its type and exported name. A workload's owner is its instance group, as
+   * `cluster/group`. The owners of a host, VM or cluster are cluster names.
    */
   readonly #owners = new Map<NoteObjectType, Map<string, string[]>>();
   /** The dotted path of the group of each host and VM. */

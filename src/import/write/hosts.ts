@@ -1,6 +1,6 @@
 /**
  * Groups the hosts of a cluster by size. Each host keeps its name, because the name seeds the host's random
- * streams, so a new import does not change its simulated failures.
+ * streams. A new import therefore does not change the host's simulated failures.
  */
 
 import { UNKNOWN_LOCATION } from "../../scenario/schema/places.ts";

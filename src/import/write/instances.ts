@@ -62,8 +62,8 @@ export function instanceGroups(
   const open = resources.open.flatMap(({ hosts }) => hosts);
   const sorted = sortByName(context.cluster.vms, ({ name }) => name);
   const classified = sorted.map((vm) => memberOf(context, resources, vm, bounds.get(vm)));
-  // For `whatif`, zones and host limits are applied directly to the live site, so the estate needs no list of
-  // hosts for each VM.
+  // `whatif` reads each VM's zone and allowed hosts from the live state, so write one group per VM, without a
+  // host list.
   if (context.keepsLiveState)
     return inDrainOrder(context, classified).map((member, i) =>
       groupOf(context, resources, [member], new Map(), `guest_${i}`),
@@ -251,8 +251,8 @@ function sizeOf(
     memory: roundToThreeDigits(mean(vms, ({ memory }) => memory) / GIB) * GIB,
   };
   const fitting = shrinkToFitHost(whole, hosts);
-  // A Proxmox VE container runs on any host, if necessary with fewer cores. Its CPU is capped at the smallest
-  // host, or the engine would keep it off that host.
+  // A Proxmox VE container runs on any host, if necessary with fewer cores. Its CPU is capped at the cores of
+  // the smallest host, because the engine would otherwise keep it off that host.
   const runsAnywhere = vms.every(({ minimumHost }) => minimumHost?.threads === 0);
   const narrowest = Math.min(...hosts.map(({ room }) => roundToThreeDigits(room.cpu, Math.floor)));
   const size = runsAnywhere ? { ...fitting, cpu: Math.min(fitting.cpu, narrowest) } : fitting;

@@ -11,8 +11,8 @@ import type { WrittenInstanceGroup } from "./instances.ts";
 import { roundToThreeDigits } from "./lines.ts";
 
 /**
- * If the imported VMs do not all fit on the hosts, the import retries with higher overcommit limits. Entry i
- * is the factor applied to the limits after i failed attempts.
+ * The factors by which the import raises the overcommit limits when it retries because the VMs do not all fit
+ * on the hosts. Entry i applies after i failed attempts.
  */
 export const OVERCOMMIT_RETRY_FACTORS = [1, 1.05, 1.2, 2];
 

@@ -118,7 +118,10 @@ export class EstateNameAllocator {
   }
 }
 
-/** Returns the group that a numbered name would be a member of, such as `web` for web-2. */
+/**
+ * Returns the group name that `name` implies if it ends in a number, such as `web` for `web-2`. Returns
+ * undefined for other names.
+ */
 export function groupNameOf(name: string): string | undefined {
   return /^(.+)-\d+$/.exec(name)?.[1];
 }

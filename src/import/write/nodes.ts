@@ -59,7 +59,7 @@ export function nodeGroupsOf(
     ...cluster.instances
       .filter(({ node }) => node?.of === kubernetes)
       .map(({ name, vms, size: vmSize }) => {
-        // The group's instances start on its hosts in the order of the hosts' names.
+        // Sort the VMs by host name, because the group's instances are assigned to hosts in that order.
         const hostOf = ({ host }: Vm): string => (host ? names.of(host) : "");
         const placed = groupByKey(sortByName(vms.filter(hostOf), hostOf), hostOf).flatMap(([, same]) => same);
         const nodes = nodesOf([...placed, ...vms.filter((vm) => !hostOf(vm))]);
@@ -127,7 +127,10 @@ export class TopologyLabels {
   readonly zoneKey: string | undefined;
   readonly hasZones: boolean;
   readonly #keys = new Map<string, string>([[HOSTNAME_LABEL, "host"]]);
-  /** For each label in estate.yaml, the value of each labeled node. */
+  /**
+   * Maps each label name in estate.yaml to the nodes that have the label, and each of those nodes to its
+   * value.
+   */
   readonly #values = new Map<string, Map<KubernetesNode, string>>();
   readonly #nodes: readonly KubernetesNode[];
   readonly #isAnonymous: boolean;
@@ -162,8 +165,8 @@ export class TopologyLabels {
       hosts?.every((host) => domains.placeOf(host, "zone") && host.place.zone === host.node?.object.zone),
     );
     if (!areInZones && (this.hasZones || domains.has("zone") || [...this.#keys.values()].includes("zone")))
-      // If no node has a zone label, all get the same one, because Kubernetes then sees a single zone even if
-      // the hosts span several.
+      // If no node has a zone label, give all nodes the same zone. Kubernetes then sees a single zone, even
+      // if the hosts span several.
       this.#add("zone", ({ zone }) => zone ?? (this.hasZones ? undefined : "unlabeled"));
     // The node controller tells zones of the same name apart by their regions.
     const regionAndZone = ({ labels, zone }: KubernetesNode): string =>

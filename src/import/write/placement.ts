@@ -115,9 +115,8 @@ function apartBy(
 }
 
 /**
- * Returns a list such as `[{ esx1: 2, esx2: 1 }]`, which says how many of `vms` are currently on each host.
- * The list is empty if no host is known. It is used for the scenario key `in`, which sets where a group's
- * instances start. A host outside `bound` is left out.
+ * Returns the current placement of `vms` for the scenario key `in`, as VM counts by host: `[{ esx1: 2, esx2:
+ * 1 }]`. If `bound` lists the allowed hosts, other hosts are left out. The list is empty if no host is known.
  */
 function currentHosts(
   { names }: ClusterWriteContext,

@@ -28,9 +28,9 @@ export class WorkloadNameAllocator {
   }
 
   /**
-   * Assigns a name to each of `workloads`. A workload keeps its own name, unless another workload or a node
-   * has it too, or `isAvoided` returns true for it. In that case, the name gets the namespace as a prefix
-   * and, if necessary, the kind as a suffix.
+   * Names each of `workloads`. A workload keeps its own name, unless another workload or a node has that
+   * name, or `isAvoided` returns true for the name. Such a name gets the namespace as a prefix and, if
+   * necessary, the kind as a suffix.
    */
   assign(workloads: readonly InventoryWorkload[], isAvoided: (name: string) => boolean = () => false): void {
     const [names, taken, chosen] = [this.#names, this.#taken, this.#ofWorkload];
@@ -49,7 +49,8 @@ export class WorkloadNameAllocator {
         if (level === 2 || (same.length === 1 && !taken.has(key) && !isAvoided(key)))
           for (const workload of same) chosen.set(workload.id, this.#take(spelled(workload)));
     }
-    // In a scenario, redis-1 denotes the first replica of the workload redis, if there is one.
+    // Rename a workload such as `redis-1` to `redis_1` if a workload `redis` exists, because a scenario would
+    // read `redis-1` as the first replica of `redis`.
     const all = new Set(chosen.values());
     for (const [id, name] of chosen) {
       const stem = groupNameOf(name) ?? "";

@@ -21,8 +21,8 @@ export interface WrittenService {
   readonly name: string;
   readonly role: InventoryService["role"];
   /**
-   * The calls that this service makes to other services. `source` is the evidence for a call, such as a
-   * variable, and is omitted in an anonymized import.
+   * The calls that this service makes to other services. `source` is the evidence for a call, such as an
+   * environment variable, and is omitted in an anonymized import.
    */
   readonly calls: readonly {
     readonly name: string;
@@ -63,8 +63,8 @@ export class WorkloadServiceWriter {
     );
     const namesakes = new Map(groupByKey(first, ({ name }) => name));
     for (const { id, name } of first) {
-      // A service can be named `worker` even if nodes such as worker-1 prevent its workload's group from
-      // having that name.
+      // The service takes its workload's original name, such as `worker`, even if the workload itself had to
+      // be renamed because of nodes such as `worker-1`.
       const isOwn = !names.isAnonymous && !groupNameOf(name) && namesakes.get(name)?.length === 1;
       const wanted = prefix + (isOwn ? names.verbatim("workload", name) : pods.of([id]));
       this.#names.set(
@@ -151,9 +151,9 @@ export class WorkloadServiceWriter {
   }
 
   /**
-   * Returns the value of a service's `application` key. An imported entry point already lists the calls that
-   * it is assumed to make. It therefore gets its own application, so that no further calls are assumed for
-   * it.
+   * Returns the value of a service's `application` key. An imported entry point gets an application of its
+   * own. It already lists the calls that it is assumed to make, and a shared application would add further
+   * assumed calls.
    */
   #applicationsOf(service: InventoryService, name: string): string | readonly string[] | undefined {
     const { names, prefix } = this.#context;

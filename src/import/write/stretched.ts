@@ -37,8 +37,8 @@ export function stretchedStorageSetting(
 }
 
 /**
- * Returns whether each half of the storage is in a single location. A half can span several locations with
- * the same name, such as a zone that is divided among rooms.
+ * Returns whether each half of the storage is in a single location. This can be false if several locations
+ * have the same name, as when a zone is divided among rooms.
  */
 function isInTwoPlaces({ domains }: StretchContext, { halves, level }: StretchedStorage): boolean {
   return halves.every((hosts) => new Set(hosts.map((host) => domains.placeOf(host, level))).size === 1);

@@ -37,7 +37,8 @@ export function vmYamlLines(
   return clusters.flatMap(({ name: cluster, instances }) =>
     instances.flatMap(({ name, vms, written }) => [
       ...yamlEntryLines(1, `${cluster}/${name}`),
-      // An initial placement assigns instances to its hosts in order, so the VMs are sorted by host to match.
+      // If the group's `in` key has an initial placement, sort the VMs by host, because that placement
+      // assigns instances to hosts in order.
       ...([written.in].flat().some(isMap) ? sortByName(vms, ({ host }) => host?.name ?? "") : vms).map(
         (vm) =>
           `    - ${lineOf(vm, vms.length > 1 && isAppliance(vm), hasHosts && vm.host ? names.of(vm.host) : undefined)}`,

@@ -40,8 +40,8 @@ export function vsanStorageSetting(context: ClusterWriteContext): string | RawMa
   else addNote(context, "stretched-vsan", [cluster], { details: { level: exact } });
   const layout = { copies: 2, apart, witness: sites.witness(witness, "vSAN witness") };
   const adaptiveQuorum = apart === "host" || hasAdaptiveQuorum(context) ? undefined : false;
-  // Add no links if the fault domains match no level of location, or for a two-node cluster within one site,
-  // whose hosts are normally cabled directly to each other.
+  // Add no links if the fault domains match no location level. Also add none for a two-node cluster within
+  // one site, because its hosts are normally cabled directly to each other.
   if (exact === undefined || (hosts.length === 2 && exact !== "site"))
     return { vsan: { ...layout, adaptiveQuorum } };
   addStretchedClusterLinks(context, cluster, { halves: faultDomains, level: exact, witness });

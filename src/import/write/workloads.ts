@@ -40,10 +40,10 @@ export interface GeneratedKubernetesCluster {
 }
 
 /**
- * Starts generating the Kubernetes cluster whose nodes are hosts or VMs of `clusters`. Returns undefined if
- * none of its nodes runs. `api` names its control plane's service. The returned function finishes the YAML,
- * given how many more services the estate may have. This second step lets all clusters name their Deployments
- * and StatefulSets first.
+ * Starts generating the Kubernetes cluster whose nodes are hosts or VMs of `clusters`. `api` names the
+ * service of its control plane. Returns undefined if no node is running, and otherwise a function that
+ * finishes the YAML. That function takes `room`, the number of services that the estate can still hold. The
+ * two steps let all clusters name their Deployments and StatefulSets before any is finished.
  */
 export function generateKubernetesCluster(
   context: KubernetesWriteContext,

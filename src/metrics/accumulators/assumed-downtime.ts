@@ -1,7 +1,8 @@
 /**
- * Accumulates each service's downtime, grouped by the assumed failure rates and repair times that scale it.
- * An outage's frequency is proportional to the rate of every incident in its cut set, and to how long each
- * earlier incident leaves the service exposed. Each recovery phase of the outage scales with one duration.
+ * Accumulates each service's downtime, grouped by the assumed failure rates and repair times that it is
+ * proportional to. An outage's frequency is proportional to the rate of every incident in its cut set. It is
+ * also proportional to how long each incident before the last leaves the service exposed. The length of each
+ * recovery phase is proportional to one assumed duration.
  */
 import { NONE } from "../../kernel/none.ts";
 import type {
@@ -22,8 +23,8 @@ import type { ColumnsOf } from "../../tables/table.ts";
 import type { CHAINS, INCIDENTS, OUTAGES } from "../../tables/tables.ts";
 
 /**
- * A wait for storage or the management plane counts as a wait for a repair if it lasts this many seconds.
- * Shorter waits are I/O pauses, volume detachments and automatic restarts of the management plane.
+ * The minimum length, in seconds, at which a wait for storage or the management plane counts as a wait for a
+ * repair. Shorter waits are I/O pauses, volume detachments and automatic restarts of the management plane.
  */
 const REPAIR_WAIT_MIN = 900;
 /**
@@ -33,9 +34,8 @@ const REPAIR_WAIT_MIN = 900;
 const STANDBY_FAILED_AFTER = 300;
 
 /**
- * A node in a tree whose edges are scalings, which are the assumed rates and times that downtime is
- * proportional to. The node accumulates the downtime that is proportional to the product of all scalings on
- * its path from the root.
+ * The downtime that is proportional to one product of scalings (assumed rates and times). Products form a
+ * tree in which each edge is a scaling, so a node's factors are the edges on its path from the root.
  */
 class Product {
   seconds = 0;
@@ -53,8 +53,8 @@ class Product {
   }
 
   /**
-   * Returns the node for this product times all of `scalings`. They are sorted in place first, so that equal
-   * products share a node.
+   * Returns the node for this product multiplied by all of `scalings`. Sorts `scalings` in place first, so
+   * that equal products share a node.
    */
   timesAll(scalings: AssumptionScalingIndex[]): Product {
     let product: Product = this;
@@ -91,8 +91,8 @@ interface TracedIncident {
   readonly restore: AssumptionScalingIndex;
   readonly isOfHost: boolean;
   /**
-   * The scalings of the first service in the chain that holds data. Such a service has its own scalings
-   * because responders recover it differently from a single VM.
+   * The scalings of the chain's first data-holding service. Such a service has its own scalings because
+   * responders recover it differently from a single VM.
    */
   readonly data: ServiceDataScalings | undefined;
 }
@@ -226,8 +226,8 @@ export class AssumptionDowntimeAccumulator {
       remaining -= seconds;
     };
     const waiting = repairWaitSeconds(outages, row);
-    // If the service waits for a repair, no restart has ended the effect of the earlier incidents, so the
-    // wait scales with their full durations.
+    // The wait for a repair scales with the full durations of the `earlier` incidents, because such a wait
+    // means that no restart has ended their effect.
     if (waiting > 0)
       add(
         frequency.timesAll(earlier.map((incident) => incident.failure.duration)).times(failure.repair),
@@ -239,8 +239,8 @@ export class AssumptionDowntimeAccumulator {
       const isRestarted =
         recovery?.by === "automatic" && waiting === 0 && (isOfHost || !recovery.fencingNeedsPower);
       if (data !== undefined) {
-        // During a wait for a restore, only the responders' time counts, because neither a restart nor a
-        // repair of the primary can end that wait.
+        // If the outage includes a restore, or there is no failover, the wait scales only with the
+        // responders' time. Neither a restart nor a repair of the primary can end a wait for a restore.
         if (outages.restore_s[row] > 0 || data.failover.length === 0)
           add(exposed.times(data.response), operator);
         else add(exposed.times(this.#raceOf(data, failure)), isRestarted ? ifLong(operator) : operator);

@@ -38,8 +38,8 @@ export class CategoryTotalsAccumulator {
   }
 
   /**
-   * Returns one pair per category of downtime: the category's numeric code, and its seconds of downtime in
-   * each replication. Each array is padded with zeros to `count` replications.
+   * Returns each category's numeric code with its total in each replication, such as seconds of downtime.
+   * Each array is padded with zeros to `count` replications.
    */
   entries(count: number): [code: number, seconds: Float64Array][] {
     return [...this.#byCode].map(([code, numbers]) => {

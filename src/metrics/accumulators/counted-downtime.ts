@@ -16,7 +16,10 @@ const UNPLANNED_MIN = 1e-5;
 
 export class SloDowntimeAccumulator {
   readonly slo: ErrorBudgetSlo;
-  /** The weighted share of the SLO's hours in which counted downtime occurred, per replication. */
+  /**
+   * For each replication, the weighted downtime that counts against the SLO, as a share of the observed time
+   * within the SLO's hours.
+   */
   readonly shares = new NumberList();
   /**
    * `shares` broken down by root cause, indexed by replication. Replications without outages are included in
@@ -112,9 +115,10 @@ interface GrowingEpisode extends WeightedEpisode {
 }
 
 /**
- * Returns the episodes that end with `outage`. Each extends one of the `earlier` episodes of its chain,
- * latest first, and takes over weight from it. Any remaining weight of `outage` starts a new episode, so
- * every outage keeps its total weight.
+ * Returns the episodes that end with `outage`, dividing the outage's weight among them. The outage is
+ * appended to each of the `earlier` episodes of its chain, latest first, and weight moves from that episode
+ * to the extended copy. Any weight that remains goes to a new episode with only this outage. Every outage
+ * thus keeps its total weight.
  */
 function extended(earlier: Iterable<GrowingEpisode>, outage: WeightedEpisode): GrowingEpisode[] {
   const episodes: GrowingEpisode[] = [];

@@ -10,8 +10,8 @@ import { NumberList } from "./number-list.ts";
 import type { SimulatedOutageStore } from "./outage-log.ts";
 
 /**
- * Returns the downtime of each outage in seconds, multiplied by its importance-sampling weight. The outages
- * of one branch are summed into one entry, and any other outage has its own.
+ * Returns weighted downtimes in seconds (duration * importance-sampling weight). There is one entry for each
+ * outage on the nominal path, and one for the sum of each branch's outages.
  */
 export function weightedOutageDowntimes(outages: SimulatedOutageStore): Float64Array {
   const downtimes = new NumberList();
@@ -42,8 +42,9 @@ export type OutageReducer = (amount: number, duration: number) => number;
 export const sumDowntimeReducer: OutageReducer = (downtime, duration) => downtime + duration;
 
 /**
- * Returns a `OutageReducer` that checks two limits, in seconds. An outage longer than `longest` makes the
- * total Infinity. Any other outage adds its duration, but only if a `downtime` limit is given.
+ * Returns an `OutageReducer` for an SLO's limits, which are in seconds. An outage longer than `longest` makes
+ * the total Infinity. Any other outage adds its duration if `downtime` is defined, and otherwise adds 0. The
+ * value of `downtime` is not used.
  */
 export function reducerForOutageLimits(longest: number, downtime?: number): OutageReducer {
   const limit = longest * (1 + DURATION_RELATIVE_TOLERANCE);
@@ -52,9 +53,9 @@ export function reducerForOutageLimits(longest: number, downtime?: number): Outa
 }
 
 /**
- * Calls `visit` for each part of an outage, with the index of its period of `span` seconds. The outage is
- * split at the ends of periods only if `combine` is `sumDowntimeReducer`, and otherwise counts whole in the
- * period in which it starts.
+ * Calls `visit` for each slice of an outage, with the index of the period that contains the slice. Periods
+ * last `span` seconds. If `combine` is `sumDowntimeReducer`, the outage is split at period boundaries.
+ * Otherwise, the whole outage belongs to the period in which it starts.
  */
 export function forEachPeriodSliceOfOutage(
   start: number,
@@ -79,9 +80,10 @@ export function forEachPeriodSliceOfOutage(
 const ROUNDING = 1e-12;
 
 /**
- * How long an episode keeps the next one from starting after its last outage ends, as a multiple of the mean
- * gap between its outages. The value is a compromise. A single point of failure blocks for one gap, and a
- * k-of-n group for two (one until the last repair, and one until the next episode's second failure).
+ * The time after an episode's last outage during which no new episode can start, as a multiple of the mean
+ * gap between an episode's outages. The value is a compromise between 1 gap for a single point of failure and
+ * 2 gaps for a k-of-n group. The group needs one gap until its last repair, and another until the next
+ * episode's second failure.
  */
 const TAIL_GAPS = 1.5;
 
@@ -94,12 +96,12 @@ interface EpisodeSoFar {
 }
 
 /**
- * Computes a running total over each chain of outages within a period of `span` seconds. `periods` is the
- * observed time of all stored replications, in periods.
- *
- * The result has up to two weighted entries per outage, because a path's weight changes between outages. For
- * example, an outage of weight w raises the downtime from 10 s to 30 s. Its entries are 30 s with weight w,
- * and 10 s with weight -w. They sum to 20 s * w, the outage's own weighted duration.
+ * Returns the weighted totals of the episodes in branches. `combine` accumulates the outages of each chain
+ * within a period of `span` seconds. `periods` is the observed time of all stored replications, divided by
+ * `span`. A path's weight changes between outages, so each outage adds up to two entries: the total after it,
+ * and the total before it with the opposite weight. For example, an outage of weight w that raises the
+ * downtime from 10 s to 30 s adds 30 s with weight w and 10 s with weight -w. These sum to 20 s * w, the
+ * outage's own weighted duration.
  */
 export function episodeTotalsOfBranches(
   outages: SimulatedOutageStore,
@@ -147,8 +149,9 @@ export function episodeTotalsOfBranches(
       },
     );
   }
-  // The second argument of `Math.min` caps the blocking time after an episode (`tail`). If episodes seldom
-  // have a second outage, little time is blocked, however long the gaps between outages are.
+  // `tail` is the time after an episode during which no new episode can start. It is capped at (later outages
+  // per episode) * (mean time between episodes). If episodes seldom have a second outage, `tail` is thus
+  // short, however long the gaps between outages are.
   const tail = links === 0 ? 0 : Math.min((TAIL_GAPS * gaps) / links, (span * links * periods) / chains ** 2);
   const episodes = {
     amounts: amounts.values(),

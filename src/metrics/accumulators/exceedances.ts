@@ -14,13 +14,13 @@ export const DURATION_RELATIVE_TOLERANCE = 1e-7;
 
 export class ExceedanceAccumulator {
   /**
-   * The number of whole periods in a replication. A period is a year, or the whole replication if that is
-   * scripted or shorter than a year.
+   * The number of whole periods in a replication. A period is one year. A replication that is scripted or
+   * shorter than a year is a single period.
    */
   readonly periods: number;
   /**
-   * The number of periods in the time span that the breach probability refers to. It is 1 unless a
-   * replication shorter than a year is extrapolated to a year.
+   * The number of periods over which the breach probability is reported. It is 1, unless a replication
+   * shorter than a year is extrapolated to a year. In that case, it is a year divided by the observed time.
    */
   readonly repeats: number;
   /** The number of periods with an exceedance on the nominal path, per replication. */
@@ -56,8 +56,8 @@ export class ExceedanceAccumulator {
     this.#limit = limit * (1 + DURATION_RELATIVE_TOLERANCE);
     this.#warmUp = warmUp;
     const years = isScripted ? 0 : wholeYears(horizon - warmUp);
-    // The time at risk is shortened by the limit, because an outage that begins that close to the horizon
-    // cannot exceed it. This matters in a short run.
+    // For an RTO in an unscripted run shorter than a year, subtract `limit` from the observed time. An outage
+    // that begins within `limit` of the horizon cannot exceed the limit.
     const isCutShort = kind === "rto" && years === 0 && !isScripted;
     this.#observed = horizon - warmUp - (isCutShort ? limit : 0);
     this.periods = Math.max(1, years);

@@ -32,10 +32,10 @@ export interface ComponentImportanceSums {
   directCritical: number;
   directDown: number;
   /**
-   * The service's downtime, in seconds, that would not have occurred without this component's failures.
-   * Present only if the model has uncertain parameters, whose values are drawn at random. Replication r adds
-   * to entry r % HALVES. This gives two entries per draw of the parameters, each with half of that draw's
-   * replications. Comparing the two separates sampling noise from the effect of the parameters.
+   * This component's `critical` downtime in seconds, split into two entries per parameter sample. Each entry
+   * covers half of that sample's replications: replication r adds to entry r % HALVES. Comparing the two
+   * halves separates sampling noise from the effect of the parameters. Present only if the model has
+   * uncertain parameters.
    */
   criticalByHalf?: Float64Array;
 }

@@ -1,14 +1,22 @@
-/** Accumulates the losses of data of one service: totals per replication, and single losses up to a limit. */
+/**
+ * Accumulates one service's data losses: the totals of each replication, and a limited number of individual
+ * losses.
+ */
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { LOSSES } from "../../tables/tables.ts";
 import { CategoryTotalsAccumulator } from "./breakdown.ts";
 import { ExceedanceAccumulator } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
 
-/** The number of stored losses, at 24 bytes each, after which no further replication's losses are stored. */
+/**
+ * The limit on individually stored losses, which take 24 bytes each. Once it is reached, the losses of later
+ * replications are not stored.
+ */
 const LOSSES_MAX = 200_000;
 
-/** The weighted number of losses and of seconds lost, by replication and category. */
+/**
+ * The weighted number of data losses and the weighted seconds of writes lost, by replication and category.
+ */
 class LossBreakdown {
   readonly counts = new CategoryTotalsAccumulator();
   readonly seconds = new CategoryTotalsAccumulator();

@@ -47,7 +47,7 @@ export class SimulatedOutageStore {
   #replications = 0;
   readonly #replicationsMin: number;
   #isKept = true;
-  /** The thinning interval: of every `#stride` outage chains in the latest replication, one is stored. */
+  /** The thinning factor of the latest replication: only one in every `#stride` outage chains is stored. */
   #stride = 1;
 
   /**

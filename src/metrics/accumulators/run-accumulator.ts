@@ -85,8 +85,9 @@ export interface ModelSummary {
   readonly softwareCauses?: readonly number[];
   readonly sources?: readonly FailureClass[];
   /**
-   * The failure probability of each of `causes` that wears out or follows a schedule: per component and year,
-   * per rollout, or per scheduled demand. It is 0 for other causes.
+   * For each of `causes`, its failure probability if it has wear-out or follows a schedule, and otherwise 0.
+   * For wear-out, the probability is per component and year. For a schedule, it is per rollout or per
+   * scheduled demand.
    */
   readonly regularChances?: readonly number[];
   /**
@@ -117,7 +118,9 @@ export interface ModelSummary {
    * model assumes no such recovery.
    */
   readonly createSavings?: () => RecoverySavingsAccumulator;
-  /** The clusters whose rebalancer restarts instances that it could migrate. */
+  /**
+   * The names of the clusters whose rebalancer moves instances by restarting them instead of migrating them.
+   */
   readonly restartingClusters?: readonly string[];
   /**
    * The name of each placement rule, whether it is mandatory, and the length of time over which violations

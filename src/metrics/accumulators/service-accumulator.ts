@@ -61,8 +61,8 @@ export class ServiceAccumulator {
   /** Each RTO and RPO, with its breaches. */
   readonly recovery: readonly { readonly slo: RecoveryObjective; readonly breaches: ExceedanceAccumulator }[];
   /**
-   * The fraction of the default computing effort that may be spent on synthesizing histories for one windowed
-   * SLO.
+   * Scales the work spent on estimating each SLO's breach chance from synthetic downtime histories. It is 1
+   * unless the scenario has more than `FULL_EFFORT_SLOS` error budgets.
    */
   synthesisEffort = 1;
   /**
@@ -92,8 +92,9 @@ export class ServiceAccumulator {
    */
   hasBranches = false;
   /**
-   * The failure probability of each root cause that wears out or follows a schedule: per component and year,
-   * per rollout, or per scheduled demand. It is 0 for other causes.
+   * For each root cause, its failure probability if it has wear-out or follows a schedule, and otherwise 0.
+   * For wear-out, the probability is per component and year. For a schedule, it is per rollout or per
+   * scheduled demand.
    */
   regularChances: readonly number[] = [];
   readonly shareLimits: readonly PoolingTolerance[];
@@ -103,9 +104,10 @@ export class ServiceAccumulator {
    */
   readonly limits: readonly number[];
   /**
-   * For each of `limits`, the weighted downtime with each outage capped at that limit. `all` covers every
-   * cause, `regular` covers the frequent causes that wear out or follow a schedule, and `forced` is the part
-   * of `regular` that occurred in branches.
+   * For each of `limits`, the weighted downtime with each outage capped at that limit:
+   * - `all`: from every cause.
+   * - `regular`: from the frequent causes that have wear-out or follow a schedule.
+   * - `forced`: the part of `regular` that occurred in branches.
    */
   readonly capped: readonly { all: number; regular: number; forced: number }[];
   /**

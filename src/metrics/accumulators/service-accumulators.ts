@@ -33,8 +33,8 @@ export interface ModelForServiceEstimates {
 }
 
 /**
- * The number of SLOs with their own error budget that each get the full effort for synthesizing histories. If
- * a model has more, they divide the same total effort among them.
+ * The maximum number of SLOs with their own error budget for which histories are synthesized at full effort.
+ * If a model has more such SLOs, each gets the fraction FULL_EFFORT_SLOS / (number of SLOs) of that effort.
  */
 const FULL_EFFORT_SLOS = 8;
 

@@ -1,20 +1,21 @@
 /**
- * Defines how much error an SLO on a share of years or windows tolerates in synthesized years. These years
- * are built by pooling the episodes from importance sampling into a Poisson process.
+ * Defines the error that synthesized years may have when they are used to judge an SLO that must be met in a
+ * given share of years or windows. Such years are built by pooling the episodes from importance sampling into
+ * a Poisson process.
  */
 import { secondsWithinHours } from "../../model/hours.ts";
 import type { ErrorBudgetSlo } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
- * The tolerated error in the number of breaches in synthesized years, as a fraction of the number that the
- * SLO allows.
+ * Synthesized years may miscount an SLO's breaches by at most this fraction of the breaches that the SLO
+ * allows.
  */
 const TOLERATED_SHARE = 0.1;
 
 /**
- * The error tolerance of an SLO on a share of years or windows. Two outages together can breach such an SLO,
- * although neither does so alone.
+ * The error that synthesized years may have for an SLO that must be met in a given share of years or windows.
+ * Two outages together can breach such an SLO, although neither does so alone.
  */
 export interface PoolingTolerance {
   /** The error budget of one year or window, in seconds. */
@@ -22,9 +23,9 @@ export interface PoolingTolerance {
   /** The largest harmless error in the number of breaches per year. */
   readonly tolerance: number;
   /**
-   * The yearly probability p above which a cause with wear-out or a fixed schedule makes the synthesized
-   * years wrong by more than `tolerance`. The error arises because a Poisson process lets the cause strike
-   * twice, with a probability of p^2 / 2.
+   * The threshold for the yearly probability p of a cause with wear-out or a fixed schedule: sqrt(2 *
+   * `tolerance`). A Poisson process wrongly lets such a cause strike twice in a year, with probability p^2 /
+   * 2. Above the threshold, this error in the synthesized years exceeds `tolerance`.
    */
   readonly leastChance: number;
   /**

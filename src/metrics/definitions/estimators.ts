@@ -60,8 +60,8 @@ export function estimateShareOfTotal(
 }
 
 /**
- * Widens `pooled`, the `probability` quantile of durations from `pooled.observations` replications, to
- * include parameter uncertainty.
+ * Widens the interval `pooled` to include parameter uncertainty. `pooled` estimates the `probability`
+ * quantile of the durations in `pooled.observations` replications.
  */
 export function quantileWithUncertainty(
   pooled: Interval,

@@ -31,8 +31,8 @@ export const MANIFEST_SCENARIO_SCHEMA = z.object({
 });
 
 /**
- * A service's target precision, the replications that the pilot run estimated it would need, and the
- * precision reached.
+ * The precision of one service's estimate: the target, the number of replications that the pilot predicted
+ * for that target, and the precision reached.
  */
 const PRECISION = z.object({
   service: z.string(),
@@ -154,8 +154,8 @@ export const RUN_MANIFEST_SCHEMA = z.object({
   /** The messages of the warnings about single points of failure. */
   shared_fates: z.array(z.string()).default([]),
   /**
-   * The role and the required and optional dependencies of each service that has any. Absent unless some
-   * service has a role or makes calls.
+   * The role, required dependencies and optional dependencies of each service that has any of these. Absent
+   * unless some service has a role or calls another service.
    */
   dependencies: z
     .array(

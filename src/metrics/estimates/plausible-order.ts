@@ -15,8 +15,8 @@ import {
 import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
- * When two designs have downtime that depends on the same assumed values, the two amounts count as equal if
- * they differ by at most this many standard errors.
+ * The number of standard errors within which two designs' amounts of downtime count as equal. It applies to
+ * amounts that depend on the same assumed values.
  */
 const NOISE = 2;
 

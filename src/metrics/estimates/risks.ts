@@ -17,8 +17,8 @@ import { estimateRatePerYear, estimateShareOfTime } from "../definitions/estimat
 export type RootCauseRiskRow = RowOf<typeof RISKS>;
 
 /**
- * A service is listed as affected by a root cause if the service's downtime from that cause is at least this
- * fraction of the most affected service's.
+ * A service is listed as affected by a root cause if its downtime from that cause is at least this fraction
+ * of the downtime of the most affected service.
  */
 const AFFECTED_RATIO = 0.1;
 

@@ -36,7 +36,10 @@ export function hasUnseenFailures({ metrics, thresholds }: ServiceEstimates): bo
   return intervals.some(isWidenedForUnseenFailures);
 }
 
-/** Describes the unseen failures of `service`, which must have some. `causes` names the root causes. */
+/**
+ * Describes the most harmful unseen failure of `service`, which must have at least one. `causes` holds the
+ * names of the root causes.
+ */
 export function describeWorstUnseenFailure(
   service: string,
   accumulator: ServiceAccumulator,

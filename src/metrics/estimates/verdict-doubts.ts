@@ -15,9 +15,10 @@ export function isSloWithinPlausibleRange(
   const range = metrics.availability_plausible;
   if (measure !== "downtime" || reached === undefined || range === undefined) return false;
   const counted = 1 - reached.estimate;
-  // Converts an overall availability into the unavailability that the SLO counts. Excluded maintenance does
-  // not depend on assumed values, so it is subtracted. An SLO with hours counts a share of every cause, so
-  // the unavailability is scaled.
+  // Converts an overall availability into the unavailability that the SLO counts. If the SLO excludes
+  // maintenance, that downtime is subtracted, because it does not depend on assumed values. If the SLO
+  // applies only in certain hours, the unavailability is scaled, because the SLO counts a share of every
+  // cause.
   const countedAt = (availability: number): number =>
     budget?.hours === undefined
       ? counted + range.estimate - availability
@@ -26,9 +27,9 @@ export function isSloWithinPlausibleRange(
 }
 
 /**
- * A verdict is a close call if the downtime is within this factor of the error budget. The plausible range
- * alone is too wide a test: it includes budgets of thirty times the downtime, and a caution on every verdict
- * would be ignored.
+ * A verdict is a close call only if the downtime is within this factor of the error budget. The plausible
+ * range alone is too wide a test, because it can include an error budget that is thirty times the downtime.
+ * Every verdict would then get a caution, which users would ignore.
  */
 const CLOSE_RATIO = 5;
 

@@ -27,14 +27,14 @@ const REPLICATIONS_WITH_OUTAGES_MIN = 10;
  */
 const HALF_OF_DOWNTIME_IN = 10;
 /**
- * Importance sampling injects extra failures. The run warns if the outages after a single injected failure
- * make up more than this share of the total downtime.
+ * The largest share of a service's downtime that the outages after a single forced failure may make up.
+ * Beyond this share, a run with importance sampling warns.
  */
 const LARGEST_SHARE_MAX = 0.05;
 /**
- * Under importance sampling, a warning is issued if the effective sample size of a service's downtime is
- * below this. The sample consists of the weighted durations of its outages. Outages that follow the same
- * injected failure are first summed into one observation.
+ * The minimum effective sample size of a service's downtime under importance sampling. A smaller size
+ * triggers a warning. The sample consists of the weighted durations of the service's outages, and outages
+ * that follow the same forced failure are summed into one observation.
  */
 const EPISODES_MIN = 100;
 /** The smallest share of a service's downtime for which a built-in failure rate gets a warning. */

@@ -13,7 +13,10 @@ export interface SoftwareExposure {
    * component.
    */
   readonly critical: readonly string[];
-  /** The faults of components that the service can do without. */
+  /**
+   * The software faults of the service's redundant components, whose loss alone does not take the service
+   * down.
+   */
   readonly redundant: readonly SoftwareFault[];
   /**
    * Returns whether `fault` occurs anywhere in the model, even in a component that the service does not

@@ -14,7 +14,8 @@ export const HARMLESS_OUTAGE_MAX = 5;
 export const BLAST_RADIUS_OUTAGE_MIN = 10;
 
 /**
- * The longest outages that `whatif` accepts while a datastore waits to time out a lost replica. A running VM
- * survives a pause up to the default disk timeout of Linux, whereas the clients of a service give up sooner.
+ * The longest outages of a VM and of a service that `whatif` accepts while a datastore waits for a lost
+ * replica to time out, in seconds. A running VM survives a pause up to the default disk timeout of Linux,
+ * whereas the clients of a service give up sooner.
  */
 export const STORAGE_PAUSE_MAX = { vm: 30, service: 10 };

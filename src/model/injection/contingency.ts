@@ -92,8 +92,8 @@ export function contingencyModel(
 
 /**
  * Returns a copy of `model` without random failures, random start failures, planned changes, scripted events
- * or traces. A failover that could fail at random instead always succeeds, or always fails if `failoversFail`
- * is set.
+ * or traces. Failovers that could fail at random always succeed in the copy, or always fail if
+ * `failoversFail` is set.
  */
 export function withoutFailuresOrChanges(model: Model, failoversFail = false): Model {
   const rounded = failoversFail ? Math.ceil : Math.floor;

@@ -47,8 +47,8 @@ export function disastersOf(model: Model): Disaster[] {
   });
   const each = (kind: DisasterKind, list: readonly number[]) =>
     list.map((index) => loss(kind, [asPart(index)]));
-  // With fewer than two sites, the zones also count as sites. If there are fewer than two zones as well, the
-  // rooms do, provided that there are several.
+  // If there are fewer than two sites, zones also count as sites. If there are also fewer than two zones,
+  // rooms count as sites, provided that there are at least two.
   const places = ["site", "zone", "room"].map((level) => ofLevel(level).filter((place) => !isWitness(place)));
   const sites = new Set([...places[0], ...(places.find(({ length }) => length > 1) ?? [])]);
   return [

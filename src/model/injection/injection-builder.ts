@@ -1,5 +1,6 @@
 /**
- * Adds failures to a model that never occur by themselves, so that an analysis can trigger them on demand.
+ * Extends a model with failures that never occur by themselves, so that an analysis can trigger them on
+ * demand.
  */
 import { fixed } from "../../kernel/distributions.ts";
 import type { FailureProcess } from "../failures.ts";
@@ -30,8 +31,8 @@ export class FaultInjectionBuilder {
 
   /**
    * Adds a failure process for `part` and returns its index in `processes`. The failure lasts until the
-   * caller ends it. The process's name seeds its random stream, so changing it in `settings` changes results.
-   * The name must contain "|", so that it cannot clash with a name from the scenario.
+   * caller ends it. The process's name seeds its random stream, so overriding `name` in `settings` changes
+   * results. The name must contain "|", so that it cannot clash with a name from the scenario.
    */
   addProcess({ kind: owner, index: subject }: InjectedPart, settings: Partial<FailureProcess> = {}): number {
     const process: FailureProcess = {

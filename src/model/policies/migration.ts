@@ -4,8 +4,8 @@ import type { Distribution } from "../../kernel/distributions.ts";
 export interface MigrationPolicy {
   readonly enabled: boolean;
   /**
-   * Whether a migrating VM has two pods, as in KubeVirt, so that required anti-affinity keeps the new pod out
-   * of the old one's host or zone.
+   * Whether a migrating VM has an old and a new pod, as in KubeVirt. Required anti-affinity then keeps the
+   * new pod out of the old pod's host or zone.
    */
   readonly countsOldPod?: boolean;
   /**
@@ -35,7 +35,10 @@ export interface MigrationPolicy {
   readonly diskBandwidth?: number;
   /** The target length of the guest's pause at switchover, in seconds. */
   readonly downtimeTarget: number;
-  /** The number of steps in which the downtime limit rises to `downtimeTarget`. The default is 0. */
+  /**
+   * The number of steps in which the longest allowed switchover pause (the downtime limit) rises to
+   * `downtimeTarget`. The default is 0.
+   */
   readonly downtimeSteps?: number;
   /**
    * The time between increases of the downtime limit (see `downtimeSteps`), in seconds per byte of guest
@@ -44,7 +47,10 @@ export interface MigrationPolicy {
   readonly downtimeStepPerByte?: number;
   /** Whether the hypervisor can switch over in the middle of a pre-copy round, as QEMU does. */
   readonly checksWithinRounds?: boolean;
-  /** The pause for the switch to post-copy, in seconds, if that is shorter than `downtimeTarget`. */
+  /**
+   * The length of the guest's pause at the switch to post-copy, in seconds. If it is unset or longer than
+   * `downtimeTarget`, the pause lasts `downtimeTarget`.
+   */
   readonly postCopyPause?: number;
   /**
    * The longest network outage of a host that a migration survives, in seconds. A longer outage aborts the
@@ -70,8 +76,8 @@ export interface MigrationPolicy {
   /** The minimum memory size used to compute the timeout, in bytes. */
   readonly timeoutLeastMemory: number;
   /**
-   * Whether the timeout rounds the size up to whole decimal gigabytes and counts each as a GiB, as KubeVirt
-   * does.
+   * Whether the guest size that determines the timeout is rounded up to whole decimal gigabytes, each of
+   * which then counts as a GiB, as in KubeVirt.
    */
   readonly countsWholeGigabytes?: boolean;
   /**

@@ -17,9 +17,11 @@ export interface PlacementPolicy {
   readonly claimsLocalDisk?: boolean;
   /**
    * How the platform treats the members of an affinity group:
-   * - "moves-together": they migrate together, and a restart follows the first that has a host.
+   * - "moves-together": they migrate together. A member restarts on the host of the first member to be
+   *   placed.
    * - "ignored-on-restart": they migrate together, but a restart can separate them.
-   * - "one-at-a-time": none can migrate first, and a restart follows the first that has a host.
+   * - "one-at-a-time": they cannot migrate, because no member may leave the others. Restarts work as for
+   *   "moves-together".
    * - "fixed-host": they never leave their first host.
    */
   readonly affinity: "moves-together" | "ignored-on-restart" | "one-at-a-time" | "fixed-host";

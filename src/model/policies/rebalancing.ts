@@ -15,9 +15,10 @@ export interface RebalancingPolicy {
    */
   readonly threshold: number;
   /**
-   * The imbalance above which the rebalancer acts. Imbalance is the standard deviation of host loads for
-   * "deviation", their coefficient of variation for "relative-deviation", and one host's excess over the mean
-   * for "above-mean".
+   * The imbalance above which the rebalancer acts. The measure of imbalance depends on the strategy:
+   * - "deviation": the standard deviation of the host loads.
+   * - "relative-deviation": their coefficient of variation.
+   * - "above-mean": one host's load minus the mean load.
    */
   readonly deviation: number;
   /** The share by which a move of the "relative-deviation" strategy must lower the imbalance. */

@@ -24,8 +24,8 @@ export interface RecoveryPolicy {
    */
   readonly detection: "primary" | "management" | "none";
   /**
-   * The party that restarts a dead host's instances elsewhere: the platform, an operator, or nobody, in which
-   * case they wait for the host to return.
+   * Who restarts a dead host's instances elsewhere: the platform, an operator or nobody. With "nobody", the
+   * instances wait for the host to return.
    */
   readonly by: "automatic" | "operator" | "nobody";
   /** The detection timeout: the time from the failure of a host until it is declared dead, in seconds. */
@@ -36,8 +36,8 @@ export interface RecoveryPolicy {
    */
   readonly primaryLostAfter: Distribution;
   /**
-   * The longest outage of the management plane that does not reset the timeouts for detecting failed hosts,
-   * in seconds.
+   * The longest outage of the management plane that leaves the host detection timeouts running, in seconds. A
+   * longer outage resets those timeouts.
    */
   readonly managementGrace: number;
   /** The time from the return of the management plane until it resumes monitoring hosts, in seconds. */
@@ -68,8 +68,9 @@ export interface RecoveryPolicy {
    */
   readonly selfFenceAfter: number;
   /**
-   * The grace period of the Kubernetes node controller, in seconds, or Infinity on other platforms. The
-   * controller limits evictions by the health of each zone.
+   * The time without a heartbeat after which the Kubernetes node controller marks a node NotReady, in
+   * seconds, or Infinity on other platforms. The controller limits evictions according to the health of each
+   * zone.
    */
   readonly nodeGrace: number;
   /** The fraction of the cluster's hosts that must be reachable for any host to be declared dead. */
@@ -80,7 +81,10 @@ export interface RecoveryPolicy {
    * disabled.
    */
   readonly remediation: "none" | "health-check" | "notification";
-  /** Whether the add-on fences through the host's BMC, which does not answer while the host has no power. */
+  /**
+   * Whether the `remediation` add-on fences a host through its BMC. The BMC does not answer while the host
+   * has no power.
+   */
   readonly fencingNeedsPower: boolean;
   /**
    * The time that a self-remediating host takes to ask one batch of peers whether it is healthy, in seconds.
@@ -135,8 +139,9 @@ export interface RecoveryPolicy {
    */
   readonly retryEvery: Distribution;
   /**
-   * The unit of a quadratic back-off, in seconds, which replaces `attempts` if it is above 0. Retry n waits n
-   * * n units plus up to half of that, but at most `retryEvery`.
+   * The base delay of a quadratic back-off, in seconds. If it is above 0, the back-off replaces `attempts`.
+   * With u drawn uniformly from 0 to 0.5, retry n waits:
+   * min(backOff * n^2 * (1 + u), retryEvery)
    */
   readonly backOff?: number;
   /**
@@ -194,8 +199,8 @@ export interface RecoveryPolicy {
    */
   readonly usesReservedHosts?: boolean;
   /**
-   * How HA chooses the host for a restart or a drain: by the placement policy, or by the number of guests,
-   * counting either all of them or only those with HA.
+   * How HA chooses the host for a restart or a drain: by the placement policy, the host with the fewest
+   * guests, or the host with the fewest HA-protected guests.
    */
   readonly choosesHost: "by-placement" | "fewest-guests" | "fewest-ha-guests";
   /** Whether restarts obey hard rules that keep instances apart. If not, a restart may violate them. */

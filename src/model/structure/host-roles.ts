@@ -3,8 +3,8 @@ import type { Cluster } from "../clusters.ts";
 import type { Model } from "../model.ts";
 
 /**
- * Returns the hosts that a hard host affinity rule of the cluster's instances allows. Returns all hosts if
- * any instance has no such rule, or if the cluster has no instances.
+ * Returns the hosts of the cluster that are allowed by at least one hard host affinity rule of its instances.
+ * Returns all its hosts if any instance has no such rule, or if the cluster has no instances.
  */
 export function hostsAllowedByAffinity({ rules }: Model, { hosts, instances }: Cluster): readonly number[] {
   const clusterInstances = new Set(instances);

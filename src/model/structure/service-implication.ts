@@ -26,8 +26,8 @@ export function serviceUpImplicationTest(
     if (less === more || termSets[less].length === 0) return false;
     const itself = termSetOf({ need: 1, parts: [{ kind: "service", index: less }] });
     const isNeeded = termSets[more].some((other) => isImpliedBy(itself, other));
-    // A service with data is excluded, because it is also down during a failover or a restore, even while its
-    // requirements are met.
+    // If `less` can fail by itself or has data, it can be down while its requirements are met, for example
+    // during a failover or a restore. It is then certain to be up only if `more` needs it directly.
     if (isNeeded || services[less].failsItself || services[less].hasData) return isNeeded;
     return termSets[less].every((term) => termSets[more].some((other) => isImpliedBy(term, other)));
   };
@@ -45,8 +45,8 @@ function termSetOf({ need, parts }: ServiceRequirement): TermSet {
 
 /**
  * Returns whether the k-of-n requirement `term` is met whenever the requirement `other` is. In the worst
- * case, all components that `other` lists and `term` does not are up. So `other.need` minus their number must
- * be at least `term.need`.
+ * case, the components that only `other` lists are all up, so the condition is:
+ * other.need - (number of components only in `other`) >= term.need
  */
 function isImpliedBy(term: TermSet, other: TermSet): boolean {
   let spare = other.need - term.need;

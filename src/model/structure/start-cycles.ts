@@ -5,8 +5,8 @@ import type { Model } from "../model.ts";
 import type { ComponentRef } from "../services.ts";
 
 /**
- * Returns the circular start dependencies. A dependency is circular if it in turn needs, directly or
- * indirectly, the workload that is waiting for it.
+ * Returns the circular start dependencies. A workload's dependency is circular if the needed component itself
+ * needs that workload, directly or indirectly.
  */
 export function circularStartDependencies({
   groups,

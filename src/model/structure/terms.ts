@@ -27,8 +27,8 @@ export function directlyNeededComponents(model: Structure, part: ComponentRef): 
 }
 
 /**
- * Returns `root` and every component that its terms list, directly or indirectly. Each appears once, in
- * breadth-first order.
+ * Returns `root` and every component that it needs, directly or indirectly, through the requirements of
+ * services and quorums. Each appears once, in breadth-first order.
  */
 export function transitiveDependencies(model: Structure, root: ComponentRef): ComponentRef[] {
   const found = new Map([[`${root.kind} ${root.index}`, root]]);
@@ -59,8 +59,8 @@ export function componentUpPredicate(
 }
 
 /**
- * Returns, as k-of-n terms, the requirements of a host or domain that must be met for running instances to
- * keep serving.
+ * Returns those `requirements` of a host or domain that must be met for running instances to keep serving,
+ * converted to `ServiceRequirement`s.
  */
 export function requirementsOfRunningInstances(
   requirements: readonly DomainRequirement[],

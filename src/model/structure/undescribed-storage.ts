@@ -5,9 +5,9 @@ import type { Model } from "../model.ts";
 import { hostsAllowedByAffinity } from "./host-roles.ts";
 
 /**
- * Returns the hosts of `cluster` whose instances use shared storage without any array that the scenario
- * describes. Only physical hosts count, because a nested cluster uses the shared storage of the cluster that
- * it runs in.
+ * Returns the hosts of `cluster` whose instances use shared storage, but for which the scenario describes no
+ * storage array. Only physical hosts count, because a nested cluster uses the shared storage of the cluster
+ * that it runs in.
  */
 export function hostsOnUndescribedStorage(model: Model, cluster: Cluster): number[] {
   const { domains, hosts, groups, instances } = model;

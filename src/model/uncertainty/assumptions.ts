@@ -1,13 +1,14 @@
 /**
- * Describes a model's built-in failure rates and repair times that have a plausible range, and what each one
- * governs. The engine does not read this data, which is used to trace outages back to assumptions.
+ * Describes a model's assumptions (the built-in failure rates and repair times that have a plausible range)
+ * and what each one governs. The data serves to trace outages back to assumptions. The engine does not read
+ * it.
  */
 import type { AssumedSetting, SettingDependence } from "../../statistics/uncertainty/plausible-range.ts";
 import type { SettingScaledDuration } from "../../statistics/uncertainty/race.ts";
 
 /**
- * Describes how outages depend on assumptions. A `AssumptionScalingIndex` is an index into `dependences`, or
- * -1 for none.
+ * Describes how outages depend on assumptions. Each `AssumptionScalingIndex` is an index into `dependences`,
+ * or -1 for no dependence.
  */
 export interface AssumptionScalings {
   readonly settings: readonly AssumedSetting[];
@@ -46,7 +47,7 @@ export interface AssumedRecovery {
   readonly turnedOffBy: string;
 }
 
-/** For a service with data, how its wait for responders depends on the assumed values. */
+/** How the time that a service with data waits for responders scales with assumptions. */
 export interface ServiceDataScalings {
   /** The component number of the service. */
   readonly part: number;
@@ -82,8 +83,8 @@ export interface FailureScalings {
    */
   readonly times?: readonly SettingScaledDuration[];
   /**
-   * `detection`, `operator` and `repair` are the scalings of the time spent in the recovery phases of those
-   * names.
+   * How the time spent in the recovery phase "detection" scales with assumptions. `operator` and `repair` are
+   * the equivalents for the phases of those names.
    */
   readonly detection: AssumptionScalingIndex;
   readonly operator: AssumptionScalingIndex;
@@ -91,8 +92,8 @@ export interface FailureScalings {
 }
 
 /**
- * The scalings of a cascading failure mode, which another failure triggers. Its outages are part of the
- * triggering failure's incident.
+ * How a cascading failure mode, which another failure triggers, scales with assumptions. Its outages are part
+ * of the triggering failure's incident.
  */
 export interface CascadeScalings {
   /** The component that has the failure mode. */

@@ -47,8 +47,8 @@ export interface ReloadableScenario {
 }
 
 /**
- * Uncertain parameters are sampled between this quantile of their distribution (0.005, the 0.5th percentile)
- * and 1 minus this quantile.
+ * The lowest quantile level at which an uncertain parameter is sampled: 0.005, the 0.5th percentile. The
+ * highest level is `1 - MIN_QUANTILE_LEVEL`.
  */
 export const MIN_QUANTILE_LEVEL = 0.5 / PARAMETER_SAMPLE_COUNT;
 

@@ -38,8 +38,8 @@ export interface CostChart extends ChartAccessibleText {
    */
   readonly categories?: number;
   /**
-   * Set if the marks are names. Crowded points then stay in place, and their marks move down to avoid
-   * overlapping.
+   * Set if each point's `mark` is a name. Crowded points then stay in place, and their names move down to
+   * avoid overlapping.
    */
   readonly hasNames?: boolean;
   /** A horizontal line at the downtime that the SLO allows. */
@@ -72,8 +72,8 @@ function drawOn(
 ): Drawing {
   const bottom = PLOT.top + PLOT.height;
   const downtimes = points.flatMap(({ downtime, range = [] }) => [downtime, ...range]);
-  // A limit far above the points would compress them on the y axis, so only its label is drawn, without the
-  // line.
+  // Extending the y axis to a limit far above the points would squeeze them together. Such a limit gets a
+  // label but no line.
   const hasLine = limit !== undefined && limit.at <= LIMIT_RATIO_MAX * Math.max(...downtimes);
   if (hasLine) downtimes.push(limit.at);
   const [least, most] = [(hasNames ? 0.8 : 1) * Math.min(...downtimes), Math.max(...downtimes)];

@@ -94,7 +94,10 @@ const KINDS: Readonly<Record<IntervalChart["scale"], AxisKind>> = {
 /** Returns the x position of a value in pixels, or undefined for a missing bound or an unplottable value. */
 type PositionOf = (value: number | null | undefined) => number | undefined;
 
-/** The padding at each end of the axis, in pixels. It is larger on a side where an interval is unbounded. */
+/**
+ * The padding at each end of the axis, in pixels. An end where an interval is unbounded uses `OPEN_INSET`
+ * instead.
+ */
 const INSET = 12;
 const OPEN_INSET = 44;
 

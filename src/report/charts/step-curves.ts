@@ -136,8 +136,8 @@ function drawCurve(
 }
 
 /**
- * Thins `points` for drawing, by keeping only the last point in each pixel column. A point at 100 % on the
- * left edge is prepended first.
+ * Thins `points` for drawing. It prepends a point at 100 % on the left edge, and then keeps only the last
+ * point in each pixel column.
  */
 function visible(points: readonly SurvivalChartPoint[], scale: AxisScale): SurvivalChartPoint[] {
   const drawn: SurvivalChartPoint[] = [{ x: scale.domain()[0], share: 1, lower: 1, upper: 1 }];

@@ -49,7 +49,10 @@ function curveOf(
   return { label, detail: phrases.join(", "), points: exceedance(sorted) };
 }
 
-/** Returns the exceedance curve of the ascending values `sorted`: the share above 0 and above each value. */
+/**
+ * Returns the exceedance curve of the ascending values `sorted`. For x = 0 and each distinct value x, the
+ * curve gives the share of values greater than x.
+ */
 function exceedance(sorted: Float64Array): SurvivalChartPoint[] {
   const points: SurvivalChartPoint[] = [];
   for (const [i, x] of sorted.entries()) {

@@ -69,7 +69,10 @@ export interface ColumnHead {
   readonly isNumeric?: boolean;
   /** The terminal drops an optional column if the table would not fit otherwise. */
   readonly isOptional?: boolean;
-  /** Set if the terminal may replace this column with row group headings to keep the cells from wrapping. */
+  /**
+   * Set if the terminal may remove this column and show its values as row group headings, to keep the cells
+   * from wrapping.
+   */
   readonly mayGroup?: boolean;
   /** Set if this column starts a new table when the terminal has to split a table that is too wide. */
   readonly startsPart?: boolean;

@@ -17,8 +17,8 @@ const FACTORS: ReadonlyMap<string, number> = new Map([
 ]);
 
 /**
- * Returns the numeric sort key of `text`, or undefined unless `text` is an amount, a bound such as `< 1 s`,
- * or a sum of amounts.
+ * Returns the numeric sort key of an amount, a bound such as `< 1 s`, or a sum of amounts. Returns undefined
+ * for any other `text`.
  */
 export function numericSortKey(text: string): number | undefined {
   const plain = text.replace(/\s+/g, " ").trim();

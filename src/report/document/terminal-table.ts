@@ -94,8 +94,8 @@ function measuredColumns({ columns, groups }: TableBlock): Measured[] {
 }
 
 /**
- * Measures a column's width with nothing wrapped, with its heading wrapped, and with its cells wrapped too.
- * `span` is a heading over several columns, whose longest word must also fit.
+ * Measures three widths of a column: unwrapped, with its heading wrapped, and with heading and cells wrapped.
+ * `span` is a heading over several columns, and its longest word must also fit.
  */
 function measured(column: ColumnHead, cells: readonly Cell[], indent: number, span = ""): Measured {
   const longest = (texts: readonly string[]): number =>
@@ -139,9 +139,9 @@ function split([first, ...others]: readonly Measured[], width: number): Measured
 }
 
 /**
- * Returns the width of each column. Columns start at their narrowest. They are then widened to fit their
- * cells on one line, and then their headings, smallest increase first. Columns that still wrap share any
- * width left.
+ * Returns the width of each column. Columns start at their narrowest. They are widened first to unwrap their
+ * cells and then to unwrap their headings, starting with the column that needs the least. Columns that still
+ * wrap share any width left.
  */
 function fittedWidths(columns: readonly Measured[], width: number): number[] {
   const widths = columns.map((column) => column.widths.wrappedCells);

@@ -10,8 +10,8 @@ import { ENGINE_VERSION } from "../../storage/provenance.ts";
 const REPLAY_FORMAT = 1;
 
 /**
- * Whether a replay reproduces its run's stored outages, and any warning. Both are undefined if a scenario
- * file is replayed instead of a run.
+ * `matches` tells whether a replay reproduces its run's stored outages, and `warning` holds any warning. Both
+ * are undefined if a scenario file is replayed instead of a run.
  */
 interface Fidelity {
   readonly matches: boolean | undefined;

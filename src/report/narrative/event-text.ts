@@ -61,7 +61,10 @@ const GAP_MAX = 300;
 const NAMES_MAX = 6;
 const REPEATED_NAMES_MAX = 4;
 
-/** The kinds of event that first mention an instance in an incident, and therefore list its name. */
+/**
+ * The kinds of event that are the first to mention an instance in an incident. Their lines therefore list the
+ * instances' names.
+ */
 const FIRST_MENTIONS: readonly PhraseKey[] = [
   "instance lost with its host",
   "instance lost stopped",

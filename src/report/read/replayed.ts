@@ -17,8 +17,8 @@ import type { NarrativeLine, ReportDataFromReplay, RunReportData } from "./run-d
 type CompiledRun = ReturnType<typeof readStoredRunReusingModel>;
 
 /**
- * Takes a snapshot of the topology and reads the worst outage's timeline. A missing timeline is simulated,
- * and used only if it reproduces the stored outage.
+ * Takes a snapshot of the topology and reads the worst outage's timeline. If no timeline is stored, it
+ * simulates one, and uses that only if it reproduces the stored outage.
  */
 export async function replayForReport(run: RunReportData): Promise<ReportDataFromReplay> {
   const compiled = compiledRun(run);
@@ -56,7 +56,10 @@ async function simulatedTimeline(
   return history && extractWorstCaseTimeline(history, run.model);
 }
 
-/** Describes the events of a timeline from the start of the incident that caused its longest outage. */
+/**
+ * Returns narrative lines for the events of a timeline. Elapsed times count from the start of the incident
+ * that caused the longest outage.
+ */
 function linesOf({ events, longest, incidents }: WorstCaseTimeline): NarrativeLine[] {
   const began = incidents.find(({ incident }) => incident === longest.incident);
   return mergedEventLines(events, began?.start ?? longest.start);

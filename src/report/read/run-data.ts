@@ -39,7 +39,8 @@ export interface ReportDataFromReplay {
   /** The topology and its state at time 0, or undefined if the installed engine rejects the scenario. */
   readonly snapshot: TopologySnapshot | undefined;
   /**
-   * The timeline of the worst outage. Undefined if there was none, or it is neither stored nor reproducible.
+   * The timeline of the worst outage. Undefined if there was no outage, or if the timeline is neither stored
+   * nor reproducible.
    */
   readonly timeline: WorstCaseTimeline | undefined;
   /** False if the timeline had to be simulated again for this report. */

@@ -83,7 +83,7 @@ const POINTS = 100;
 
 /**
  * Returns the survival curve of the weighted `sizes`, reduced to about `POINTS` points. The curve also has a
- * point at each percentile, so that a fixed duration that many outages share is never skipped.
+ * point at each percentile, so that the reduction never skips a duration that many outages have in common.
  */
 function weightedSurvival(
   sizes: NumberList,

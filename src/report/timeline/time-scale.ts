@@ -3,7 +3,10 @@
  * of a failure stay visible, and a quiet week plays in three seconds. Incident charts use the same scale.
  */
 
-/** A gap of g simulated seconds between two events plays for PACE * log10(1 + g) seconds. */
+/**
+ * Scales the playback time of a gap between two events, with both times in seconds:
+ * playback time = PACE * log10(1 + simulated gap)
+ */
 const PACE = 0.55;
 
 /** After a long quiet period, playback slows down this many simulated seconds before the next event. */

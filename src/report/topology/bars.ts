@@ -1,7 +1,7 @@
 /**
  * Lays out dependencies other than locations, such as power feeds, switches and storage, as bars. If every
- * rack in a room has a dependent host, one bar spans the room. Otherwise, each rack with a dependent host
- * gets its own bar.
+ * rack in a room has a host that needs the dependency, one bar spans the room. Otherwise, each rack with such
+ * a host gets its own bar.
  */
 import type { DomainRequirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
@@ -81,8 +81,9 @@ function neededBy(
       const key = `${domain} ${isRedundant}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      // Also collect what this domain depends on. Skip a domain that is drawn as a box and is either storage
-      // (`isBelow`) or redundant, because the hosts inside that box collect its dependencies.
+      // Also collect this domain's own dependencies, unless the domain is drawn as a box and is either
+      // storage (`isBelow`) or redundant. In that case, the dependencies are collected for the hosts inside
+      // that box.
       if (!boxes.has(domain) || !(isBelow || isRedundant))
         for (const further of domains[domain].requirements) visit(further, needed);
     }

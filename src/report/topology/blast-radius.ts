@@ -36,7 +36,7 @@ export function blastRadiiOf(
 
 /**
  * Returns, for each component, the outages in `now` that are worse than in `before`. An outage is worse if it
- * is new, or if it was temporary and is now lasting.
+ * is new, or if it now lasts to the end of the preview period and previously ended earlier.
  */
 export function worsenedBlastRadii(before: BlastRadii, now: BlastRadii): BlastRadii {
   const wasBetter = (part: number, { service, lasts }: PredictedInterruption) =>

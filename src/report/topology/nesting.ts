@@ -84,8 +84,8 @@ function chooseParent(
 }
 
 /**
- * Nests each outermost box in a larger location that all its hosts depend on. For example, if hosts list
- * their rack and their room separately, the rack is drawn inside the room.
+ * Nests each top-level location box in a larger location that all its hosts depend on. For example, if hosts
+ * list their rack and their room separately, the rack is drawn inside the room.
  */
 function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: readonly number[]): void {
   const { domains } = model;

@@ -26,8 +26,8 @@ export interface TopologyLayout {
   /** Each service's short code, such as "K", shown on components whose loss takes it down. */
   readonly letters: readonly string[];
   /**
-   * The highlighted components: quorum members, primaries and standbys (`replica`), and components that a
-   * service cannot do without.
+   * The role of each highlighted component: `voter` for a quorum member, `replica` for a primary or standby,
+   * and `single` for a component that a service cannot do without.
    */
   readonly roles: ReadonlyMap<number, HighlightedRole>;
   /** The abbreviated name of each instance that is labeled in the picture, by component number. */

@@ -31,7 +31,10 @@ import {
   warningToneLine,
 } from "../document/document.ts";
 
-/** How many table rows and log-versus-model mismatch warnings fit on one screen. */
+/**
+ * The number of table rows (`rows`) and of warnings that the log contradicts the model (`alarms`) that fit on
+ * one screen.
+ */
 const ONE_SCREEN = { rows: 11, alarms: 2 };
 const ALARM_LINES = 3;
 
@@ -133,8 +136,8 @@ function alarmOf(subject: TestedSubject): TextLine[] {
 }
 
 /**
- * Names the top failure cause: in the outage log if `isHigh` (more failures than predicted), or else in the
- * model.
+ * Names the top failure cause. It comes from the outage log if `isHigh` is set (more failures than
+ * predicted), and otherwise from the model.
  */
 function mainCause({ began: { inLog, inModel } }: TestedSubject, isHigh: boolean): string {
   if (isHigh)

@@ -129,8 +129,8 @@ function failedStartNote({ failedStarts: { restart, coldStart } }: ContingencyOu
 }
 
 /**
- * The longest downtime is shown only if it exceeds the typical downtime both by the ratio `factor` and by at
- * least `seconds`.
+ * The thresholds for showing the longest downtime beside the typical one. It is shown only if:
+ * longest > max(factor * typical, typical + seconds)
  */
 const MUCH_LONGER = { factor: 2, seconds: 10 };
 

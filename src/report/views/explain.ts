@@ -59,8 +59,8 @@ function valuesSection(
 }
 
 /**
- * Returns a value's footnote: its source, or else its meaning. An internal parameter gets both, because the
- * user cannot look up its meaning in the docs.
+ * Returns a value's footnote: its source, or its meaning if it has no source. An internal parameter gets
+ * both, because the user cannot look up its meaning in the docs.
  */
 function noteOf(
   { origin, source, range, meaning, standsFor, setWith }: ValueWithUnsettableFlag,

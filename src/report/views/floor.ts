@@ -78,8 +78,8 @@ export function flooredAvailability(
   if (keepsDigits || !isBelow) return exact;
   if ((1 - lower) * YEAR < ANNUAL_DOWNTIME_FLOOR || exact.interval === "")
     return { estimate: ABOVE_FLOOR, interval: "", exact };
-  // Show "nearly 100 %" instead of `ABOVE_FLOOR`, which reads as a lower bound on availability. Here the
-  // confidence interval extends below that bound.
+  // The confidence interval extends below the availability in `ABOVE_FLOOR`, which reads as a lower bound.
+  // Show "nearly 100 %" instead.
   const { interval } = formatAvailability({ estimate: 1, lower, upper: 1 });
   return { estimate: "nearly 100 %", interval, exact };
 }

@@ -37,8 +37,8 @@ function gapsAmong(warnings: readonly Warning[], services?: readonly string[]): 
 }
 
 /**
- * Returns the short label of a gap. A gap about data stores that the results leave out also names those
- * stores.
+ * Returns the short label of an import gap. For data stores that the results leave out, the label also names
+ * those stores.
  */
 function labelOf({ figures: { gap, objects } }: Warning): string {
   return gap === "unreached-stores" ? `${gap} (${escapeAndTruncate(String(objects), 18)})` : String(gap);

@@ -20,8 +20,8 @@ export interface WarningOccurrence {
  */
 const SEPARATE_MAX = 3;
 /**
- * A merged warning quotes one warning in full, and names at most this many components that the similar
- * warnings concern.
+ * The maximum number of components that a merged warning names for the similar warnings, after it quotes one
+ * warning in full.
  */
 const PARTS_MAX = 3;
 
@@ -46,7 +46,7 @@ function keyOf({ warning }: WarningOccurrence): string {
 
 /**
  * Splits similar warnings into groups by the components that they concern. With more than `SEPARATE_MAX`
- * scenarios, it splits them only if some scenario has as many of these warnings as the split has groups.
+ * scenarios, the warnings stay in one group unless some scenario has a warning in every resulting group.
  */
 function bySubject(similar: WarningOccurrence[]): WarningOccurrence[][] {
   const subjectOf = ({ warning }: WarningOccurrence): string =>

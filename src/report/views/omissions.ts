@@ -7,7 +7,8 @@ import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import type { TextLine } from "../document/document.ts";
 
 /**
- * The two words that name each cause, as in "site outages". In a list, causes with the same noun share it.
+ * The two words that name each cause, as in "site outages". A list writes a shared noun once, as in "site and
+ * uplink outages".
  */
 const CAUSE_WORDS: Readonly<Record<CommonOutageCause, readonly [kind: string, noun: string]>> = {
   software: ["software", "faults"],
@@ -39,9 +40,9 @@ export function omittedCausesLine(runs: readonly Result[], service: string | und
 }
 
 /**
- * Returns a line that names the outage causes that the model of `service` omits in all `designs`, followed by
- * those that only some designs omit. Such an omission makes those designs look better. `scopeOf` describes a
- * subset of the designs, as in "with platform=openstack".
+ * Returns a line that names the outage causes that the model of `service` omits. Causes that all `designs`
+ * omit come first. Causes that only some designs omit follow, because omitting them makes those designs look
+ * better. `scopeOf` describes a subset of the designs, as in "with platform=openstack".
  */
 export function omittedCausesByDesignLine<Design>(
   service: string,

@@ -167,7 +167,7 @@ function isAfterRepair(row: DisasterRecoveryRow): boolean {
 
 function dataLossCell(row: DisasterRecoveryRow): Cell | undefined {
   const { data_loss_share, data_loss_median_s, data_loss_max_s, rpo_breach_share } = row;
-  // After a repair, the cell stays blank instead of saying "none", which would seem to contradict the data
+  // In the row for a repair, a data loss of 0 leaves the cell blank. "none" would seem to contradict the data
   // loss in the row of the original failure.
   if (Number.isNaN(data_loss_share) || (data_loss_share === 0 && isAfterRepair(row))) return undefined;
   const time = (seconds: number) =>
@@ -187,8 +187,8 @@ function peopleCell(row: DisasterRecoveryRow): string | undefined {
 }
 
 /**
- * Returns a sentence for each RTO and RPO that is exceeded in any replication. For each loss, the sentence
- * names the first case that exceeds the limit.
+ * Returns a sentence for each RTO and RPO that is exceeded in any replication. For each simulated loss, the
+ * sentence names the first disaster case that exceeds the limit.
  */
 function breachesIn({ rows, services }: DisasterRecoveryTable, duration: number): string[] {
   const rowsOf = new Map(groupByKey(rows, ({ service }) => service));

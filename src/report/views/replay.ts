@@ -27,8 +27,8 @@ import { type EventLine, linePerEvent, mergedEventLines } from "../narrative/eve
 import type { TerminalAppearance } from "../terminal/appearance.ts";
 
 /**
- * The maximum number of rows in the table of outages, and the maximum number of names in a line of an
- * incident's summary.
+ * `ROWS_MAX` limits the rows in the table of outages. `NAMES_MAX` limits the names in a line of an incident's
+ * summary.
  */
 const ROWS_MAX = 20;
 const NAMES_MAX = 4;

@@ -40,10 +40,13 @@ const ROLES = ["entry", undefined, "internal"];
 export const SERVICES_ON_SCREEN = 4;
 
 /**
- * Returns at most `most` services in display order. Services with an SLO come first, starting with missed
- * SLOs, then entry points, then the rest by descending downtime. In a scenario without roles, services
- * without an SLO keep their original order, unless no service has an SLO and there are too many for one
- * screen. A set of identical services is represented by its worst member.
+ * Returns at most `most` services in display order:
+ * 1. Services with an SLO, those that miss it first.
+ * 2. Entry points.
+ * 3. The rest, by descending downtime.
+ * In a scenario without roles, services without an SLO keep their original order. They are still sorted by
+ * downtime if no service has an SLO and there are too many for one screen. A set of identical services is
+ * represented by its worst member.
  */
 export function leadingServices({ services, sets, run }: Result, most = Infinity): ServiceResult[] {
   const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));

@@ -49,15 +49,18 @@ export interface PrecisionShortfall {
 
 const WITHOUT_SLO: WarningCode = "imprecise-without-slo";
 /**
- * The warning codes which mean that a run hit its limit before reaching the target precision for the services
- * that determine its size.
+ * The codes of warnings that a run hit its limit before reaching the target precision. They concern only the
+ * services that determine the number of replications.
  */
 const AT_LIMIT: readonly WarningCode[] = ["precision-not-reached", "default-limit-reached"];
 const ANY: readonly WarningCode[] = [...AT_LIMIT, WITHOUT_SLO];
 
 /** The largest value of `--replications`. */
 const REPLICATIONS_MAX = 999_999_999;
-/** A command's speed is known only if it simulated at least this share of the replications itself. */
+/**
+ * The smallest share of a run's replications that the current command must have simulated for its simulation
+ * speed to count as measured.
+ */
 const SIMULATED_SHARE_MIN = 0.1;
 
 /** Returns whether a warning reports that a service missed the target precision. */

@@ -64,8 +64,8 @@ export function validationOutput(valid: readonly ValidScenario[]): Document[] {
 }
 
 /**
- * Returns the names of the clusters that a warning reports as too small to lose a host under the real load.
- * Such a cluster is listed even if a fresh placement would fit.
+ * Returns the names of the clusters that, according to a warning, are too small to lose a host under the real
+ * load. The warning counts even if a fresh placement would fit on the remaining hosts.
  */
 function shortClusters({ diagnostics }: ValidScenario): string[] {
   return diagnostics.flatMap(({ code, parts, figures }) => {

@@ -83,7 +83,10 @@ export function verdictCell(service: ServiceEstimates): Cell | undefined {
   return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
 }
 
-/** Returns the combined verdict, and says if assumed values could reverse it. */
+/**
+ * Returns the combined verdict on a service's SLOs, marked "may miss" or "may meet" if errors in the assumed
+ * values could reverse it.
+ */
 export function qualifiedVerdictCell(service: ServiceEstimates): Cell | undefined {
   const cell = verdictCell(service);
   if (cell === undefined || !hasReversibleVerdict(service)) return cell;
@@ -107,7 +110,10 @@ function usedCellOf({ metrics }: ServiceEstimates, slo: SloWithVerdict): Cell | 
   return errorBudgetUsedCell(slo, scaleInterval(metrics.downtime_per_year, 1 / budget));
 }
 
-/** Formats the share `used` of an SLO's error budget, which by default is the SLO's own estimate. */
+/**
+ * Formats `used`, the share of an SLO's error budget that is used. `used` defaults to the estimate stored
+ * with the SLO.
+ */
 export function errorBudgetUsedCell(
   { verdict, estimates }: SloWithVerdict,
   used = estimates?.used,
@@ -298,15 +304,16 @@ function figuresClause(slo: SloWithVerdict, hasRates: boolean): string {
 }
 
 /**
- * Returns a clause on the chance that an SLO's window is breached, or on the length of simulation needed to
- * estimate that chance.
+ * Returns a clause that gives the chance of breaching a windowed SLO. If no whole window was simulated, the
+ * clause says that the chance is unknown.
  */
 function breachClause({ estimates, measure, budget = {} }: SloWithVerdict): string {
   const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(breachChanceCell);
   if (window === undefined)
     return `the chance of a breach is unknown without a whole ${formatSloWindow(budget)}`;
-  // If the SLO limits the share of breached windows or years, omit that chance, because the verdict already
-  // states it.
+  // The verdict already states the share that the SLO limits. So omit the chance per year if the SLO limits
+  // breached years. Omit the chance per window if it limits breached windows and the chance per year is
+  // known.
   const chances = [
     ...(measure === "windows" && year ? [] : [`${joinEstimateAndInterval(window)} per window`]),
     ...(measure === "years" || !year ? [] : [`${joinEstimateAndInterval(year)} in a year`]),

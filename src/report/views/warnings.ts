@@ -22,10 +22,10 @@ import { groupSimilarWarnings, mergedWarning, type WarningOccurrence } from "./m
 import { isPrecisionWarning, precisionShortfallLines } from "./shortfall.ts";
 
 /**
- * Lists each warning once, except those about precision, which `precisionShortfallLines` words. If the runs
- * differ in their warnings, each line names the runs that have it.
+ * Lists each warning once, except those about import gaps or precision (see `precisionShortfallLines`). If
+ * the runs differ in their warnings, each line names the runs to which it applies. `style` is one of:
  * - `merged`: warnings that differ only in names or figures share a line.
- * - `varied`: the same, with the first of each kind first.
+ * - `varied`: like `merged`, but ordered so that one line of each kind of warning comes first.
  * - `separate`: only identical warnings share a line.
  */
 export function warningLines(
@@ -59,7 +59,10 @@ export function warningLines(
   return [...new Set(texts)].map(warningToneLine);
 }
 
-/** Lists the warnings about several runs as a whole. A summary never leaves them out. */
+/**
+ * Lists the warnings that concern `runs` as a group rather than a single run. A summary never omits these
+ * warnings.
+ */
 export function multiRunWarningLines(runs: readonly Result[]): TextLine[] {
   return studyWarnings(runs).map(({ message }) => warningToneLine(message));
 }

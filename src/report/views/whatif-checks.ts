@@ -5,7 +5,10 @@ import { joined } from "../../text/format/joined.ts";
 import { type Blocks, list, quietLine, section, table, text } from "../document/document.ts";
 
 const TIMES = "Times come from defaults.";
-/** The longest text, in characters, that always fits two lines of 80 columns after word wrapping. */
+/**
+ * The maximum length of the text that names the skipped checks, in characters. Such a text always fits two
+ * lines of 80 columns after word wrapping.
+ */
 const MISSING_LENGTH_MAX = 140;
 
 export function whatifChecksView(

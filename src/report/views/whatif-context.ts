@@ -22,7 +22,10 @@ export interface WhatIfViewOptions {
  * A finding also states the worst seed's downtime if it exceeds the median downtime by more than this factor.
  */
 const NOTABLE_SPREAD = 1.2;
-/** The maximum number of characters of an indented line that fit 80 columns. */
+/**
+ * The maximum length of the suggested flags on one line, in characters. With its indent, the line then fits
+ * 80 columns.
+ */
 const FLAGS_WIDTH = 78;
 
 export function findingLine({
@@ -45,8 +48,8 @@ export function findingLine({
 }
 
 /**
- * Lists the exports that could settle unknown findings or, if there are none, the flags that would make the
- * verdict safe.
+ * Lists the files to export again to settle unknown findings. If there are no such files, it shows the flags
+ * that would make the verdict safe.
  */
 export function whatifNextStepsView({ safe_with, next_steps, findings }: WhatIfAnswer): Blocks {
   if (next_steps) {

@@ -65,8 +65,8 @@ export class ResumableJob {
    */
   readonly earlierOfDesigns: readonly number[];
   /**
-   * True if the replications of the stored run that is being resumed can be reused. They can if the engine
-   * version and the file format are unchanged.
+   * True if the replications of the run being resumed can be reused. This requires the same inputs, engine
+   * version and storage format.
    */
   readonly reusesResult: boolean;
   readonly #output: LockedResultsFolder;

@@ -134,7 +134,8 @@ function workOf({
     text,
     files,
   ]);
-  // `advise` and `size` also include the confidence level, because it decides which designs they try.
+  // For `advise` and `size`, include the confidence level too, because it decides which designs these
+  // commands try.
   const search = command === "advise" || command === "size" ? [confidence, size && SIZING.parse(size)] : [];
   return [
     command,

@@ -16,8 +16,9 @@ import type { Model } from "../../model/model.ts";
 export const WORK_PER_THREAD = 2_000_000;
 
 /**
- * The number of instances in a cluster that makes each event costlier by one event of a small model (measured
- * with 1,000 pods).
+ * The number of instances that adds one unit to the cost of each event (measured with 1,000 pods). In events
+ * of a small model:
+ * cost = 1 + instances in the cluster / INSTANCES_PER_COST_UNIT
  */
 const INSTANCES_PER_COST_UNIT = 300;
 
@@ -72,7 +73,7 @@ export class ThreadCountEstimator {
     this.#done += count * this.#workPerReplication(task);
   }
 
-  /** Returns the number of threads for the work that remains when `task` starts. */
+  /** Returns the total number of threads worth running, given the work still to do, including `task`. */
   wantedFor(task: ReplicationTaskWithModelIndex): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
     // Also count the work that follows this range: the remaining models or, during a pilot, one run for every

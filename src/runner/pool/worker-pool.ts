@@ -11,7 +11,10 @@ import { RunawaySimulationError } from "../../kernel/runaway.ts";
 import { packagePath } from "../../package-path.ts";
 import { isOutOfMemory, type WorkerError, workerError } from "./worker-error.ts";
 
-/** Each thread has its next task queued, so that it never waits for the main thread to be scheduled. */
+/**
+ * The default number of tasks that a thread holds: one running and one queued. The thread then never waits
+ * for the main thread to send its next task.
+ */
 const TASKS_PER_THREAD = 2;
 
 /**

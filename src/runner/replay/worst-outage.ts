@@ -75,8 +75,8 @@ export type RunWithOutages = SampledRun &
   ((StoredRunSource & Pick<StoredRun, "lacksOutages">) | { readonly lacksOutages: true });
 
 /**
- * If a run stored no outages, its first replications are simulated again to recover them. The simulation
- * stops once it has processed this many events.
+ * The event budget for recovering the outages of a run that stored none. Its first replications are simulated
+ * again until they have used this many events.
  */
 const REPEATED_EVENTS = 1_000_000;
 

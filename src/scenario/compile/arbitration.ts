@@ -79,9 +79,9 @@ function mirrorProblem(
 }
 
 /**
- * If an inter-site link separates the single storage array `array` from any host of the cluster, models it as
- * a mirror with one side. During a partition, its volumes are then available only on the array's side.
- * Returns undefined if no link separates them.
+ * Models the single storage array `array` as a mirror with one side, if an inter-site link separates the
+ * array from any host of the cluster. During a partition, its volumes are then available only on the array's
+ * side. Returns undefined if no link separates the array from a host.
  */
 export function compileRemoteArray(
   compilation: Compilation,

@@ -197,10 +197,10 @@ function operatorErrorsOf(
 }
 
 /**
- * Selects the service failure mode that a planned change triggers. `candidates` are indexes into `processes`.
- * If they are not failure modes of services, returns undefined. If they are and there is only one, returns
- * it. Among several, picks the one whose service name appears between "/" and "-" in `workedOn`, the name of
- * the changed component. For example, `prod/db-1` contains "/db-", so it selects the service `db`.
+ * Returns the service failure process among `candidates` (indexes into `processes`) that a planned change
+ * triggers, or undefined if the candidates do not belong to services. A single candidate is always chosen.
+ * Among several, the service's name must appear between "/" and "-" in `workedOn`, the name of the changed
+ * component. For example, `prod/db-1` selects the service `db`.
  */
 function serviceProcessFor(
   { processes, services }: Compilation,

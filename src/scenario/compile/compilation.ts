@@ -38,8 +38,8 @@ const FAILURES_MAX = 1e6;
 export const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
- * The failure processes created from one failure mode of a scenario, one per component. They can share a
- * common cause.
+ * The failure processes created from one failure mode of a scenario, one per component. These processes can
+ * share a common cause.
  */
 export interface FailureProcessGroup {
   readonly path: KeyPath;

@@ -24,8 +24,8 @@ interface ControllerCandidate {
 /**
  * Chooses `count` controllers from `hosts`, and returns their indexes in ascending order. Each choice is the
  * host that shares the fewest locations, and then the fewest other domains, with the controllers already
- * chosen. Ties go to hosts without assigned instances, then to the smallest, then to the most reliable, and
- * then to hosts in the domains with the most hosts.
+ * chosen. Ties go to the host with the fewest assigned instances, then the least memory and fewest cores,
+ * then the lowest failure rate, and then the most hosts in its domains.
  */
 export function chooseControllers(
   compilation: Compilation,

@@ -8,9 +8,9 @@ import type { ScenarioNameTable } from "./names.ts";
 const CONTROLLERS = 3;
 
 /**
- * Controller hosts are dedicated (run no instances) only if the cluster has at least this many other hosts.
- * OpenShift's manual requires either at least two compute machines or none, in which case the control plane
- * runs all workloads.
+ * The minimum number of other hosts that a cluster needs for automatically chosen controller hosts to be
+ * dedicated (run no instances). OpenShift's manual requires either at least two compute machines or none.
+ * With none, the control plane runs all workloads.
  */
 const OTHER_HOSTS_MIN = 2;
 
@@ -23,7 +23,7 @@ export const CONTROLLER_GROUP_NAME = /(^|[^a-z])(control|controllers?|masters?)(
 /**
  * Selects the controller hosts of a cluster: the host groups that are named as controllers, or else up to
  * three of `hosts` in separate failure domains. `hosts` are the hosts that are present from the start.
- * Returns none if the platform has no controllers or the cluster specifies another management plane.
+ * Returns an empty list if the platform has no controllers or the cluster specifies another management plane.
  */
 export function selectControllerHosts(
   compilation: Compilation,
@@ -54,8 +54,8 @@ export function controllerHosts(
 }
 
 /**
- * Returns whether the controller hosts run no instances. They do run instances in a cluster that is too small
- * to spare them.
+ * Returns whether the controller hosts are dedicated, which means that they run no instances. They are not
+ * dedicated if the cluster has too few other hosts.
  */
 export function areControllersDedicated(spec: ClusterSpec, controllers: number, hosts: number): boolean {
   const { on, isSelfManaged } = spec;

@@ -62,7 +62,10 @@ export function compileCost(compilation: Compilation): CostModel | undefined {
   };
 }
 
-/** Returns every team, domain, cluster and host group that has a cost, with the number of units. */
+/**
+ * Returns every team, domain, cluster and host group that has a cost, each with the number of items (such as
+ * hosts) that the cost applies to.
+ */
 function pricedItems({ scenario, names }: Compilation): PricedItem[] {
   const { people = {}, domains = {}, clusters } = scenario;
   const priced = (entries: PricedEntries, path: KeyPath, prefix = "") =>

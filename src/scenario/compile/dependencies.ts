@@ -12,9 +12,9 @@ import { candidatesWithKeywords } from "./name-suggestions.ts";
 import type { NameMatch } from "./names.ts";
 
 /**
- * The amount charged against the model's size limit `ties` for a dependency on one specific failure domain,
- * which is a separate entry in the model. A dependency on any k of n domains is a single entry with a list of
- * domain indexes, so it is charged only 1 per domain.
+ * The amount that a dependency on one specific failure domain adds toward the size limit `ties`. Each such
+ * dependency is a separate entry in the model. A dependency on any k of n domains adds only 1 per domain,
+ * because it is a single entry with a list of domain indexes.
  */
 const REQUIREMENT_COST = 10;
 
@@ -215,9 +215,9 @@ function redundancyProblems({ domainSpecs }: Compilation, redundant: readonly nu
 }
 
 /**
- * Returns a k-of-n requirement: at least `need` of the interchangeable `domains` must be up. Dependents can
- * keep working for a while after that stops being true. This time is the `lasts` setting of `battery`.
- * Without a battery, it is the `lasts` setting of the first domain, if it has one.
+ * Returns a k-of-n requirement: at least `need` of the interchangeable `domains` must be up. When too few are
+ * up, dependents keep working for the time in the `lasts` setting of `battery`. Without a battery, the
+ * `lasts` setting of the first domain applies, if it has one.
  */
 function requirement(
   { domainSpecs }: Compilation,

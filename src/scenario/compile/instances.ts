@@ -193,8 +193,9 @@ function makeGroup(
 }
 
 /**
- * Returns the disk timeout of an instance group, if the group sets one or has its own storage, whose default
- * may differ from the cluster's. Otherwise returns an empty object, and the cluster's timeout applies.
+ * Returns an instance group's own disk timeout: the one that the group sets, or else the default for the
+ * group's own storage, which may differ from the cluster's. Returns an empty object if the cluster's timeout
+ * applies.
  */
 function timeoutOf(
   { cluster }: ClusterScope,
@@ -254,10 +255,10 @@ function diskPlace(
 }
 
 /**
- * Returns the CPU or memory reserved per instance for each group in `members`. `guaranteed` is the explicit
- * reservation or, without one, a share of the resource pool's remaining reservation that is proportional to
- * the instance's size and capped at that size. `counted` is the amount that placement uses, which is also at
- * least the size divided by the overcommit ratio.
+ * Returns the CPU or memory reserved per instance for each group in `members`.
+ * - `guaranteed` is the explicit reservation. An instance without one gets a share of its resource pool's
+ *   remaining reservation, in proportion to the instance's size and capped at that size.
+ * - `counted` is the amount that placement uses: max(guaranteed, size / overcommit ratio).
  */
 function reservationsOf(
   compilation: Compilation,
@@ -300,7 +301,8 @@ function reservationsOf(
   const isRatio = kind === "cpu" && overcommit.cpu < Number.POSITIVE_INFINITY;
   const ratio = isRatio ? ` (at ${overcommit.cpu} vCPUs per core)` : "";
   const format = kind === "cpu" ? cores : gib;
-  // Kubernetes accepts more pods than fit, and leaves some of them pending.
+  // Too large a total is an error except on Kubernetes, which accepts more pods than fit and leaves some of
+  // them pending.
   if (total > capacity + TOLERANCE && cluster.on.name !== "kubernetes")
     compilation.report(
       ["clusters", name, cluster.pools === undefined ? "instances" : "pools"],

@@ -45,8 +45,8 @@ const KINDS: Readonly<Record<ComponentKind, string>> = {
 };
 
 /**
- * The methods of `Compilation` through which name lookups report errors and resolved names. They are
- * documented on that class.
+ * The methods of `Compilation` that name lookups call to report errors and to record what each name resolved
+ * to. They are documented on that class.
  */
 interface LookupReporter {
   readonly limits: ModelSizeLimiter;
@@ -183,7 +183,8 @@ export class ScenarioNameTable {
         matches.find((match) => match.kind === kind && !(kind === "service" && name === referrer)) ?? [],
     );
     const parts = matches.filter(({ kind }) => kind !== "service" && kind !== "quorum");
-    // A service may have the same name as the real VM that it needs, so the name then refers to that VM.
+    // A service may have the same name as a real VM that it needs. In that service's own definition, the name
+    // refers to the VM.
     if (name === referrer && servicesAndQuorums.length + parts.length === 0) return this.#select(name);
     return servicesAndQuorums.length > 0 && (!hasAmount || parts.length === 0)
       ? [servicesAndQuorums[0]]

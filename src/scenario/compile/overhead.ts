@@ -3,8 +3,9 @@ import type { InstanceGroup } from "../../model/instances.ts";
 import type { PlacementPolicy } from "../../model/policies/placement.ts";
 
 /**
- * Returns the memory overhead of one instance, in whole bytes. Overcommit does not reduce it. It is 0 for an
- * instance on huge pages, because that overhead is not taken from the huge pages that the instance reserves.
+ * Returns the memory overhead of one instance, in whole bytes. Overcommit does not reduce the overhead.
+ * Returns 0 for an instance on huge pages, because its overhead does not come out of the huge pages that it
+ * reserves.
  */
 export function memoryOverheadOf(
   { overhead, overheadPerCpu, overheadShare }: PlacementPolicy,

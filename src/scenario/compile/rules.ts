@@ -111,7 +111,8 @@ export function addAffinityGroups(
 
 /**
  * Returns the hosts that a placement rule must map to a domain of the kind `over`. These are all of the
- * cluster's hosts, except diskless controllers outside every such domain, which never run instances.
+ * cluster's hosts, except diskless controllers that are in no such domain. Diskless controllers never run
+ * instances.
  */
 function hostsToPlace(
   compilation: Compilation,
@@ -296,8 +297,9 @@ export function resolveHostsAndDomains(
 }
 
 /**
- * Returns the hosts that a name matches, or the hosts in any of the domains that it matches. A host in room-2
- * is not in room-1, even if it depends on a storage array there.
+ * Returns the hosts that a name matches, or the hosts that are in or depend on a domain that it matches. A
+ * host's own location takes precedence: `room-1` does not match a host in room-2, even if that host depends
+ * on a storage array in room-1.
  */
 function hostsOf(
   { domainsOfHost, domains, hosts }: Compilation,

@@ -184,8 +184,9 @@ export function compileDatastore(
   // Each replica and witness of a volume needs a separate failure domain, except a witness with an explicit
   // location.
   const domainsNeeded = replicas + (witnessAt === undefined ? witnesses : 0);
-  // The default replica count may exceed the size of a small cluster. Ceph and Longhorn then run with fewer
-  // replicas.
+  // Too few failure domains are an error only if the scenario sets the replica count or the volume has
+  // witnesses. The default count may exceed the size of a small cluster, and Ceph and Longhorn then run with
+  // fewer replicas.
   if ((hasExplicitCopies || witnesses > 0) && places > 0 && domainsNeeded > room) {
     const what =
       domainsNeeded === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;

@@ -18,7 +18,8 @@ export interface DefaultFailureRate {
 
 /**
  * Returns the default and assumed failure rates of components and changes. A rate from field data is left
- * out, because the user chose it by naming its data set. Returns none if only scripted failures occur.
+ * out, because the user chose it by naming its data set. Returns an empty list if only scripted failures
+ * occur.
  */
 export function defaultFailureRates({
   assumed,

@@ -1,4 +1,6 @@
-/** Marks the resolved values of a scenario that the user cannot set by their path. */
+/**
+ * Marks the resolved values of a scenario whose paths the user cannot set, either in a file or with `--set`.
+ */
 
 import { parse } from "yaml";
 import { formatKeyPath, parseKeyPath, valueAt } from "../paths.ts";
@@ -9,11 +11,11 @@ import { ScenarioError } from "./problems.ts";
 export interface ValueWithUnsettableFlag extends ExplainedValue {
   /** True if the path cannot be set, either in a scenario file or with `--set`. */
   readonly fixed?: true;
-  /** For a fixed value, the path of another key that controls it, if there is one. */
+  /** If `fixed` is set, the path of another key that controls this value, if there is one. */
   readonly setWith?: string;
 }
 
-/** Maps each timing parameter of a quorum to the scenario key of the service that sets it. */
+/** Maps each timing parameter of a quorum to the key that sets it in a service's scenario entry. */
 const KEY_OF_TIMING: ReadonlyMap<string, string> = new Map([
   ["electionTimeout", "election-timeout"],
   ["heartbeat", "heartbeat-interval"],
@@ -21,8 +23,7 @@ const KEY_OF_TIMING: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Returns the resolved values of a scenario, with `fixed` set on those that the user cannot set by their
- * path.
+ * Returns the resolved values of a scenario, with `fixed` set on each value whose path the user cannot set.
  */
 export function valuesWithUnsettableFlags(resolved: ResolvedScenario): ValueWithUnsettableFlag[] {
   const isRefused = refusalTest(resolved);
@@ -51,9 +52,9 @@ export function isEngineParameterPath(path: string): boolean {
 }
 
 /**
- * Returns a predicate that tests whether `--set` would reject the path of a value. It tries the override,
- * because no fixed rule applies. The valid `failover` keys depend on the service's other keys, and 0.1.0
- * scenarios accept different paths.
+ * Returns a predicate that tests whether `--set` would reject the path of a value. The predicate tries the
+ * override, because the path alone does not tell: the valid `failover` keys depend on the service's other
+ * keys, and 0.1.0 scenarios accept different paths.
  */
 function refusalTest({ asWritten }: ResolvedScenario): (row: ExplainedValue) => boolean {
   return ({ path, value }) => {

@@ -1,6 +1,6 @@
 /**
- * Defines the names that an import gives to the services and tags that it derives. A stored estate has no
- * other mark for these, so the names are part of its format and must not change.
+ * Defines the names that an import gives to the services and tags that it derives. Only the name identifies
+ * such a service or tag in a stored estate, so the names are part of the estate format and must not change.
  */
 
 /**

@@ -38,9 +38,9 @@ const INCLUDES_MAX = 10;
 
 /**
  * Returns `main` merged over the files that it includes. The result remembers which file each setting came
- * from, so that errors can point there. Throws a ScenarioError if one of them is not a scenario. The error
- * shows none of the file's contents, which could be secret. `chain` holds the names of the files from the
- * outermost one to `main`.
+ * from, so that errors can point there. Throws a ScenarioError if an included file is not a scenario. The
+ * error shows none of that file's contents, which could be secret. `chain` holds the names of the files from
+ * the outermost one to `main`.
  */
 export function withIncludedFiles(
   main: ParsedScenarioFile,

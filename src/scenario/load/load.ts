@@ -226,8 +226,8 @@ export function readScenario(
     raw: legacy === undefined ? context.raw : oldScenarioWithDefaults(legacy, values),
     values,
     // Merge `read` and `values`, with `values` winning for the same path. They differ only for a 0.1.0
-    // scenario, where `values` adds the 0.1.0 settings but lists only the first of the clusters that share a
-    // hosted control plane.
+    // scenario. There, `values` has the extra 0.1.0 settings, but if several clusters share a hosted control
+    // plane, only `read` lists all of them.
     assumed: [...new Map([...read, ...values].map((value) => [value.path, value])).values()].filter(
       ({ range }) => range !== undefined,
     ),
@@ -246,8 +246,9 @@ export function readScenario(
 }
 
 /**
- * Returns the variants of a scenario. `overrides` holds the caller's changes to the scenario, by dotted path.
- * Changes at or under `variants` affect the result. For example, `{variants: null}` removes all variants.
+ * Splits a scenario into its baseline and its variants. `overrides` holds the caller's changes by dotted
+ * path, and only those at or under `variants` are applied. For example, `{variants: null}` removes all
+ * variants.
  */
 export function baselineAndVariantsOf(
   { file, data }: ParsedScenarioFile,

@@ -229,8 +229,8 @@ export function locateDiagnostic(
   const spot = spotOf(written, path, atKey);
   const quote = written.isIncluded ? undefined : quoteOf(written, spot);
   const isHidden = isError && written.isIncluded;
-  // Check whether the message quotes the user's key, because a key from an included file must stay hidden
-  // whatever the wording of the message.
+  // Also treat the key as invalid if the message quotes it, so that a key from an included file stays hidden
+  // even when `atKey` is not set.
   const isKeyInvalid = atKey || message.includes(`"${path.at(-1)}"`);
   const { variant } = source;
   const isElsewhere = variant !== undefined && path[0] !== "variants";

@@ -41,8 +41,8 @@ export function readUserFile(file: string, maxBytes: number): Buffer {
 }
 
 /**
- * Reads standard input to its end. Throws an UnreadableFileError if that is a terminal, or exceeds
- * `maxBytes`.
+ * Reads standard input to its end. Throws an UnreadableFileError if standard input is a terminal or holds
+ * more than `maxBytes`.
  */
 export function readStandardInput(maxBytes: number): Buffer {
   if (isatty(0))

@@ -6,8 +6,8 @@ import { isPodServiceName, isSharedTagName } from "./imported-names.ts";
 
 /**
  * Returns `written` without its calls and start dependencies on removed services. A service is removed if it
- * is set to `none` or a variant has deleted it from `base`. An entry point that only calls other services and
- * has no SLO is removed together with its backend, the last service that it calls.
+ * is set to `none` or a variant has deleted it from `base`. An entry point that has only calls and no SLO is
+ * also removed if its backend is. The backend is the last service under its key `calls`.
  */
 export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
   const services = asMap(written.services);
@@ -18,7 +18,8 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
   if (removed.size === 0) return written;
   // A service that several imported workloads share is removed when all of those workloads are removed.
   const orphans = names.filter((name) => {
-    // The service of a single pod is removed together with the service of the pod's workload.
+    // The service that an import derives for a single pod is removed when the service of the pod's workload
+    // is removed.
     const [whole, ...others] = Object.keys(asMap(asMap(services[name]).calls));
     if (isPodServiceName(name) && others.length === 0 && removed.has(whole)) return true;
     const [, cluster, tag] =

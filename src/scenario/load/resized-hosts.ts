@@ -18,10 +18,10 @@ const HOSTS_MAX = 50_000;
 type Listing = [place: string, hosts: (string | undefined)[]][];
 
 /**
- * Returns `written` with each group's list of hosts extended or shortened to match its `count`. A group is
- * resized only if one of `originals`, the scenario before the changes, has the same list but a different
- * count. Instances lose their initial placement on removed hosts, and the stopped VMs of those hosts are
- * dropped.
+ * Returns `written` with each host group's list of hosts extended or shortened to match its `count`.
+ * `originals` holds versions of the scenario from before the changes. A group is resized only if one of them
+ * has the same list but a different count. Instances lose their initial placement on removed hosts, and the
+ * stopped VMs of those hosts are dropped.
  */
 export function withHostListsMatchingCounts(written: RawMap, originals: readonly RawMap[]): RawMap {
   if (!isMap(written.clusters)) return written;

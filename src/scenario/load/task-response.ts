@@ -1,6 +1,7 @@
 /**
- * Reports the default time that a responder takes to react to a failover or a restore, for clusters where no
- * other setting supplies that time.
+ * Builds the `quorate explain` rows for the default time that a responder takes to react to a failover or
+ * restore. A cluster gets one if the team sets no `response`, and the cluster's operator time is `never` or
+ * is stated for restarts.
  */
 import { RESPONDER_TIMES } from "../../catalog/platforms/server.ts";
 import { isNever } from "../../kernel/distributions.ts";

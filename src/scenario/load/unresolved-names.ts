@@ -13,8 +13,8 @@ const BUILT_IN_NAMES = ["nobody", "controllers", "automatic", "people", "none", 
 
 /**
  * Returns a diagnostic for each name that the scenario uses but defines nowhere. `written` is the scenario
- * data as the user wrote it. A name that appears there as a key, at any depth, is not reported. The user
- * might have defined it in the wrong place.
+ * data as the user wrote it. A name that appears in `written` as a key, at any depth, is not reported,
+ * because the user might have defined it in the wrong place.
  */
 export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap): Diagnostic[] {
   // Skip the check if the scenario has `vms`, because any text could then be a selector for real VMs.

@@ -112,8 +112,8 @@ function isClusterKey(key: string): boolean {
 }
 
 /**
- * Returns whether the map `value` has only some of the keys of `current`, at any depth. Such a change is
- * probably a mistake: `{count: 11}` would drop the hosts' `memory`.
+ * Returns whether the map `value` is a copy of `current` with some keys missing, at any depth. Such a change
+ * is probably a mistake: `{count: 11}` would drop the hosts' `memory`.
  */
 function isPartialCopy(value: unknown, current: unknown): boolean {
   if (!isMap(value) || !isMap(current)) return false;

@@ -14,7 +14,8 @@ const SERVICENOW_TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
 function itemTextOf(item: unknown): string {
   if (typeof item !== "object" || item === null) return trimmedTextOrEmpty(item);
   const { display_value, value } = objectOrEmpty(item);
-  // ServiceNow displays a time in the user's format and zone, whereas its value is always in UTC.
+  // Use `value`, which is always in UTC. ServiceNow writes `display_value` in the user's time format and
+  // zone.
   if (display_value !== undefined && SERVICENOW_TIME.test(trimmedTextOrEmpty(value))) return `${value}Z`;
   return referencedRecordName(item) ?? JSON.stringify(Object.values(item).map(trimmedTextOrEmpty));
 }

@@ -5,9 +5,8 @@ import type { OutageLogProblemCollector } from "./problems.ts";
 import { INPUT_TABLE_ROWS_MAX, type OutageLogRows, TOO_MANY_ROWS_MESSAGE } from "./table.ts";
 
 /**
- * Parses the CSV `text` into rows. The header is the line near the top that passes one of
- * `headerLinePredicates`, which are tried in order. Throws a LogError if the text is invalid or has too many
- * rows.
+ * Parses the CSV `text` into rows. The header is the line near the top that passes one of `headerTests`,
+ * which are tried in order. Throws an OutageLogError if the text is invalid or has too many rows.
  */
 export function csvRows(
   text: string,

@@ -48,7 +48,9 @@ export function headerLinePredicates(
   ];
 }
 
-/** Returns the layout of `table`. Throws a LogError if a column is missing or its meaning is ambiguous. */
+/**
+ * Returns the layout of `table`. Throws an OutageLogError if a column is missing or its meaning is ambiguous.
+ */
 export function detectOutageLogLayout(
   table: OutageLogTable,
   options: OutageLogTableOptions,

@@ -27,9 +27,9 @@ export interface ParsedOutageLog {
    */
   readonly watched?: ReadonlyMap<string, UpAndDownPeriods>;
   /**
-   * `notes` holds messages about skipped rows and open outages, and `assumed` lists the assumptions made in
-   * parsing the log. If a scenario named the log file, these messages quote nothing from it but column and
-   * component names.
+   * Messages about skipped rows and open outages. The field `assumed` lists the assumptions made in parsing
+   * the log. If the log's path came from a scenario, both lists quote only column and component names from
+   * the log.
    */
   readonly notes: readonly string[];
   readonly assumed: readonly string[];

@@ -14,8 +14,9 @@ const LOOKBACK = 300;
  * Combines several sources of samples of one component, taken `step` seconds apart. The component is up while
  * any source is up, and down while a source is down and none is up.
  *
- * There is one exception. If an exporter has long been down and the series that showed the host to be up
- * merely stops, no source has reported a failure, so that time is unobserved.
+ * As an exception, a down period is unobserved if no source went down during it or up to `max(step,
+ * LOOKBACK)` seconds before it. This happens when an exporter has long been down and the series that showed
+ * the host to be up merely stops.
  */
 export function combineMonitoredStates(sources: readonly UpAndDownPeriods[], step: number): UpAndDownPeriods {
   if (sources.length === 1) return sources[0];

@@ -6,7 +6,7 @@ import { normalizedColumnName } from "./columns.ts";
 import { type OutageLogProblemCollector, quoteFirstNames } from "./problems.ts";
 import { isEmptyCell, type OutageLogTable, type OutageLogTableCell } from "./table.ts";
 
-/** A component of a log. Its `name` is final only after `RowComponentReader.finish`. */
+/** A component that a log names. Its `name` is final only after `RowComponentReader.finish`. */
 export interface OutageLogComponent {
   name: string;
   /**
@@ -110,8 +110,9 @@ export class RowComponentReader {
 
   #partFor(mention: Mention, column: number, id: string, group: string): OutageLogComponent {
     const { name, fullName = "" } = mention;
-    // Identify a JSON object by its ID alone, because the ID survives a rename. An ID from a separate column
-    // may not be unique, so the key then combines it with the name and group.
+    // If the cell is a JSON object with an ID, identify the component by that ID alone, because the ID
+    // survives a rename. An ID from a separate column may not be unique, so the key combines it with the name
+    // and group.
     const key = mention.id ? `\0${column}\0${id}` : `${name}\0${id}\0${group.toLowerCase()}`;
     let part = this.#parts.get(key);
     if (part === undefined) {

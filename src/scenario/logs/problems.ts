@@ -21,7 +21,10 @@ export interface OutageLogProblem {
 export class OutageLogError extends Error {
   override readonly name = "LogError";
   readonly problems: readonly OutageLogProblem[];
-  /** True if the file is probably not an outage log at all, because it has no start and end columns. */
+  /**
+   * True if the file is probably not an outage log at all, for example because it has no start and end
+   * columns.
+   */
   readonly isNoLog: boolean;
 
   constructor(problems: readonly OutageLogProblem[], isNoLog: boolean) {
@@ -82,7 +85,8 @@ export class OutageLogProblemCollector {
   }
 
   /**
-   * Records a problem with a cell. Throws a LogError once there are too many problems to continue reading.
+   * Records a problem with a cell. Throws an OutageLogError once there are too many problems to continue
+   * reading.
    */
   add({ text, offset }: OutageLogCell, message: string): void {
     if (this.#more === COUNTED_MAX) throw this.#error(false);
@@ -110,7 +114,7 @@ export class OutageLogProblemCollector {
     return this.fatal(WHOLE_FILE_POSITION, `the file has no column ${quoteForTerminal(wanted)}${suggestion}`);
   }
 
-  /** Throws a LogError if any problem has been recorded. */
+  /** Throws an OutageLogError if any problem has been recorded. */
   check(): void {
     if (this.#reported.length > 0) throw this.#error(false);
   }

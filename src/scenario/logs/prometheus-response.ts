@@ -52,7 +52,7 @@ function dataOf(json: unknown): JsonFields {
 
 /**
  * Returns the non-empty series of a range query response, and notes on the server's warnings and on skipped
- * series. Throws a LogError if the response is an error, is not from a range query, or has no samples.
+ * series. Throws an OutageLogError if the response is an error, is not from a range query, or has no samples.
  */
 export function seriesInResponse(
   json: unknown,
@@ -104,7 +104,10 @@ export function seriesInResponse(
   return { series, notes: notes.filter((note) => note !== false) };
 }
 
-/** Quotes the server's messages after a colon, unless the file's contents must not be quoted. */
+/**
+ * Returns a colon followed by the server's quoted messages. If the file's contents must not be quoted,
+ * returns a remark that refers the user to the file.
+ */
 function messagesText(messages: readonly unknown[], namedBy: OutageLogPathOrigin): string {
   if (messages.length === 0) return "";
   if (namedBy !== "command") return " (see the file for its message)";
@@ -126,7 +129,7 @@ export function formatSeriesCount(count: number): string {
   return formatCountWithNoun(count, "series", "series");
 }
 
-/** Returns the samples of a series. Throws a LogError if one is malformed or is not 0, 1 or NaN. */
+/** Returns the samples of a series. Throws an OutageLogError if one is malformed or is not 0, 1 or NaN. */
 export function parseSeriesSamples(
   series: PrometheusSeries,
   problems: OutageLogProblemCollector,
@@ -160,8 +163,8 @@ function sampleValue(text: string, problems: OutageLogProblemCollector): number 
 }
 
 /**
- * Returns a function to call once for each run of equal samples in a response. It throws a LogError once
- * there are more than `ROWS_MAX` runs.
+ * Returns a function to call once for each run of equal samples in a response. It throws an OutageLogError
+ * once there are more than `ROWS_MAX` runs.
  */
 export function sampleRunLimiter(problems: OutageLogProblemCollector): () => void {
   let rows = 0;

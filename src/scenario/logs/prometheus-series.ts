@@ -40,7 +40,7 @@ export function isAlertSeries(series: PrometheusSeries): boolean {
 
 /**
  * Returns whether a value of 1 in `series` means that the component is down, as in an alert. A 0 in such a
- * series rules out only that one kind of failure.
+ * series rules out only the failure that the series reports.
  */
 export function isOneWhenDown(series: PrometheusSeries): boolean {
   return (
@@ -50,8 +50,8 @@ export function isOneWhenDown(series: PrometheusSeries): boolean {
 }
 
 /**
- * Returns the series that show whether components are up, and notes on the series that were skipped. Throws a
- * LogError if no series remains.
+ * Returns the series that show whether components are up, and notes on the series that were skipped. Throws
+ * an OutageLogError if no series remains.
  */
 export function selectUpDownSeries(
   all: readonly PrometheusSeries[],
@@ -103,8 +103,8 @@ function targetOf(series: PrometheusSeries): string {
 
 /**
  * Assigns each series to a component by the value of one label. Also returns that label, and notes on the
- * series that were skipped because they lack it. Throws a LogError if no series has the label that the user
- * specified.
+ * series that were skipped because they lack it. Throws an OutageLogError if no series has the label that the
+ * user specified.
  */
 export function assignSeriesToComponents(
   all: readonly PrometheusSeries[],

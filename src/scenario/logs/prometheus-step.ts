@@ -12,9 +12,9 @@ const STEPS_MAX = 11_000;
 export const SAMPLE_GAP_THRESHOLD_STEPS = 1.5;
 
 /**
- * The longest spacing of timestamps that is accepted as the query's step. Anything longer may come from a
- * daily schedule or from chance. A spacing of more than an hour also needs at least `LONG_STEP_TIMES`
- * distinct timestamps as evidence, because a step of an hour is enough to query a year.
+ * The longest query step that is inferred from sparse samples, in milliseconds. A longer spacing may come
+ * from a daily schedule or from chance. A step over an hour is unlikely, because hourly steps can cover a
+ * year, so it needs at least `LONG_STEP_TIMES` distinct timestamps as evidence.
  */
 const LONG_STEP_MAX = 6 * HOUR_MS;
 const LONG_STEP_TIMES = 8;
@@ -23,8 +23,9 @@ const REGULAR_INTERVALS = 5;
 
 /**
  * Returns the query's step in milliseconds, given the sorted timestamps of each series. `isSparse` means that
- * the series have samples only during outages, and `specified` is the user's step in seconds. Throws a
- * LogError if the timestamps contradict `specified`, or if no step is specified and none can be inferred.
+ * the series have samples only during outages, and `specified` is the user's step in seconds. Throws an
+ * OutageLogError if the timestamps contradict `specified`, or if no step is specified and none can be
+ * inferred.
  */
 export function inferQueryStep(
   timestamps: readonly Float64Array[],
@@ -114,8 +115,8 @@ function intervalsIn(timestamps: readonly Float64Array[]): Float64Array {
 }
 
 /**
- * Returns the median of the sorted `intervals`, ignoring gaps. An interval counts as a gap if it is at least
- * 1.5 times the tenth percentile, a reference that a few stray samples do not affect.
+ * Returns the median of the sorted `intervals`, ignoring gaps. A gap is an interval of at least 1.5 times the
+ * tenth percentile. That percentile is used because a few stray samples do not affect it.
  */
 function usualInterval(intervals: Float64Array): number | undefined {
   const limit = SAMPLE_GAP_THRESHOLD_STEPS * intervals[Math.floor(intervals.length / 10)];

@@ -32,7 +32,8 @@ import { rowsWhere } from "./where.ts";
 export { isPrometheusResponse } from "./prometheus-response.ts";
 
 /**
- * Converts a Prometheus range query response to an outage log. Throws a LogError if the response is invalid.
+ * Converts a Prometheus range query response to an outage log. Throws an OutageLogError if the response is
+ * invalid.
  */
 export function outageLogFromPrometheus(
   json: unknown,
@@ -66,8 +67,8 @@ export function outageLogFromPrometheus(
   if (series.every(({ samples }) => samples.values.every(Number.isNaN)))
     throw problems.fatal({ text: "NaN" }, 'every sample is NaN; query a 0/1 metric such as up{job="..."}');
   const isEverUp = series.some((one) => one.samples.values.includes(isOneWhenDown(one) ? 0 : 1));
-  // Skipped alerts, such as pending ones, are still sampled at the query's step, so their timestamps help to
-  // infer it.
+  // Also use the timestamps of skipped alerts, such as pending ones, to infer the query's step, because they
+  // are sampled at that step too.
   const used = new Set(named.map(({ values }) => values));
   const unusedAlerts = response.series.filter(
     (one) => !isEverUp && seriesLabelValue(one, "__name__") === "ALERTS" && !used.has(one.values),

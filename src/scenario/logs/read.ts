@@ -28,7 +28,7 @@ export function isJsonText(text: string): boolean {
   return /^\s*(\{|\[\s*[{\]])/.test(text);
 }
 
-/** Parses `text` as an outage log in CSV, JSON or JSON Lines. Throws a LogError if it is invalid. */
+/** Parses `text` as an outage log in CSV, JSON or JSON Lines. Throws an OutageLogError if it is invalid. */
 export function parseOutageLog(text: string, options: OutageLogTableOptions): ParsedOutageLog {
   const problems = new OutageLogProblemCollector(text, options.namedBy);
   const refuse = (keys: readonly (keyof OutageLogTableOptions)[], why: string) => {

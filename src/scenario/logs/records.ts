@@ -95,7 +95,7 @@ function listIn(
 
 /**
  * Returns a predicate that distinguishes a record from the API response that wraps it. A record has a start
- * time with an end or a component, or an event time with a component. Results are cached, because most
+ * and an end, a start and a component, or an event time and a component. Results are cached, because most
  * records have the same keys.
  */
 function recordTest(start: string | undefined): (fields: JsonFields) => boolean {

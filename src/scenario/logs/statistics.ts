@@ -28,9 +28,9 @@ export interface OutageLogCoverage {
    */
   readonly subjects: number;
   /**
-   * The components that the log covers, keyed by component index. `subject` is the index of the group with
-   * which the component's outages are totaled, such as the hosts of one cluster. `periods` lists the sorted
-   * periods in which it was observed, and only outages that start in one of them count.
+   * The components that the log covers, keyed by component index. `subject` is the index of the group in
+   * which the component is counted, such as the hosts of one cluster. `periods` lists the sorted periods in
+   * which the component was observed. Only outages that start in those periods count.
    */
   readonly parts: ReadonlyMap<number, { readonly subject: number; readonly periods: readonly Period[] }>;
   /**
@@ -84,7 +84,8 @@ export function outagesAsLogged<Cause>(
 }
 
 /**
- * Groups outages that start within `SAME_FAILURE_WINDOW` into one failure. `spans` must be sorted by start.
+ * Groups outages into failures. An outage joins a failure if it starts within `SAME_FAILURE_WINDOW` of that
+ * failure's first outage. `spans` must be sorted by start.
  */
 export function groupOutagesIntoFailures<Cause>(spans: readonly OutageSpan<Cause>[]): OutageSpan<Cause>[][] {
   const failures: OutageSpan<Cause>[][] = [];

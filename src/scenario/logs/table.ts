@@ -104,8 +104,8 @@ export class OutageLogTable {
 
   /**
    * Returns whether a row holds data, rather than a repeated header (as in concatenated exports) or a
-   * spreadsheet's totals. A header is recognized by the cell in `column`, and a row of totals is counted as
-   * skipped. A row that begins with a word such as "Average" is still data if `isRecord` accepts it.
+   * spreadsheet's totals. A row is a header if its cell in `column` equals the column's name. A row that
+   * begins with a word such as "Average" counts as skipped, unless `isRecord` accepts it as data.
    */
   isData(row: number, column: number, isRecord: (row: number) => boolean): boolean {
     if (this.peek(row, column).text.replace(/^\uFEFF"?|"$/g, "") === this.names[column]) return false;

@@ -44,7 +44,9 @@ const SKIPPED = {
   event: "with an event that neither starts nor ends an outage",
 };
 
-/** Converts `rows` to an outage log. Throws a LogError if columns are missing or values are invalid. */
+/**
+ * Converts `rows` to an outage log. Throws an OutageLogError if columns are missing or values are invalid.
+ */
 export function outageLogFromRows(
   rows: OutageLogRows,
   options: OutageLogTableOptions,
@@ -92,7 +94,8 @@ export function outageLogFromRows(
 }
 
 /**
- * Returns a log without outages. Throws a LogError unless both ends of the observation `period` are given.
+ * Returns a log without outages. Throws an OutageLogError unless both ends of the observation `period` are
+ * given.
  */
 export function emptyOutageLog(
   notes: readonly string[],
@@ -287,8 +290,8 @@ function durationIn(
 }
 
 /**
- * Records a problem for a duration such as 1.490 if other durations use a decimal comma, because its point
- * may be a thousands separator.
+ * Records a problem for a duration such as 1.490 if other durations use a decimal comma, because the dot may
+ * then be a thousands separator.
  */
 function checkSeparators(tickets: readonly Ticket[], problems: OutageLogProblemCollector): void {
   const find = (form: RegExp) =>
@@ -304,8 +307,9 @@ function noEndsMessage(problems: OutageLogProblemCollector): string {
 }
 
 /**
- * Adds a note that no outage has ended. Throws a LogError instead if a component failed twice and missing
- * ends mean "ongoing", because the log then has no duration to assume for the earlier outage.
+ * Adds a note that no outage has ended. Throws an OutageLogError instead if a component failed twice and
+ * `missingEnd` is "ongoing" (the default), because the log then has no duration to assume for the earlier
+ * outage.
  */
 function reportNoEnds({ table, problems, options }: Reading, entries: readonly OutageLogEntry[]): void {
   const message = noEndsMessage(problems);

@@ -60,8 +60,8 @@ export class RowTimestampReader {
   readonly #start: RowTimestampReader | undefined;
 
   /**
-   * When this field reads end times, pass the field of start times as `start`. It supplies the date for an
-   * end that has only a time of day.
+   * For a reader of end times, pass the reader of start times as `start`. It supplies the date for an end
+   * that has only a time of day.
    */
   constructor(
     table: OutageLogTable,
@@ -75,7 +75,7 @@ export class RowTimestampReader {
   }
 
   /**
-   * Returns the time from the first of the field's columns that is not empty in `row`. Values that match
+   * Returns the time from the first of this reader's columns that is not empty in `row`. Values that match
    * `isAbsent` count as empty.
    */
   of(row: number, isAbsent?: RegExp): TimeCell | undefined {

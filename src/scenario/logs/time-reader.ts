@@ -45,8 +45,8 @@ export class OutageLogTimeReader {
   #isZoneAssumed = false;
 
   /**
-   * Infers the time format from all `cells`. Throws a LogError if neither `table` nor the `dates` option
-   * determines whether the day or the month comes first. Small numbers without a unit are an error if
+   * Infers the time format from all `cells`. Throws an OutageLogError if neither `table` nor the `dates`
+   * option determines whether the day or the month comes first. Small numbers without a unit are an error if
    * `requiresUnit` is set, and are otherwise seconds.
    */
   constructor(

@@ -8,7 +8,7 @@ import type { OutageLogRows } from "./table.ts";
 
 /**
  * Returns the rows that meet all `conditions`. If a filter was applied, `kept` holds their original indices
- * in `rows`. Throws a LogError for an unknown column.
+ * in `rows`. Throws an OutageLogError for an unknown column.
  */
 export function rowsWhere(
   rows: OutageLogRows,

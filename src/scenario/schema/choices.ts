@@ -44,8 +44,8 @@ export interface SelectedChoice {
   /**
    * Translates the selected platform, recovery method or rebalancer into the parameters that the simulation
    * engine uses. `tuned` holds the settings under the cluster's `platform` key, by name. `storage` holds
-   * engine parameters that come from the cluster's datastore. The selected alternative's own parameters are
-   * merged over them.
+   * engine parameters from the cluster's datastore. They override the selected alternative's fixed
+   * parameters, but not those that its options set.
    */
   readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }

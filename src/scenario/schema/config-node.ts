@@ -212,9 +212,9 @@ export class ConfigNode {
 
   /**
    * Returns the defaults for the child at `key`. Defaults usually form a tree with a separate default for
-   * each key. A node can instead have a whole map or list as its default, such as `[a, b]`. The child then
-   * gets its entry from that value, but only if the user wrote nothing at this node. Writing `[c]` discards
-   * both `a` and `b`.
+   * each key. A node can instead have a whole map or list as its default, such as `[a, b]`. The child's
+   * default is then the entry at `key`, but only if the user wrote nothing at this node. Writing `[c]`
+   * discards both `a` and `b`.
    */
   #defaultsAt(key: string | number): SourcedDefault | DefaultTree | undefined {
     if (this.defaults === undefined) return undefined;
@@ -282,8 +282,8 @@ export class ConfigNode {
   recordValue(value: string): void {
     const isFromUser = this.written !== undefined || !isSourcedDefault(this.defaults);
     const { source, isAssumed, range } = isFromUser ? {} : (this.defaults as Partial<SourcedDefault>);
-    // An empty citation marks a default that does not affect the simulation, so `quorate explain` does not
-    // list it.
+    // An empty citation marks a default that `quorate explain` omits, because it has no effect or is derived
+    // from another scenario key.
     if (source === "") return;
     this.#context.setEffective(this.path, this.value);
     this.#context.values.push({

@@ -8,11 +8,15 @@ import { isMap, type KeyPath, mapValues, type RawMap } from "../paths.ts";
 import type { SchemaType } from "./type.ts";
 
 /**
- * The kinds of totals. `placeholders` stand for VMs that disaster recovery would start, and `replicas` are
- * their disks. `agents` are vCLS agents and witnesses. `copies` is the disk space that vSAN uses for
- * redundancy. `reduced` is the resources cut from running VMs to fit them on a simulated host. `largest` is
- * the running VM with the most memory, and `widest` is the running VM with the most vCPUs. `limited` are the
- * VMs that some hosts cannot run.
+ * The kinds of totals. The less obvious ones are:
+ * - `placeholders`: VMs that disaster recovery would start
+ * - `replicas`: the disks of those placeholders
+ * - `agents`: vCLS agents and witnesses
+ * - `copies`: the disk space that vSAN uses for redundancy
+ * - `reduced`: the resources cut from running VMs to fit them on a simulated host
+ * - `largest`: the running VM with the most memory
+ * - `widest`: the running VM with the most vCPUs
+ * - `limited`: the VMs that some hosts cannot run
  */
 const KINDS = [
   "running",

@@ -267,7 +267,8 @@ function failureOf(kind: string): SchemaType<FailureModeSpec> {
           ["by"],
           'requires "repair"; without a repair time, the platform or the first team resets the guest',
         );
-      // Allow an explicit `after: 0s`, because that is the default delay for every `when` trigger.
+      // Allow an explicit `after: 0s` for a disk timeout, because zero is the default delay for every `when`
+      // trigger.
       const isUndelayed = isAfterDiskTimeout && values.after !== undefined && mean(values.after) === 0;
       if (isAtStart && kind === "instance")
         refuse(
@@ -387,8 +388,8 @@ function lifetimeOf(
 ): Pick<FailureModeSpec, "lifetime" | "isAgeing"> {
   if (lifetime !== undefined && parts > 1)
     node.report('"count" requires a constant failure rate; specify "mtbf", "afr" or "fit"', ["count"], true);
-  // An annualized failure rate corresponds to a hazard of -ln(1 - afr) per 8,760 h, here converted to per
-  // second.
+  // Convert each annualized failure rate to a hazard per second, with a year of 8,760 h:
+  // hazard = -ln(1 - afr) / YEAR * parts
   const hazards = (afr ?? []).map((yearlyRate) => (-log1p(-yearlyRate) / YEAR) * parts);
   if (hazards.length > 1) {
     const ends = hazards.slice(1).map((_, i) => (i + 1) * YEAR);

@@ -53,9 +53,9 @@ export function map<S extends Settings>(
 }
 
 /**
- * Returns the spelling under which to read `key` from the map `node`. The deprecated spelling `formerly`, if
- * any, is used unless the user wrote `key`, so that `quorate explain` lists a default under the same path as
- * in released versions. Reports an error if both spellings are set.
+ * Returns the spelling under which to read `key` from the map `node`: `key` if the user wrote it, and
+ * otherwise the deprecated spelling `formerly`, if any. This makes `quorate explain` list a default under the
+ * same path as in released versions. Reports an error if both spellings are set.
  */
 function spellingOf(node: ConfigNode, key: string, formerly: string | undefined): string {
   if (formerly === undefined) return key;

@@ -81,8 +81,8 @@ export function parseMoney(
   const [, prefix, currency] = /^([kM]?)([A-Z]{3})$/.exec(unit) ?? [];
   if (currency === undefined) throw new InvalidValueError(badCurrencyMessage(unit));
   if (time !== undefined && !Object.hasOwn(TIMES, time)) throw new InvalidValueError(badPeriodMessage(time));
-  // Reject exactly three decimals, because the dot in an amount such as `1.500 EUR` is almost certainly meant
-  // as a thousands separator.
+  // Reject an amount with exactly three decimal places, such as `1.500 EUR`, because the dot is almost
+  // certainly meant as a thousands separator.
   if (prefix === "" && /\.\d{3}$/.test(number))
     throw new InvalidValueError(
       Number(number) < 1

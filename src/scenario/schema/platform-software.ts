@@ -1,7 +1,7 @@
 /**
  * Gives the software of every platform the same assumed failure modes, so that platforms are compared fairly.
- * In a scenario with `platformSoftware`, they apply to each management plane and storage layer that has none
- * of its own. They are added as defaults, so a scenario can change or remove them.
+ * In a scenario with `platformSoftware`, these modes apply to each management plane and storage layer without
+ * failure modes of its own. They are added as defaults, so a scenario can change or remove them.
  */
 
 import { softwareDefault } from "../../catalog/field-data/software-default.ts";

@@ -27,9 +27,8 @@ type PolicySettings = {
 };
 
 /**
- * Defines one setting of a cluster policy, whose value is `neutral` unless the platform sets another.
- * `neutral` gets an empty source so that `quorate explain`, which lists only defaults with a source, omits
- * it.
+ * Defines one setting of a cluster policy, whose default is `neutral` unless the platform sets another value.
+ * This default has an empty source citation, so `quorate explain` omits it.
  */
 function policy<T>(type: SchemaType<T>, neutral: DefaultValue, meaning: string): Setting<T> {
   return setting(type, meaning, sourced(neutral, ""));

@@ -157,8 +157,8 @@ const EXTERNAL_FAILOVER = sourced(
 );
 
 /**
- * The limits that etcd enforces on the election timeout at startup: at least 5 heartbeat intervals, and at
- * most 50 seconds (Config.Validate in server/embed/config.go).
+ * The shortest election timeout that etcd accepts at startup, in heartbeat intervals. The longest is 50
+ * seconds (Config.Validate in server/embed/config.go).
  */
 const ETCD_HEARTBEATS_MIN = 5;
 const ETCD_TIMEOUT_MAX = 50;
@@ -211,8 +211,8 @@ export interface QuorumSpec extends Pick<ModelQuorum, "isStacked" | "hangsWithHo
 }
 
 /**
- * The schema type of a quorum's members. A word in the quorum's name, such as `etcd` in `staging-etcd` or
- * `galera`, selects its kind.
+ * The schema type of a quorum's members. A word in the quorum's name selects the kind of quorum. For example,
+ * `staging-etcd` is an etcd quorum.
  */
 export const quorumMembersType: SchemaType<readonly ComponentReference[]> = {
   ...componentReferenceListType,
@@ -252,8 +252,8 @@ export function readServiceQuorums(
   const entries = names.map((name): [string, QuorumSpec] => {
     const kind = lastDomainKindWordInName(name, Object.keys(QUORUM_DEFAULTS_BY_KIND));
     const quorum = node.at("quorum").at(name);
-    // A built-in control plane does not hang with its host, because it keeps its log on the hosts' boot
-    // disks, which a datastore stall does not affect.
+    // Only a user-defined quorum with etcd's parameters hangs with its host. A built-in control plane keeps
+    // its log on the hosts' boot disks, which a datastore stall does not affect.
     const hangsWithHost = kind === undefined && quorum.defaults === undefined;
     const isEtcd = /etcd/i.test(name) || (hangsWithHost && !KRAFT_QUORUM_NAME_PATTERN.test(name));
     const defaults = {

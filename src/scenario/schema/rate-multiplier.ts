@@ -58,8 +58,9 @@ function scaleDurations(value: DefaultValue, times: number): DefaultValue {
 }
 
 /**
- * Multiplies the hazard rate that corresponds to an annualized failure rate by `times`. Tripling 8% gives
- * 22.1% and not 24%, because some components fail more than once.
+ * Scales the annualized failure rate `value` by multiplying its hazard rate by `times`:
+ * result = 1 - (1 - value)^times
+ * Tripling 8% gives 22.1% and not 24%, because some components fail more than once.
  */
 function scaleAfr(value: DefaultValue, times: number): DefaultValue {
   if (Array.isArray(value)) return value.map((item) => scaleAfr(item, times));

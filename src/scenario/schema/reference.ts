@@ -21,8 +21,8 @@ export interface ComponentReference {
    */
   readonly names: readonly string[];
   /**
-   * The required number of components, or with `isShare` their fraction from 0 to 1. By default all are
-   * required.
+   * How many of the components are required; by default, all. `value` is a count, or a fraction from 0 to 1
+   * if `isShare` is true.
    */
   readonly amount?: { readonly value: number; readonly isShare: boolean };
   readonly path: KeyPath;
@@ -53,8 +53,8 @@ export const componentReferenceType: SchemaType<ComponentReference> = {
     if (typeof node.value !== "string")
       throw new InvalidValueError(`${describeValue(node.value)} is not ${WORDS}`);
     const reference = parseReference(text.read(node));
-    // When a suggested fix is being validated (`isDryRun`), reject multi-word phrases such as `web and
-    // database`, so that none is suggested in place of a name.
+    // While a suggested fix is being validated (`isDryRun`), reject phrases such as `web and database`, so
+    // that an error message never suggests a phrase as a name.
     if (node.isDryRun && reference.names.some(parseMultiWordReference))
       throw new InvalidValueError("no name");
     for (const name of reference.names) node.recordReference(name);

@@ -96,7 +96,7 @@ export const SERVICE_DATA_KEYS = {
 
 /**
  * Returns the service's `node` with the defaults for replication, failover and backups added. Reports an
- * error for each key that requires `primary` or `failover.needs` if that setting is missing.
+ * error for each key whose prerequisite (`primary` or `failover.needs`) is missing.
  */
 export function withServiceDataDefaults(node: ConfigNode): ConfigNode {
   const written = isMap(node.written) ? node.written : {};

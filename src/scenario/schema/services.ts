@@ -61,8 +61,8 @@ export interface ServiceSpec extends Omit<ValueOf<typeof keys>, "quorum"> {
 export const serviceType: SchemaType<ServiceSpec> = {
   ...keys,
   read: (node) => {
-    // If the user wrote a single value instead of a map, check the suggested fix against the whole `service`
-    // type. Checking against `keys` alone would also suggest keys that are valid only with a quorum.
+    // If the user wrote a single value instead of a map, validate the suggested fix against `serviceType`.
+    // Validating against `keys` alone would also suggest keys that are valid only with a quorum.
     rejectSingleValue(node, serviceType);
     const values = keys.read(withServiceDataDefaults(node));
     if (node.at("quorum").isAbsent)

@@ -143,7 +143,7 @@ const mirroredArrays = map({
 
 export type MirroredArraysSpec = ValueOf<typeof mirroredArrays>;
 
-/** The settings of a replicated datastore that decide which of its voters must be reachable. */
+/** The settings of a replicated datastore's quorum, such as its witness, preferred site and monitors. */
 export interface DatastoreVotingSpec {
   /** The host or domain of the witness, if the scenario names one. */
   readonly witness?: NameAtPath;
@@ -254,8 +254,8 @@ export function storageTypeFor(
 }
 
 /**
- * Returns `keys` without a witness if it is `none`. A scenario writes `witness: none` to remove a witness
- * that an included file sets.
+ * Returns `keys` with `witness` unset if its value is `none`. A scenario writes `witness: none` to remove a
+ * witness that an included file sets.
  */
 function withoutNone<Keys extends { readonly witness?: number | NameAtPath }>(keys: Keys): Keys {
   const isNone = typeof keys?.witness === "object" && keys.witness.name === "none";
@@ -267,9 +267,9 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
   const { preferred, monitors, adaptiveQuorum, apart, minSize } = values;
   const witness = typeof values.witness === "object" ? values.witness : undefined;
   const isStretched = witness !== undefined && apart !== "host";
-  // A datastore is stretched if it has a witness and keeps its copies in separate failure domains, not just
-  // on separate hosts. Adaptive quorum, which reassigns votes after the loss of a site, also applies to two
-  // vSAN hosts with a witness, because vSAN treats each host as a site.
+  // Adaptive quorum reassigns votes after the loss of a site. It applies to a stretched datastore, which has
+  // a witness and keeps its copies in separate failure domains, not just on separate hosts. It also applies
+  // to two vSAN hosts with a witness, because vSAN treats each host as a site.
   const movesVotes = isStretched || (witness !== undefined && store.stretch?.ownerHasMajority === true);
   for (const key of ["preferred", "adaptiveQuorum"] as const)
     if (values[key] !== undefined && !(key === "preferred" ? isStretched : movesVotes))

@@ -21,8 +21,8 @@ export interface SchemaType<T> extends ConfigNodeReader<T> {
    */
   readonly example?: string;
   /**
-   * True if the value is a name that the scenario defines, such as a cluster's, so that no example value is
-   * valid in every scenario.
+   * True if the value is a name that the scenario defines, such as a cluster's name. Such a type has no
+   * example value that is valid in every scenario.
    */
   readonly isName?: true;
   /**

@@ -11,9 +11,9 @@ export interface ListedVm {
   readonly folder?: string;
   readonly tags?: readonly string[];
   /**
-   * `cpu`, `memory` and `disk` give the size of a VMware appliance. When `translate` moves the scenario to
-   * another platform and removes the appliance, it uses them to correct the mean size of the appliance's
-   * group.
+   * The CPU count of a VMware appliance, whose size also includes `memory` and `disk`. When `translate`
+   * removes the appliance for another platform, it uses these three fields to correct the mean VM size of the
+   * appliance's group.
    */
   readonly cpu?: number;
   readonly memory?: string;
@@ -38,8 +38,8 @@ export function parseListedVm(written: unknown): ListedVm | undefined {
 const WORDS = "a list of VMs, each a name or a map with a name, a folder and tags";
 
 /**
- * The schema type of the `vms` key, which lists the real VMs of each instance group. They are not settings,
- * so `quorate explain` does not list them.
+ * The schema type of the `vms` key, which lists the real VMs of each instance group. These lists are not
+ * settings, so `quorate explain` omits them.
  */
 export const vmsByGroupType: SchemaType<Readonly<Record<string, readonly ListedVm[]>>> = {
   words: `a map from each instance group to ${WORDS}`,
@@ -58,8 +58,8 @@ export const vmsByGroupType: SchemaType<Readonly<Record<string, readonly ListedV
 };
 
 /**
- * Returns a predicate for the VMs that the selector `text` matches. A selector is a VM's name, `tag:TAG`, or
- * `folder:PATH`, where PATH is the end of the path of the VM's folder or of an enclosing folder. Case is
+ * Returns a predicate for the VMs that the selector `text` matches. A selector is a VM's name, `tag:TAG` or
+ * `folder:PATH`. The last form matches the VMs in or below any folder whose path ends with PATH. Case is
  * ignored, and `*` matches any text.
  */
 export function vmSelector(text: string): (vm: ListedVm) => boolean {

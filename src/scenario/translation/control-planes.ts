@@ -103,8 +103,9 @@ function hasSeveralSites(scenario: RawMap): boolean {
 
 /**
  * Returns the `in`, `needs` and `failures` keys for the controller hosts, copied from the host `groups` so
- * that the controllers share their locations. With a `witness` site and several locations, it returns only
- * `in`, with one controller each in the first location, the last location and the witness site.
+ * that the controllers share those groups' locations. If there is a `witness` site and the groups span
+ * several locations, it returns only `in`. That key puts one controller in the first location, one in the
+ * last and one in the witness site.
  */
 function locationLike(groups: readonly [string, RawMap][], scenario: RawMap, witness?: string): RawMap {
   const [[key, first] = ["", {} as RawMap]] = groups;

@@ -45,8 +45,8 @@ export function reservePlatformOverheads(draft: TranslationDraft, compact: reado
     for (const [key, group] of expandCountShorthandEntries(cluster, "instances").filter(
       ([, { cpu }]) => mostCores > 0 && Number(cpu) > mostCores,
     )) {
-      // A real VM can use every hardware thread, but a simulated VM cannot have more vCPUs than its host has
-      // unreserved cores. Shrink a VM to fit if it has at most twice that many vCPUs.
+      // A real VM can use every hardware thread, but a simulated VM is limited to its host's unreserved cores
+      // (`mostCores`). Shrink a VM to that limit, but skip one that has more than twice as many vCPUs.
       if (Number(group.cpu) > 2 * mostCores) continue;
       const nodes = expandCountShorthandEntries(draft.scenario, "clusters")
         .flatMap(([, other]) => expandCountShorthandEntries(other, "hosts"))

@@ -10,7 +10,7 @@ const DISTRIBUTED = ["vsan", "ceph", "longhorn", "aos"];
 
 /**
  * The cluster keys that the translation drops, because they apply only to the source platform. Each key maps
- * to the opening words of the note for the user, such as "Resource pools are" (dropped).
+ * to the opening words of the note that tells the user so, such as "Resource pools are".
  */
 const LOST = {
   pools: "Resource pools are",
@@ -30,8 +30,8 @@ export function translateClusterSettings(draft: TranslationDraft, cluster: RawMa
     watchdogs.some(([key, on]) => options[key] === on);
   if (Object.keys(options).length > 0) draft.note("dropped", "The options of the old platform are dropped.");
   cluster.platform = isMonitored && setup.watchdog ? { [target.name]: { ...setup.watchdog } } : target.name;
-  // Keep automatic restart off if the user turned it off, because the comparison would otherwise credit the
-  // target platform with the downtime that turning it on saves.
+  // Keep automatic restart off if the user turned it off. Otherwise the comparison would credit the target
+  // platform with the downtime saved by enabling automatic restart.
   const isOff =
     choiceName(source?.recovery) !== "people" && ["none", "people"].includes(choiceName(cluster.recovery));
   const automatic = isMonitored && target.name === "vsphere" ? { ha: { monitoring: true } } : setup.recovery;
@@ -92,16 +92,16 @@ function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platfor
   for (const key of ["reserved", "pool", "in"]) delete group[key];
   if (affinity.length > 0) group.in = affinity;
   if (group.storage !== undefined) group.storage = storageFor(draft, group.storage);
-  // Drop `RerunOnFailure` if the target platform does not need it, because that platform restarts a VM after
-  // a drain anyway, as it does after a failure.
+  // Drop `RerunOnFailure` unless the target platform has `manualGroupRecovery`, as KubeVirt does. Other
+  // platforms restart a VM after a drain, just as after a failure.
   if (group.runStrategy === "RerunOnFailure" && !draft.target.manualGroupRecovery) delete group.runStrategy;
   if (group.recovery !== undefined) group.recovery = withoutHa(group.recovery, source, draft.target);
 }
 
 /**
- * Translates a `recovery` setting without HA to the target platform. Whether a recovered host starts its VMs
- * automatically (`autostart`) follows the scenario or the source platform's default, not the target's
- * default.
+ * Translates a `recovery` setting that disables HA to the target platform. `autostart` says whether a
+ * recovered host starts its VMs automatically. Its value comes from the scenario or the source platform's
+ * default, not from the target's default.
  */
 function withoutHa(recovery: unknown, source: Platform | undefined, target: Platform): unknown {
   const name = choiceName(recovery);

@@ -36,9 +36,9 @@ export const sampleAssumptionErrors: AssumptionErrorSampler = ({ assumption, err
 };
 
 /**
- * Samples the errors of an assumed value and multiplies them by a lognormal site factor, an error common to
- * the whole site. All rates and probabilities share one site factor, and all durations share another. A
- * calibrated value gets no site factor.
+ * Samples the error factors of an assumed value, and multiplies each by a lognormal site factor, which models
+ * an error common to the whole site. All rates and probabilities share one site factor, and all durations
+ * share another. A calibrated value gets no site factor.
  */
 export const sampleErrorsWithSiteFactor: AssumptionErrorSampler = (value) => {
   if (value.isCalibrated) return sampleAssumptionErrors(value);

@@ -1,7 +1,7 @@
 /**
  * Turns a 90% range such as `5y..20y` into the distribution of an uncertain parameter. A failure rate gets a
- * gamma distribution, like the posterior after counting failures. The odds of a probability and all other
- * values get a lognormal distribution.
+ * gamma distribution, like the posterior after counting failures. For a probability, the odds are lognormal.
+ * Any other value is itself lognormal.
  */
 
 import { chiSquareQuantile, normalQuantile } from "../../statistics/distributions.ts";

@@ -54,9 +54,10 @@ export function sampledLifetimes(
 }
 
 /**
- * Finds the uncertain parameter that scales each failure process's lifetime. It compiles the scenario with
- * each parameter at a different quantile, and compares that model with one compiled at the medians. Returns
- * undefined if anything but the lifetimes differs, or if a match is ambiguous.
+ * For each failure process, finds the uncertain parameter that scales its lifetime. It compiles the scenario
+ * twice: with all parameters at their medians, and with each at a different quantile. Returns undefined if
+ * the two models differ in anything but the lifetimes, or if a changed lifetime does not match exactly one
+ * parameter.
  */
 function lawsOf(written: ReloadableScenario): (LifetimeLaw | undefined)[] | undefined {
   const resolved = readScenario(written);
@@ -67,8 +68,9 @@ function lawsOf(written: ReloadableScenario): (LifetimeLaw | undefined)[] | unde
   const [middle, other] = [resolved, readScenario(written, { levelOf })].map(compileAtChosenValues);
   const restOf = (model: Model): string =>
     JSON.stringify(model, (key, value) => (key === "lifetime" && value.kind === EXPONENTIAL ? 0 : value));
-  // Give up if clusters may share a team of responders. The team's load depends on the failure rates, and it
-  // determines which clusters are sampled together.
+  // Give up if the models differ in more than their lifetimes, or if clusters may share a team of responders.
+  // A shared team's load depends on the failure rates, and that load determines which clusters are sampled
+  // together.
   if ((middle.clusters.length > 1 && middle.crews.length > 0) || restOf(middle) !== restOf(other))
     return undefined;
   const probed = candidates.map((law) => law.at(levelOf(law.input)));

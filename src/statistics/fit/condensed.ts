@@ -15,14 +15,15 @@ interface Nodes {
 }
 
 /**
- * The number of bins per `DistributionFamily.logTimeScale`. The relative error of a bin's terms in the
- * log-likelihood is about (1 / BINS_PER_SCALE)^4 / 4320 = 6e-8, and most of it cancels in a likelihood ratio.
+ * The number of bins in a span of log time of length `DistributionFamily.logTimeScale`. The relative error of
+ * a bin's terms in the log-likelihood is about (1 / BINS_PER_SCALE)^4 / 4320 = 6e-8, and most of that error
+ * cancels in a likelihood ratio.
  */
 const BINS_PER_SCALE = 8;
 
 /**
- * With fewer failures than this, the bin width shrinks in proportion to the number of failures. The
- * confidence region then includes distributions much narrower than the fitted one, which need finer bins.
+ * The number of failures below which the bin width shrinks in proportion to that number. With few failures,
+ * the confidence region includes distributions much narrower than the fitted one, and those need finer bins.
  */
 const FEW_FAILURES = 20;
 

@@ -16,8 +16,9 @@ export interface BootstrapDraws {
 
 export interface GoodnessOfFit extends FitDiscrepancy {
   /**
-   * The bootstrap p-value of the Anderson-Darling statistic: (samples at least as large + 1) / (samples + 1).
-   * It is NaN if most bootstrap samples could not be fitted.
+   * The bootstrap p-value of the Anderson-Darling statistic: (k + 1) / (`simulations` + 1), where k bootstrap
+   * samples have a statistic at least as large as the observed one. It is NaN if most bootstrap samples could
+   * not be fitted.
    */
   readonly p: number;
   /** The number of bootstrap samples on which `p` is based. */
@@ -81,12 +82,11 @@ function groupedBootstrap(
 }
 
 /**
- * Returns a bootstrap that draws every lifetime.
- *
- * Censoring follows the data. A censored lifetime keeps its censoring time, and an uncensored one gets a time
- * beyond its failure, drawn from the Kaplan-Meier estimate of the censoring distribution. This is the
- * conditional bootstrap of A. C. Davison and D. V. Hinkley, "Bootstrap Methods and their Application" (1997),
- * algorithm 3.1.
+ * Returns a function that computes the Anderson-Darling statistic of one bootstrap sample, drawing each
+ * lifetime individually. Each draw takes its censoring time from one observation in `data`. A censored
+ * observation supplies its own time. An uncensored one supplies a time beyond its failure, drawn from the
+ * Kaplan-Meier estimate of the censoring distribution. This is the conditional bootstrap of A. C. Davison and
+ * D. V. Hinkley, "Bootstrap Methods and their Application" (1997), algorithm 3.1.
  */
 export function ungroupedBootstrap(
   data: LifetimeSample,

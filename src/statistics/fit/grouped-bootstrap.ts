@@ -72,8 +72,8 @@ export class GroupedBootstrap {
       this.failures[i] = failed;
       total += failed;
       left -= failed;
-      // Censor the expected number of survivors, rounded at random, so that the sample's censoring closely
-      // follows that of the data.
+      // Censor the share `censoring[i]` of the survivors, with the count rounded at random, so that the
+      // sample's censoring closely follows that of the data.
       if (censoring[i] > 0) left -= Math.min(left, Math.floor(left * censoring[i] + draws.uniform()));
     }
     this.used = i;
@@ -149,7 +149,7 @@ export class GroupedBootstrap {
 
   /**
    * Returns the Anderson-Darling statistic of the current life table, integrated by the trapezoidal rule. See
-   * `discrepancy` for the definition.
+   * `measureFitDiscrepancy` for the definition.
    */
   private andersonDarling(): number {
     const { surviving, atRisk, failures, used } = this;

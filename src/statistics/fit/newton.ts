@@ -40,7 +40,8 @@ export function maximizeNewton(
     let length = 1;
     let next = derivatives(x + move.x, y + move.y);
     for (let halving = 0; !(next.value > at.value); halving++) {
-      // If rounding hides any further increase, accept the current point as the maximum.
+      // No halved step has increased the function. Accept the current point if the predicted increase is
+      // small enough for rounding to hide it, and otherwise give up.
       if (halving === HALVINGS_MAX) return decrement < Math.abs(at.value) * 1e-9 ? { x, y } : undefined;
       length /= 2;
       next = derivatives(x + length * move.x, y + length * move.y);

@@ -41,8 +41,8 @@ const GROWTH_MIN = 1e-3;
  */
 const DIFFERENCE_STEP = 1e-4;
 /**
- * `LOG_TIME_MAX` bounds the absolute logarithm of a time. `BISECTIONS` is the number of bisection steps that
- * find a log time within that range to about 1e-11.
+ * The largest absolute logarithm of a time. Within that range, `BISECTIONS` bisection steps find a log time
+ * to about 1e-11.
  */
 const LOG_TIME_MAX = 700;
 const BISECTIONS = 47;
@@ -99,8 +99,8 @@ function boundaries(data: LifetimeSample, hazardAt: CumulativeHazard): Float64Ar
     ranks.push(rank);
     rank += Math.min(3 * rank, Math.ceil(censored.length / CENSORING_QUANTILES));
   }
-  // Give the interval ends at censoring times a minimum cumulative hazard, because an interval with almost no
-  // expected failures would only lose precision.
+  // `least` is the minimum cumulative hazard for an interval end that comes from a censoring time. An
+  // interval with almost no expected failures would only lose precision.
   const least = -log1p(-shares[0]) / Math.max(1, censored.length);
   const censoredAt = hazardAt(Float64Array.from(ranks, (rank) => logCensored[censored.length - rank]));
   const candidates = Float64Array.of(

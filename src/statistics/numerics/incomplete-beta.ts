@@ -15,9 +15,9 @@ export type LogCdfAndDensityFunction = (u: number) => {
 };
 
 /**
- * Returns a function that computes log P(X <= x), where X has a beta distribution with positive `a` and `b`.
- * That function takes the log-odds u = log(x / (1 - x)), which keeps full precision for x near 0 or 1. It
- * also returns the log density of u.
+ * Returns a function of the log-odds u = log(x / (1 - x)) that computes log P(X <= x) and the log density of
+ * u. X has a beta distribution with positive `a` and `b`. Using the log-odds keeps full precision for x near
+ * 0 or 1.
  */
 export function betaLogCdf(a: number, b: number): LogCdfAndDensityFunction {
   const whole = logBeta(a, b);

@@ -63,8 +63,8 @@ export interface MorrisMeasures {
 
 /**
  * Returns the Morris sensitivity measures of each parameter. An effect is the change in the output when only
- * that parameter moves by one step. The measures are mu*, the mean absolute effect, and sigma, the standard
- * deviation of the effects. Both are corrected for simulation noise, which would inflate them; see
+ * that parameter moves by one step. The measures are the effects' mean (mu), mean absolute value (mu*) and
+ * standard deviation (sigma). Simulation noise would inflate mu* and sigma, so both are corrected for it; see
  * `absoluteValue` and `unbiasedDifferenceProduct`.
  *
  * `design` must come from `morrisDesign` and have at least two trajectories. `outputs` holds the simulation

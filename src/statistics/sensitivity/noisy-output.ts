@@ -72,16 +72,16 @@ export function overallMean(means: ReplicationGroupMeans, weights: Float64Array)
 export type SensitivityEstimator = (samples: Float64Array, groups: Float64Array) => number[][];
 
 /**
- * Returns confidence intervals for sensitivity measures, which have two sources of error: the random choice
- * of design points, and simulation noise. It therefore resamples both the `samples` samples of the design and
- * the groups into which the replications are divided. This is the pigeonhole bootstrap of A. B. Owen, Ann.
- * Appl. Stat. 1 (2007) 386-411, which overestimates the variance on average. The interval uses Student's t,
- * with degrees of freedom from the number of samples or of groups, whichever is smaller. If `samples` is 1,
- * as for a full grid, only groups are resampled.
- *
- * `counts` holds the number of replications in each group, for at least two groups. `lowest` holds the lowest
- * possible value of each measure. An interval is unbounded if its measure is undefined in any resample, as a
- * share of variance can be when the total variance is only noise.
+ * Returns confidence intervals for sensitivity measures. The measures have two sources of error: the random
+ * choice of design points, and simulation noise. The pigeonhole bootstrap therefore resamples both the
+ * design's samples and the groups of replications (A. B. Owen, Ann. Appl. Stat. 1 (2007) 386-411). It
+ * overestimates the variance on average. The interval uses Student's t, with degrees of freedom from the
+ * number of samples or of groups, whichever is smaller. An interval is unbounded if its measure is undefined
+ * in any resample. This can happen to a share of variance when the total variance is only noise.
+ * - `samples` is the number of samples in the design. If it is 1, as for a full grid, only groups are
+ *   resampled.
+ * - `counts` holds the number of replications in each group, for at least two groups.
+ * - `lowest` holds the lowest possible value of each measure.
  */
 export function bootstrapSensitivityIntervals(
   samples: number,

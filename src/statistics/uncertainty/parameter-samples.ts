@@ -42,7 +42,7 @@ export function sampleHalfMeansFromSums(sums: Float64Array, replications: number
 }
 
 /**
- * Groups table rows by half of a parameter sample, and returns the row indexes of each half. A sample's
+ * Returns the indexes of the table rows that belong to each half of each parameter sample. A sample's two
  * halves are its even and its odd replications. `from` holds each row's replication number.
  */
 export function rowsByParameterSampleHalf(from: Float64Array, replications: number): number[][] {

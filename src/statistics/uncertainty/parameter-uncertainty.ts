@@ -16,16 +16,16 @@ import { meansByParameterSampleHalf } from "./parameter-samples.ts";
 import { MeanShrinkageEstimator, meansAndNoiseBySample } from "./shrunken-means.ts";
 
 /**
- * The minimum total number of halves needed to estimate the variation between parameter samples. Each
- * sample's replications are split into two halves.
+ * The minimum number of halves, over all parameter samples, needed to estimate the variation between samples.
+ * A half is one of the two subsets into which a sample's replications are split.
  */
 const HALVES_MIN = 8;
 
 /**
  * The assumed maximum number of uncertain parameters that noticeably affect a statistic. `#withSamplingError`
- * uses it to widen an interval for simulation noise. It counts the sampling variance once for the mean and
- * once per parameter, because each parameter's effect is also estimated from noisy results. For n parameters,
- * the variance added is (1 + min(n, 3)) times the sampling variance.
+ * widens an interval by the sampling variance once for the mean, and once for each such parameter, whose
+ * effect is also estimated from noisy results. For n uncertain parameters:
+ * added variance = (1 + min(n, 3)) * sampling variance
  */
 const MAX_INFLUENTIAL_INPUTS = 3;
 
@@ -35,7 +35,10 @@ const MAX_INFLUENTIAL_INPUTS = 3;
  */
 export interface ParameterContribution {
   readonly input: string;
-  /** The share of the variance due to parameter uncertainty that this parameter explains alone. */
+  /**
+   * This parameter's share of the variance that all uncertain parameters cause. It counts only what the
+   * parameter explains alone.
+   */
   readonly share: number;
   /** The statistic's estimate and interval if this parameter is fixed at its median. */
   readonly given: Interval;

@@ -22,8 +22,8 @@ export interface AssumedSetting {
   /** The assumed value, if it is a probability. The error factor then applies to its odds. */
   readonly chance?: number;
   /**
-   * True if the scenario sets `siteFactors`, the site-wide multipliers that `calibrate` estimates. The value
-   * then gets no additional site-wide error.
+   * True if the scenario sets `siteFactors`, the site-wide multipliers that `calibrate` estimates. This
+   * setting's value then gets no additional site-wide error.
    */
   readonly isCalibrated?: true;
 }
@@ -86,11 +86,11 @@ export interface DowntimeFormula {
 /** The effect of one assumption on the downtime. */
 export interface AssumptionEffect {
   /**
-   * The path of the assumption's most influential setting, measured by the downtime that depends on it.
-   * Several settings can share one assumption.
+   * The path of the setting on which the most downtime depends, among the settings that share this
+   * assumption.
    */
   readonly name: string;
-  /** The share of the downtime that would vanish if the value were zero. */
+  /** The share of the downtime that would vanish if the assumed value were zero. */
   readonly share: number;
   /**
    * `low` and `high` are the factors by which the downtime changes if the assumed value is at the lower and
@@ -134,8 +134,7 @@ export function downtimeShareOfAssumptions(response: DowntimeFormula): number {
 }
 
 /**
- * Returns the effect of each assumption that affects the downtime, sorted by the width of the resulting
- * downtime range, widest first.
+ * Returns the effect of each assumption that affects the downtime, sorted by `high` - `low`, largest first.
  */
 export function assumptionEffects(response: DowntimeFormula): AssumptionEffect[] {
   const { settings, dependences, terms } = response;
@@ -190,8 +189,9 @@ export function sampledToAssumedDowntimeRatios(
 const RATE_FACTOR_MAX = 1e6;
 
 /**
- * Returns the common multiplier for all assumed rates and all odds of assumed probabilities that would
- * multiply the downtime by `ratio`. Returns undefined if that multiplier is outside the search range.
+ * Returns the factor by which every assumed rate, and the odds of every assumed probability, must be
+ * multiplied to multiply the downtime by `ratio`. Returns undefined if the factor is outside the range that
+ * `RATE_FACTOR_MAX` sets.
  */
 export function rateFactorForDowntimeRatio(response: DowntimeFormula, ratio: number): number | undefined {
   const exceeds = (factor: number): boolean =>
@@ -207,7 +207,7 @@ export function rateFactorForDowntimeRatio(response: DowntimeFormula, ratio: num
   return low;
 }
 
-/** Evaluates a sum of terms for each joint sample of the assumptions. */
+/** Returns the sum of the downtime `terms` in each joint sample (one draw of all assumptions). */
 export type DowntimeTermSampler = (terms: readonly DowntimeTerm[]) => Float64Array;
 
 /**

@@ -38,8 +38,8 @@ export function meanOfShorterDuration(
     offset: others.reduce((sum, time) => sum + scaleOf(time) * time.mean, 0),
   }));
   let total = 0;
-  // Sum the minimum over all pairs by walking both sorted lists together. The smaller current value is the
-  // minimum of its pair with each remaining value of the other list.
+  // Sum min(a, b) over all pairs of values by merging the two sorted lists. The smaller of the two current
+  // values is at most every remaining value of the other list, so it counts once for each of them.
   for (let i = 0, j = 0; i < a.values.length && j < b.values.length; ) {
     const first = a.offset + a.scale * a.values[i];
     const second = b.offset + b.scale * b.values[j];

@@ -1,7 +1,7 @@
 /**
  * Estimates a statistic's true mean under each parameter sample by constrained empirical Bayes shrinkage (T.
  * A. Louis, J. Am. Stat. Assoc. 79 (1984) 393-398). Observed means vary with both parameter uncertainty and
- * sampling error. The component that a regression on the parameters explains is kept, and the residuals are
+ * sampling error, so they are regressed on the parameters. The fitted values are kept, and the residuals are
  * shrunk until their variance excludes the sampling error. More replications mean less shrinkage, so in the
  * limit the form of the regression does not matter.
  */
@@ -18,9 +18,9 @@ import { fitResponseSurface } from "./response.ts";
 const LOG_SCALE_MAX_VARIANCE = 0.2;
 
 /**
- * The threshold, in standard errors, for telling regression residuals from simulation noise. Each draw of the
- * uncertain parameters gives one mean result, and these means are regressed on the parameters. If the
- * residual variance exceeds the noise variance by less than this threshold, the residuals are set to zero.
+ * The significance threshold for regression residuals, in standard errors. The mean result of each parameter
+ * sample is regressed on the parameters. Unless the residual variance exceeds the variance of simulation
+ * noise by this many standard errors, the residuals count as noise and are set to zero.
  */
 const SIGNIFICANCE_MARGIN = 1.5;
 

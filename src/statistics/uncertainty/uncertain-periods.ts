@@ -71,7 +71,10 @@ export class UncertainPeriodDowntimeEstimator {
     return { ...intervalAt(estimate), estimate, lower: bound("lower"), upper: bound("upper") };
   }
 
-  /** Returns the `share` quantile of the downtime per period, to within the factor `ratio`. */
+  /**
+   * Returns the downtime that a fraction `share` of the periods do not exceed. The result is accurate to
+   * within the factor `ratio`.
+   */
   levelOf(share: number, ratio = SEARCH_RATIO): number {
     return this.#lowestLevel((level) => this.#meanAbove(level) <= 1 - share, ratio);
   }
@@ -102,10 +105,11 @@ export class UncertainPeriodDowntimeEstimator {
 
   /**
    * Returns bias-corrected values of `shareOf`, which estimates a fraction of periods such as years. The
-   * array has two entries per draw of the uncertain parameters, one for each half of the draw's replications.
+   * array has two entries per parameter sample, one for each half of the sample's replications.
    *
    * Sampling error in an outage rate inflates the estimated fraction of years with high downtime. That bias
-   * doubles with half as many replications, so it cancels in 2 * whole - half (Quenouille's jackknife).
+   * doubles with half as many replications, so Quenouille's jackknife cancels it:
+   * entry = 2 * (estimate from the whole sample) - (estimate from the other half)
    */
   #jackknifed(shareOf: (periods: PeriodDowntimeEstimator) => number): Float64Array {
     const samples = this.#samples.map(shareOf);
@@ -132,9 +136,9 @@ export class UncertainPeriodDowntimeEstimator {
 }
 
 /**
- * Splits a run's downtime results into smaller data sets. Several replications share each draw of the
- * uncertain parameters. With `halves` = 2, returns one data set per draw. With `halves` = 1, returns two per
- * draw, each with half of that draw's replications.
+ * Splits a run's downtime results into smaller data sets. Each parameter sample's replications form two
+ * halves, and `halves` is the number of halves in one data set. Thus 2 gives one data set per sample, and 1
+ * gives two.
  *
  * Use these data sets only for point estimates. Their outages keep the replication numbers of the whole run,
  * but confidence intervals need numbers that start at 0 in each data set.

@@ -3,13 +3,13 @@
  * importance-sampled outages.
  *
  * A replication's nominal path lacks the failures that importance sampling forces, and a branch covers only
- * one episode. Whole histories are therefore synthesized: each episode of any replication is added to a
- * nominal path at its own time, with the probability weight / replications. This thinning restores the
- * natural rate of the episodes. Histories with long episodes are sampled as separate strata, so that small
- * probabilities are estimated as precisely as large ones.
+ * one episode. Whole histories are therefore synthesized by adding episodes from all replications to a
+ * nominal path. Each episode keeps its original time and is added with probability `weight` / replications,
+ * which restores the natural rate of the episodes. Histories with long episodes are sampled as separate
+ * strata, so that small probabilities are estimated as precisely as large ones.
  *
- * The sampling error of the episodes enters by the delta method. An episode's influence is its weight times
- * the breaches that it adds to a synthesized history.
+ * The delta method accounts for the sampling error of the episodes. It uses each episode's influence: its
+ * weight times the breaches that it adds to a synthesized history.
  */
 import { exp, expm1, log1p } from "../numerics/elementary.ts";
 import {
@@ -71,16 +71,17 @@ const MEDIUM_FROM = 1 / 8;
  */
 const INCLUSION_MAX = 0.999;
 /**
- * The largest mean of a single Poisson draw. A larger mean is split over several draws, which can ignore a
- * required minimum count because fewer than two events are then too improbable to matter.
+ * The largest mean of a single Poisson draw. A larger mean is split over several draws. `EpisodePool.draw`
+ * then ignores its minimum count `least`, because a total below 2 is too improbable to matter.
  */
 const MANY = 30;
 
 /**
- * Estimates the share of windows and of years that breach the error budget of `windows`. `groups` lists the
- * indexes of `histories` for each parameter sample, and an episode is added only to histories of its own
- * group. `uniform` returns random numbers in (0, 1). `effort` scales the limits on computation: less effort
- * adds variance but no bias.
+ * Estimates the share of windows and of years that breach the error budget of `windows`.
+ * - `groups` has one list of indexes into `histories` for each parameter sample. An episode is added only to
+ *   histories of its own group.
+ * - `uniform` returns random numbers in (0, 1).
+ * - `effort` scales the limits on computation. Less effort adds variance but no bias.
  */
 export function estimateBreachShares(
   histories: readonly ReplicationDowntime[],
@@ -223,8 +224,9 @@ class Synthesizer {
 }
 
 /**
- * Draws episodes as a Poisson process. An episode that is drawn twice overlaps itself and so counts only
- * once. To include an episode with probability p, its rate is therefore set to -log(1 - p).
+ * Draws episodes as a Poisson process. An episode that should be included with probability p gets the rate
+ * -log(1 - p), so that it is drawn at least once with that probability. Drawing it again adds no downtime,
+ * because the copies overlap exactly.
  */
 class EpisodePool {
   /** Element k is the probability of drawing at least k episodes, for k = 0, 1 and 2. */

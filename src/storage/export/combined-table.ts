@@ -7,8 +7,8 @@ import type { ResultTableFile } from "./tables-of-run.ts";
 
 /**
  * Concatenates the tables in `parts` into one table, which has only the columns and metadata that all parts
- * share. Their columns and metadata differ only if some runs used a scenario in the 0.1.0 format. Rejects
- * with a ResultsError if a part is damaged.
+ * share. The parts differ in columns or metadata only if some runs used a scenario in the 0.1.0 format.
+ * Rejects with a ResultsError if a part is damaged.
  */
 export async function openCombinedTable(parts: readonly ResultTableFile[]): Promise<OpenTableReader> {
   let columns: readonly StoredColumnDescription[] | undefined;

@@ -28,8 +28,8 @@ export interface ResultTableFile {
   /** The row count according to run.json. */
   readonly rows?: number;
   /**
-   * The total observed time of the run that produced the table, which is needed to upgrade tables from older
-   * formats. Undefined for the tables of a comparison, a sweep or a contingency analysis.
+   * The total observed time of the run that produced the table. Upgrading a table from an older format needs
+   * this time. Undefined for the tables of a comparison, a sweep or a contingency analysis.
    */
   readonly run?: RunObservedTime;
   /**

@@ -33,9 +33,9 @@ export function whyFolderCannotHoldBatch(folder: string): string | undefined {
 }
 
 /**
- * Returns the names of the tables that a finished batch lacks, according to its SHA256SUMS, because an
- * earlier release of quorate did not write them. An existing file with such a name does not belong to the
- * batch and must not be overwritten.
+ * Returns the names of the tables that a batch writes now, but that the SHA256SUMS of the finished batch in
+ * `folder` does not list, because an earlier release of quorate did not write them. An existing file with
+ * such a name does not belong to the batch and must not be overwritten.
  */
 function unlistedTables(folder: string): string[] {
   if (![RUN_MANIFEST_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];

@@ -22,8 +22,8 @@ import { sizeOfFile } from "./entries.ts";
 export const CHECKPOINT_NAME_PATTERN = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
 
 /**
- * The number of characters at the start of a checkpoint that hold the header's length in bytes, as a decimal
- * number.
+ * The number of digits in the decimal number at the start of a checkpoint. That number is the header's length
+ * in bytes.
  */
 const LENGTH_DIGITS = 8;
 const HEADER_BYTES_MAX = 1 << 24;

@@ -26,7 +26,8 @@ const WRITTEN = new Map<string, string>();
 const REMEMBERED_BYTES_MIN = 1 << 20;
 
 /**
- * Writes `manifest` as run.json, and then the checksums of all result files in the newly written `folder`.
+ * Writes `manifest` to run.json in the newly written `folder`. It then writes SHA256SUMS, with the checksums
+ * of all result files there.
  */
 export function writeManifestAndChecksums(folder: string, manifest: unknown): void {
   writeJson(folder, RUN_MANIFEST_FILE, manifest);
@@ -64,7 +65,10 @@ export function readResultChecksums(folder: string): Map<string, string | null> 
   );
 }
 
-/** Returns the names of the variant subfolders among `names`, the files listed in a result's SHA256SUMS. */
+/**
+ * Returns the variant subfolders that occur in `names`, which holds the file paths listed in a result's
+ * SHA256SUMS.
+ */
 export function variantFoldersAmong(names: Iterable<string>): string[] {
   return [...names].filter((name) => name.endsWith(`/${CHECKSUMS_FILE}`)).map(dirname);
 }

@@ -1,7 +1,8 @@
 /**
- * Locks a results folder with lock files. Each process creates its file and then checks for others, so two
- * processes never both believe that they are alone. This requires only that new files become visible, so it
- * works on shared file systems. A lock expires when its process exits or sends no heartbeat for a minute.
+ * Locks a results folder with lock files. Each process creates its own lock file and then looks for other
+ * lock files, so two processes never both believe that they are alone. The protocol requires only that new
+ * files become visible to other processes, so it works on shared file systems. A lock expires when its
+ * process exits or sends no heartbeat for a minute.
  */
 import { randomBytes } from "node:crypto";
 import { lstatSync, readdirSync, rmSync, writeFileSync } from "node:fs";

@@ -127,9 +127,9 @@ export class LockedResultsFolder {
 }
 
 /**
- * Prepares `folder` and the subfolders of `variants` for a result. Creates `folder` if necessary, and accepts
- * one that is empty or contains an earlier result or the remains of an unfinished run. Throws a ResultsError
- * if it contains anything else or cannot be created.
+ * Prepares `folder` and the subfolders of `variants` for a result, and creates `folder` if necessary. An
+ * existing folder must be empty, or contain an earlier result or the remains of an unfinished run. Throws a
+ * ResultsError if the folder contains anything else or cannot be created.
  */
 export function prepareRunFolder(folder: string, variants: readonly string[] = []): void {
   makeFolders(folder);
@@ -157,8 +157,8 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
   const entries = readdirSync(folder);
   const subfolders = [UNFINISHED_FOLDER, ...variants].filter((name) => entries.includes(name));
   for (const name of subfolders) checkSubfolder(folder, name);
-  // Leftovers are the files that an unfinished run may have written. A scenario.yaml is not one, because it
-  // may be the user's own file.
+  // Leftovers are the files that an unfinished run may have written. scenario.yaml does not count as a
+  // leftover, because it may be the user's own file.
   const isLeftover = (entry: string) =>
     [...TABLE_FILES, SCENARIO_PATHS_FILE, ...subfolders].includes(finalNameOfTemporary(entry));
   if (

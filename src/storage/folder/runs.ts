@@ -8,7 +8,7 @@ import { checksummedFiles } from "./replace.ts";
 
 /**
  * Returns the sorted names of the subfolders that contain runs, or undefined if `folder` itself contains a
- * result. Throws a ResultsError if it contains no run or an unfinished one.
+ * result. Throws a ResultsError if `folder` contains an unfinished run, or no run at all.
  */
 export function runSubfolders(folder: string): string[] | undefined {
   const holdsRun = (name: string) => entryExists(join(folder, name, RUN_MANIFEST_FILE));
@@ -19,8 +19,9 @@ export function runSubfolders(folder: string): string[] | undefined {
     throw new ResultsError(`${folder} is not a folder; specify the results folder of a run`);
   const entries = withFileErrorContext(folder, "read", () => readdirSync(folder));
   const runs = entries.filter((name) => isFolder(join(folder, name)) && holdsRun(name));
-  // A folder that merely collects separate runs has no SHA256SUMS of its own. A folder with SHA256SUMS but no
-  // run.json is an incomplete comparison, so throw instead of returning its variants as separate runs.
+  // Return the runs only if the folder has no SHA256SUMS of its own, which means that it merely collects
+  // separate runs. A folder with SHA256SUMS but no run.json is an incomplete comparison, whose variants must
+  // not be returned as separate runs.
   if (runs.length > 0 && checksummedFiles(folder).length === 0) return runs.sort();
   throw new ResultsError(
     `${folder} contains no run (${RUN_MANIFEST_FILE} is missing); specify a folder written by quorate run`,

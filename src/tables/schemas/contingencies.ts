@@ -1,6 +1,6 @@
 /**
- * Defines contingencies.arrow, which has one row per set of failures and affected service. `quorate
- * contingency` writes it.
+ * Defines contingencies.arrow, which has one row for each set of failures and each service that the set
+ * affects. `quorate contingency` writes it.
  */
 import { defineTable } from "../table.ts";
 import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";

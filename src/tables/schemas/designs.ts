@@ -1,4 +1,6 @@
-/** Defines the fixed part of designs.arrow. Each study adds a column for each input that it varies. */
+/**
+ * Defines the columns that every designs.arrow has. Each study adds a column for each input that it varies.
+ */
 import { defineTable } from "../table.ts";
 import { VARIANT_COLUMN } from "./columns.ts";
 

@@ -71,8 +71,9 @@ export const PLANNED_TIME_COLUMNS = [
 ] as const satisfies readonly ColumnDefinition[];
 
 /**
- * The column that identifies the earlier incident after which the lost instances were placed in violation of
- * a placement rule. That incident is not part of the outage's cut set. The column was added in format 5.
+ * The column that names the earlier incident, if any, that left instances placed in violation of a placement
+ * rule before their loss began the outage. That incident is not part of the outage's cut set. The column was
+ * added in format 5.
  */
 export const DISPLACED_BY_COLUMN = {
   name: "displaced_by",

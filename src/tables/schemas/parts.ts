@@ -1,6 +1,6 @@
 /**
- * Defines parts.arrow, the table of per-component results. Each replication has one row per failed component,
- * plus one row per pair of a component and a service that it affected.
+ * Defines parts.arrow, the table of per-component results. For each replication, it has one row for each
+ * component that failed, and a further row for each service that the component affected.
  */
 import { defineTable } from "../table.ts";
 import { COMPONENT_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";

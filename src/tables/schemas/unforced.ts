@@ -1,6 +1,6 @@
 /**
- * Defines unforced.arrow, which has the outages and data losses that occurred without forced failures. They
- * form a plain Monte Carlo sample within a run that uses importance sampling.
+ * Defines unforced.arrow, which has the outages and data losses that occurred without forced failures. These
+ * rows form a plain Monte Carlo sample within a run that uses importance sampling.
  */
 import { defineTable } from "../table.ts";
 import { REPLICATION_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";

@@ -10,8 +10,8 @@ import {
 } from "./rough.ts";
 
 /**
- * Formats a chance as `2.4 %` or `1.2e-7 %` with its interval. An estimate of 0 gives "none seen" and a
- * bound.
+ * Formats a chance as `2.4 %` or `1.2e-7 %` with its interval. An estimate of 0 is shown as "none seen", with
+ * only the interval's upper bound.
  */
 export function formatRareChance(chance: Estimate): FormattedEstimate {
   if (chance.estimate <= 0.99) return formatRare(chance, PERCENT_SCALE, DECIMAL_CHANCE_MIN);

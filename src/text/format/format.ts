@@ -118,8 +118,8 @@ export function formatPercentInterval({ estimate, lower, upper }: Estimate): For
 }
 
 /**
- * Returns the number of decimals for showing `share` as a percentage. That is `supported`, the number that
- * its confidence interval justifies, or more if the share would otherwise round to 0 or 100 %.
+ * Returns the number of decimals for showing `share` as a percentage. `supported` is the number that the
+ * confidence interval justifies. The result is larger only if the share would otherwise round to 0 or 100 %.
  */
 function shareDecimals(share: number, supported: number): number {
   const first = -Math.floor(Math.log10(100 * Math.min(share, 1 - share)));
@@ -255,9 +255,10 @@ function decimalsFor(halfWidth: number): number {
 }
 
 /**
- * Returns the power of ten to round `value` to. The step matches the first digit of the interval's
- * `halfWidth`: 1234 ± 56 gives a step of 10. Without a half-width, the step keeps three significant digits.
- * The step does not exceed the value, which would otherwise round to "0" as if nothing had been observed.
+ * Returns the rounding step for `value`, which is a power of ten. The step is the place of the first digit of
+ * the interval's `halfWidth`: 1234 ± 56 gives 10. Without a half-width, the step keeps three significant
+ * digits. The step never exceeds a nonzero value, which could otherwise round to "0" as if nothing had been
+ * observed.
  */
 function stepFor(halfWidth: number, value: number): number {
   const isKnown = halfWidth > 0 && Number.isFinite(halfWidth);

@@ -7,9 +7,9 @@ interface Numbered {
 }
 
 /**
- * Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. It shows `maxItems` names or
- * ranges and counts the rest, unless only one more would remain. `lastSeparator` precedes the last item if
- * none is left out.
+ * Returns a list such as `prod/host-11 to host-15, host-18 and 12 others`. It shows `maxItems` items (names
+ * or ranges) and counts the remaining names. If only one item would be left out, that item is shown too. In a
+ * complete list, `lastSeparator` precedes the last item.
  */
 export function formatAbridgedNameList(
   names: readonly string[],
@@ -60,7 +60,10 @@ function itemsOf(stem: string, digits: readonly string[]): { text: string; count
     });
 }
 
-/** Splits a name into its stem and trailing digits. More than nine digits count as part of the stem. */
+/**
+ * Splits a name into its stem and trailing number. A number longer than nine digits stays in the stem, and
+ * `digits` is empty.
+ */
 function split(name: string): Numbered {
   const [, stem, digits] = /^(.*?)((?<!\d)\d{1,9})?$/su.exec(name) ?? [];
   return { stem: stem ?? name, digits: digits ?? "" };

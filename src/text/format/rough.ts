@@ -34,8 +34,8 @@ export function moneyScale(currency: string): UnitScale {
 }
 
 /**
- * Formats `value` with `digits` significant digits, as in `4.1 h`. If the integer part is longer, it uses
- * more significant digits, up to four, as in `−282 kEUR`.
+ * Formats `value` with `digits` significant digits, as in `4.1 h`. An integer part with more than `digits`
+ * digits keeps up to four significant digits, as in `−282 kEUR`.
  */
 export function formatRoughValue(value: number, scale: UnitScale, digits = 2): string {
   const [number, unit] = scale(Math.abs(value));
@@ -120,8 +120,8 @@ export function formatRoughEstimate(value: Estimate, scale: UnitScale): string {
 }
 
 /**
- * Formats `value` with fewer digits the wider its confidence interval is. The value is rounded at the first
- * digit of the interval's `halfWidth`: 4.732 ± 0.02 gives "4.73".
+ * Formats `value` with only the digits that its confidence interval supports. The value is rounded at the
+ * first digit of the interval's `halfWidth`: 4.732 ± 0.02 gives "4.73".
  *
  * A second significant digit is kept unless the first is uncertain by 3 or more: 47 ± 20 gives "47", but 47 ±
  * 30 gives "50". `maxDigits` limits the significant digits, but only by removing decimals.

@@ -8,8 +8,8 @@ export interface InputDocument {
 }
 
 /**
- * A function that creates the error for a problem at a character offset. It replaces the error from
- * `JSON.parse`, whose message would quote the file's contents.
+ * A function that creates the error for a problem at a character offset. That error is thrown instead of the
+ * one from `JSON.parse`, whose message would quote the file's contents.
  */
 type JsonErrorAt = (offset: number, fault: "invalid" | "truncated" | "too many") => Error;
 

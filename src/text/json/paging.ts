@@ -73,8 +73,8 @@ export function pagingOf(envelope: JsonFields, count: number): Paging {
 
 /**
  * Checks whether `pages`, which hold `count` items in all, make up the complete list. Returns undefined if
- * they do, and otherwise an object. Its `total` is set if a page reports that the list has more than `count`
- * items.
+ * they do. Otherwise it returns `{ total }` if a page reports more than `count` items in the list, and `{}`
+ * if none does.
  */
 export function detectIncompletePaging(
   pages: readonly Paging[],

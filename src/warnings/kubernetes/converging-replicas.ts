@@ -20,9 +20,9 @@ import { type ClusterWithWorkloads, type PodGroup, workloadKeysOf } from "./pod-
 import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
 
 /**
- * The maximum number of a workload's nodes that are assumed to end up on one hypervisor, because more rarely
- * do. The limit does not apply if the workload has its own constraint on hypervisors, which shows that it
- * relies on their separation.
+ * The maximum number of a workload's nodes that are assumed to end up on one hypervisor. It is rare for more
+ * nodes to do so. The limit does not apply if the workload has its own constraint on hypervisors, because the
+ * workload then evidently relies on its nodes being separated.
  */
 const NODES_THAT_MEET = 2;
 const PLACEMENTS = 4;

@@ -10,7 +10,7 @@ import type { KeyPath } from "../../scenario/paths.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { instanceGroupPaths } from "../placement.ts";
 
-/** A Deployment or StatefulSet. */
+/** A Kubernetes workload, such as a Deployment or StatefulSet, with its replicas and its allowed nodes. */
 export interface PodGroup {
   readonly group: number;
   /** The workload's key in the scenario. Copies for each service (scenario key `per`) share it. */

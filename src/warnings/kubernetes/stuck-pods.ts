@@ -46,8 +46,9 @@ export function blockingDisruptionBudgetWarnings(
 }
 
 /**
- * Returns one pair for each planned change and one for the script: its name for use in a message, and the
- * hosts that it drains. A node also counts as drained if the VM that it runs in is stopped.
+ * Returns a pair `[name, hosts]` for each planned change and for the script. `name` is for use in a message,
+ * and `hosts` are the hosts that the change or script drains. A node also counts as drained if its VM is
+ * stopped.
  */
 function drainsIn(model: Model): [string, Set<number>][] {
   const { changes, script, hosts, groups, clusters } = model;

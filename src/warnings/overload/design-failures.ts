@@ -2,7 +2,8 @@
  * Lists the failures that a design is meant to survive, as its scenario states them:
  * - The loss of one host.
  * - The loss of as many hosts as admission control reserves capacity for.
- * - The loss of one domain of a level over which the needed instances are spread, kept apart or pinned.
+ * - The loss of one domain, such as a rack, if the needed instances are spread over, kept apart in or pinned
+ *   to domains of that kind.
  * - Each scripted fault, together with the earlier ones that are still in effect.
  */
 
@@ -256,7 +257,10 @@ interface ScriptedLoss extends Pick<FailureToSurvive, "points"> {
   readonly from: number;
   readonly to: number;
   readonly names: readonly string[];
-  /** The index of the event, if it is a fault. Planned work is tested as the loss of its hosts instead. */
+  /**
+   * The index of the event in the script, if the event is a fault. Planned work has no index, because it is
+   * tested as the loss of the hosts that it affects.
+   */
   readonly event?: number;
 }
 

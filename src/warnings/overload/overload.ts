@@ -1,7 +1,7 @@
 /**
  * Checks whether a design can carry its peak load after each failure that it is meant to survive. A service
- * that ends up down or degraded counts only if larger hosts would keep it healthy. This excludes failures
- * that more capacity cannot mitigate, such as the loss of a local disk.
+ * that ends up down or degraded counts as overloaded only if larger hosts would keep it healthy. This
+ * excludes failures that more capacity cannot mitigate, such as the loss of a local disk.
  */
 
 import {
@@ -95,8 +95,8 @@ function overloadIn(
 }
 
 /**
- * Returns whether a service is healthy, or is degraded but has an SLO that allows degraded time. In the
- * second case, the simulation tests that SLO.
+ * Returns whether a service is healthy, or is degraded but has an SLO that allows degraded time. Whether the
+ * service meets that SLO is left to the full simulation.
  */
 function isAcceptable(condition: PeakLoadServiceStatus, { degraded = 0 }: Service): boolean {
   return condition === "healthy" || (condition === "degraded" && degraded > 0);

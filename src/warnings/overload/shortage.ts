@@ -16,9 +16,10 @@ export interface CapacityShortage extends ShortageFigures {
 const ROUNDING = 1e-9;
 
 /**
- * Returns the cores and memory that `hosts` provide, and the amounts that `instances` need. The need is the
- * sum of their reservations. If the cluster simulates contention, it is the larger of that sum and their
- * demand. `model` must come from `withPeakCpuDemand`.
+ * Returns the cores and memory that `hosts` provide, and the amounts that `instances` need. `model` must come
+ * from `withPeakCpuDemand`. The need depends on whether the cluster simulates contention:
+ * - Without contention: total reservations.
+ * - With contention: max(total reservations, total demand).
  */
 export function demandAndCapacityOf(
   model: Model,
@@ -43,10 +44,11 @@ export function demandAndCapacityOf(
 }
 
 /**
- * Returns the capacity shortage that explains why the state `actual` runs less than `ample`, which is the
- * same site with larger hosts. It reports the first of these that applies: a cluster is too small, needed
- * instances fit on no host, or the host of a needed instance is overloaded (the worst one, if there are
- * several).
+ * Returns the capacity shortage that explains why services fare worse in the state `actual` than in `ample`,
+ * which is the same site with larger hosts. It reports the first of these that applies:
+ * - A cluster is too small.
+ * - Needed instances fit on no host.
+ * - The host of a needed instance is overloaded. If several are, the worst is reported.
  */
 export function explainCapacityShortage(
   model: Model,
@@ -84,8 +86,8 @@ export function explainCapacityShortage(
 }
 
 /**
- * Returns a one-element list with the needed and available amounts of each resource that is short, or an
- * empty list if there is no shortage.
+ * Returns a list with one `CapacityShortage` if CPU or memory is short, and otherwise an empty list. The
+ * entry has the needed and available amounts of only the resources that are short.
  */
 function excessOf(cluster: string, load: ReturnType<typeof demandAndCapacityOf>): CapacityShortage[] {
   const { needed_cores, cores, needed_bytes, capacity_bytes } = load;

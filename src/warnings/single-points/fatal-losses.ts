@@ -56,8 +56,8 @@ interface PointTally {
   readonly lost: number;
   varies: boolean;
   /**
-   * True if the point is worth reporting: in at least one placement, it is the smallest host or domain that
-   * takes down its particular set of members.
+   * True if the point is worth reporting. Several points can take down the same members, and this is set if,
+   * in at least one placement, this point is the smallest of them.
    */
   isDistinct: boolean;
 }
@@ -101,8 +101,9 @@ function findLosses(model: Model, points: SinglePointFinder): SinglePointFinding
     for (const [, sameKind] of groupByKey(tallies, ({ point }) => points.familyOf(point))) {
       const isAlways = ({ fatalIn }: PointTally) => fatalIn.length === placements.length;
       const varies = sameKind.some((tally) => isAlways(tally) && tally.varies);
-      // If the number of lost members varies and some points of this kind are fatal in only some placements,
-      // all points of the kind are reported together as one possible loss.
+      // A point that takes down the group in every placement is normally a certain loss. The exception is if
+      // the number of lost members varies and other points of this kind take down the group in only some
+      // placements. All points of the kind are then reported together as one possible loss.
       const isCertain = (tally: PointTally) => (varies ? sameKind.every(isAlways) : isAlways(tally));
       for (const { point, lost, isDistinct } of sameKind.filter(isCertain))
         if (isDistinct) certain.push({ point, of, lost: varies ? minMembersLostToFail(of) : lost, varies });
@@ -182,9 +183,9 @@ function talliesOf(
 }
 
 /**
- * Returns the hosts and domains whose failure alone leaves the redundant group `of` with too few members,
- * each with the positions of the members that it takes down. Of the dependencies of an instance's disks, only
- * the storage arrays themselves count.
+ * Returns the hosts and domains whose failure alone leaves the redundant group `of` with too few members.
+ * Each is paired with the indexes in `of.parts` of the members that it takes down. The storage arrays that
+ * hold an instance's disks count, but the other dependencies of those disks do not.
  */
 function fatalPointsOf(
   of: RedundantGroup,

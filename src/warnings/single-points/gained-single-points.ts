@@ -13,8 +13,8 @@ import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 const PLACEMENTS = 32;
 
 /**
- * The share of sampled placements that have a single point of failure must rise by at least this much for the
- * point to be reported as new. A smaller increase could be due to chance.
+ * The minimum increase in the share of sampled placements that have a single point of failure, for that point
+ * to be reported as new. A smaller increase could be due to chance.
  */
 const SHARE_MIN = 0.25;
 

@@ -46,8 +46,8 @@ export function failurePointNounForPods(
 }
 
 /**
- * Splits the losses into those that get their own warning (`described`), and summary warnings for the
- * remaining losses of pods (`summaries`).
+ * Splits the single points of failure in two. `described` holds those that get their own warning. `summaries`
+ * holds the summary warnings for the rest, which all concern pods.
  */
 export function summarizePodSinglePoints(
   model: Model,

@@ -1,7 +1,8 @@
 /**
  * Suggests placement rules that limit how many pods of a workload share one node, hypervisor or domain. If
- * the nodes are VMs, there are two options: a rule for the VMs, which the platform enforces whenever it moves
- * one, and a rule for the pods, which Kubernetes checks only when it schedules one.
+ * the nodes are VMs, there are two options:
+ * - A rule for the VMs, which the platform enforces whenever it moves a VM.
+ * - A rule for the pods, which Kubernetes checks only when it schedules a pod.
  */
 
 import { sampledPlacements } from "../../engine/failure-tests/sampled-placements.ts";
@@ -54,9 +55,9 @@ export class PodRuleAdvisor {
   }
 
   /**
-   * Returns advice on which rules keep more than `tolerated` pods of the workload `group` from sharing a host
-   * or domain of the same kind as `point`. The advice may be that no rule can. Returns undefined if no advice
-   * can be derived for this design.
+   * Returns advice on placement rules that put at most `tolerated` pods of the workload `group` in each host
+   * or domain of the same kind as `point`. The advice may be that no rule can achieve this. Returns undefined
+   * if no advice can be derived for this design.
    */
   adviceFor(group: number, point: HostOrDomainId, tolerated: number): PlacementRuleAdvice | undefined {
     const { domains, hosts, groups, clusters } = this.#model;
@@ -104,8 +105,8 @@ export class PodRuleAdvisor {
   }
 
   /**
-   * Returns the physical hosts that `nodes` can occupy: each physical node itself, and the hosts on which the
-   * VMs of the other nodes can run.
+   * Returns the physical hosts that `nodes` can occupy. A physical node contributes itself, and a node that
+   * is a VM contributes every host on which that VM can run.
    */
   #hostsBelow(nodes: readonly number[], ignoresAffinity = false): number[] {
     const { groups, clusters } = this.#model;

@@ -37,9 +37,9 @@ export class PlacementRuleAdvisor {
   }
 
   /**
-   * Returns advice on which rules keep any host or domain of the same kind as `point` from taking down the
-   * redundant group `of`. The advice may be that no rule can. Returns undefined if no advice can be derived
-   * for this design.
+   * Returns advice on placement rules under which the redundant group `of` survives the loss of any one host
+   * or domain of the same kind as `point`. The advice may be that no rule can achieve this. Returns undefined
+   * if no advice can be derived for this design.
    */
   adviceFor(of: RedundantGroup, point: HostOrDomainId): PlacementRuleAdvice | undefined {
     const carriers = this.#carriersOf(of);

@@ -85,9 +85,9 @@ function lossFindings(
 }
 
 /**
- * Returns findings for the single points of failure that exist in only some placements. Quorums and services
- * share one finding if they have the same figures and run on the same instance group or copies of it. That
- * finding reports their mean probability.
+ * Returns findings for the single points of failure that exist in only some placements. Several quorums and
+ * services share one finding if they have the same figures and run on the same instance group, or on copies
+ * of that group. A shared finding reports the mean of their probabilities.
  */
 function possibleFindings(
   model: Model,
@@ -160,8 +160,8 @@ function podFigures(
 
 /**
  * Returns warnings about storage arrays that are single points of failure. Arrays in the same location share
- * a warning, which names that location. If an array is in both a rack and a room, the warning names the one
- * that `losses` already lists as a single point of failure, if any.
+ * a warning, which names that location. An array can be in several locations, such as a rack and a room. The
+ * warning then prefers a location that `losses` already lists as a single point of failure.
  */
 function arrayFindings(
   uses: readonly CertainSinglePoint[],

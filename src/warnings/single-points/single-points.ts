@@ -24,8 +24,8 @@ export class SinglePointFinder {
   readonly #model: Model;
   readonly #ofDomains: HostOrDomainId[][] = [];
   /**
-   * Caches the single points of failure of each host, excluding those of its VM if it is nested. Element 0
-   * ignores disk dependencies, and element 1 includes them.
+   * Caches the single points of failure of each host. For a nested host, those that come from its VM are left
+   * out. The cache at index 0 ignores disk dependencies, and the cache at index 1 includes them.
    */
   readonly #ofHosts: [HostOrDomainId[][], HostOrDomainId[][]] = [[], []];
 
@@ -51,7 +51,10 @@ export class SinglePointFinder {
     return this.#model.domains[point]?.level === "array";
   }
 
-  /** Returns the kind of a domain, such as "rack", or the index of a host's cluster. */
+  /**
+   * Returns the key that groups `point` with similar points: for a domain, its kind, such as "rack", and for
+   * a host, the index of its cluster.
+   */
   familyOf(point: HostOrDomainId): string | number {
     const { domains, hosts } = this.#model;
     return domains[point]?.level ?? hosts[point - domains.length].cluster;

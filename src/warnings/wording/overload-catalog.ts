@@ -7,9 +7,12 @@ import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 type Names = readonly string[];
 
 /**
- * The reasons why a design is expected to survive a failure: its instances are spread over such a `domain`,
- * its `script` contains the failure, it has a failover `reserve`, or the failure is of a single `host`.
- * `none` stands for normal operation.
+ * The reasons why a design is expected to survive a failure:
+ * - `domain`: Its instances are spread over domains of the kind that fails.
+ * - `script`: Its script contains the failure.
+ * - `reserve`: It has a failover reserve.
+ * - `host`: Only a single host fails.
+ * - `none`: Nothing fails (normal operation).
  */
 export const REASONS_TO_SURVIVE = ["domain", "script", "reserve", "host", "none"] as const;
 export type ReasonToSurvive = (typeof REASONS_TO_SURVIVE)[number];

@@ -4,7 +4,10 @@
  */
 import { formatWholePercent } from "../../text/format/format.ts";
 
-/** The share (`probability`) of a number of sampled `placements` in which a warning applies. */
+/**
+ * How often a warning applies: `placements` is the number of sampled placements, and `probability` is the
+ * share of them in which it applies.
+ */
 export interface AffectedPlacementShare {
   readonly probability: number;
   readonly placements: number;

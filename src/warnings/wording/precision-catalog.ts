@@ -5,7 +5,10 @@ import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { DURATION_UNIT_SCALE, formatRoughValue, UNITLESS_SCALE } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 
-/** The precision of some services, as relative half-widths of the confidence intervals of their downtime. */
+/**
+ * The figures of a warning about imprecise services. A precision is the relative half-width of the confidence
+ * interval of a service's downtime.
+ */
 export interface ImprecisionFigures {
   /** The target precision. */
   readonly precision: number;

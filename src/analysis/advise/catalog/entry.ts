@@ -9,7 +9,10 @@ export interface ChangeCatalogEntry {
   /** A generic title for the change, in the imperative, such as "Add VMs to pools". */
   readonly title: string;
   readonly kind: ChangeKind;
-  /** Set if the change also acts on the faults and releases of the services themselves. */
+  /**
+   * Set if the change also affects downtime from the services' own faults and releases, and not only from the
+   * platform.
+   */
   readonly actsOnSoftware?: true;
   /** Set if the saving arises only in some initial placements, so that screening needs more replications. */
   readonly dependsOnPlacement?: true;
@@ -46,7 +49,9 @@ export interface ChangeProposal {
   readonly assumesNoState?: boolean;
   /** An additional safety precondition that applies only to this subject. */
   readonly precondition?: string;
-  /** A way in which the change can do harm, if the scenario does not model it. */
+  /**
+   * An event that the change makes worse. It is set only if the scenario does not already model that event.
+   */
   readonly hazard?: HazardScript;
 }
 

@@ -1,6 +1,6 @@
 /**
  * For a quorum that spans two locations, moves one member to a small host in a third location, so that the
- * quorum survives the loss of either one.
+ * quorum survives the loss of either original location.
  */
 
 import { allComponentNames, ComponentNumbering } from "../../../model/parts.ts";
@@ -27,7 +27,8 @@ export const quorumWitness: ChangeCatalogEntry = {
     groupByKey(findTwoLocationQuorums(site), ({ places }) => places.join()).flatMap(([, quorums]) => {
       const within = quorums.map((quorum) => inOwnCluster(site, quorum));
       const written = quorums.filter(({ path }) => path !== undefined);
-      // A service that needs several quorums gains nothing until all of them have a witness.
+      // Several quorums get one shared witness server in a single proposal, because a service that needs them
+      // all gains nothing until each has a witness.
       const isShared =
         written.length > 1 || written.some((quorum) => within[quorums.indexOf(quorum)] === undefined);
       return isShared ? onServer(site, written) : within.flatMap((proposal) => proposal ?? []);
@@ -72,8 +73,8 @@ function inOwnCluster(
   );
   if (group === undefined || members.length % 2 === 0 || group.affinity.length > 0) return undefined;
   const { cluster, label, path, cpu, memory } = group;
-  // OpenStack pins a server to its availability zone. A hard anti-affinity rule models this only if each
-  // location has one member.
+  // OpenStack pins a server to its availability zone. A hard anti-affinity rule models this only if each of
+  // the three locations has one member, so a larger quorum gets no proposal.
   const isPinned = cluster.product === "openstack";
   if (cluster.below !== undefined || (isPinned && members.length > 3)) return undefined;
   const hostGroups = site.keysAt(...cluster.path, "hosts");

@@ -8,8 +8,8 @@ import { shareOfWeek } from "../../../model/hours.ts";
 import { HOUR } from "../../../text/units.ts";
 
 /**
- * The assumed time that a rollout adds for each target, in seconds: to drain and boot a host, or to restart
- * any other target.
+ * The assumed overhead of a rollout for each target, in seconds. `host` is the time to drain and boot a host,
+ * and `other` is the time to restart any other target.
  */
 const OVERHEAD = { host: HOUR, other: 300 };
 

@@ -41,7 +41,7 @@ export interface SiteCluster extends Cluster {
    * hosts span several locations of it.
    */
   readonly locations: readonly LocationsAtLevel[];
-  /** The cluster that runs the VMs that are this cluster's hosts, if it is nested. */
+  /** If this cluster's hosts are VMs, the cluster that runs those VMs. */
   readonly below?: SiteCluster;
   readonly real: RealNameLookup;
   /**
@@ -60,8 +60,9 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
   /** The name without the cluster's prefix. */
   readonly localName: string;
   /**
-   * The name for messages, which has the cluster's prefix only if another group has the same local name. The
-   * copies of a group with `per` share one label, because they can only change together.
+   * The group's name in messages. It has the cluster's prefix only if another group has the same `localName`.
+   * The copies that the scenario key `per` makes of a group share one label, because they can only change
+   * together.
    */
   readonly label: string;
   /** The hosts and domains to which `in` confines the group. It is empty if the group may run anywhere. */
@@ -93,7 +94,10 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
    * file of real object names.
    */
   readonly isInEstate: boolean;
-  /** The values of the workload's scenario keys `runs` and `replicable`. */
+  /**
+   * The value of the workload's scenario key `runs`. Likewise, `replicable` holds the value of the key
+   * `replicable`.
+   */
   readonly runs: SoftwareKind | undefined;
   readonly replicable: boolean | undefined;
 }
@@ -134,7 +138,7 @@ export class CatalogDesignView {
   }
 
   /**
-   * The Deployments and StatefulSets that a service needs. Static pods and those that an operator manages are
+   * The Deployments and StatefulSets that a service needs. Static pods and operator-managed workloads are
    * left out.
    */
   get allWorkloads(): SiteGroup[] {
@@ -147,7 +151,7 @@ export class CatalogDesignView {
     );
   }
 
-  /** Returns the value that the user wrote at `path`, followed by `keys`. */
+  /** Returns the value that the user wrote at the path `[...path, ...keys]`. */
   at(path: KeyPath, ...keys: KeyPath): unknown {
     return valueAt(this.written, [...path, ...keys]);
   }

@@ -20,16 +20,16 @@ import { outageTracesOf } from "./traces.ts";
 const REPLICATIONS = 200;
 
 /**
- * Connects the failure domains and hosts of a 0.1.0 scenario, and returns a function that applies its
- * remaining settings to the assembled model. Call `beginApplyingLegacySettings` as soon as all domains, hosts
- * and instances exist, because later compiler steps ask which domains a host is in. Errors are reported to
- * `compilation`.
+ * Connects the failure domains and hosts of a 0.1.0 scenario, and returns a function that applies the
+ * scenario's remaining settings to the assembled model. Call `beginApplyingLegacySettings` as soon as all
+ * domains, hosts and instances exist, because later compiler steps ask which domains a host is in. Errors are
+ * reported to `compilation`.
  */
 export function beginApplyingLegacySettings(
   compilation: Compilation,
   { settings, recordings, expansion }: LegacyScenario,
 ): (model: Model) => Model {
-  // After an error, the compiled components may be incomplete.
+  // Apply nothing after an error, because the compiled components may be incomplete.
   if (compilation.diagnostics.length > 0) return (model) => model;
   const context = new LegacyCompileContext(compilation, settings);
   applyDomains(context);

@@ -31,7 +31,8 @@ export function applyCommonCauses(context: LegacyCompileContext): void {
       "failure",
     ]);
     const isInstant = spread === undefined || mean(spread) === 0;
-    // Failures that trigger each other with no delay would loop forever without simulated time advancing.
+    // Reject a triggered failure with zero delay and zero repair time. Such failures could trigger each other
+    // forever without simulated time advancing.
     if (when && isInstant && processes.some((process) => mean(compilation.processes[process].repair) === 0))
       context.report(
         [...path, "when"],

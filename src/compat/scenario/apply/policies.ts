@@ -73,11 +73,12 @@ function withPolicies(
   let cluster = compiled;
   for (const { policy, key, value } of directlyCopyablePolicyValues(spec))
     cluster = { ...cluster, [policy]: { ...cluster[policy], [key]: value } };
-  // A fencing time that the scenario sets is the total, so no time is added for the number of peers.
+  // A fencing time that the scenario sets is the total time, so turn off the extra time that depends on the
+  // number of peers.
   if (spec.recovery?.fencing !== undefined)
     cluster = { ...cluster, recovery: { ...cluster.recovery, fencingPerPeerBatch: 0 } };
-  // In 0.1.0, `recovery.operator` is the time until the instance is powered on, so it includes both the
-  // response and the work.
+  // In 0.1.0, `recovery.operator` is the whole time until the instance is powered on. It covers both the
+  // responder's reaction time and the work of restarting.
   if (spec.recovery?.operator !== undefined) cluster = { ...cluster, isResponseMeasured: true };
   const { slotCpu } = spec.admission ?? {};
   const slot = slotCpu

@@ -137,8 +137,9 @@ const commonCause = mapWithFields(
 export const commonCausesGrammar = appliedToModel(
   mapOfNamedEntries(
     refined(commonCause, (cause, _, path, checked) => {
-      // `whenBack` says whether a cascading failure continues after its trigger recovers. That matters only
-      // if the key `spread` staggers the failures over time. Otherwise all components fail at once.
+      // Reject `whenBack: go-on`, which makes a cascading failure continue after its trigger recovers,
+      // because it is no longer simulated. The setting matters only if the key `spread` staggers the failures
+      // over time. Without `spread`, all components fail at once.
       if (cause.when?.whenBack === "go-on" && cause.spread !== undefined)
         checked.removed.push(
           removedSettingError(

@@ -1,7 +1,9 @@
 /**
  * The building blocks of the grammar for the 0.1.0 scenario format. A rule checks a value and returns it in
- * SI units. Every key must be classified, so that none is silently ignored: as translated (to the current
- * format), applied (directly to the compiled model) or removed (no longer simulated).
+ * SI units. So that no key is silently ignored, every key must be classified as one of these:
+ * - translated to the current format
+ * - applied directly to the compiled model
+ * - removed, because it is no longer simulated
  */
 
 import type { KeyPath } from "../../../scenario/paths.ts";

@@ -115,8 +115,8 @@ const script = list(
 const moment = either(isText, text, number(-Number.MAX_VALUE, Number.MAX_VALUE));
 
 /**
- * The grammar rule for the key `mapWithFields` of an outage trace, which maps the trace's names to
- * components. Unlike names in a scenario, the trace's names can contain any character.
+ * The grammar rule for the key `map` of an outage trace, which maps the trace's names to components. Unlike
+ * names in a scenario, the trace's names can contain any character.
  */
 const renaming: GrammarRule<Readonly<Record<string, string>>> = (written, path, checked) =>
   mapWithFields(Object.fromEntries(Object.keys(asMapOrEmpty(written)).map((key) => [key, text])))(

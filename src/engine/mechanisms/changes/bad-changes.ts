@@ -1,14 +1,13 @@
 /**
  * Bad changes: a rollout may carry a defect, which makes each component that receives it fail after a delay.
- * Some time after the first failure, the defect is noticed. The rollout then stops, pending failures are
- * canceled, and responders roll back the failed components together, except for hosts, which are repaired
- * individually. Applying the change to a component again replaces the bad version.
+ * Some time after the first failure, the defect is noticed. The rollout then stops and pending failures are
+ * canceled. Responders roll back the failed components together, but repair hosts individually. Applying the
+ * change to a component again replaces the bad version.
  *
  * A defect can be dormant at first, until a trigger such as peak load activates it on all components that
  * have it. Nobody knows of a dormant defect, so later rollouts do not remove it.
  *
- * All failures of a bad rollout form one incident, which opens when the first component that is going to fail
- * has the active defect.
+ * All failures of a bad rollout form one incident, which opens when the first of those failures is scheduled.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -28,8 +27,8 @@ export class BadChanges implements Mechanism {
   private readonly failures: Failures;
   private readonly responders: Responders;
   /**
-   * The ID of the first in a block of timers, one per bad change (a possible defect of a rollout). Each
-   * triggers the random draw of whether a new rollout has that defect.
+   * The ID of the first timer in a block with one timer per bad change (a possible defect of a rollout). When
+   * a timer fires, it draws whether the new rollout has that defect.
    */
   private readonly drawTimer: number;
   private readonly noticeTimer: number;
@@ -54,8 +53,8 @@ export class BadChanges implements Mechanism {
    */
   private readonly victimsAt: PackedLists;
   /**
-   * For each entry of `victims.items` (a failure that a defective rollout can trigger), the index of that
-   * rollout defect in `Model.badChanges`.
+   * For each entry of `victims.items` (a failure mode that a rollout's defect can trigger), the index of that
+   * defect in `Model.badChanges`.
    */
   private readonly badChangeOf: Int32Array;
   private readonly failTimer: number;
@@ -220,10 +219,10 @@ export class BadChanges implements Mechanism {
   }
 
   /**
-   * Attributes the events that follow to the incident (a failure and its consequences) of a defective
-   * rollout. The first call opens that incident and records its root cause. If the failed component `part` is
-   * a host or instance, the root cause is its cluster, because the first one to fail is no more at fault than
-   * the rest. Otherwise, the root cause is `part`.
+   * Attributes the events that follow to the incident of the defect `badChange`. The first call opens that
+   * incident and records its root cause. If the failing component `part` is a host or instance, the root
+   * cause is its cluster, because the first component to fail is no more at fault than the rest. Otherwise,
+   * the root cause is `part`.
    */
   private enterIncident(badChange: number, part: number): void {
     const { model, engine, state, parts, events } = this.context;

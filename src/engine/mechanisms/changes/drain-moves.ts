@@ -67,9 +67,9 @@ export class DrainMigrationRequester {
   }
 
   /**
-   * If no host can take `instance`, makes it occupy a migration slot, as a KubeVirt migration does until it
-   * times out. KubeVirt starts migrations in no fixed order, so a drain assumes the slowest order by calling
-   * this before it requests any migration.
+   * Makes `instance` occupy a migration slot if no host can take it, as an unschedulable KubeVirt migration
+   * does until it times out. KubeVirt starts migrations in no fixed order. A drain assumes the slowest order,
+   * and so calls this method before it requests any migration.
    */
   holdSlotIfUnschedulable(instance: number): void {
     const { migrations, placement, preemptions, lostTargets, unschedulable } = this.deps;

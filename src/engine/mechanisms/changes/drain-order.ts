@@ -9,9 +9,9 @@ import type { HostSelector } from "../placement/placement.ts";
 
 /**
  * Returns the running instances of `host` that a drain migrates first. Normally these are the members of
- * affinity groups. If the cluster has a `usedMemoryLimit`, or if `whatif` tries the best order, all running
- * instances are returned instead. They are sorted by fewest possible target hosts, and then by largest
- * memory.
+ * affinity groups. A planned drain returns all running instances instead, sorted by fewest possible target
+ * hosts and then by largest memory. In `whatif`, a drain is planned if `isDrainPlanned` is set. Elsewhere it
+ * is planned if the cluster has a `usedMemoryLimit`.
  */
 export function instancesToMigrateFirst(
   { model, state }: MechanismContext,

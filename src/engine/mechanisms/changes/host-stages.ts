@@ -53,8 +53,8 @@ export class HostStageRunner implements Mechanism, StageRunner {
   /** For each change, the hosts of its current stage in the order in which they are drained. */
   private readonly order: readonly Int32Array[];
   /**
-   * For each change, whether it can cause failures. Such failures affect other clusters too, because they
-   * occupy the responders that all clusters share.
+   * For each change, whether it can cause failures. Such failures affect other clusters too, because all
+   * clusters share the responders who handle them.
    */
   private readonly canGoWrong: readonly boolean[];
 

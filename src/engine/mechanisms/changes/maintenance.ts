@@ -42,7 +42,10 @@ interface MaintenanceDeps {
   readonly drains: PlannedDrains | undefined;
 }
 
-/** The maintenance stages of a host: not in maintenance, draining, or out of service for the work. */
+/**
+ * The maintenance stage of a host that is not in maintenance. The other stages are `DRAINING` and `WORK` (out
+ * of service for the work).
+ */
 const IDLE = 0;
 const DRAINING = 1;
 const WORK = 2;
@@ -76,8 +79,8 @@ export class Maintenance implements Mechanism {
   /** For each host, the number of times that its current drain has been retried. */
   private readonly retries: Int32Array;
   /**
-   * For each host, the time in seconds that its drain has spent in the initial backoff between retries. The
-   * backoff ends when this time reaches `retryAfter`.
+   * For each host, the sum of its drain's retry delays during the initial exponential backoff, in seconds.
+   * The backoff ends when this sum reaches `retryAfter`.
    */
   private readonly backedOff: Float64Array;
   /** For each draining host, the latest obstacle to its drain, or `NONE` if it has met none. */
@@ -309,8 +312,8 @@ export class Maintenance implements Mechanism {
 
   /**
    * Records an obstacle to the drain of `host`, and schedules a retry. The delay starts at `firstRetryAfter`
-   * and doubles until the delays add up to `retryAfter`, which then becomes the fixed delay. All those early
-   * retries count as one, so the backoff does not make the drain give up sooner.
+   * and doubles until the delays add up to `retryAfter`. From then on, every delay is `retryAfter`. The
+   * retries during this backoff together count as one retry, so they do not make the drain give up sooner.
    */
   private block(host: number, obstacle: MaintenanceObstacle, blocker: number): void {
     const { model, engine, events } = this.context;
@@ -358,7 +361,8 @@ export class Maintenance implements Mechanism {
     const { cluster } = model.hosts[host];
     const { retries, retryAfter } = model.clusters[cluster].maintenance;
     const obstacle = this.obstacle[host] as MaintenanceObstacle | typeof NONE;
-    // Without the management plane no attempt was possible, so the retry does not count.
+    // Count the retry only if the management plane is up, because no attempt is possible without it, and only
+    // once the initial backoff has ended.
     if (state.isManaged(cluster) && this.backedOff[host] === retryAfter) {
       this.journal.changing(host);
       this.retries[host]++;

@@ -166,8 +166,8 @@ export class InPlaceStageRunner implements Mechanism, StageRunner {
   }
 
   /**
-   * Starts draining the Kubernetes nodes among the next `count` instances of the stage. The first of those
-   * instances is updated once it may be stopped, or skipped if its drain times out.
+   * Starts draining the Kubernetes nodes among the next `count` instances of the stage. Then updates the
+   * first of those instances if it may be stopped now, or skips it if its drain has timed out.
    */
   private beginAfterDrain(change: number, drains: PlannedDrains, count: number): void {
     const { model, parts, events } = this.context;

@@ -7,8 +7,8 @@ import { requirementsServedByComponent } from "../../../model/structure/needs.ts
 /**
  * Returns, by change and stage, the components that count toward the `atOnce` limit when they are down. These
  * are the stage's targets, all instances in a target's group, and components of the same kind that can
- * replace a target in a k-of-n requirement. A canary that is still down from an earlier stage therefore
- * delays the rollout.
+ * replace a target in a k-of-n requirement. Because the whole group counts, a canary instance that is still
+ * down from an earlier stage delays the rollout.
  */
 export function atOnceLimitPeersByStage(model: Model, parts: ComponentNumbering): ReadonlySet<number>[][] {
   const needs = requirementsServedByComponent(model, parts);

@@ -143,10 +143,11 @@ export class CpuDemandTracker implements Mechanism {
   }
 
   /**
-   * Skips the hourly CPU demand updates of `cluster`, for speed, until the first hour with an overloaded host
-   * or unbalanced loads, or at most until the end of the day. The load of the cluster's i-th host is its
-   * precomputed demand in cores times `perCore[i]`, and loads are unbalanced if their standard deviation
-   * reaches `deviation`. The standard deviation covers only the `count` hosts whose `perCore[i]` is not 0.
+   * Skips the hourly CPU demand updates of `cluster`, for speed. The updates resume in the first hour with an
+   * overloaded host or unbalanced loads, or at the end of the day. The load of the cluster's i-th host is:
+   * load[i] = precomputed demand in cores * perCore[i]
+   * Loads are unbalanced if their standard deviation reaches `deviation`. Only the `count` hosts whose
+   * `perCore[i]` is not 0 are included.
    */
   rest(cluster: number, perCore: Float64Array, count: number, deviation: number): void {
     const { model, engine } = this.context;

@@ -9,8 +9,8 @@ import type { MechanismContext } from "../context.ts";
 import { DemandProfiles, STEPS_PER_DAY } from "./profiles.ts";
 
 /**
- * Each row of the undo log for hourly CPU demand covers 2^ROW_SHIFT hosts. A row is saved before it changes,
- * so that the simulation can roll back.
+ * The base-2 logarithm of the number of hosts per row in the undo log for hourly CPU demand. A row is saved
+ * before it changes, so that the simulation can roll back.
  */
 const ROW_SHIFT = 2;
 
@@ -96,8 +96,8 @@ export class DemandForecast {
     this.instanceJournal.changing(instance);
     this.countedOn[instance] = host;
     const next = this.steps[cluster] + 1;
-    // Skip the update in the last hour of the day, or if demand is constant. A cluster with constant demand
-    // reads its hourly values only once, at the start.
+    // Skip the update of `hourly` in the last hour of the day, because no hours remain. Also skip it if
+    // demand is constant, because such a cluster reads `hourly` only once, at the start.
     if (!this.varies(cluster) || next % STEPS_PER_DAY === 0) return;
     if (source !== NONE)
       this.profiles.addRestOfDay(instance, next, -1, this.hourly, this.writableRow(source));

@@ -1,7 +1,8 @@
 /**
- * Computes the CPU demand of each instance in any hour, whether or not it runs. Demand is cpu * mean * (1 +
- * daily * cos(2 pi (t - peak) / 24 h)) times a noise factor (noise.ts), capped at the instance's vCPUs.
- * Events never change it, so compared variants see the same demand.
+ * Computes the CPU demand of each instance in any hour t, whether or not the instance runs:
+ * demand = min(cpu, cpu * mean * (1 + daily * cos(2 pi (t - peak) / 24 h)) * noise factor)
+ * `cpu` is the number of vCPUs, and the noise factor comes from noise.ts. Events never change the demand, so
+ * compared variants see the same values.
  *
  * All demands are multiples of 2^-40 cores, so sums up to 8,192 cores are exact. A host's load therefore does
  * not depend on the order in which instances came and went, and hosts with equal instances tie exactly.
@@ -17,8 +18,8 @@ import { NOISE_RESOLUTION, NOISE_SERIES_HOURS, noiseSeriesOf } from "./noise.ts"
 export const DEMAND_STEP_SECONDS = 3600;
 export const STEPS_PER_DAY = 24;
 
-// Local copies of exported or imported constants, which the JIT compiler does not treat as constant and would
-// reload in every loop iteration.
+// Module-local copies of constants, for hot loops. The JIT compiler does not treat an exported or imported
+// binding as constant, and would reload it in every iteration.
 const STEPS = STEPS_PER_DAY;
 const MASK = NOISE_SERIES_HOURS - 1;
 

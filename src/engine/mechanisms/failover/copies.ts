@@ -1,7 +1,7 @@
 /**
- * Tracks the copies of one service's data. Its primary and each standby (the members) hold a copy, and so
- * does its backup. A service without a `primary` is its own only member. This class knows where the members
- * are, what they can reach and how old their data is. role.ts decides which member serves.
+ * Tracks the copies of one service's data. Each member (the primary or a standby) holds a copy, and so does
+ * the backup. A service without a `primary` has one member: the service itself. This class knows where the
+ * members are, what they can reach and how old their data is. role.ts decides which member serves.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { locksNeededByPrimary, type ServiceData } from "../../../model/service-data.ts";
@@ -170,8 +170,8 @@ export class ServiceDataCopyTracker {
     const instance = part - parts.firstInstance;
     const works =
       state.phase[instance] === INSTANCE_RUNNING && state.faults[instance] + state.hangs[instance] === 0;
-    // An instance on a datastore cannot keep running while it is cut off, because a datastore serves only the
-    // side of the partition on which its cluster continues.
+    // An instance whose disk is on a datastore stops working when it is cut off. During a partition, the
+    // datastore serves only the side on which its cluster keeps operating.
     return works && state.groupOf(instance).store === NONE && this.isCutOff(state.hostOf[instance]);
   }
 
@@ -180,8 +180,8 @@ export class ServiceDataCopyTracker {
   }
 
   /**
-   * Returns whether `member` can reach `need`. A quorum serves through each of its connected members, because
-   * a follower forwards requests to the leader.
+   * Returns whether `member` can reach the service or quorum that `need` describes. For a quorum, reaching
+   * any of its connected voters is enough, because a follower forwards requests to the leader.
    */
   private reachesNeed(member: number, need: readonly number[]): boolean {
     const { model, parts } = this.context;
@@ -201,8 +201,8 @@ export class ServiceDataCopyTracker {
   }
 
   /**
-   * Returns the site of `member` as a bit mask. Among the member's components that have a site, it uses the
-   * first that is up, or the first of all if none is up.
+   * Returns the site of `member` as a bit mask. This is the site of the member's first component that is up
+   * or, if none is up, of its first component. Components without a site are ignored.
    */
   private siteOf(member: number): number {
     const { partitions, isUp } = this.deps;

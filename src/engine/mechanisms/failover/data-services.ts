@@ -77,7 +77,7 @@ export class PrimaryRoleDispatcher implements Mechanism {
     if (isInstance) this.volumes.availabilityChanged(part - firstInstance, up);
     if (isInstance || !up || part >= firstQuorum) return;
     if (part >= firstDomain) this.sharedDisks.domainReturned(part - firstDomain);
-    // A restore may have been waiting for this host or array.
+    // Wake the roles that have no primary, because a restore may have been waiting for this host or array.
     this.wakeAll((role) => !role.isHeld);
   }
 
@@ -124,8 +124,8 @@ export class PrimaryRoleDispatcher implements Mechanism {
   }
 
   private update(role: number): void {
-    // Let every role mark its empty members first. Roles can share a component, and `refill` erases the
-    // record that it lost its data.
+    // Let every role mark its empty members before `refill` erases the record of which components lost their
+    // data. Several roles can share one component.
     if (this.holders.isAnyWiped(this.watched)) {
       for (const { copies } of this.roles) copies.findEmpty();
       this.holders.refill(this.watched);

@@ -6,8 +6,9 @@ import type { MechanismContext } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 
 /**
- * The values of `DataHolderTracker.wiped`. `WIPED_AND_RESTORING` means that the data is lost, but its
- * datastore or quorum group will restore it automatically once hosts are available.
+ * The value of `DataHolderTracker.wiped` for a component that has its data. `WIPED` means that the data is
+ * lost. `WIPED_AND_RESTORING` means that a datastore or quorum group will restore the lost data automatically
+ * once hosts are available.
  */
 const INTACT = 0;
 const WIPED = 1;
@@ -17,7 +18,10 @@ export class DataHolderTracker {
   private readonly context: MechanismContext;
   private readonly isUp: IsUp;
   private readonly hasOwnData: ReadonlySet<number>;
-  /** For each component, whether it has lost its data since it was last up. */
+  /**
+   * For each component, whether it has lost its data since it was last up: `INTACT`, `WIPED` or
+   * `WIPED_AND_RESTORING`.
+   */
   private readonly wiped: Uint8Array;
 
   constructor(context: MechanismContext, isUp: IsUp) {
@@ -79,7 +83,10 @@ export class DataHolderTracker {
     return model.clusters[this.clusterOf(parts)].hosts.some((host) => state.isServing(host));
   }
 
-  /** Returns false if `part` is an instance on mirrored arrays that are all down. */
+  /**
+   * Returns whether the instance `part` has an array that is up. The result is always true unless `part` is
+   * an instance on a mirrored datastore.
+   */
   private hasArray(part: number): boolean {
     const { model, state, parts } = this.context;
     if (part >= parts.firstDomain) return true;

@@ -1,7 +1,7 @@
 /**
- * Finds the writes that an instance loses on a datastore with asynchronous replication. Its latest writes are
- * only on its own host, so they are lost if the instance fails there and starts on another host. Writes pile
- * up while no second replica can be reached.
+ * Finds the writes that an instance loses on a datastore with asynchronous replication. The instance's latest
+ * writes exist only on its own host, so they are lost if the instance fails there and starts on another host.
+ * Unreplicated writes accumulate while no second replica can be reached.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { MechanismContext } from "../context.ts";
@@ -75,8 +75,8 @@ export class UnreplicatedWriteFinder {
   }
 
   /**
-   * Returns the seconds of writes that `instance` loses by starting on a host other than the one on which it
-   * failed, or 0. Each loss is returned only once.
+   * Returns the seconds of writes that `instance` loses because it is starting on a different host from the
+   * one where it failed, or 0 if it loses none. Each loss is returned only once.
    */
   takeLoss(instance: number): number {
     const copy = this.copyOf.get(instance);

@@ -1,4 +1,6 @@
-/** Announces lost writes for a service and for every service that needs it. */
+/**
+ * Announces that a service has lost writes, and passes the loss on to every service that needs that service.
+ */
 import { NONE } from "../../../kernel/none.ts";
 import type { LossyRecovery } from "../../../model/service-data.ts";
 import type { MechanismContext } from "../context.ts";
@@ -37,7 +39,10 @@ export class LostWritesAnnouncer {
     this.seconds = context.engine.arrays.float64(services.length);
   }
 
-  /** Announces a loss of `seconds` of writes, unless the same incident has already lost at least as much. */
+  /**
+   * Announces that `service` has lost `seconds` of writes, unless it has already lost at least that much in
+   * the current incident.
+   */
   announce(service: number, seconds: number, recovery: LossyRecovery): void {
     const { engine, events, parts } = this.context;
     const { incident } = engine.queue;

@@ -1,8 +1,9 @@
 /**
- * Tracks how old each copy of some data is. A copy receives writes while its replication stream runs: a
- * synchronous stream is never behind, a lagging one is behind by its lag, and a periodic one delivers at
- * fixed intervals, with a random phase in each simulated history. A stream that restarts delivers its backlog
- * with the next write.
+ * Tracks how old each copy of some data is. A copy receives writes while its replication stream runs. A
+ * restarted stream delivers its backlog with the next write. There are three modes:
+ * - A synchronous stream is never behind.
+ * - A lagging stream is behind by its lag.
+ * - A periodic stream delivers at fixed intervals, with a random phase in each simulated history.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import type { Engine } from "../../../kernel/engine.ts";
@@ -22,11 +23,11 @@ export class RecoveryPointTracker {
   private readonly engine: Engine;
   private readonly specs: readonly DataCopySpec[];
   private readonly streams: Int32Array;
-  /** For each copy, the time at which its stream started, in seconds. */
+  /** For each copy, the time at which its replication stream started, in seconds, or `STOPPED`. */
   private readonly since: Float64Array;
   /**
-   * For each copy, its recovery point when its stream last stopped: the time, in seconds, of the newest write
-   * that it held.
+   * For each copy, the time of the newest write that the copy held when its replication stream last stopped
+   * (its recovery point), in seconds.
    */
   private readonly point: Float64Array;
   /** For each copy, the time at which its stream last stopped, in seconds. */
@@ -47,7 +48,10 @@ export class RecoveryPointTracker {
     this.phase = engine.arrays.float64(specs.length);
   }
 
-  /** Draws the phases of periodic transfers. Every stream has been running since before time 0. */
+  /**
+   * Draws a random offset for the schedule of each periodic transfer. All replication streams count as
+   * running since before time 0.
+   */
   start(): void {
     this.specs.forEach(({ replication }, copy) => {
       if (replication.mode === "periodic")
@@ -70,7 +74,7 @@ export class RecoveryPointTracker {
     this.since[copy] = isRunning ? now : STOPPED;
   }
 
-  /** Records that `copy`, whose stream is not running, has every write until now. */
+  /** Records that `copy` holds every write up to the current time. Its replication stream must be stopped. */
   markCurrent(copy: number): void {
     this.point[copy] = this.stopped[copy] = this.engine.queue.now;
   }

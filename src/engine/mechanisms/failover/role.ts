@@ -38,8 +38,8 @@ export interface PrimaryRoleDependencies extends DataCopyDependencies {
 }
 
 /**
- * The stages of a primary role. `HELD` means that a member holds it. Every stage except `HELD` and `BLOCKED`
- * ends when a timer fires.
+ * The stage of a primary role while a member holds the role. Every other stage except `BLOCKED` ends when a
+ * timer fires.
  */
 const HELD = 0;
 const BLOCKED = 1;
@@ -48,7 +48,10 @@ const SWITCHING = 3;
 const REPAIRING = 4;
 const RESTORING = 5;
 
-/** The indexes into `PrimaryRole.integers`. `HOLDER` is the member that holds the role, or held it last. */
+/**
+ * The index in `PrimaryRole.integers` of the member that holds the role, or held it last. The following
+ * constants index the same array.
+ */
 const HOLDER = 0;
 const STAGE = 1;
 const WAIT = 2;
@@ -65,8 +68,8 @@ const OWN_RECOVERY = 6;
 const HAS_STOPPED = 7;
 
 /**
- * The indexes into `PrimaryRole.times`. `LAST_WRITE` is the time of the last write that the lost primary
- * acknowledged.
+ * The index in `PrimaryRole.times` of the time of the last write that the lost primary acknowledged. The
+ * following constants index the same array.
  */
 const LAST_WRITE = 0;
 /** The time at which the primary lost its lock, or Infinity. */
@@ -74,8 +77,8 @@ const UNLOCKED = 1;
 const STOPPING = 2;
 const CALLED = 3;
 /**
- * The seconds of writes that the primary discarded during its own recovery. They count as lost only if it
- * keeps or resumes the role.
+ * The seconds of writes that the primary discarded during its own recovery. Those writes count as lost only
+ * if this member keeps or resumes the primary role.
  */
 const OWN_LOSS = 4;
 /** The time at which the database of the primary last failed on a working node. */
@@ -148,7 +151,10 @@ export class PrimaryRole {
     this.times[STOPPING] = this.now;
   }
 
-  /** Records that the software in the component `part` has failed, while its node keeps running. */
+  /**
+   * Records that the software in the component `part` has failed while its node keeps running. Does nothing
+   * unless `part` belongs to the primary.
+   */
   softwareFailed(part: number): void {
     if (this.copies.partsOf[this.holder].includes(part)) this.times[DATABASE_FAILED] = this.now;
   }
@@ -318,8 +324,8 @@ export class PrimaryRole {
   }
 
   /**
-   * Returns whether automatic failover can resume without responders. It can if the policy keeps retrying
-   * after rejecting every standby as unsafe, and a standby is now safe to promote.
+   * Returns whether automatic failover can resume without responders, after it has rejected every standby as
+   * unsafe. This requires a policy with `keepsTrying`, and a standby that is now safe to promote.
    */
   private resumesUnaided(): boolean {
     const { keepsTrying = false, isAutomatic } = this.data.failover;
@@ -354,7 +360,10 @@ export class PrimaryRole {
     if (copies.restoreTarget() !== NONE) this.call(RESTORING);
   }
 
-  /** Ends a restore. It has to start again if the member that received it has been lost meanwhile. */
+  /**
+   * Ends a restore from backup. The restore must start again if its target member has been lost in the
+   * meantime.
+   */
   private endRestore(): void {
     const member = this.copies.restoreTarget();
     if (member === NONE) return;

@@ -1,7 +1,7 @@
 /**
- * Destroys the instance disks that are on arrays or on a cluster's unnamed shared storage. That storage is
- * lost once every array that the cluster's hosts depend on is destroyed. If they depend on no array, it is
- * lost when one destructive failure, such as a fire, reaches all of the cluster's hosts.
+ * Destroys the instance disks that are on arrays or on a cluster's unnamed shared storage. The shared storage
+ * is lost once every array that the cluster's hosts depend on is destroyed. If the hosts depend on no array,
+ * the storage is lost when one destructive failure, such as a fire, reaches all of them.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { outermostFirst } from "../../../model/structure/nesting.ts";

@@ -1,6 +1,7 @@
 /**
- * Tracks a split brain: a second member, the rival, accepts writes at the same time as the primary, which is
- * possible only without fencing. The rival's writes are discarded when it reconnects to the primary or stops.
+ * Tracks a split brain, in which a second member (the rival) accepts writes at the same time as the primary.
+ * A split brain is possible only without fencing. The rival's writes are discarded when the rival stops or
+ * reconnects to the primary.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { ServiceData } from "../../../model/service-data.ts";
@@ -19,7 +20,10 @@ export class SplitBrain {
    * The member that acts as a second primary, or -1. It is a one-element array so that snapshots include it.
    */
   private readonly member: Int32Array;
-  /** The time of the rival's first write that the primary lacks, in seconds, in a one-element array. */
+  /**
+   * The time, in seconds, since which the rival has accepted writes that the primary lacks. It is stored in a
+   * one-element array.
+   */
   private readonly since: Float64Array;
 
   constructor(
@@ -44,9 +48,9 @@ export class SplitBrain {
   }
 
   /**
-   * Updates the split-brain state while `holder` is the working primary. Discards the rival's writes if the
-   * rival has reconnected or stopped, and runs the `SPLIT_BRAIN_TIMER` timer while a standby that is cut off
-   * could promote itself.
+   * Updates the split-brain state while `holder` is the working primary. Discards the writes of the rival
+   * (the second primary) if it has reconnected or stopped. Keeps `SPLIT_BRAIN_TIMER` running while a standby
+   * that is cut off could promote itself.
    */
   update(holder: number): void {
     const { service, failover } = this.data;

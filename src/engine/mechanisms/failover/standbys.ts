@@ -1,6 +1,7 @@
 /**
  * Replicates the writes of a primary to its standbys and its backup, refills empty standbys, and finds the
- * standby that can take over. `holder` is always the member that holds the primary role, or held it last.
+ * standby that can take over. A `holder` parameter is the member that holds the primary role, or held it
+ * last.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { PrimaryWaitReason, ServiceData } from "../../../model/service-data.ts";
@@ -38,8 +39,8 @@ export class StandbyReplicator {
   }
 
   /**
-   * Runs replication to each standby that has data and that the working primary `holder` can reach, and to
-   * the backup while one is available. Also runs the timer that refills an empty standby, and chooses the
+   * Replicates the writes of the working primary `holder` to each reachable standby that has data, and to the
+   * backup while one is available. Also runs the timer that refills an empty standby, and chooses the
    * synchronous standbys.
    */
   feed(holder: number): void {
@@ -52,8 +53,8 @@ export class StandbyReplicator {
   }
 
   /**
-   * Replaces the synchronous standbys that have stopped replicating with others chosen at random. Like
-   * Patroni, it ignores their sites.
+   * Replaces each synchronous standby that has stopped replicating with another standby, chosen at random. As
+   * in Patroni, the choice ignores sites.
    */
   private chooseSynchronous(): void {
     const { isAsynchronous, copies } = this;
@@ -80,7 +81,10 @@ export class StandbyReplicator {
     return this.copies.members.every((_, member) => member === holder || this.isReached(holder, member));
   }
 
-  /** Stops all streams. A primary that stops gracefully first sends its last writes to its standbys. */
+  /**
+   * Stops replication to all standbys and to the backup. If `isGraceful` is set, the primary first sends its
+   * last writes to its standbys.
+   */
   cutOff(holder: number, isGraceful: boolean): void {
     const { points, backup } = this.copies;
     for (let copy = 0; copy <= backup; copy++) {
@@ -135,7 +139,7 @@ export class StandbyReplicator {
     return copies.freshest((member) => copies.points.isRunning(member) && this.isCandidate(holder, member));
   }
 
-  /** Returns what prevents every standby from being promoted, if anything does. */
+  /** Returns why no standby can be promoted, or undefined if one can. */
   obstacle(holder: number): PrimaryWaitReason | undefined {
     if (this.candidate(holder) !== NONE) return undefined;
     const { copies } = this;

@@ -5,9 +5,10 @@
  * - Joint failures (beta factor, alpha factor, multiple Greek letter) fail a random subset of random size.
  *   The subset shares one repair, and the event cannot recur until that repair ends.
  *
- * An event either occurs spontaneously and opens a new incident, or is a cascade. A cascade starts when any
- * of a given set of hosts, instances or domains goes down, and joins that incident. It spares components that
- * were already down beforehand. Its pending failures are canceled once the whole set is up again.
+ * An event either occurs spontaneously and opens a new incident, or is a cascade. A cascade starts when one
+ * of its triggers (a given set of hosts, instances or domains) goes down, and belongs to that trigger's
+ * incident. The cascade spares components that were already down. Its pending failures are canceled once all
+ * its triggers are up again.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -54,9 +55,8 @@ export class CommonCauses implements Mechanism {
    */
   private readonly hitCountStream: Int32Array;
   /**
-   * Scratch space for choosing which of its possible failures a common cause triggers. For each cause that
-   * triggers a random subset, it holds one uniform draw per possible failure. `sorted` holds the same draws
-   * in order.
+   * Scratch space for the common causes that trigger a random subset of their possible failures. It holds one
+   * uniform draw for each cause and possible failure. `sorted` holds the same draws in ascending order.
    */
   private readonly drawn: readonly Float64Array[];
   private readonly sorted: readonly Float64Array[];
@@ -338,9 +338,9 @@ export class CommonCauses implements Mechanism {
    * Returns whether the cascade `cause` may trigger `process`, one failure mode of one component.
    * - If the component is up: yes.
    * - If it was already down before the cascade began: no.
-   * - If it went down later or at the same instant: yes, unless it is one of the components that can start
-   *   this cascade. A power surge, for example, can both shut down a host and damage it. The exception keeps
-   *   those components from failing each other in a loop.
+   * - If it went down later or at the same instant: yes, because a power surge, for example, can both shut
+   *   down a host and damage it. The cascade's own triggering components are exempt, so that they do not fail
+   *   each other in a loop.
    */
   private isInReach(process: number, cause: number, trigger: CascadeTrigger): boolean {
     const { model, state, parts } = this.context;

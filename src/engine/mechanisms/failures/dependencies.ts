@@ -1,15 +1,16 @@
 /**
- * Propagates failures through the graph of failure domains. A domain is down while one of its own failures is
- * active or one of its k-of-n requirements is unmet. A host with an unmet requirement suffers that
- * requirement's effect, such as losing power. Each requirement counts its domains that are up, so the cost of
- * a change is proportional to the number of requirements that it touches.
- * When its requirements are met again, a domain such as a switch or an array needs time to start before its
- * dependents can use it, so recovery follows dependency order. After a repair there is no such delay, because
- * the repair time includes the start.
- * A requirement can have a ride-through time, as with a battery or a room that slowly heats up. An outage
- * shorter than that time has no effect. The full ride-through time (that of a fully charged battery, say) is
- * drawn separately for each outage and for each host or domain. A shutdown timer that is never canceled
- * is the exception: it power-cycles the component when it expires, however short the outage was.
+ * Propagates failures through the graph of failure domains.
+ * - A domain is down while one of its own failures is active or one of its k-of-n requirements is unmet. A
+ *   host with an unmet requirement suffers that requirement's effect, such as losing power.
+ * - Each requirement counts its domains that are up, so the cost of a change is proportional to the number of
+ *   requirements that it touches.
+ * - When its requirements are met again, a domain such as a switch or an array needs time to start, so
+ *   recovery follows dependency order. After a repair there is no such delay, because the repair time
+ *   includes the start.
+ * - A requirement can have a ride-through time, as with a battery or a room that slowly heats up. The full
+ *   time, such as that of a fully charged battery, is drawn separately for each outage and for each host or
+ *   domain. A shorter outage has no effect, unless it starts a shutdown timer that cannot be canceled. Such a
+ *   timer power-cycles the component when it expires.
  */
 
 import { type Distribution, sample } from "../../../kernel/distributions.ts";

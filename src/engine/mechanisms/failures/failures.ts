@@ -31,7 +31,7 @@ export class Failures implements Mechanism {
   private readonly context: MechanismContext;
   private readonly failTimer: number;
   private readonly warningTimer: number;
-  /** The first of the timers for delayed failures that are caused by the return of power. */
+  /** The ID of the first timer in the block that schedules delayed failures after power returns. */
   private readonly powerUpFailureTimer: number;
   /**
    * The time-to-failure distribution of each failure process. A parameter sample can replace the list between
@@ -40,9 +40,9 @@ export class Failures implements Mechanism {
   lifetime: readonly Distribution[];
   private readonly aged: readonly (Distribution | undefined)[];
   /**
-   * For each failure process whose hazard depends on the component's age, that age at time 0, in seconds. It
-   * can be negative: a new host that joins after one day has the value -86400. NaN for a process that every
-   * repair makes as good as new.
+   * For each failure process whose hazard depends on the component's age, that age at time 0, in seconds. The
+   * age can be negative: it is -86400 for a new host that joins after one day. The value is NaN if every
+   * repair makes the component as good as new.
    */
   private readonly age: Float64Array;
   private readonly subject: Int32Array;
@@ -155,8 +155,8 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Forces the power-up failure `process` to occur, although its random draw has just come out as a
-   * successful start. Importance sampling uses this.
+   * Forces the power-up failure `process` to occur, overriding the random draw that has just let the start
+   * succeed. Importance sampling uses this.
    */
   forceFailedStart(process: number): void {
     this.context.engine.queue.incident = this.repairs.incident[process];
@@ -224,9 +224,10 @@ export class Failures implements Mechanism {
   }
 
   /**
-   * Makes `process` either fail now, as in `failNow`, or issue an advance warning. `hazard` returns the
-   * combined rate of these two events. The choice uses rejection sampling: a warning is accepted only if a
-   * newly drawn lifetime is at least as long as its lead time, and otherwise the choice is drawn again.
+   * Makes `process` either fail now, as in `failNow`, or issue an advance warning. The method `hazard`
+   * returns the combined rate of these two events. The choice uses rejection sampling: a drawn warning is
+   * accepted only if its lead time is no longer than a newly drawn lifetime. Otherwise the choice is drawn
+   * again.
    */
   failOrWarnNow(process: number, repair: number): void {
     const { model, engine } = this.context;
@@ -393,8 +394,8 @@ export class Failures implements Mechanism {
 
   private warn(process: number): void {
     const { engine, events } = this.context;
-    // Do not emit `sourceFailing` for a warning at the very start of a lifetime. Such a warning has a
-    // probability rather than a rate, so importance sampling never forces it.
+    // Do not emit `sourceFailing` for a warning at the very start of a lifetime. A warning at that exact
+    // instant has a nonzero probability and no finite rate, so importance sampling never forces it.
     if (engine.queue.now > this.lifetimeStart.of(process)) events.sourceFailing(process);
     this.announce(process);
   }

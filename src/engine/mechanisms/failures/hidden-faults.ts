@@ -87,8 +87,8 @@ export class HiddenFaultRevealer implements Mechanism {
   }
 
   /**
-   * Reveals the hidden faults of the hosts and voters, such as a witness, of the datastore that `instance`
-   * uses. Does nothing for an external datastore.
+   * Reveals the hidden faults in the datastore that `instance` uses: those of its hosts and of its voters,
+   * such as a witness. Does nothing for an external datastore.
    */
   inspectDatastoreOf(instance: number): void {
     if (this.mayHaveHidden[0] === 0) return;

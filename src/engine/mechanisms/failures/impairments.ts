@@ -13,9 +13,9 @@ import type { DomainFailurePropagator } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
 /**
- * How a scripted slowdown or network partition affects one dependency, such as a host's need for a switch.
- * - `MET`: the dependency is unaffected.
- * - `DELAYED`: it is affected, but the dependent component can still tolerate that for a while.
+ * The state of a dependency, such as a host's need for a switch, that a scripted slowdown or partition does
+ * not affect. The other states are:
+ * - `DELAYED`: the dependency is affected, but the dependent component can still tolerate that for a while.
  * - `IMPAIRED`: that time has run out, so the dependent component is affected too.
  */
 const MET = 0;

@@ -1,8 +1,9 @@
 /**
  * Tracks reserves that bridge an outage, such as a battery or the thermal mass of a room. Each reserve
  * belongs to one `DomainRequirement`: a dependency of a host or failure domain, such as a rack's need for
- * power. The reserve drains linearly during an outage. Afterward it refills linearly, `recharge` times more
- * slowly. A second outage soon after the first therefore finds it partly empty.
+ * power. A reserve drains linearly during an outage and refills linearly afterward:
+ * refill time = recharge * drain time
+ * A second outage soon after the first therefore finds the reserve partly empty.
  */
 
 import type { Engine } from "../../../kernel/engine.ts";

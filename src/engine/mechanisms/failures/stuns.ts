@@ -1,8 +1,8 @@
 /**
  * Simulates failures that stun an instance, as a snapshot does. The guest and everything nested in it pause,
  * and then continue without a restart. As with a migration, only a noticeable pause counts as downtime, but
- * any pause can depose a quorum leader. A defragmentation follows the same rule, but pauses only the clients
- * of the etcd members in a host or instance.
+ * any pause can depose a quorum leader. An etcd defragmentation also counts as downtime only if it is
+ * noticeable, but it pauses only the clients of the etcd members on one host or instance.
  */
 import { isNever, sample } from "../../../kernel/distributions.ts";
 import { isNoticeablePause } from "../../../model/effects.ts";

@@ -1,4 +1,4 @@
-/** Takes running pods out of service while something that they need in order to serve is down. */
+/** Takes running pods out of service while a dependency that they need in order to serve traffic is down. */
 
 import { NONE } from "../../../kernel/none.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
@@ -22,7 +22,10 @@ export class PodDependencyBlocker {
    * Maps each node agent that some pod needs in order to serve traffic to the node that the agent runs on.
    */
   private readonly nodeOfAgent = new Map<number, number>();
-  /** The first of the timers, one per instance, that check a replica after the other events of an instant. */
+  /**
+   * The ID of the first timer in a block with one timer per instance. Each timer checks its replica's
+   * dependencies after the other events of the current instant.
+   */
   private readonly timer: number;
 
   constructor(context: MechanismContext, deps: ShareManagerDeps, failures: Failures) {

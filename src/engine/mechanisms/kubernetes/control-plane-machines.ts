@@ -63,8 +63,8 @@ export class ControlPlaneReplacementRules {
   }
 
   /**
-   * Returns whether Cluster API considers an etcd member healthy. It reaches the member through the node's
-   * kubelet, so a member on a NotReady node is unhealthy.
+   * Returns whether Cluster API considers an etcd member healthy. Cluster API reaches the member through the
+   * node's kubelet, so a member on a NotReady node is unhealthy.
    */
   private isHealthy(quorum: number, { part, node }: EtcdMember): boolean {
     return this.quorums.hasVoteOf(quorum, part) && (node === NONE || this.nodes.isNotReady[node] === 0);

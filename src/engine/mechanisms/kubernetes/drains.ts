@@ -65,8 +65,9 @@ export class NodeDrainer {
   }
 
   /**
-   * Starts the drain of `node` if it has been cordoned, and ends the drain if it no longer is. A plain
-   * `kubectl cordon` does not count. A drain belongs to the incident that is current when it starts.
+   * Starts the drain of `node` if the node has been cordoned for a drain, and ends the drain once that cordon
+   * is lifted. A plain `kubectl cordon` starts no drain. A drain belongs to the incident that is current when
+   * it starts.
    */
   cordonChanged(node: number): void {
     const { state, engine, events } = this.context;

@@ -11,11 +11,14 @@ export class KubernetesEvents {
   nodeNotReady(_node: number): void {}
   /** A node has registered, or is ready again after being NotReady. */
   nodeReady(_node: number): void {}
-  /** A NotReady node has got the NoExecute taint, so the toleration time of its pods begins. */
+  /** A NotReady node has received the NoExecute taint, so the toleration periods of its pods begin. */
   nodeTainted(_node: number): void {}
   /** A node that is still NotReady has lost its NoExecute taint. */
   nodeUntainted(_node: number): void {}
-  /** The taint of a NotReady node is delayed or suspended, because too many nodes are NotReady. */
+  /**
+   * The node controller has delayed or suspended the tainting of a NotReady node, because too many nodes are
+   * NotReady.
+   */
   evictionsLimited(_node: number): void {}
   /** The Node object of a node has been deleted. */
   nodeDeleted(_node: number): void {}

@@ -26,8 +26,9 @@ export class Kubectl {
   /** For each script entry that has begun, its position in the order in which the entries began. */
   private readonly order: Int32Array;
   /**
-   * For each node, the number of script entries that had begun when `endCordons` last ran for it, as when its
-   * Node object was deleted. Those entries must not uncordon the node when they end.
+   * For each node, the number of script entries that had begun when `endCordons` was last called for the
+   * node, for example on deletion of its Node object. The cordons of those entries are already lifted, so the
+   * entries must not uncordon the node when they end.
    */
   private readonly deletedAfter: Int32Array;
   private readonly begun: Int32Array;
@@ -105,8 +106,8 @@ export class Kubectl {
   }
 
   /**
-   * Deletes the current pod of `replica`. If `isForced` is set, the pod is removed at once, and a pod of the
-   * replica that is already terminating is chosen in preference to the current one.
+   * Deletes the current pod of `replica`. If `isForced` is set, the deletion takes effect at once, and
+   * applies instead to the replica's terminating pod if there is one.
    */
   private deletePod(replica: number, isForced: boolean): void {
     const { pods, workloads } = this.deps;

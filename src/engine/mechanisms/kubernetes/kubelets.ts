@@ -1,8 +1,8 @@
 /**
  * The kubelets, which start the pods that are bound to their nodes, stop those that are marked for deletion,
  * and report readiness. A kubelet that cannot reach the API does none of this, and its containers keep
- * running. After a reboot it needs the API to learn which pods to start, except for the static pods of the
- * control plane itself.
+ * running. After a reboot, a kubelet needs the API to learn which pods to start. Only the static pods of the
+ * control plane start without the API.
  */
 
 import { sample } from "../../../kernel/distributions.ts";

@@ -25,7 +25,10 @@ import type { ControllerTimers, ControlPlaneTracker } from "./controller-timers.
 import type { NodeDrainer } from "./drains.ts";
 import type { NodeController } from "./node-controller.ts";
 
-/** The stages of a machine, in order. */
+/**
+ * The stage of a machine that needs no replacement. The stages that follow are listed in the order in which a
+ * replacement goes through them.
+ */
 const HEALTHY = 0;
 const UNHEALTHY = 1;
 const DRAINING = 2;
@@ -96,7 +99,10 @@ export class UnhealthyMachineReplacer {
       this.nodeNotReady(node);
   }
 
-  /** Ends the replacement of a node that is ready, whether on its old machine or on a new one. */
+  /**
+   * Ends the machine replacement of `node`, because the node has become ready on either its old machine or a
+   * new one.
+   */
   nodeReady(node: number): void {
     this.timeoutTimers.cancel(node);
     if (this.stage[node] === HEALTHY) return;
@@ -198,7 +204,8 @@ export class UnhealthyMachineReplacer {
   private hostFor(vm: number): number {
     const { state } = this.context;
     const chosen = this.deps.placement.choose(vm, DEFAULT_PLACEMENT_OPTIONS, ANY_HOST);
-    // Deleting the old VM frees its capacity on its current host, which the search above counted as occupied.
+    // Fall back to the VM's current host. The search above counted the old VM's capacity there as occupied,
+    // but deleting the VM frees that capacity.
     const own = state.hostOf[vm];
     return chosen === NONE && own !== NONE && state.isOpen(own) ? own : chosen;
   }

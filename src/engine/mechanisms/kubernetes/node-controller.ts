@@ -22,15 +22,18 @@ const TAINT_INTERVAL = 10;
  * The time between two taints in a large, unhealthy zone (--secondary-node-eviction-rate 0.01), in seconds.
  */
 const SLOW_TAINT_INTERVAL = 100;
-/** An unhealthy zone with at most this many nodes gets no taints (--large-cluster-size-threshold). */
+/**
+ * The size, in nodes, above which a zone counts as large (--large-cluster-size-threshold). No nodes are
+ * tainted in an unhealthy zone that is not large.
+ */
 const LARGE_ZONE = 50;
 /** The percentage of NotReady nodes at or above which a zone is unhealthy (--unhealthy-zone-threshold). */
 const UNHEALTHY_PERCENT = 55;
-/** A zone with fewer NotReady nodes than this is never unhealthy. */
+/** The minimum number of NotReady nodes in an unhealthy zone. */
 const UNHEALTHY_MIN = 3;
 /**
- * The probability that a node is tainted just before its own failure lowers the taint rate of its zone. The
- * taint and the rate change race each other, and the taint came first in two of three recordings.
+ * The probability that a failed node is tainted before that same failure lowers the taint rate of its zone.
+ * The taint and the rate change race each other, and the taint came first in two of three recordings.
  */
 const TAINT_WINS_RACE = 2 / 3;
 /**
@@ -45,8 +48,9 @@ export class NodeController {
   /** For each node, 1 while the controller considers it NotReady. */
   readonly isNotReady: Uint8Array;
   /**
-   * For each node, the number of manual cordons, from `kubectl drain` or `kubectl cordon`. Unlike planned
-   * work, these set no skip-remediation annotation on the node's machine.
+   * For each node, the number of manual cordons, from `kubectl drain` or `kubectl cordon`. Unlike the cordons
+   * of planned work, these do not exempt the node's machine from replacement (the skip-remediation
+   * annotation).
    */
   readonly manualCordons: Int32Array;
   /** For each node, how many of its `manualCordons` come from `kubectl cordon`, which evicts no pods. */
@@ -292,8 +296,8 @@ export class NodeController {
   }
 
   /**
-   * Sets the time between taints in `zone`. If the zone is still waiting out its previous interval, the wait
-   * starts over with the new interval.
+   * Sets the time between taints in `zone`, in seconds. If the wait for the zone's next taint has not ended
+   * yet, the wait starts over with the new interval.
    */
   private setInterval(zone: number, interval: number): void {
     const { engine, events } = this.context;

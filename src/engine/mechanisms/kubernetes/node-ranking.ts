@@ -103,9 +103,9 @@ export class NodeRanking {
   }
 
   /**
-   * Returns the best feasible node for `pod`, or -1. `among` restricts the choice to the hosts that the
-   * scenario names as the initial placement. In that case, anti-affinity is the only required constraint that
-   * is enforced, because the pods of a running cluster may have been placed in any order and may be unevenly
+   * Returns the best feasible node for `pod`, or -1. `among`, if given, restricts the choice to the hosts
+   * that the scenario names as the initial placement. Of the required constraints, only anti-affinity is then
+   * enforced, because the pods of a running cluster may have been placed in any order and may be unevenly
    * spread.
    */
   best(pod: number, among?: readonly number[]): number {
@@ -321,7 +321,8 @@ export class NodeRanking {
     let kept = 0;
     for (let i = 0; i < count && kept < limit; i++) {
       const node = first + candidates[i];
-      // These are the percentages of the node that would remain free.
+      // `cpuLeft` and `memoryLeft` are the percentages of the node's CPU and memory that would remain free
+      // with the pod on it.
       const cpuLeft = (MAX_SCORE * (cores[node] - usedCpu[node] - reservedCpu)) / cores[node] + ROUNDING;
       const memoryLeft =
         (MAX_SCORE * (memory[node] - usedMemory[node] - reservedMemory)) / memory[node] + ROUNDING;
@@ -346,8 +347,8 @@ export class NodeRanking {
       const offset = constraint.maxSkew - 1;
       const isPlain = constraint.among === undefined && !constraint.isPerRevision;
       if (isPlain && this.topologyOf(first, constraint).name === PER_NODE_TOPOLOGY_NAME) {
-        // Every pod has a per-node spread constraint by default. Each node is then its own topology domain,
-        // so its pod count can be used without summing.
+        // Fast path for the per-node spread constraint that every pod has by default. Each node is its own
+        // topology domain, so the node's pod count can be used without summing.
         const { active, firstCount } = this.pods;
         const row = firstCount[this.pods.groupOf(pod)];
         const weight = log(count + 2);

@@ -11,7 +11,10 @@ import type { NodeDrainer } from "./drains.ts";
 /** The status of the drain that precedes planned work. */
 export type DrainOutcome = "waiting" | "drained" | "timed-out";
 
-/** The stages of a node while planned work drains it and stops its VM. */
+/**
+ * The stage of a node that is not cordoned for a planned stop of its VM. The other stages are `DRAINING` and
+ * `VM_STOPPED`.
+ */
 const UNAFFECTED = 0;
 const DRAINING = 1;
 const VM_STOPPED = 2;
@@ -52,7 +55,10 @@ export class PlannedDrains {
     return this.context.engine.queue.now >= this.deadline[node] ? "timed-out" : "waiting";
   }
 
-  /** Announces that the drain of `node` is given up. The work goes ahead if `isForced`. */
+  /**
+   * Announces that the drain of `node` has been abandoned. If `isForced` is set, the planned work goes ahead
+   * anyway. Otherwise the node is skipped.
+   */
   giveUp(node: number, isForced: boolean): void {
     const { events } = this.context;
     this.drains.reportBlocked(node);
@@ -109,7 +115,7 @@ export class PlannedDrains {
     if (this.isDraining(vm)) this.uncordon(this.nodeOfVm[vm]);
   }
 
-  /** Uncordons a node that has booted, if it was cordoned for its VM. */
+  /** Uncordons a node that has booted, if the node was cordoned so that planned work could stop its VM. */
   nodeReturned(node: number): void {
     if (this.vmStage[node] !== UNAFFECTED) this.uncordon(node);
   }

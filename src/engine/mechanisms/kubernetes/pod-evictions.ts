@@ -1,8 +1,9 @@
 /**
  * Removes pods from failed nodes (pkg/controller/tainteviction and pkg/controller/podgc). A pod is marked for
  * deletion when its toleration of the node's taint ends, but it stays until its kubelet confirms that it has
- * stopped. It is removed without that confirmation by the garbage collector if the Node is deleted or tainted
- * as out of service, and by Longhorn if Longhorn's pod deletion policy covers it.
+ * stopped. Two cases need no confirmation:
+ * - The garbage collector removes the pod if the Node is deleted or tainted as out of service.
+ * - Longhorn removes the pod if Longhorn's pod deletion policy covers it.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { MechanismContext } from "../context.ts";
@@ -74,7 +75,8 @@ export class PodEvictions {
   }
 
   /**
-   * Starts the quarantine of the deleted Nodes of `cluster` again, because a new controller has taken over.
+   * Restarts the `QUARANTINE` period for the pods of the deleted Nodes of `cluster`, because a new controller
+   * has taken over.
    */
   restart(cluster: number): void {
     for (const node of this.context.model.clusters[cluster].hosts)

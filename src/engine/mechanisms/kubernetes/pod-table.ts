@@ -52,7 +52,9 @@ export class PodTable {
   /** For each node, the cores that its pods request. `memory` holds their requested bytes. */
   readonly cpu: Float64Array;
   readonly memory: Float64Array;
-  /** For each workload, the number of pods that the API calls ready and that are not terminating. */
+  /**
+   * For each workload, the number of its pods that are Ready according to the API and are not terminating.
+   */
   readonly readyIn: Int32Array;
   /** For each workload, the number of its pods that are terminating. */
   readonly terminatingIn: Int32Array;
@@ -148,7 +150,10 @@ export class PodTable {
     return among?.reduce((ready, group) => ready + this.readyIn[group], 0) ?? this.readyIn[this.groupOf(pod)];
   }
 
-  /** Fills `counts` with the number of pods of the same workload and version as `pod` on each node. */
+  /**
+   * Fills `counts` with each node's number of pods that have the same workload and version as `pod`.
+   * Terminating pods count only if `withTerminating` is set.
+   */
   countRevision(pod: number, withTerminating: boolean, counts: Int32Array): Int32Array {
     counts.fill(0);
     for (const replica of this.replicasOf[this.groupOf(pod)])
@@ -204,7 +209,9 @@ export class PodTable {
     this.isTerminating[pod] = 0;
   }
 
-  /** Returns whether `pod` exists and the API calls it ready. A pod on a dead node can still be ready. */
+  /**
+   * Returns whether `pod` exists and is Ready according to the API. A pod on a dead node can still be Ready.
+   */
   isReadyPod(pod: number): boolean {
     return pod !== NONE && this.isReady[pod] === 1;
   }

@@ -9,8 +9,9 @@ import type { MechanismContext } from "../context.ts";
 import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 /**
- * The values of `ResourceQuotaAdmission.charge`, which select how much a pod counts against its quotas. A pod
- * that existed at time 0 counts as `exported`, and a pod created afterward as `later` (see `PodQuota.users`).
+ * The value of `ResourceQuotaAdmission.charge` for a pod that uses no quota. `EXPORTED` marks a pod that
+ * existed at time 0, which uses the amount `exported` in `PodQuota.users`. `LATER` marks a pod created
+ * afterward, which uses the amount `later`.
  */
 const NOTHING = 0;
 const EXPORTED = 1;
@@ -27,12 +28,12 @@ export class ResourceQuotaAdmission {
     this.charge = engine.arrays.uint8(pods.status.length);
   }
 
-  /** Charges a pod that exists at time 0, even if that exceeds a quota. */
+  /** Counts a pod that exists at time 0 against its quotas, even if that exceeds a quota. */
   begin(pod: number): void {
     this.charge[pod] = EXPORTED;
   }
 
-  /** Charges a new pod if all its quotas have room. Returns whether it is admitted. */
+  /** Counts a new pod against its quotas if all of them have room. Returns whether the pod is admitted. */
   admit(pod: number): boolean {
     if (this.charge[pod] === NOTHING && this.refusing(pod) === NONE) this.charge[pod] = LATER;
     return this.charge[pod] !== NOTHING;

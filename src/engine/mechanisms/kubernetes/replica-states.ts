@@ -1,7 +1,7 @@
 /**
- * Derives the state of each replica's instance, which is what services count, from the replica's pods. The
- * instance normally tracks the current pod. A deleted pod can keep serving while its kubelet has not learned
- * of the deletion, and the instance then tracks that pod until its successor runs.
+ * Derives the state of each replica's instance from the replica's pods. Services count instances rather than
+ * pods. The instance normally tracks the current pod. A deleted pod can keep serving while its kubelet has
+ * not learned of the deletion, and the instance then tracks that pod until its successor runs.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";

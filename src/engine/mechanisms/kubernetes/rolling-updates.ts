@@ -1,8 +1,8 @@
 /**
  * Updates of workloads (pkg/controller/deployment/rolling.go and the StatefulSet controller). A Deployment
- * has at most `maxSurge` extra pods and keeps all but `maxUnavailable` replicas ready, or with the Recreate
- * strategy stops all pods first. A StatefulSet replaces one pod at a time, from the highest ordinal. An
- * update that cannot proceed waits, because nothing rolls it back.
+ * has at most `maxSurge` extra pods and keeps all but `maxUnavailable` replicas ready. With the Recreate
+ * strategy, it stops all pods first instead. A StatefulSet replaces one pod at a time, starting from the
+ * highest ordinal. An update that cannot proceed waits, because nothing rolls it back.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";
@@ -178,8 +178,8 @@ export class RollingUpdates implements StageRunner {
     const [ready, unready] = [outdated.filter(isReady), outdated.filter((replica) => !isReady(replica))];
     let allowance = maxUnavailable;
     for (const replica of replicas) if (!this.isOutdated(replica) && !isReady(replica)) allowance--;
-    // The first `inPlace` unready pods fit within the `maxUnavailable` allowance and are replaced directly,
-    // so they get surge pods last. The other unready pods get surge pods first.
+    // Surge pods go first to the unready pods that exceed the `maxUnavailable` allowance. The first `inPlace`
+    // unready pods fit within the allowance and are replaced directly, so they get surge pods last.
     const inPlace = Math.max(0, allowance);
     let surges = outdated.filter(hasSurge).length;
     for (const replica of [...unready.slice(inPlace), ...ready.toReversed(), ...unready.slice(0, inPlace)]) {

@@ -1,7 +1,7 @@
 /**
  * The scheduling queue. Pending pods are taken by priority and then in order of creation. A pod that fits
  * nowhere may preempt others, or else waits until something in its cluster changes. The scheduler sees only
- * what the API knows, so it can bind a pod to a dead node that is not NotReady yet.
+ * what the API knows, so it can bind a pod to a dead node that is still marked Ready.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
@@ -149,9 +149,9 @@ export class PodScheduler {
     engine.queue.incident = pods.incident[replica];
     if (this.quotas?.admit(pod) === false) return;
     const hasSiblingFailed = this.failedIn[pods.groupOf(pod)] === this.pass;
-    // Skip the search if another pod of this workload has fit on no node in this pass. The pods of a workload
-    // have the same needs, unless a volume ties them to a location, a constraint counts pods per revision, or
-    // the model describes a live cluster.
+    // Run the search unless another pod of this workload has already found no node in this pass, since the
+    // pods of a workload normally have the same needs. Their needs can differ if a volume ties them to a
+    // location, a constraint counts pods per revision, or the model describes a live cluster.
     if (
       !hasSiblingFailed ||
       boundTo !== undefined ||

@@ -1,7 +1,7 @@
 /**
- * Delays the start of pods while a service, domain or node agent that they need in order to start is down. If
- * the dependency itself needs those pods (a start deadlock), responders bypass it until it is up, for example
- * by deleting a webhook's configuration.
+ * Delays the start of pods while one of their start dependencies (a service, domain or node agent) is down.
+ * If the dependency itself needs those pods (a start deadlock), responders bypass the dependency until it is
+ * up, for example by deleting a webhook's configuration.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
@@ -21,8 +21,8 @@ export class PodStartGate {
   /** For each component in `positions`, 1 while it is up or bypassed. */
   private readonly isMet: Uint8Array;
   /**
-   * For each component in `positions`, the replica whose start deadlock last caused responders to be called
-   * to bypass that component.
+   * For each component in `positions`, the replica whose start deadlock prompted the latest call for
+   * responders to bypass the component.
    */
   private readonly caller: Int32Array;
   private readonly circular: ReadonlySet<PodStartDependency>;

@@ -1,8 +1,9 @@
 /**
- * The attach-detach controller (pkg/controller/volume/attachdetach), for volumes that one node at a time can
- * attach. A volume stays attached while any pod of its replica is bound to the node, even a terminating pod
- * on a dead node. Once that pod is gone, the volume is detached if the kubelet confirms the unmount, the
- * node is out of service or Longhorn releases the volume, and otherwise by force after six minutes.
+ * The attach-detach controller (pkg/controller/volume/attachdetach), for volumes that only one node at a time
+ * can attach. A volume stays attached while any pod of its replica is bound to the node, even a terminating
+ * pod on a dead node. Once that pod is gone, the volume is detached if the kubelet confirms the unmount, the
+ * node is out of service, or Longhorn releases the volume. Otherwise the volume is detached by force after
+ * six minutes.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { KubernetesSettings } from "../../../model/kubernetes.ts";
@@ -18,7 +19,7 @@ const FORCED_DETACH_AFTER = 360;
 const LOOP_PERIOD = 0.1;
 
 /**
- * The attachment states of a volume. Each refers to the node recorded for that volume in
+ * The state of a volume that is attached to no node. The states that follow refer to the volume's node in
  * `VolumeAttachments.node`.
  */
 const DETACHED = 0;

@@ -48,8 +48,9 @@ export class WorkloadControllers {
 
   /**
    * Marks `pod` for deletion. If it is the current pod of a Deployment's replica, the surge pod takes its
-   * place. Without a surge pod, a new pod of `version` is created, or, if `version` is undefined, the replica
-   * waits until all old pods of the workload are gone. A static pod is restarted in place instead.
+   * place. If there is no surge pod, a new pod of `version` is created. If there is no `version` either, the
+   * replica waits until all old pods of the workload are gone. A static pod is restarted in place instead of
+   * being deleted.
    */
   replace(pod: number, version: number | undefined): void {
     const { pods, replicas, scheduler, kubelets } = this.deps;

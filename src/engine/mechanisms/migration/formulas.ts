@@ -51,8 +51,9 @@ export function downtimeStepSeconds(group: InstanceGroup, policy: MigrationPolic
 }
 
 /**
- * Returns the downtime limit after `step` increases, in seconds. With n steps, it starts at 1/n of the
- * target and rises evenly (downtime_steps in nova/virt/libvirt/migration.py).
+ * Returns the downtime limit after `step` increases, in seconds (downtime_steps in
+ * nova/virt/libvirt/migration.py). The limit starts at `downtimeTarget / downtimeSteps`, and rises in equal
+ * steps to `downtimeTarget`.
  */
 export function migrationDowntimeLimit(
   { downtimeTarget, downtimeSteps = 0 }: MigrationPolicy,
@@ -64,10 +65,11 @@ export function migrationDowntimeLimit(
 }
 
 /**
- * Returns the smallest amount of unsent memory, in bytes, that a pre-copy round reaches if the guest rewrites
- * `workingSet` bytes at `ratio` (above 1) times the transfer rate. It is less than the working set, because
- * QEMU checks during a round, before the guest has dirtied everything again. The formula is fitted to
- * emulated guests.
+ * Returns the minimum unsent memory, in bytes, during a pre-copy round in which the guest rewrites
+ * `workingSet` bytes at `ratio` (above 1) times the transfer rate:
+ * workingSet * ratio / (1 + ratio)
+ * This is less than the working set, because QEMU checks the unsent memory during a round, before the guest
+ * has dirtied everything again. The formula is fitted to emulated guests.
  */
 export function minUnsentMemoryBytes(workingSet: number, ratio: number): number {
   return (workingSet * ratio) / (1 + ratio);

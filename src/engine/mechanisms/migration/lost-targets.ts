@@ -66,8 +66,8 @@ export class StuckMigrationTargetTracker implements Mechanism {
   }
 
   /**
-   * Handles `host` being declared dead. Automatic recovery then removes its pods at once, and manual recovery
-   * leaves that to responders.
+   * Removes the pods on `host`, which has been declared dead, if the cluster's recovery is automatic. If
+   * recovery is manual, leaves their removal to responders.
    */
   hostGivenUp(host: number): void {
     if (!this.hasPods(host)) return;

@@ -273,7 +273,10 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     for (const instance of ascending(instances)) this.preCopy.connectionChanged(instance);
   }
 
-  /** Aborts all migrations to or from `host`. Post-copy guests that depend on it are lost. */
+  /**
+   * Aborts all migrations to or from `host`. Guests in post-copy are lost if `host` is their source or
+   * target.
+   */
   abortAllAt(host: number): void {
     const { model, state } = this.context;
     const { cluster } = model.hosts[host];
@@ -302,8 +305,8 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   }
 
   /**
-   * Takes a slot in the concurrency limits of `source` and its cluster for a migration that has no target
-   * host. Returns false, without taking a slot, if a limit has been reached.
+   * Counts a migration that has no target host against the concurrency limits of `source` and its cluster.
+   * Returns false, without counting it, if a limit has been reached.
    */
   takeSlot(source: number): boolean {
     if (!this.hasSlotAt(source)) return false;

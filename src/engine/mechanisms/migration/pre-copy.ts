@@ -55,15 +55,15 @@ const MIRRORING = 5;
 const CLOSING = 6;
 
 /**
- * A pre-copy round counts as making no progress if its size exceeds this fraction of the previous round's
- * size. The value is slightly below 1 to absorb rounding errors, and to limit any copy to a few thousand
+ * A pre-copy round counts as making no progress if it dirties more than this fraction of the bytes that it
+ * sends. The value is slightly below 1 to absorb rounding errors, and to limit any copy to a few thousand
  * rounds.
  */
 const NO_PROGRESS = 0.999;
 /**
  * The ratio of dirtied to sent bytes that triggers QEMU's auto-converge (migration/options.c, and
- * migration_trigger_throttle in migration/ram.c). After every two rounds above it, the guest loses a larger
- * percentage of its CPU time.
+ * migration_trigger_throttle in migration/ram.c). After every two rounds that exceed this ratio, the guest
+ * loses a larger percentage of its CPU time.
  */
 const THROTTLE_TRIGGER = 0.5;
 const THROTTLE_ROUNDS = 2;
@@ -106,8 +106,8 @@ export class PreCopy {
    */
   private readonly instance: Int32Array;
   /**
-   * The current step of each migration's memory copy, such as pre-copy or stop-and-copy. A memory copy has
-   * the same index in this and the following arrays.
+   * For each copy slot, the current stage of its memory copy, such as pre-copy or stop-and-copy. The
+   * following arrays are also indexed by copy slot.
    */
   private readonly stage: Uint8Array;
   private readonly rounds: Int32Array;
@@ -359,8 +359,8 @@ export class PreCopy {
   }
 
   /**
-   * Returns whether the unsent memory falls to at most `bytes` during a round, although the guest dirties
-   * memory faster than it is sent. This applies only if the policy checks for convergence within rounds.
+   * Returns whether the unsent memory drops to `bytes` or less partway through a round, even though the guest
+   * dirties memory faster than it is sent. Always returns false unless the policy sets `checksWithinRounds`.
    */
   private convergesWithinRound(copy: number, bytes: number): boolean {
     const ratio = this.dirtyRateOf(copy) / this.transfers.rate[copy];

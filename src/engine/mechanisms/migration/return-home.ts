@@ -2,7 +2,8 @@
  * Migrates displaced instances back to their home host, as Nutanix AHV does (policy `returnsHome`). An
  * instance's home is its initial host, or the last host that rebalancing or a placement rule moved it to. A
  * failure, a failure warning or maintenance can displace the instance. It returns once its home is available
- * and has capacity. With `returnsAfterMaintenance` alone, as on Proxmox VE, a restart gives it a new home.
+ * and has capacity. If the policy sets only `returnsAfterMaintenance`, as on Proxmox VE, the host on which an
+ * instance restarts becomes its home.
  *
  * When capacity becomes free, the return migrations are requested from a zero-delay timer. This lets restarts
  * of failed instances claim the capacity first.

@@ -1,6 +1,7 @@
 /**
  * Simulates the interruption at the end of a live migration: the guest's pause, followed by a network gap
- * until traffic reaches the target host. The instance is unavailable if the two together are noticeable.
+ * until traffic reaches the target host. The instance counts as unavailable if their total length satisfies
+ * `isNoticeablePause`.
  */
 
 import { mean, sample } from "../../../kernel/distributions.ts";

@@ -1,9 +1,10 @@
 /**
- * Decides which incident is to blame for an overloaded host. The first of these that applies is:
+ * Decides which incident is to blame for an overloaded host. It is the first of these that applies:
  * - The incident that slowed the host.
  * - The incident that keeps the most hosts of the cluster out of service.
- * - The incident that last did so, while its displaced instances still crowd the host.
- * - An incident with the cause "peak load", because the cluster is whole and still lacks capacity there.
+ * - The last incident that was blamed for keeping hosts out of service, if the host is still crowded with
+ *   displaced instances.
+ * - An incident with the cause "peak load", if the host lacks capacity although all hosts are in service.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { builtInCauseIndex } from "../../../model/parts.ts";

@@ -111,7 +111,10 @@ export class DegradationTracker implements Mechanism {
       this.refresh(parts.firstService + services.serviceOf[items[i]]);
   }
 
-  /** Returns the shortage of `part`, which must be up. */
+  /**
+   * Returns the code of the CPU or memory shortage (see shortage.ts) that degrades `part`, or NONE. `part`
+   * must be up.
+   */
   private shortageOf(part: number): number {
     const { model, state, parts } = this.context;
     if (part < parts.firstInstance) {
@@ -139,8 +142,8 @@ export class DegradationTracker implements Mechanism {
   }
 
   /**
-   * Returns the shortage of a degraded component in the first requirement of `service` that would be unmet
-   * without its degraded components, or -1.
+   * Finds the first requirement of `service` that would be unmet without its degraded components, and returns
+   * the shortage of one of those components. Returns -1 if there is no such requirement.
    */
   private shortageOfService(service: number): number {
     const { model, parts } = this.context;

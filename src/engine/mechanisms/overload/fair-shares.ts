@@ -29,8 +29,9 @@ export class HostResourceDivider {
   }
 
   /**
-   * Divides `capacity` among the first `count` instances. Reservations that exceed it, as on a slowed host,
-   * are scaled down in proportion. This takes O(count^2) time at worst, and usually two or three passes.
+   * Divides `capacity` among the first `count` instances. If the reservations total more than `capacity`, as
+   * on a slowed host, they are scaled down in proportion. This takes O(count^2) time at worst, and usually
+   * two or three passes.
    */
   divide(capacity: number, count: number): void {
     const { demand, shares, granted } = this;
@@ -54,9 +55,9 @@ export class HostResourceDivider {
         deficit += Math.max(0, this.floorOf(i) - perShare * shares[i]);
         surplus += Math.max(0, perShare * shares[i] - demand[i]);
       }
-      // If `deficit` exceeds `surplus`, the final amount per share is below `perShare`, so instances short of
-      // their reservation get exactly that reservation. Otherwise it is at least `perShare`, so instances
-      // with a surplus get exactly their demand.
+      // If `deficit` exceeds `surplus`, the final amount per share is below `perShare`, so instances that
+      // would fall short of their reservation get exactly that reservation. Otherwise the final amount is at
+      // least `perShare`, so instances that would get more than their demand get exactly that demand.
       for (let i = 0; i < count; i++) {
         if (granted[i] !== UNDECIDED) continue;
         const fair = perShare * shares[i];

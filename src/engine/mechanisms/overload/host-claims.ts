@@ -10,7 +10,7 @@ import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
 import type { MechanismContext } from "../context.ts";
 
-/** The relative tolerance for rounding errors when claims are compared with a capacity. */
+/** The relative tolerance for rounding errors when CPU or memory demand is compared with a capacity. */
 export const CAPACITY_CLAIM_TOLERANCE = 1e-9;
 
 /**
@@ -36,7 +36,7 @@ export class HostResourceDemand {
   private readonly peakPerCpu: Float64Array;
   /** For each cluster, the largest demand of any instance with random noise included, in cores per vCPU. */
   private readonly burstPerCpu: Float64Array;
-  /** For each cluster, the largest fraction of its configured memory that any instance occupies. */
+  /** For each cluster, the largest ratio of occupied to configured memory among its instances. */
   private readonly heldPerByte: Float64Array;
 
   constructor({ model, state }: MechanismContext) {
@@ -69,8 +69,8 @@ export class HostResourceDemand {
   }
 
   /**
-   * Returns whether the running instances on `host` need more memory than it has, or more cores than it has
-   * at the daily peak.
+   * Returns whether the running instances on `host` need more memory than the host has, or whether their
+   * daily peak CPU demand exceeds its cores.
    */
   isOverfull(host: number): boolean {
     const { cluster, cores } = this.model.hosts[host];

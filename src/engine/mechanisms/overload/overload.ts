@@ -21,7 +21,8 @@ import { CPU, encodeShortage, incidentOfShortage, MEMORY } from "./shortage.ts";
 
 /**
  * The values of `ClusterState.starved`. `UNANNOUNCED` means that an instance is starved from the moment it
- * starts, but no event has reported that yet. It lasts until the host is assessed, later in the same instant.
+ * starts, but no event has reported that yet. This state lasts until the host is assessed, later in the same
+ * instant.
  */
 const SUPPLIED = 0;
 const STARVED = 1;
@@ -182,8 +183,8 @@ export class HostOverloadTracker implements Mechanism {
     let count = 0;
     for (let host = this.due.pop(cluster); host !== NONE; host = this.due.pop(cluster))
       count = this.assess(host, count, limits);
-    // Starve instances before others recover, so that a service does not come up for zero seconds between the
-    // two changes.
+    // Apply all starvations before any recoveries, so that a service does not come up for zero seconds
+    // between the two changes.
     for (let i = 0; i < count; i++) if (this.isStarving(i, limits)) this.apply(i, STARVED);
     for (let i = 0; i < count; i++) if (!this.isStarving(i, limits)) this.apply(i, SUPPLIED);
     if (this.shortHosts[cluster] > 0) this.relief.request(cluster);
@@ -206,8 +207,8 @@ export class HostOverloadTracker implements Mechanism {
   }
 
   /**
-   * Calls `measure`, and then records which instances exceed the `degraded` limit and which incident caused
-   * that. Returns the index after the last instance in the scratch arrays.
+   * Calls `measure`, and then records a shortage, with the incident to blame, for each instance whose
+   * shortfall exceeds the `degraded` limit. Returns the index after the last instance in the scratch arrays.
    */
   private assess(host: number, first: number, { degraded }: OverloadLimits): number {
     const { model } = this.context;

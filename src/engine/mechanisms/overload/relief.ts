@@ -1,8 +1,9 @@
 /**
- * Simulates responders who rebalance an overloaded cluster by hand. Without them or a load balancer,
- * displaced instances would crowd the surviving hosts permanently. They plan for the daily peak, and move an
- * instance off the fullest host if both hosts then have a lower load than the source had. If the cluster has
- * a load balancer, they check only once, after a failure is over, so as not to undo its moves.
+ * Simulates responders who rebalance an overloaded cluster by hand. Without responders or a load balancer,
+ * displaced instances would crowd the surviving hosts permanently. Responders plan for the daily peak. They
+ * move an instance off the fullest host if that leaves both the source and the target below the source's
+ * previous load. If the cluster has a load balancer, responders check only once, after a failure is over, so
+ * as not to undo the balancer's moves.
  */
 import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";

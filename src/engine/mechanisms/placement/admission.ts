@@ -18,14 +18,15 @@ export class AdmissionControl implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
   /**
-   * For each instance group, the cores that admission control counts per instance: its reservation, or the
-   * policy's minimum if it has none. `memory` holds the corresponding bytes.
+   * For each instance group, the cores that admission control counts per instance. This is the instance's
+   * reservation, or the policy's minimum if the instance reserves no CPU. `memory` holds the corresponding
+   * bytes.
    */
   private readonly cpu: Float64Array;
   private readonly memory: Float64Array;
   /**
-   * For each cluster, the index of one instance group for each distinct combination of cores and memory
-   * reserved per instance.
+   * For each cluster, one representative instance group per distinct reservation size (the cores and memory
+   * reserved per instance).
    */
   private readonly groups: readonly (readonly number[])[];
   /** The hosts of each cluster in descending order of cores. `byMemory` orders them by memory. */
@@ -103,8 +104,8 @@ export class AdmissionControl implements Mechanism {
   }
 
   /**
-   * Returns the cores or bytes that admission control cannot count on: those of the host `without`, plus
-   * those of as many of the largest other hosts as the cluster must tolerate losing.
+   * Returns the cores or bytes that admission control cannot count on. This is the capacity of the host
+   * `without` plus that of the f largest other hosts, where f is the number of host failures to tolerate.
    */
   private excludedCapacity(
     cluster: number,

@@ -1,8 +1,8 @@
 /**
  * Tracks the failover hosts, which the dedicated admission policy keeps empty except for restarts. A scenario
- * gives only their number. They are chosen from the workers that exist at the start, taking the last ones in
- * the replication's host order. A host that the scenario names as an instance's only initial host is chosen
- * only if too few others exist.
+ * gives only their number, n. The failover hosts are the last n workers in the replication's host order,
+ * among those that exist at the start. A host that the scenario names as an instance's only initial host is
+ * chosen only if too few others exist.
  */
 import type { Model } from "../../../model/model.ts";
 import { workerHostsOf } from "../../../model/structure/host-roles.ts";
@@ -10,7 +10,9 @@ import type { MechanismContext } from "../context.ts";
 
 export class FailoverHosts {
   private readonly context: MechanismContext;
-  /** 1 for each failover host, or undefined if no cluster has the dedicated policy. */
+  /**
+   * For each host, 1 if it is a failover host. The array is undefined if no cluster has the dedicated policy.
+   */
   private readonly flags: Uint8Array | undefined;
   /** The hosts that the scenario names as the only initial host of some instance. */
   private readonly named: ReadonlySet<number>;

@@ -38,8 +38,8 @@ export class AntiAffinityRaces implements Mechanism {
       const { kind, must, instances, placeOfHost } = rule;
       if (kind !== "separate" || !must || instances.length < 2 || this.delayOf(instances[0]) === Infinity)
         continue;
-      // Only rules that separate by host are Nova server groups. A rule about racks or zones represents
-      // servers that are pinned to their zones, and cannot race.
+      // Skip rules that separate by rack or zone. They stand for servers pinned to different zones, which
+      // never compete for a host. Only per-host rules are Nova server groups.
       const hosts = clusterHostsOfRule(model, rule);
       if (new Set(hosts.map((host) => placeOfHost[host])).size < hosts.length) continue;
       for (const instance of instances)
@@ -78,8 +78,8 @@ export class AntiAffinityRaces implements Mechanism {
   }
 
   /**
-   * Returns whether `rival` is being evacuated and has not passed the late anti-affinity check yet. If so,
-   * the race fails its evacuation too.
+   * Returns whether the race also fails the move of `rival`. It does if `rival` is being evacuated and has
+   * not passed the late anti-affinity check yet.
    */
   failsToo(rival: number): boolean {
     return this.context.state.phase[rival] === INSTANCE_STARTING && this.isUnchecked(rival);

@@ -63,8 +63,8 @@ export class HostEligibilityCheck {
   private readonly context: MechanismContext;
   private readonly failoverHosts: FailoverHosts;
   /**
-   * 1 for each instance without special restrictions, such as a CPU generation or a size limit. Only failover
-   * hosts, placement rules and a lack of room can keep it off a host.
+   * 1 for each instance that has no special restriction, such as a minimum CPU generation or host size. Only
+   * a host's failover role, placement rules or a lack of room can keep such an instance off a host.
    */
   private readonly isOrdinary: Uint8Array;
 
@@ -75,8 +75,9 @@ export class HostEligibilityCheck {
   }
 
   /**
-   * Returns whether `host`, which is known to have the unreserved CPU and memory, can take `instance`. This
-   * is the frequent case of `refusal`, so it skips the checks that cannot apply.
+   * Returns whether `host` can take `instance`, given that the host is known to have enough unreserved CPU
+   * and memory. This is a fast path of `refusal` for the frequent case, and skips the checks that cannot
+   * apply.
    */
   acceptsWithRoom(
     instance: number,

@@ -1,8 +1,8 @@
 /**
  * Resets a simulation to the initial placement of a replication, in which the scheduler breaks ties at
- * random. One random placement (a draw) can leave an instance without a host although another would fit it.
- * An administrator would have resolved that before going into production, so such a draw is rejected and
- * repeated.
+ * random. One random placement (a draw) can leave an instance without a host, although a different draw would
+ * place it. An administrator would have resolved that before going into production, so such a draw is
+ * rejected and repeated.
  */
 import type { StateArraysSnapshot } from "../../../kernel/arrays.ts";
 import type { Model } from "../../../model/model.ts";

@@ -120,9 +120,9 @@ export class HostSelector implements Mechanism {
   }
 
   /**
-   * Returns the distinct reasons why the other hosts refuse `instance`, in the order of the checks. If some
-   * host can take it, the list is empty, or holds only "not chosen" if Proxmox VE's HA would not choose such
-   * a host.
+   * Returns the distinct reasons why the other hosts refuse `instance`, in the order of the checks. The list
+   * is empty if some host can take the instance. As an exception, it holds only "not chosen" if Proxmox VE's
+   * HA would choose none of the suitable hosts.
    */
   refusalsOf(instance: number, options: PlacementOptions): PlacementRefusal[] {
     const { model, state } = this.context;
@@ -188,8 +188,8 @@ export class HostSelector implements Mechanism {
 
   /**
    * Returns the host that Proxmox VE's HA chooses for the instance, or -1. In `whatif`, the inventory does
-   * not show which scheduler HA uses, so if HA's choice cannot take the instance, another suitable host is
-   * returned. If `isReported` is true, an event reports the refused choice.
+   * not show which scheduler HA uses. There, if the chosen host cannot take the instance, this method returns
+   * another suitable host and, if `isReported` is true, emits `haChoiceRefused`.
    */
   private byGuests(group: InstanceGroup, isReported: boolean): number {
     const { model, events } = this.context;

@@ -49,7 +49,10 @@ export class VmPreemptionPlanner {
     return best;
   }
 
-  /** Returns the VMs that must leave `host` for `instance`, or none if that would not make enough room. */
+  /**
+   * Returns the VMs that must leave `host` to make room for `instance`. The list is empty if preemption
+   * cannot make enough room.
+   */
   private victimsOn(host: number, instance: number): number[] {
     const { model, state } = this.context;
     const { priority, reservedCpu, reservedMemory } = state.groupOf(instance);

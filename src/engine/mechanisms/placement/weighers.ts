@@ -85,7 +85,7 @@ export class NovaHostScorer {
     // Shortcut: `alone` is the emptiest host that violates no soft anti-affinity rule. Return it if no
     // violating host could beat it. A violating host scores at most 2 for capacity (1 for memory, 1 for CPU).
     // No host has more than `maxOthers` violations, so each violation costs at least 1 / maxOthers after
-    // scaling. Its total is therefore at most 2 - 1 / maxOthers.
+    // scaling. A violating host's total is therefore at most 2 - 1 / maxOthers.
     if (alone !== NONE && this.capacityWeight(alone) > 2 - 1 / maxOthers + ROUNDING) return alone;
     const shared = position === NONE ? undefined : this.hostsWithOthers(position);
     if (shared === undefined) return this.bestOfAll();

@@ -1,8 +1,8 @@
 /**
  * Tracks the clients of silent quorum members, which are running but answer no requests. Each of the n
- * responsive members receives 1/n of the requests. Because a service is either up or down, the model follows
- * one random client and counts the service as down while that client's member is silent, which gives the same
- * expected downtime.
+ * responsive members receives 1/n of the requests. A service cannot be partly down, so the model follows one
+ * random client and counts the service as down while that client's member is silent. This gives the same
+ * expected downtime as following all clients.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { UNNOTICED_PAUSE_MAX } from "../../../model/effects.ts";
@@ -13,7 +13,7 @@ import type { QuorumMembers } from "./members.ts";
  * The values of `SilentMemberClientTracker.status`. `NOT_BLOCKING` means that no client waits for the member.
  */
 const NOT_BLOCKING = 0;
-/** The member hangs, but not yet for long enough to fail a request. */
+/** The status of a member that hangs, but not yet for long enough to fail a request. */
 const HANGING = 1;
 const BLOCKING = 2;
 

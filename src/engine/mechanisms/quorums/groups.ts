@@ -1,13 +1,14 @@
 /**
  * Simulates quorum groups, such as an etcd cluster, with Raft leader election. A group serves while it has a
  * leader and a majority of its members can vote. A member whose disk is destroyed cannot vote until it is
- * replaced, which itself needs a majority. The manual recovery of a lost majority is in rebuilds.ts.
+ * replaced, and the replacement needs a majority. The manual recovery of a lost majority is in rebuilds.ts.
  *
- * A leader that is only paused, stalled or unreachable keeps its office if it returns before a follower times
- * out. A leader without a majority steps down after T to 2T (CheckQuorum in etcd-io/raft).
+ * A leader that is only paused, stalled or unreachable remains the leader if it returns before a follower
+ * times out. A leader without a majority steps down after one to two election timeouts (CheckQuorum in
+ * etcd-io/raft).
  *
  * Galera has no leader, and waits for every member. Any member that goes silent is therefore handled like a
- * lost leader, and its exclusion after T like an election.
+ * lost leader. Its exclusion, after one election timeout, is handled like an election.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -186,8 +187,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Stalls or resumes the quorum members that are `host` itself, when its storage fails or returns. This
-   * applies only to groups that keep their log on that storage (`hangsWithHost`).
+   * Stalls or resumes `host` as a quorum member when its storage fails or returns. Instances on the host are
+   * not affected. This applies only to groups that keep their log on that storage (`hangsWithHost`).
    */
   hostStorageChanged(host: number, isStalled: boolean): void {
     const { start, items } = this.members.membersAt;
@@ -305,8 +306,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Returns whether Galera waits for `member`, which it has just lost. It does not wait after a graceful
-   * shutdown, or for a member that it has already excluded because of a stalled disk.
+   * Returns whether a Galera group waits for `member`, which has just lost its vote. The group does not wait
+   * after a graceful shutdown, or for a member that was already excluded because of a stalled disk.
    */
   private isAwaited(member: number): boolean {
     const { model, engine } = this.context;

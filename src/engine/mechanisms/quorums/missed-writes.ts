@@ -8,7 +8,10 @@ import type { QuorumMembers } from "./members.ts";
 export class QuorumMemberLagTracker {
   private readonly context: MechanismContext;
   private readonly members: QuorumMembers;
-  /** For each member, the time in seconds from which it has received no writes, or Infinity. */
+  /**
+   * For each member, the time in seconds since which it has received no writes, or Infinity if it is up to
+   * date.
+   */
   private readonly missingSince: Float64Array;
   /** For each group, the time at which it last lost its leader, in seconds. */
   private readonly lastWrite: Float64Array;

@@ -1,9 +1,9 @@
 /**
  * Simulates the manual recovery of quorum groups. Responders rebuild a group that has lost its majority: they
- * form a smaller group from the surviving members, and the others later rejoin as replacements. They first
- * wait a while for the majority to return, unless too few disks remain or all members are back and only need
- * a bootstrap. They restore a backup if all disks are destroyed, or if the wait ends and only members without
- * a disk are up.
+ * form a smaller group from the surviving members, and the other members later rejoin as replacements.
+ * Responders first wait a while for the majority to return. They skip this wait if too few disks remain, or
+ * if all members are back and only need a bootstrap. They restore a backup if all disks are destroyed, or if
+ * the wait ends and only members without a disk are up.
  *
  * The work starts only when responders have arrived and are on duty. If the scenario has a team, each
  * responder works on one group at a time.

@@ -124,8 +124,8 @@ export class QuorumMemberReplacements {
 }
 
 /**
- * Returns, for each member of each quorum group, whether it is replaced without responders. A machine health
- * check replaces the VMs of its nodes, but only power-cycles a physical node.
+ * Returns, for each member of each quorum group, whether it is replaced without responders. A Kubernetes
+ * machine health check replaces a node that is a VM, but only power-cycles a physical node.
  */
 function automaticMembers(model: Model): boolean[] {
   const { quorums, hosts, clusters } = model;

@@ -17,16 +17,15 @@ import type { DeschedulerEvictions } from "./evictions.ts";
 import { EXCLUDED_HOST_LOAD, HostLoads } from "./loads.ts";
 
 /**
- * The reserved fraction of a host's capacity is rounded to a multiple of 1 / SHARE_UNITS, so that rounding
- * errors in sums do not break ties.
+ * The number of rounding units in a host's capacity. Its reserved fraction is rounded to a multiple of 1 /
+ * SHARE_UNITS, so that rounding errors in sums do not break ties.
  */
 const SHARE_UNITS = 1e10;
 
 /**
- * A threshold for choosing how to find a migration target. If an instance may run on only a few hosts,
- * sorting those by load is faster than scanning the whole cluster. "Few" means at most this fraction of the
- * cluster's hosts. They must also lie in at most `FEW_PLACES` failure domains (or hosts, for a per-host
- * rule).
+ * The largest fraction of a cluster's hosts that `targetsFor` sorts separately. If an instance may run on so
+ * few hosts, sorting them by load is faster than scanning the whole cluster. The hosts must also lie in at
+ * most `FEW_PLACES` failure domains (or hosts, for a per-host rule).
  */
 const NARROW = 1 / 8;
 const FEW_PLACES = 16;
@@ -164,10 +163,10 @@ export class ClusterLoadView {
   }
 
   /**
-   * Saves work by skipping hourly demand updates that would not need rebalancing. The day's demand is known
-   * in advance, so future host loads can be computed. Updates resume by the first hour in which the standard
-   * deviation of those loads reaches `deviation`, or when the cluster changes. Does nothing while migrations
-   * are pending.
+   * Skips the hourly demand updates that would not trigger rebalancing, to save work. The day's demand is
+   * known in advance, so future host loads can be computed. Updates resume no later than the first hour in
+   * which the standard deviation of those loads reaches `deviation`, or when the cluster changes. Does
+   * nothing while migrations are pending.
    */
   restWithin(deviation: number): void {
     const { uses, loads, cluster } = this;

@@ -86,7 +86,7 @@ export class DeschedulerMoveFinder implements MoveFinder {
   }
 
   /**
-   * Stores in `excess` how much of each resource `host` uses beyond the upper threshold plus `tolerance`. The
+   * Stores in `excess` the amount of each resource that `host` uses above the load `above + tolerance`. The
    * amount is negative if the host uses less, and -Infinity for a resource that does not count.
    */
   private measureExcess(host: number, tolerance: number): void {

@@ -94,9 +94,9 @@ export class DrsMoveFinder implements MoveFinder {
   }
 
   /**
-   * Considers moving each instance on the host with index `from` in the cluster to the least loaded host that
-   * can take it, and selects the move that evens out the host loads most. The target's load must be below
-   * `ceiling`. Returns false if no move is worthwhile.
+   * Selects the move off the host at position `from` that evens out the host loads most. Each instance is
+   * tried on the least loaded host that can take it and has a load below `ceiling`. Returns false if no move
+   * is worthwhile.
    */
   private findFrom(from: number, order: Int32Array, ceiling: number): boolean {
     const balance = this.balance;

@@ -31,8 +31,8 @@ export function toleratedDeviation(threshold: number, hosts: number): number {
 
 /**
  * Returns how far the load of a single host may be from the mean load before DRS acts. VMware's formula
- * implies this limit for any number of hosts, so it needs a separate check only beyond
- * `DRS_FORMULA_MAX_HOSTS`.
+ * implies this limit for any number of hosts. The limit therefore needs a separate check only in clusters
+ * larger than `DRS_FORMULA_MAX_HOSTS`, where that formula is no longer used.
  */
 export function toleratedDistanceFromMean(threshold: number): number {
   return threshold <= 1 ? Infinity : (5 - threshold + ROUNDING) * STEP;

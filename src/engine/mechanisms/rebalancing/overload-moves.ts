@@ -35,9 +35,9 @@ export class OverloadMoveFinder implements MoveFinder {
   }
 
   /**
-   * Selects an instance to move off the overloaded host at position `from`: the movable one with the largest
-   * CPU demand that does not exceed `excess` and has a target host. `excess` is the host's load above the
-   * mean, in cores. Returns false if there is no such instance.
+   * Selects an instance to move off the overloaded host at position `from`, or returns false if none
+   * qualifies. An instance qualifies if it is movable, has a target host, and demands at most `excess` cores.
+   * The one with the largest CPU demand wins. `excess` is the host's demand minus the mean demand.
    */
   private findFrom(from: number, excess: number, above: number): boolean {
     const { state, hosts } = this.balance;

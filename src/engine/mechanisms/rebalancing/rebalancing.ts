@@ -204,9 +204,9 @@ export class Rebalancing implements Mechanism {
   }
 
   /**
-   * Migrates `instance` to `host` if possible, or restarts the instance if the strategy evicts and its
-   * eviction policy is to restart. The first move of a rebalancing run opens the incident that all moves of
-   * that run belong to.
+   * Migrates `instance` to `host` if possible. Under a descheduler strategy, an instance whose eviction
+   * policy calls for a restart is restarted instead. The first move of a rebalancing run opens the incident
+   * that all moves of that run belong to.
    */
   private request(cluster: number, instance: number, host: number, reason: MigrationReason): void {
     const { evictions } = this;

@@ -43,7 +43,10 @@ export class RelativeDeviationMoveFinder implements MoveFinder {
     return this.instance !== NONE;
   }
 
-  /** Records the best migration of `instance` from the host at position `from`, if it is the best so far. */
+  /**
+   * Finds the best target for `instance`, which is on the host at position `from`. Records that migration if
+   * it beats the best move found so far.
+   */
   private tryMove(instance: number, from: number, order: Int32Array): void {
     const { balance } = this;
     const { loads } = balance;

@@ -14,7 +14,7 @@ export class RuleRepairPlanner {
   private readonly context: MechanismContext;
   private readonly placement: HostSelector;
 
-  // The instance for which `hostObeying` is currently searching a host.
+  // The instance for which `hostObeying` or `hostJoining` is currently searching for a host.
   private instance = NONE;
   private readonly isOther = (host: number) => host !== this.context.state.hostOf[this.instance];
 

@@ -12,8 +12,8 @@ export function hasRetrySchedule({ attempts, backOff = 0 }: RecoveryPolicy): boo
 }
 
 /**
- * Returns the time of the next start after `failures` failed ones, or Infinity if the platform gives up.
- * `first` is the time of the first failure. All times are in seconds.
+ * Returns the time of the next start attempt after `failures` failed attempts, or Infinity if the platform
+ * gives up. `first` is the time of the first failure. All times are in seconds.
  */
 export function drawRetryTime(
   { attempts, retryEvery, handling, backOff = 0 }: RecoveryPolicy,

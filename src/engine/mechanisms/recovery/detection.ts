@@ -201,8 +201,8 @@ export class HostFailureDetection implements Mechanism {
 
   /**
    * Handles the end of a fault that disconnected `host`. If the host is connected again and all its instances
-   * kept running, the timers that would declare it dead are canceled. Under the `leave` policy, a
-   * disconnection starts no such timers, so that step is skipped.
+   * kept running, the timers that would declare it dead are canceled. If `whenSilent` is "leave", a
+   * disconnection starts no such timers, so nothing is canceled.
    */
   hostReconnected(host: number): void {
     const { whenSilent } = this.clusterOf(host).recovery;
@@ -341,9 +341,9 @@ export class HostFailureDetection implements Mechanism {
   }
 
   /**
-   * Returns the host that wins an election in `cluster`, or -1 if none is up and connected. Hosts have a
-   * random order of precedence in each replication. If hosts are ranked in scenario order instead, the last
-   * one wins.
+   * Returns the host that wins an election in `cluster`, or -1 if no host is up and connected. Hosts have a
+   * random order of precedence in each replication. If ties are broken by scenario order instead of at
+   * random, the last connected host wins.
    */
   private successor(cluster: number): number {
     const { model, state } = this.context;

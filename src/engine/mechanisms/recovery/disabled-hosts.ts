@@ -1,8 +1,8 @@
 /**
  * Keeps a host disabled after its evacuation, as Masakari does (engine/drivers/taskflow/host_failure.py). The
  * host takes no instances until it is back and responders have enabled it through the management plane.
- * Responders are called when the host returns. If they arrive sooner because another instance cannot find a
- * host, they enable it then.
+ * Responders are called when the host returns. They enable it sooner if they arrive earlier for an instance
+ * that cannot find a host.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";
@@ -60,8 +60,8 @@ export class DisabledHosts implements Mechanism {
   }
 
   /**
-   * Handles a lack of capacity in `cluster`. The responders who handle the current incident enable its
-   * reconnected hosts, if they can do so sooner than already scheduled.
+   * Handles a lack of capacity in `cluster`. The responders to the current incident enable the cluster's
+   * disabled hosts that have reconnected, if they can do so sooner than already scheduled.
    */
   capacityLacking(cluster: number): void {
     if (this.ready.count === 0) return;

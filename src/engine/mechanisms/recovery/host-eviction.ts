@@ -31,8 +31,8 @@ export class HostEviction implements Mechanism {
    */
   hostEvicted(host: number): void {
     const { model, state } = this.context;
-    // If the platform does not evict, as in an OpenStack evacuation without fencing, the remaining instances
-    // get no order to stop.
+    // Only an eviction orders the remaining instances to stop. Other recoveries, such as an OpenStack
+    // evacuation without fencing, give no such order.
     if (model.clusters[model.hosts[host].cluster].recovery.whenSilent === "evict") this.isEvicted[host] = 1;
     let instance = state.firstOn[host];
     while (instance >= 0) {

@@ -35,7 +35,7 @@ export class LockTakeover implements Mechanism {
   private readonly hasNetworkArray: readonly boolean[];
   /** The hosts that send neither network nor datastore heartbeats, and still hold instances to restart. */
   private readonly silent: BitSet;
-  /** The silent hosts that have been declared dead. */
+  /** The hosts in `silent` that have been declared dead. */
   private readonly declared: BitSet;
 
   constructor(context: MechanismContext, deps: LockTakeoverDependencies) {

@@ -14,8 +14,8 @@ import type { HealthyHostGate } from "./host-health.ts";
 /** The size of the first batch of peers, and the smallest size of later batches. */
 const LEAST_BATCH = 3;
 /**
- * The divisor that sizes each batch after the first. Such a batch holds the peers left after the first batch
- * divided by this value, but at least `LEAST_BATCH` peers.
+ * The divisor that sets the size of each batch of peers after the first:
+ * size = max(LEAST_BATCH, floor((peers - LEAST_BATCH) / LATER_BATCHES))
  */
 const LATER_BATCHES = 10;
 
@@ -115,7 +115,8 @@ export class SelfRemediationPeerCheck implements Mechanism {
       if (state.hostPhase[host] !== HOST_UP || this.lacksAgent[host] === 1) continue;
       const segment = this.segmentOf(host);
       const answers = segment === NO_NETWORK ? 0 : (isWorker[host] === 1 ? workersIn : hostsIn)[segment] - 1;
-      // The only worker of a cluster has no peers to ask, and considers itself healthy.
+      // `workers > isWorker[host]` exempts a cluster's only worker, which has no peers to ask and considers
+      // itself healthy.
       const isAlone = answers === 0 && workers > isWorker[host] && !(isManaged && segment === MAIN);
       const timer = this.rebootTimer + host;
       if (!isAlone) engine.queue.cancel(timer);

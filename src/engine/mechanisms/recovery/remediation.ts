@@ -1,12 +1,12 @@
 /**
- * Takes a host from being noticed as failed to being declared dead, on platforms where that can go wrong. The
- * steps are admission, fencing, reporting and preparation. If one of them fails, the verdict is withheld and
- * responders restart the host's instances.
- * - A node health check (medik8s) admits a host only while enough hosts are healthy and no upgrade runs,
- *   and it admits one control-plane host at a time. It admits a waiting host as soon as it can.
+ * Remediates a host from the moment its failure is noticed until it is declared dead, on platforms where that
+ * process can fail. The steps are admission (accepting the host for remediation), fencing, reporting and
+ * preparation. If a step fails, the host is not declared dead, and responders restart its instances.
+ * - A node health check (medik8s) admits a host only while enough hosts are healthy and no upgrade runs, and
+ *   it admits one control-plane host at a time. It admits a waiting host as soon as it can.
  * - A host monitor (Masakari) sends one notification per failure. It retries briefly while the management
  *   plane is down, and never returns to a host that it has given up on.
- * Fencing through a BMC fails if the host has no power, and is not repeated.
+ * - Fencing through a BMC fails if the host has no power, and is not repeated.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
@@ -31,8 +31,7 @@ const DONE = 6;
 /** The interval at which a node health check polls for the end of an upgrade, in seconds. */
 const UPGRADE_POLL = 60;
 /**
- * The time for a self-remediating host to ask its peers that is already included in the policy's `fencing`
- * time, in seconds.
+ * The part of the policy's `fencing` time that a self-remediating host spends asking its peers, in seconds.
  */
 const LEAST_PEER_TIME = 30;
 
@@ -136,8 +135,8 @@ export class HostRemediation implements Mechanism {
     const { model, state } = this.context;
     const isManaged = state.isManaged(model.hosts[host].cluster);
     const step = this.step[host];
-    // A host monitor can fence while the management plane is down. Reporting fails then, and every other step
-    // waits until `reconsider` resumes it.
+    // A host monitor (Masakari) can fence a host while the management plane is down. Without the management
+    // plane, the `REPORTING` step fails, and every other step waits until `reconsider` resumes it.
     if (step === FENCING && (isManaged || this.policyOf(host).remediation === "notification"))
       this.fence(host);
     else if (step === REPORTING && !isManaged) this.abandon(host, "report");
@@ -173,8 +172,8 @@ export class HostRemediation implements Mechanism {
     if (recovery.remediation !== "health-check") return undefined;
     if (recovery.pausesForUpgrades && this.isUpgrading(cluster)) return "upgrade";
     if (controllers === undefined || !controllers.includes(host)) return undefined;
-    // Only one control-plane host is remediated at a time. Its remediation counts until the host is healthy
-    // again, even if it is `DONE` or `ABANDONED`.
+    // Only one control-plane host is remediated at a time. Its remediation blocks the others until the host
+    // is healthy again, even if its step is `DONE` or `ABANDONED`.
     for (const other of controllers) if (other !== host && this.step[other] > HELD) return "controller";
     return undefined;
   }

@@ -36,7 +36,7 @@ export class ReservedHosts implements Mechanism {
 
   /**
    * Assigns a reserved host to the evacuation of `host`, if it needs one, and turns the reserved host into an
-   * ordinary host. A reserved host must be in service.
+   * ordinary host. The caller must first check with `isLackingFor` that a reserved host is in service.
    */
   takeFor(host: number): void {
     if (this.taken === undefined || !this.isNeededFor(host)) return;

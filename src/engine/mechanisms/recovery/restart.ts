@@ -138,7 +138,7 @@ export class RestartCoordinator implements Mechanism {
 
   /**
    * Kills `instance` and requests its restart on any host with capacity, or on the same host if it cannot
-   * move.
+   * move. If its group has its own `recovery`, notifies responders instead.
    */
   kill(instance: number): void {
     if (this.isPod(instance)) return;
@@ -161,8 +161,8 @@ export class RestartCoordinator implements Mechanism {
   }
 
   /**
-   * Marks the guest of `instance` as permanently hung, and requests a reset from the platform or from
-   * responders.
+   * Marks the guest of `instance` as hung until it is reset, and requests that reset from the platform or
+   * from responders.
    */
   guestHung(instance: number): void {
     if (this.isPod(instance)) return;
@@ -196,8 +196,8 @@ export class RestartCoordinator implements Mechanism {
   }
 
   /**
-   * Forces the start that `instance` has just begun to get stuck, for importance sampling. `ofTimeout`
-   * selects the failure modes that follow a disk timeout instead of those that follow any crash.
+   * Makes the current start of `instance` get stuck, for importance sampling. The failure mode is one that
+   * follows a disk timeout if `ofTimeout` is true, and otherwise one that can follow any crash.
    */
   forceStuckStart(instance: number, ofTimeout: boolean): void {
     this.starts.forceStuck(instance, ofTimeout);

@@ -41,9 +41,9 @@ export class RestartWaitCache {
    */
   private readonly kinds: Int32Array;
   /**
-   * Detects when the cached reason why a cluster's instances cannot restart (`commonShortage`) is stale. For
-   * each cluster, it holds the count of changes to the hosts as of the last scan of the restart queue. The
-   * reason is stale if `totals.hostChanges` has advanced since.
+   * For each cluster, the value of `totals.hostChanges` (the count of changes to its hosts) at the last scan
+   * of its restart queue. If that count has advanced since, the cached wait reason in `commonShortage` is
+   * stale.
    */
   private readonly hostChanges: Int32Array;
 
@@ -61,10 +61,11 @@ export class RestartWaitCache {
   private pass = 0;
   private readonly staysIn: Float64Array;
   // A cache of failed searches for a host, with one entry per kind of instance (same resource needs and
-  // placement rules): - `epoch`: the cache's version. Incrementing it invalidates all entries. -
-  // `failedAfter`: the version in which each entry was written. - `found`: why each search failed,
-  // `WAITS_FOR_CAPACITY` (all hosts full) or `WAITS_FOR_HOST` (hosts possibly just busy with   other
-  // restarts).
+  // placement rules):
+  // - `epoch`: the cache's version. Incrementing it invalidates all entries.
+  // - `failedAfter`: the version in which each entry was written.
+  // - `found`: why each search failed, `WAITS_FOR_CAPACITY` (all hosts full) or `WAITS_FOR_HOST` (hosts
+  //   possibly just busy with other restarts).
   private epoch = 0;
   private failed = 0;
   private isAnyStranded = false;

@@ -35,8 +35,8 @@ export class StuckStartSampler {
   }
 
   /**
-   * Draws which failure mode makes the start of `instance` get stuck, given that it does get stuck.
-   * `ofTimeout` selects the modes that follow a disk timeout instead of those that follow any crash.
+   * Draws the failure mode for a start of `instance` that is known to get stuck. It draws from the modes that
+   * follow a disk timeout if `ofTimeout` is true, and otherwise from those that can follow any crash.
    */
   drawGivenStuck(instance: number, ofTimeout: boolean): number {
     const { startFailures } = this.context.state.groupOf(instance);

@@ -111,8 +111,8 @@ export class LostInstanceStarter {
   /** For each instance, 1 while the platform itself is trying to start it. */
   private readonly isRequested: Uint8Array;
   /**
-   * For each instance, 1 if it has had to wait for a host or storage. Responders must then check the instance
-   * again before they start it.
+   * For each instance, 1 if it has had to wait for a host or storage. Responders must then check the returned
+   * host or storage before they start the instance.
    */
   private readonly needsCheck: Uint8Array;
   /**
@@ -217,8 +217,8 @@ export class LostInstanceStarter {
   }
 
   /**
-   * Records that the host of the lost `instance` has returned, so responders must check it before a manual
-   * start.
+   * Records that the host of the lost `instance` has returned, so responders must check the host before a
+   * manual start.
    */
   hostReturnedFor(instance: number): void {
     this.journal.changing(instance);
@@ -560,8 +560,8 @@ export class LostInstanceStarter {
   }
 
   /**
-   * Leaves `instance` to responders, who begin again if they were already at work on it. Returns true if the
-   * instance leaves the restart queue.
+   * Fails the evacuation of `instance` and leaves it to responders. Any work that they have already done on
+   * it must be repeated. Returns true if the instance leaves the restart queue.
    */
   private failEvacuation(instance: number, reason: EvacuationFailure): boolean {
     this.context.events.evacuationFailed(instance, reason);
@@ -635,8 +635,8 @@ export class LostInstanceStarter {
   }
 
   /**
-   * Returns whether the platform is expected to restart `instance` on another host. This requires that the
-   * timer that will declare its `host` dead is running, and that the instance may be restarted elsewhere.
+   * Returns whether the platform is expected to restart `instance` on another host. The timer that will
+   * declare `host` dead must be running, and the instance must be allowed to restart elsewhere.
    */
   isRestartedElsewhere(instance: number, host: number): boolean {
     const isDeciding = this.deps.detection.isDeciding(host);
@@ -645,7 +645,8 @@ export class LostInstanceStarter {
 
   /**
    * Starts `instance` on `host` after the time that the platform needs to prepare a restart. An instance with
-   * ephemeral disks loses them if it changes hosts. `wait` is the time until the host has room, in seconds.
+   * ephemeral disks loses them if it changes hosts. `wait` is an additional delay until `host` has free
+   * capacity, in seconds.
    */
   private startHandled(instance: number, host: number, wait = 0): void {
     const lostOn = this.lostOn[instance];
@@ -705,8 +706,8 @@ export class LostInstanceStarter {
   }
 
   /**
-   * Forces the start that `instance` has just begun to get stuck. `ofTimeout` selects the failure modes that
-   * follow a disk timeout instead of those that follow any crash (see `stuckStartChance`).
+   * Makes the current start of `instance` get stuck. The failure mode is one that follows a disk timeout if
+   * `ofTimeout` is true, and otherwise one that can follow any crash (see `stuckStartChance`).
    */
   forceStuck(instance: number, ofTimeout: boolean): void {
     if (!ofTimeout && this.stuckBy[instance] !== NONE) return;

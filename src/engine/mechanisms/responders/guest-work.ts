@@ -12,13 +12,13 @@ import type { MechanismContext } from "../context.ts";
 import type { Responders } from "./responders.ts";
 
 /**
- * The task of starting a guest that is off. The start takes effect at the beginning of the task, and the
- * responder then watches the batch of guests.
+ * The code of the task of starting a guest that is off. A responder starts a batch of guests and then watches
+ * them, so the start takes effect at the beginning of the task.
  */
 export const START_GUEST_TASK = 1;
 /**
- * The task of resetting a hung guest. The responder first examines the batch of guests, so the reset takes
- * effect at the end of the task.
+ * The code of the task of resetting a hung guest. A responder examines a batch of guests before resetting
+ * them, so the reset takes effect at the end of the task.
  */
 export const RESET_GUEST_TASK = 2;
 /**
@@ -39,7 +39,10 @@ export class GuestTaskQueues {
   private readonly responders: Responders;
   private readonly taken: (instance: number, until: number) => void;
   private readonly dispatchTimer: number;
-  /** The first of the timers, one per responder, that are pending while that responder is busy. */
+  /**
+   * The index of the first in a block of timers, one per responder. Each is pending while its responder is
+   * busy.
+   */
   private readonly busyTimer: number;
   /** For each team, the index of its first responder. A final entry holds the total number. */
   private readonly firstResponder: Int32Array;
@@ -136,7 +139,8 @@ export class GuestTaskQueues {
       const first = this.firstQueue(team);
       if (first === NONE) return;
       const end = this.takeTask(team, first, responder);
-      // Responders abandon a guest that can never be repaired, and take the next task.
+      // `end` is Infinity if the guest can never be repaired. The responder then abandons it and takes the
+      // next task.
       queue.schedule(this.busyTimer + responder, end === Infinity ? queue.now : end);
     }
   }

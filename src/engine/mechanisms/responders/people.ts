@@ -25,7 +25,10 @@ export class ManualStartTracker {
   private readonly work: GuestTaskQueues;
   private readonly arrived: (instance: number) => void;
   private readonly done: (instance: number) => void;
-  /** The first of the timers, one per instance, that end the current stage. */
+  /**
+   * The index of the first in a block of timers, one per instance. Each ends the current stage of its
+   * instance's manual restart.
+   */
   private readonly timer: number;
   private readonly checkStream: Int32Array;
   /** For each instance, the stage of its manual restart. */

@@ -72,8 +72,9 @@ export class Responders implements Mechanism {
   }
 
   /**
-   * Registers a function to call when a monitoring service has failed or returned, and this has changed when
-   * responders arrive. The listener should ask again for the start of each task that is still waiting.
+   * Registers a function to call whenever the failure or return of a monitoring service changes the arrival
+   * times of responders. The listener should then recompute the start time of each task that is still
+   * waiting.
    */
   onArrivalsChanged(listener: () => void): void {
     this.listeners.push(listener);
@@ -81,7 +82,8 @@ export class Responders implements Mechanism {
 
   /**
    * Updates the crews whose monitoring service is the component `part`. When the service returns, it raises
-   * the alerts that it missed. When it fails, the alerts for failures at that same instant are withdrawn.
+   * the alerts that it missed. When the service fails, any alerts raised at the instant of its failure are
+   * withdrawn.
    */
   partChanged(part: number, up: boolean): void {
     const { now } = this.context.engine.queue;

@@ -39,15 +39,16 @@ export interface VoteResult {
 
 const ANYWHERE = (): boolean => true;
 /**
- * The special values of `ArbiterState.announced`: the datastore serves from all sides, or has stopped. Any
- * other value is the index of the side that continues alone.
+ * The special values of `ArbiterState.announced`. `ALL_SIDES` means that the datastore serves from all sides,
+ * and `STOPPED` that it has stopped. Any other value is the index of the side that continues alone.
  */
 const ALL_SIDES = -1;
 const STOPPED = -2;
 
 /**
- * The state that all arbiters share. Each array has one entry per datastore, and `ownerTimer` is the first of
- * the timers, one per datastore.
+ * The state that all arbiters share. Each array has one entry per datastore. `ownerTimer` is the index of the
+ * first in a block of timers, one per datastore. Each makes a side that is serving alone the owner of the
+ * data.
  */
 export interface ArbiterState {
   readonly ownerTimer: number;

@@ -28,8 +28,8 @@ export class SiteEvents extends KubernetesEvents {
   arrayDestroyed(_domain: number): void {}
 
   /**
-   * A service has lost its working primary, or the reason that it still has none (`wait`) has changed.
-   * `primary` is the lost component.
+   * A service has lost its working primary, or is still without one for a new reason. `wait` is the reason,
+   * and `primary` is the lost component.
    */
   roleWaiting(_service: number, _wait: PrimaryWaitReason, _primary: number): void {}
   /** The component `primary` is the working primary of a service. `isNew` is true if the role has moved. */
@@ -40,8 +40,8 @@ export class SiteEvents extends KubernetesEvents {
    */
   brainSplit(_service: number, _rival: number): void {}
   /**
-   * A recovery has discarded the last `seconds` of the writes of a service. The event is repeated for each
-   * service that needs that service.
+   * A recovery has discarded the writes that a service made in the last `seconds` seconds. The event is
+   * repeated for each service that depends on the affected service.
    */
   writesLost(_service: number, _seconds: number, _recovery: LossyRecovery): void {}
 }

@@ -15,7 +15,7 @@ import { canRestoreElseReschedule } from "../storage/backups.ts";
 import type { DatastoreCopies, VoteResult } from "./arbiter.ts";
 
 export interface MirrorListener {
-  /** The data of a mirror has changed, so its votes must be counted again. */
+  /** Called when the data of a mirror has changed, so that the datastore's votes must be counted again. */
   readonly changed: () => void;
   /** Responders have forced the array of `side` into service. */
   readonly forced: (store: number, side: number) => void;
@@ -87,7 +87,8 @@ export class MirroredArrays {
 
   /**
    * Stalls each volume of `store` whose writes cross a slow link, and releases the others. `isCrossing`
-   * decides this from the component indexes of the volume's instance and the reachable arrays.
+   * receives the component indexes of a volume's instance and of the reachable arrays, and returns whether
+   * writes between them cross such a link.
    */
   hold(store: number, isCrossing: (parts: readonly number[]) => boolean): void {
     const { firstDomain, firstInstance } = this.context.parts;
@@ -132,8 +133,8 @@ export class MirroredArrays {
   }
 
   /**
-   * Starts the timer `kind` of `store` if `isDue` is true and the timer is not already running, and cancels
-   * it if `isDue` is false. The `duration` counts from the time that `from` returns, or from now.
+   * If `isDue` is true, starts the timer `kind` of `store` unless it is already running. Otherwise cancels
+   * the timer. `duration` counts from the time `from()`, or from now if `from` is omitted.
    */
   private run(
     store: number,

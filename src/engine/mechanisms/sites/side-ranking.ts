@@ -29,8 +29,8 @@ export class PartitionSideChooser {
   }
 
   /**
-   * Returns the side on which `cluster` continues. Its stretched datastores decide if it has any, and
-   * otherwise its storage and quorums do. A tie leaves the cluster where it is.
+   * Returns the side of the partition on which `cluster` continues. If the cluster has stretched datastores,
+   * they determine the side. Otherwise its storage and quorums do. A tie leaves the cluster where it is.
    */
   ofCluster(cluster: number, arbiters: readonly DatastoreArbiter[], sides: readonly number[]): number {
     const { map } = this;

@@ -1,7 +1,8 @@
 /**
  * Stalls the synchronous writes that cross a slow link between sites. As with a slow host (gray-hosts.ts),
- * volumes stall for a part of each period. That part equals the fraction of their write load that the link
- * cannot carry.
+ * volumes stall periodically. The stalled fraction of each period is the fraction of their write load that
+ * the link cannot carry:
+ * 1 - speed / writeLoad
  */
 
 import { fixed } from "../../../kernel/distributions.ts";

@@ -42,9 +42,9 @@ export interface ReplicatedDataSets {
    */
   readonly tolerance: Int32Array;
   /**
-   * For each data set (a volume or a whole striped datastore), the number of replicas needed as sources for a
-   * rebuild. A replica counts if it is "serving", that is, up to date and reachable. A volume needs 1. A
-   * striped datastore that keeps n copies needs serving replicas on n different hosts or failure domains.
+   * For each data set, the number of up-to-date, reachable replicas that it needs in order to hold all of its
+   * data. A single volume needs 1. A striped datastore that keeps n copies needs such replicas on n different
+   * hosts or failure domains.
    */
   readonly minServing: Int32Array;
   /**
@@ -63,9 +63,9 @@ export interface ReplicatedDataSets {
   readonly setOf: Int32Array;
   /**
    * For each replica or witness, the number of its "slot", a group within which failures are counted
-   * together. The failed replicas of one slot count as a single failure, or as up to `copiesPerSlot`. For
-   * example, if data is striped over all hosts and its copies are kept in different racks, each rack is one
-   * slot. Without striping, each replica has its own slot.
+   * together. The failed replicas of one slot count as at most `copiesPerSlot` failures, which is 1 by
+   * default. For example, if data is striped over all hosts and its copies are kept in different racks, each
+   * rack is one slot. Without striping, each replica has its own slot.
    */
   readonly slotOf: Int32Array;
   /**

@@ -9,9 +9,9 @@ export class StorageDrainGate {
   private readonly sets: ReplicatedDataSets;
   private readonly replicas: StorageReplicaTracker;
   /**
-   * For each cluster, the index of the first replica that can delay maintenance. Some datastores require
-   * their replicas to be healthy before a host is drained. Those replicas lie in the index range
-   * [`firstAwaited`, `awaitedEnd`).
+   * For each cluster, the index of the first replica that can delay maintenance. A datastore with the
+   * maintenance policy "when-whole" needs healthy replicas before a host is drained. The replicas of such
+   * datastores lie in the index range [`firstAwaited`, `awaitedEnd`).
    */
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;

@@ -54,7 +54,7 @@ export class StorageGrayFailures {
   private readonly isSlow: Uint8Array;
   private readonly isHeldByLink: Uint8Array;
   private readonly isHolding: Uint8Array;
-  /** For each host, the length of its latest series of closely spaced connection losses. */
+  /** For each host, the number of connection losses in its latest series of closely spaced losses. */
   private readonly losses: Int32Array;
   private readonly lastLossAt: Float64Array;
   /** For each slow host, the time at which its next stall begins, in seconds. */
@@ -289,7 +289,8 @@ export class StorageGrayFailures {
 
 /**
  * Returns the period of the stalls that a slow host causes, in seconds. The host answers just before the
- * datastore would give up on it, so the period is the datastore's mean timeout for a replica.
+ * datastore would give up on it, so the period is the datastore's mean timeout for a replica (`pause`), but
+ * at least `MIN_PERIOD`.
  */
 export function slowHostStallPeriod({ pause }: Pick<ReplicatedDatastore, "pause">): number {
   return Math.max(MIN_PERIOD, mean(pause));

@@ -218,8 +218,8 @@ export class StorageReplicaRebuilds {
 
   /**
    * Returns a host on which to rebuild `replica`, or -1 if there is none. The host must have fewer than
-   * `most` active rebuilds. It must also avoid the host or failure domain on which another replica of the
-   * same volume is being rebuilt.
+   * `most` active rebuilds. If another replica of the same volume is being rebuilt, that rebuild's target
+   * host or failure domain is excluded.
    */
   private hostFor(replica: number, most: number): number {
     const set = this.sets.setOf[replica];

@@ -12,8 +12,8 @@ import type { HostTieBreakOrder } from "../../state/host-ranks.ts";
 const SAMPLED_HOSTS = 256;
 
 /**
- * A hash function that breaks ties between hosts when replicas are placed. Each volume has its own, which
- * takes a non-negative integer key.
+ * A hash function of a non-negative integer key, which breaks ties between hosts when replicas are placed.
+ * Each volume has its own function.
  */
 export type ReplicaTieBreaker = (key: number) => number;
 

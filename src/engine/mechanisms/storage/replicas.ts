@@ -27,7 +27,8 @@ export const REPLICA_ABSENT = 3;
 
 /**
  * The default availability rule of a datastore: a volume is up while enough of its replicas and witnesses
- * accept writes. The arbiter of a stretched datastore can switch to one of the three rules that follow.
+ * accept writes. The arbiter of a stretched datastore can switch to `AVAILABLE_WITHOUT_WITNESS_VOTE`,
+ * `AVAILABLE_WITH_ANY_COPY` or `UNAVAILABLE_WITHOUT_MAJORITY`.
  */
 export const AVAILABLE_BY_REPLICA_COUNT = 0;
 /** The availability rule under which the witness has no vote, because it cannot be reached. */
@@ -228,9 +229,9 @@ export class StorageReplicaTracker {
 
   /**
    * Returns whether `set` (a volume, or a whole striped datastore) is healthy enough for maintenance to drain
-   * the host `beside`. All data replicas must be up to date, reachable and not on a draining host. A striped
-   * datastore ignores its replicas on `beside`, because the drain takes those out of service anyway. If
-   * copies are spread over failure domains, it ignores that host's whole domain.
+   * the host `beside`. All data replicas must be up to date, reachable and not on a draining host. For a
+   * striped datastore, replicas on `beside` are ignored, because the drain takes them out of service anyway.
+   * If its copies are spread over failure domains, all replicas in the domain of `beside` are ignored.
    */
   isWhole(set: number, beside: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -369,8 +370,8 @@ export class StorageReplicaTracker {
 
   /**
    * Counts the degraded replicas of `set` (a volume, or a whole striped datastore) for which `isGone` returns
-   * true. In a striped datastore, replicas in the same failure domain count once per copy that it holds.
-   * `end` is the replica index at which counting stops. Witnesses come after the data replicas, so pass
+   * true. In a striped datastore, each failure domain adds at most `copiesPerSlot` to the count. `end` is the
+   * replica index at which counting stops. Witnesses come after the data replicas, so pass
    * `firstWitness[set]` to leave them out.
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {

@@ -29,8 +29,8 @@ import { BackupRestores } from "./restores.ts";
 import { VolumeSalvageTracker } from "./salvages.ts";
 
 /**
- * The time after which a datastore retries a rebuild that it refused because too few of its hosts were "in"
- * (`minIn`), in seconds.
+ * The delay before a datastore retries a refused rebuild, in seconds. A datastore refuses while less than the
+ * fraction `minIn` of its hosts are "in" (reachable, or not yet given up on).
  */
 const MARK_OUT_RETRY = 600;
 
@@ -375,8 +375,9 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Resumes I/O to the replicated data `set`. Replicas on unreachable hosts miss the new writes, so they
-   * become stale. With asynchronous replication they only fall behind, and can still serve.
+   * Resumes I/O to the data set `set`. Replicas on unreachable hosts miss the new writes, so they become
+   * stale. With asynchronous replication, they are not marked stale, because they only fall behind and can
+   * still serve.
    */
   private resume(set: number): void {
     const { state, hostOf, isReachable } = this.replicas;

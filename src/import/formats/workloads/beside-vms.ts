@@ -55,8 +55,8 @@ export function restrictVmsByPodsAndVolumes(
       checkReach(cluster, vm, name, claim);
       checkReplicas(cluster, vm, name, claim, holdersOf.get(claim.volumeName));
     }
-  // Quotas and budgets are checked last, because their effect depends on which VMs can migrate, which the
-  // claims decide.
+  // Quotas and budgets are checked last. Their effect depends on which VMs can migrate, and the checks of the
+  // volume claims above determine that.
   if (notes.keepsLiveState) recordVmQuotaAndBudgetObstacles(cluster, manifests, launchers);
 }
 

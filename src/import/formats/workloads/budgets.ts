@@ -9,7 +9,8 @@ import type { WorkloadIndex } from "./workload-index.ts";
 
 /**
  * Converts a pod count or percentage to scenario syntax. Scenarios do not allow percentages above 100%, so
- * these become a count based on `replicas`.
+ * such a percentage becomes a count:
+ * ceil(percentage * replicas / 100)
  */
 export function podCountOrPercentOf(
   written: number | string | undefined,
@@ -31,8 +32,8 @@ export function disruptionBudgetsByWorkload(
 ): Map<number, InventoryDisruptionBudget> {
   const { workloads } = index;
   const pairs = budgets.flatMap((manifest) => {
-    // The budgets of Rook and Longhorn are skipped: Rook replaces its own as soon as a drain begins, and
-    // Longhorn deletes its own.
+    // The disruption budgets of Rook and Longhorn are skipped. Rook replaces its budgets as soon as a drain
+    // begins, and Longhorn deletes its budgets.
     if (/^(rook-ceph-osd|instance-manager-)/.test(manifest.metadata.name)) {
       notes.unused("storage operator's budget", displayNameOf(manifest));
       return [];

@@ -127,8 +127,8 @@ function ofOtherControllers(pods: readonly PodManifest[], notes: WorkloadNoteRec
     const isRevision =
       /^Replica/.test(owner.kind ?? "") &&
       Object.keys(pod.metadata.labels).some((key) => /pod-template-hash$|^deploymentconfig$/.test(key));
-    // Longhorn has an InstanceManager for each node, and its pod does not block a drain, so it is treated
-    // like a DaemonSet.
+    // Longhorn has an InstanceManager for each node. Their pods do not block a drain, so they are treated as
+    // the pods of a DaemonSet.
     const isPerNode = owner.kind === "InstanceManager";
     const name = isRevision || isPerNode ? owner.name.replace(/-[^-]*$/, "") : owner.name;
     return {

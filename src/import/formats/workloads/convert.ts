@@ -41,7 +41,7 @@ const TOLERATION_MAX = 2 ** 31 - 1;
 /** The maximum number of workloads in one cluster. */
 const WORKLOADS_MAX = 5000;
 
-/** The applications of a cluster together with its exported objects, which only `whatif` needs. */
+/** The applications of a cluster together with its exported objects. Only `whatif` needs these objects. */
 export interface LiveApplications extends InventoryApplications {
   readonly manifests: Manifests;
   /** The workloads in the order of their IDs. */

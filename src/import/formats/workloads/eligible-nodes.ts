@@ -30,9 +30,9 @@ export function labelsOfNode(node: KubernetesNode): KubernetesNode["labels"] {
 }
 
 /**
- * Returns as `eligible` the nodes that satisfy the workload's node selector, required node affinity and
- * tolerations, and as `tainted` the nodes that only a taint excludes. If no node is eligible, it adds a note
- * and relaxes the conditions until one is, except for a DaemonSet.
+ * Returns two lists of nodes. The `eligible` nodes satisfy the workload's node selector, required node
+ * affinity and tolerations. The `tainted` nodes are excluded only by a taint. If no node is eligible and the
+ * workload is not a DaemonSet, it adds a note and relaxes the conditions until a node qualifies.
  */
 export function eligibleNodes(
   workload: WorkloadManifest,
@@ -83,8 +83,8 @@ export function eligibleNodes(
     eligible =
       [selected(tolerated, isMet), selected(nodes, isMet), tolerated].find(({ length }) => length > 0) ??
       nodes;
-    // `whatif` determines the eligible nodes separately for the successor of each live pod, so it needs no
-    // note here.
+    // In `whatif`, a workload with a live pod needs no note, because the eligible nodes are determined
+    // separately for the replacement of each live pod.
     if (!(notes.keepsLiveState && pod)) addNote(notes, "unmet-node-selectors", [{ name }]);
   }
   for (const node of eligible)

@@ -88,7 +88,8 @@ function kindFromFields(item: RawMap): string | undefined {
       return "StatefulSet";
     if (has("spec.updateStrategy") && !has("spec.replicas")) return "DaemonSet";
     if (has("spec.strategy", "spec.progressDeadlineSeconds")) return "Deployment";
-    // A ReplicaSet has an owner, and DaemonSets and Jobs have no replicas.
+    // A workload with replicas and no owner must be a Deployment, because a ReplicaSet has an owner, and
+    // DaemonSets and Jobs have no replicas.
     return has("spec.replicas") && !has("metadata.ownerReferences") ? "Deployment" : undefined;
   }
   if (has("spec.containers", "spec.nodeName")) return "Pod";

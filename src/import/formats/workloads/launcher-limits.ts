@@ -165,8 +165,8 @@ function disruptionsAllowedBy(budget: BudgetManifest, { pods, rawOf }: Manifests
   const ready = pods.filter(
     (pod) => isReady(pod) && selectsLabels(budget, namespaceOf(pod.metadata), pod.metadata.labels),
   );
-  // Only a `minAvailable` that is a count can be evaluated. Any other limit needs the owner's number of
-  // replicas, which a VM does not have, so it allows no eviction.
+  // The budget can be evaluated only if its `minAvailable` is a count. Any other limit needs the replica
+  // count of the pod's owner. A VM has no replica count, so such a budget allows no eviction.
   const required = Number(budget.spec.minAvailable);
   return Number.isNaN(required) ? 0 : Math.max(0, ready.length + unlisted - required);
 }

@@ -23,7 +23,7 @@ export interface WorkloadNoteRecorder extends Pick<Inventory, "notes" | "keepsLi
 /** Returns the objects of one `kind`, in the order of their names. */
 export type ObjectReader = <T extends NamedObject>(kind: string, schema: z.ZodType<T>) => T[];
 
-/** Adds a note about Kubernetes objects, if there are any. */
+/** Adds a note that lists `objects`, unless there are none. */
 export function addNoteOnObjects<Code extends NoteCode>(
   notes: WorkloadNoteRecorder,
   code: Code,
@@ -52,9 +52,9 @@ export function displayNameOf({ metadata }: NamedObject): string {
 }
 
 /**
- * Returns a function that finds the `objects` with a given name and namespace. If none matches exactly, an
- * omitted namespace on either side matches any namespace, because `helm template` omits the release's
- * namespace.
+ * Returns a function that finds the `objects` with a given name and namespace. If there is no exact match, a
+ * namespace that the query or the object omits matches any namespace, because `helm template` omits the
+ * release's namespace.
  */
 export function createObjectFinder<T extends NamedObject>(
   objects: readonly T[],

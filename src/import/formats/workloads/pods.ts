@@ -72,7 +72,8 @@ export function podsOfReplicas(
   const bound = pods.filter(({ spec }) => spec?.nodeName);
   const ordinals = bound.map(({ metadata }) => Number(/-(\d+)$/.exec(metadata.name)?.[1]));
   if (workload.kind !== "StatefulSet" || ordinals.some(Number.isNaN)) {
-    // During a rolling update there are more pods than replicas, so pending pods are dropped first.
+    // During a rolling update there can be more pods than replicas. When the surplus is dropped, pending pods
+    // go first.
     const isPending = ({ status }: PodManifest): number => Number(status?.phase === "Pending");
     const kept = bound.sort((a, b) => isPending(a) - isPending(b)).slice(0, replicaCountOf(workload));
     return kept.sort((a, b) => (String(a.spec?.nodeName) < String(b.spec?.nodeName) ? -1 : 1));

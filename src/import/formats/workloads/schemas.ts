@@ -1,6 +1,7 @@
 /**
- * The schemas of workloads and the objects that accompany them. A container's environment and arguments
- * can hold secrets, so their schemas never fail and their values are never copied.
+ * The schemas of workloads and the objects that accompany them. A container's environment and arguments can
+ * hold secrets, so the schemas of these two fields never fail, and the import never copies their values to
+ * its output.
  */
 
 import { z } from "zod";
@@ -317,7 +318,8 @@ export type PriorityClassManifest = z.infer<typeof PRIORITY_CLASS>;
 export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
   readonly kind: "Deployment" | "StatefulSet" | "DaemonSet";
   /**
-   * Set if the workload is derived from an operator's resource or from live pods, instead of being listed.
+   * Set if the workload has no manifest of its own in the files, and is derived from an operator's resource
+   * or from live pods.
    */
   readonly isDerived?: true;
   /**
@@ -332,7 +334,7 @@ export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
     /** The disruption budget that the operator creates. Without a selector, it covers this workload. */
     readonly budget?: Partial<BudgetManifest["spec"]>;
     readonly isSynchronous?: boolean;
-    /** The number of standbys without which the primary accepts no writes. */
+    /** The minimum number of standbys that the primary needs in order to accept writes. */
     readonly requiredStandbys?: number;
     /**
      * The values for the scenario key `failover` that differ from the defaults of the failover manager, such
@@ -341,7 +343,10 @@ export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
     readonly failover?: Readonly<Record<string, unknown>>;
     /** The number of pods that hold data and can be lost without an outage. */
     readonly spare?: number;
-    /** The node label over whose values the product spreads its data, and the number of copies. */
+    /**
+     * The product's rack awareness. `key` is the node label that names the rack, and `copies` is the number
+     * of data copies that are spread over the racks.
+     */
     readonly rack?: { readonly key: string; readonly copies: number };
   };
 };

@@ -53,8 +53,8 @@ export function softwareKindOf(
   const stores = running.filter((container) => startsStore(container) || storePortOf(container));
   if (stores.length === 0 && (named === "store" || servedStorePortOf(workload, services)))
     stores.push(...workload.spec.template.spec.containers.slice(0, 1));
-  // Containers that are only named like a store are checked too, because an image that is given by its digest
-  // does not reveal the software.
+  // The volumes of containers that are merely named like a store are checked too, because an image that is
+  // identified by its digest does not reveal the software.
   const namesakes = running.filter(({ name }) => softwareKindByName(name) === "store");
   if (stores.length > 0)
     return [...stores, ...namesakes].some((store) => keepsData(workload, store))
@@ -92,8 +92,8 @@ function runningContainersOf({ spec }: WorkloadManifest): PodContainer[] {
 }
 
 /**
- * Returns the hint by which a workload would be taken for a store: a port, or else "its name". Returns
- * undefined if an image, command or setting confirms that it is a store.
+ * Returns the weak evidence for classifying a workload as a store, such as "its port 5432", or "its name" if
+ * no port suggests a store. Returns undefined if an image, command or setting confirms that it is a store.
  */
 export function unconfirmedDataStoreHint(
   workload: WorkloadManifest,
@@ -106,8 +106,8 @@ export function unconfirmedDataStoreHint(
 }
 
 function isForwarder(container: PodContainer): boolean {
-  // The container's name is also checked, because an image that is given only by its digest can be named
-  // after a whole release.
+  // The container's name is also checked, because an image that is identified only by its digest may carry
+  // the name of a whole release instead of the program's name.
   return isProxyImage(imageNameOf(container)) || isProxyImage(container.name);
 }
 
@@ -137,8 +137,8 @@ function servedStorePortOf(
 }
 
 /**
- * Returns false for a Service that only exposes metrics, because such a Service is no evidence that requests
- * may go to any of several pods.
+ * Returns whether a Service carries application requests, as opposed to only metrics. A metrics Service is no
+ * evidence that requests may go to any of several pods.
  */
 export function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
   const ports = spec?.ports ?? [];
@@ -246,8 +246,8 @@ function keepsData(workload: WorkloadManifest, store: PodContainer): boolean {
 }
 
 /**
- * Returns whether a store keeps its data in a directory of its node, so that its pods are of no use
- * elsewhere.
+ * Returns whether a workload keeps its data in a `hostPath` directory, so that its pods are of no use on
+ * another node.
  */
 export function keepsDataOnHost(workload: WorkloadManifest, services: readonly ServiceManifest[]): boolean {
   const { containers, volumes } = workload.spec.template.spec;

@@ -4,8 +4,9 @@ import { sanitizeForDisplay } from "../../files/table.ts";
 import type { PodLabels } from "./schemas.ts";
 
 /**
- * Each entry has a tool, its term for an installation, and the label or annotation keys that hold the
- * installation's name. A tool that drives another comes first, as Flux does before Helm.
+ * The tools that install workloads. Each entry has the tool, its term for an installation, and the label or
+ * annotation keys that hold the installation's name. A tool precedes any tool that it drives, so Flux
+ * precedes Helm.
  */
 const TOOLS: readonly (readonly [tool: string, noun: string, keys: readonly string[]])[] = [
   ["Argo CD", "application", ["argocd.argoproj.io/instance", "argocd.argoproj.io/tracking-id"]],

@@ -18,8 +18,8 @@ export const ALL_NAMESPACES = "*";
 export const NO_NAMESPACE = "";
 
 /**
- * Looks up workloads by label selector. A result lists positions in `workloads` in ascending order, and equal
- * selectors share one array.
+ * Looks up workloads by label selector. Each result is an array of positions in `workloads`, in ascending
+ * order. Results are cached, so equal queries return the same array.
  */
 export class WorkloadIndex {
   readonly workloads: readonly WorkloadManifest[];

@@ -19,8 +19,8 @@ export function checkPriorityClasses(cluster: LiveCluster): void {
   const names = cluster.manifests.priorityClasses.map(({ metadata }) => metadata.name);
   const isWhole = names.some((name) => BUILT_IN.test(name));
   for (const live of cluster.movablePods) {
-    // The class is read from the template, because a live pod may have received its class only as the default
-    // when it was created.
+    // The class is read from the template, because a live pod's class may only be the default that applied
+    // when the pod was created.
     const name = live.successor.selecting[0].priorityClassName;
     if (!name || BUILT_IN.test(name) || names.includes(name)) continue;
     const messageSuffix = `gets no successor, because its priority class ${name} does not exist`;

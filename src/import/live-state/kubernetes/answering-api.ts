@@ -9,8 +9,9 @@ import { upAtExportPredicate } from "../working-services.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 /**
- * Treats NotReady nodes whose control plane pods are ready as running, if the API would otherwise start down.
- * `api` is the index of the API's service, and `podsOn` has the control plane's static pods by node.
+ * If the model would start with the API down, treats each NotReady node as running, provided that its control
+ * plane pods are ready. `api` is the index of the API's service, and `podsOn` has the control plane's static
+ * pods by node.
  */
 export function assumeApiIsInitiallyUp(
   cluster: LiveCluster,

@@ -1,6 +1,7 @@
 /**
- * Gives each pod the disruption budgets that select it now. A budget requires as many ready pods as its own
- * status says, or else as the disruption controller would compute (pkg/controller/disruption).
+ * Gives each pod the disruption budgets that select it now. The number of ready pods that a budget requires
+ * comes from its status. Failing that, the number is computed as in the disruption controller
+ * (pkg/controller/disruption).
  */
 import type { SiteDisruptionBudget } from "../../../analysis/whatif/site.ts";
 import type { DisruptionBudget } from "../../../model/kubernetes.ts";
@@ -58,14 +59,14 @@ export function applyDisruptionBudgets(cluster: LiveCluster): LiveDisruptionBudg
   );
   for (const live of cluster.pods) {
     const count = counts.get(live)?.length ?? 0;
-    // A pod that several budgets select cannot be evicted. For any other pod, the budget from the estate is
-    // cleared, unless an operator manages the pod. The budget that such an operator is known to create is
-    // still assumed if the exports have none.
+    // A pod that several budgets select cannot be evicted. Any other pod loses the budget from the estate,
+    // unless an operator manages the pod. Such a pod keeps the budget that its operator is known to create,
+    // in case the exports have none.
     if (count > 1) cluster.vary(live, { workload: { budget: NO_EVICTION_BUDGET } });
     else if (!live.workload.operated) cluster.vary(live, { workload: { budget: undefined } });
   }
   // The pods of an operator-managed database are exempt from budgets. The operator moves the primary role off
-  // a cordoned node, and its budgets select pods by role, so they move with it.
+  // a cordoned node, and the budgets follow that role, because they select pods by role.
   const isGoverned = (live: LivePod): boolean =>
     counts.get(live)?.length === 1 && !live.workload.operated?.failover;
   return selections.map((selection) => addBudget(cluster, selection, selection.pods.filter(isGoverned)));
@@ -154,7 +155,10 @@ function needsScale({ minAvailable }: BudgetManifest["spec"]): boolean {
   return minAvailable === undefined || String(minAvailable).endsWith("%");
 }
 
-/** Returns why the disruption controller cannot evaluate a budget, which then allows no eviction. */
+/**
+ * Returns why the disruption controller cannot evaluate a budget, or undefined if it can. A budget that
+ * cannot be evaluated allows no eviction.
+ */
 function syncFailureOf({ manifest, pods, others }: BudgetSelection, status: JsonFields): string | undefined {
   const conditions = arrayOrEmpty(status.conditions).map(objectOrEmpty);
   const failed = conditions.find(({ reason }) => reason === "SyncFailed");

@@ -1,6 +1,6 @@
 /**
  * Handles Longhorn and Rook volumes whose replica locations the exports omit. The simulated locations are
- * recorded as an assumption, so that an outage that depends on them is reported as unknown.
+ * recorded as an assumption, so an outage that depends on those locations makes the verdict unknown.
  */
 import type { LiveSite } from "../../../analysis/whatif/site.ts";
 import { hostReplicatedDataPredicate, withNeverFailingStorage } from "../storage.ts";

@@ -53,8 +53,8 @@ function checkWebhook(cluster: LiveCluster, webhook: RequiredWebhook): void {
   if (pods.length === 0 || clientConfig?.service === undefined) return;
   const servers = serversOf(cluster, clientConfig.service);
   const ready = servers.filter(({ pod }) => isReady(pod));
-  // The expressions of `matchConditions` are not evaluated, so a webhook that has any is only possibly
-  // called.
+  // The expressions of `matchConditions` are not evaluated, so it is unknown whether an eviction calls a
+  // webhook that has any.
   const isConditional = matchConditions.length > 0;
   const need = `Evictions ${isConditional ? "may " : ""}need the webhook ${metadata.name}`;
   if (ready.some((server) => outlastsDrains(cluster, server))) return;
@@ -74,15 +74,15 @@ function checkWebhook(cluster: LiveCluster, webhook: RequiredWebhook): void {
     }
 }
 
-/** Returns whether the workload of `server` keeps a ready pod during any drain. */
+/** Returns whether the given pod's workload keeps a ready pod during any drain. */
 function outlastsDrains({ draft }: LiveCluster, { workload, replica }: LivePod): boolean {
   const { minAvailable = 0 } = draft.model.instances[replica].variant?.workload?.budget ?? {};
   return workload.kind === "DaemonSet" || minAvailable > 0;
 }
 
 /**
- * Returns the pods whose eviction calls the webhook. Its object selector is matched against the labels of the
- * Eviction object, and kubectl sends no such labels.
+ * Returns the pods whose eviction calls the webhook. The webhook's object selector is matched against an
+ * empty set of labels, because it applies to the Eviction object, which kubectl sends without labels.
  */
 function guardedBy(cluster: LiveCluster, { objectSelector, namespaceSelector }: RequiredWebhook): LivePod[] {
   if (objectSelector && !meetsLabelRequirements(labelRequirementsOf(objectSelector), {})) return [];

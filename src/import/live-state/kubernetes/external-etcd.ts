@@ -11,9 +11,10 @@ import type { LiveCluster } from "./live-cluster.ts";
 const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 
 /**
- * Records the assumption that etcd runs on the nodes of a control plane without etcd pods. Such an etcd is
- * either external or a system service of the nodes, as with Talos and Kubespray. No assumption is needed if
- * one of the `apiServers` lists a node as an etcd member; `api` is the index of their service.
+ * For a control plane without etcd pods, records the assumption that etcd runs on the control plane's nodes.
+ * Such an etcd is either external or a system service of the nodes, as with Talos and Kubespray. No
+ * assumption is needed if one of the `apiServers` lists a node as an etcd member. `api` is the index of the
+ * API's service.
  */
 export function assumeStackedEtcd(
   { draft, nodes }: LiveCluster,

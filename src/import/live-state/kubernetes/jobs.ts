@@ -1,5 +1,6 @@
 /**
- * Counts the pods that each Job can still lose. An eviction counts as a failure, unless a rule ignores it.
+ * Counts the pods that each Job can still lose. An eviction counts as a pod failure, unless the Job's pod
+ * failure policy ignores it.
  */
 import { z } from "zod";
 import type { SiteWorkload } from "../../../analysis/whatif/site.ts";

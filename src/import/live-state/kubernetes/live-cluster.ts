@@ -29,7 +29,7 @@ export interface SuccessorPod {
   readonly selecting: readonly PodTemplateSpec[];
 }
 
-/** A pod of the exports that is neither finished nor terminating, and that the model has. */
+/** An exported pod that is in the model and is neither finished nor terminating. */
 export interface LivePod {
   readonly pod: PodManifest;
   readonly raw: RawMap | undefined;
@@ -113,8 +113,8 @@ export class LiveCluster {
 
   /**
    * Marks the input of `check` as missing if the exports have neither an object of `kind` nor a CSINode.
-   * Every cluster has CSINodes, and only the full export command requests them. If they are present, the
-   * cluster therefore really has no object of `kind`.
+   * Every cluster has CSINodes, but only the full export command requests them. Exported CSINodes therefore
+   * show that an absent `kind` is really absent from the cluster.
    */
   requireKind(check: PlatformCheckName, kind: string): void {
     const { rawOf } = this.manifests;

@@ -1,6 +1,6 @@
 /**
- * Models how Longhorn affects drains. Longhorn keeps the disruption budget of a node's instance manager while
- * that node has the last healthy replica of a volume, and otherwise deletes the budget during a drain.
+ * Models how Longhorn affects drains. During a drain, Longhorn deletes the disruption budget of the node's
+ * instance manager, unless the node has the last healthy replica of a volume.
  */
 import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
 import { valueAt } from "../../../scenario/paths.ts";

@@ -57,8 +57,8 @@ function sharedClaims({ claims }: Manifests, podsIn: PodsByNamespace): SiteGap[]
 }
 
 /**
- * Finds the pods whose successors need a ConfigMap that the exports lack. Kubernetes gives every namespace at
- * least one ConfigMap, so a namespace without any was exported without them, and is skipped.
+ * Finds the pods whose successors need a ConfigMap that the exports lack. A namespace with no exported
+ * ConfigMaps is skipped: Kubernetes gives every namespace at least one, so the export must have omitted them.
  */
 function missingConfigMaps({ read }: Manifests, podsIn: PodsByNamespace): SiteGap[] {
   return groupByKey(read("ConfigMap", CONFIG_MAP), ({ metadata }) => namespaceOf(metadata)).flatMap(

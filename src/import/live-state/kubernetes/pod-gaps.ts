@@ -27,8 +27,8 @@ function schedulingGaps({ successor: { spec }, imported: { label, near }, worklo
   const gaps: string[] = [];
   const template = workload.spec.template.spec;
   const required = template.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  // The simulation differs from Kubernetes in two cases: if the import could not convert a term into `near`,
-  // and if there are several terms, which Kubernetes requires one pod to match together.
+  // The simulation differs from Kubernetes in two cases. Either the import could not convert a term into
+  // `near`, or there are several terms. Kubernetes then requires a single pod to match all of them.
   if (required.length > near.length || required.length > 1)
     gaps.push(`The pod affinity of ${label} is not simulated in full.`);
   const simulated = new Set(requiredRulesOf(template));
@@ -46,7 +46,7 @@ function schedulingGaps({ successor: { spec }, imported: { label, near }, worklo
 
 /**
  * Returns a key for each required pod affinity, pod anti-affinity and topology spread rule. The key omits the
- * label selector, because the API server extends that in live pods.
+ * label selector, because the API server extends the selectors of live pods.
  */
 function requiredRulesOf({ affinity, topologySpreadConstraints }: PodTemplateSpec): string[] {
   return [

@@ -75,7 +75,7 @@ function checkResource(
   );
   const usedByOthers = (quota.status?.used[resource] ?? sumBy(pods, usageOf)) - sumBy(movable, usageOf);
   const limit = quota.spec.hard[resource] * QUOTA_TOLERANCE_FACTOR - usedByOthers;
-  // A quota that has room for any mix of old and new pods needs no simulation.
+  // Simulate the quota only if some mix of old and new pods could exceed it.
   if (sumBy([...users.values()], ({ exported, later }) => Math.max(exported, later)) > limit)
     cluster.draft.quotas.push({
       limit,

@@ -65,7 +65,10 @@ export function replicaSizeOfRequests(requests: PodRequests): ReplicaOverrides {
   };
 }
 
-/** The inverse of {@link sizeOf}. */
+/**
+ * Converts the size of a replica in the model to a pod's requests. It is the inverse of {@link
+ * replicaSizeOfRequests}.
+ */
 export function requestsOfReplicaSize({
   reservedCpu = 0,
   reservedMemory = 0,

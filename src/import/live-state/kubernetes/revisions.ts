@@ -13,7 +13,7 @@ import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 const DEPLOYMENT_REVISION = "pod-template-hash";
 const STATEFUL_REVISION = "controller-revision-hash";
-/** Matches the waiting reasons of a container that do not clear without intervention. */
+/** Matches the reasons for a container's Waiting state that persist until someone intervenes. */
 const FAILING =
   /^(CrashLoopBackOff|ImagePullBackOff|ErrImage\w+|InvalidImageName|(Create|Run)Container\w*Error)$/;
 
@@ -39,7 +39,7 @@ export function nextRevisionOf(
   const status = objectOrEmpty(raw?.status);
   if (workload.kind !== "StatefulSet") {
     // A ReplicaSet replaces a pod with one of the same revision. The Deployment's template is trusted to
-    // describe that revision only if all pods share it and no update is waiting.
+    // describe that revision only if all pods have the same revision and no update is pending.
     const hash = pod.metadata.labels[DEPLOYMENT_REVISION];
     const isAlone = pods.every(({ metadata }) => metadata.labels[DEPLOYMENT_REVISION] === hash);
     const isPaused = valueAt(raw, ["spec", "paused"]) === true;

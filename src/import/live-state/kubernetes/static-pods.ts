@@ -1,6 +1,6 @@
 /**
- * Adds the live state of static pods, above all those of the control plane. The imported scenario assumes
- * that they are healthy.
+ * Adds the live state of static pods, mainly those of the control plane. The imported scenario assumes that
+ * they are healthy.
  */
 import type { ComponentRef } from "../../../model/services.ts";
 import { transitiveDependencies } from "../../../model/structure/terms.ts";

@@ -90,8 +90,8 @@ function checkLocated(
   const { status } = workload;
   const hosts = eligible.flatMap((node) => cluster.hostOf(node.name) ?? []);
   const ready = Number(valueAt(cluster.rawOf(workload.kind, workload), ["status", "readyReplicas"]));
-  // If a workload has no exported pods, their nodes are unknown, unless its status shows that it really has
-  // none.
+  // A workload without exported pods runs on unknown nodes, unless its status shows that it really has no
+  // pods.
   if (pods.length === 0 && (status?.observedGeneration === undefined || status.replicas))
     cluster.draft.gaps.push({ text: `The exports do not say where the pods of ${label} run.`, hosts });
   else if (ready > pods.length)

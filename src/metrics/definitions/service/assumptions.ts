@@ -1,6 +1,7 @@
 /**
- * Defines the metrics that say how much of a service's downtime rests on built-in failure rates and repair
- * times, and what follows from their plausible ranges. They exist only if the service had such downtime.
+ * Defines the metrics for how much of a service's downtime depends on built-in failure rates and repair
+ * times, and how it varies over the plausible ranges of those values. The metrics exist only if the service
+ * had such downtime.
  */
 import {
   sampleAssumptionErrors,

@@ -41,7 +41,10 @@ export function errorBudgetOf({ availability = 0, window = YEAR, hours }: ErrorB
   return (1 - availability) * window * shareOfWeek(hours);
 }
 
-/** Returns the windows of `slo` in a replication that observes `observed` seconds. */
+/**
+ * Returns a `SloBreachFinder` for the windows of `slo` in a replication with `observed` seconds of observed
+ * time.
+ */
 export function sloWindowsInReplication(slo: ErrorBudgetSlo, observed: number): SloBreachFinder {
   const budget = slo.availability === undefined ? 2 * YEAR : errorBudgetOf(slo);
   return new SloBreachFinder(
@@ -76,8 +79,8 @@ export function breachSharesByReplication(
 }
 
 /**
- * Estimates the chance that a window of `slo` is breached, and that a year has a breached window. Each is
- * undefined if a replication is too short for it.
+ * Estimates two probabilities for `slo`: that a window is breached (`window`), and that a year contains a
+ * breached window (`year`). Each is undefined if a replication is shorter than that period.
  */
 export function breachChances(
   accumulator: ServiceAccumulator,
@@ -112,9 +115,9 @@ export function breachChances(
 }
 
 /**
- * Widens the interval of a breach probability to allow for an approximation: synthesized histories let
- * episodes overlap. In fact, an ongoing episode keeps the next from starting for the share `blocked` of the
- * time. The odds of a breach can be off by a factor of up to about 1 + 2 * `blocked`.
+ * Widens the interval of a breach probability, because synthesized histories let episodes overlap although
+ * real episodes cannot. `blocked` is the share of time in which an ongoing episode keeps the next from
+ * starting. The odds of a breach can be off by a factor of up to about 1 + 2 * `blocked`.
  */
 function withBlockingMargin(chance: Interval, blocked: number): Interval {
   if (blocked === 0) return chance;

@@ -21,8 +21,8 @@ import type { ErrorBudgetEstimates, ServiceEstimatorInput, ServiceMetricFamilies
 import { widenedForUnseenFailures } from "./unseen-failures.ts";
 
 /**
- * The prefix for the name of a root cause that is planned work, if the SLO excludes that work. The downtime
- * that still counts is then due to a failure during the work.
+ * The prefix that is added to the name of a planned root cause if the SLO excludes planned work. Any downtime
+ * that still counts for such a cause is due to a failure during the work.
  */
 const DURING_PLANNED_WORK = "failure during";
 
@@ -100,8 +100,8 @@ export function extractErrorBudgetEstimates(
 
 /**
  * Returns the estimates for each SLO that has a window, excludes maintenance or applies only in certain
- * hours, keyed by the SLO's text. `unavailability` is the service's total. The shares by cause need `causes`,
- * the names of the root causes.
+ * hours, keyed by the SLO's text. `unavailability` is the service's overall unavailability. `causes` has the
+ * names of the root causes, which are needed to estimate the shares by cause.
  */
 export function estimateErrorBudgets(
   accumulator: ServiceAccumulator,
@@ -192,8 +192,9 @@ function usedByCause(
     slo.excludesMaintenance && PLANNED_CAUSES.some((planned) => planned === cause)
       ? `${DURING_PLANNED_WORK} ${cause}`
       : cause;
-  // Scheduled work causes the same downtime in every replication, so it has no variance from which to build
-  // an interval. Cap its upper bound at its value plus the upper margin of error of `total`.
+  // Scheduled work causes the same downtime in every replication, so there is no variance from which to build
+  // an interval. For such a cause, cap the upper bound at:
+  // downtime share + (`total.upper` - `total.estimate`)
   const boundOf = (values: Float64Array): number =>
     values.every((value) => value === values[0]) ? values[0] + total.upper - total.estimate : total.upper;
   return byCause

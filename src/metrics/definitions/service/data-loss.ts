@@ -1,6 +1,6 @@
 /**
  * Defines the metrics for the loss of data. They are absent unless the service has data whose loss is
- * simulated, and those for the size of a loss are also absent if there was none.
+ * simulated. The metrics for the size of a loss are also absent if no data was lost.
  */
 
 import { LOSSY_RECOVERIES } from "../../../model/service-data.ts";
@@ -155,8 +155,8 @@ function meansBy(category: LossCategory, source: ServiceEstimatorInput): MetricF
 }
 
 /**
- * Returns the number of losses and the seconds lost in each replication, for each kind of recovery or each
- * cause, as `category` selects. The most frequent comes first.
+ * Returns one entry for each kind of recovery or each cause, as `category` selects, the most frequent first.
+ * An entry has the number of data losses and the seconds of data lost in each replication.
  */
 function categoriesOf(
   category: LossCategory,

@@ -25,8 +25,8 @@ export const DEGRADED_METRICS = {
 
 /**
  * Returns the assumed duration of an overload that no replication showed, as a share of the `observed`
- * seconds. The share is 1 % (a repair of 3.7 days in a year), but covers at least one hour, because demand
- * changes in hourly steps.
+ * seconds. The duration is 1 % of that time (a repair of 3.7 days in a year), but at least one hour, because
+ * demand changes in hourly steps.
  */
 export function unseenOverloadTimeShare(observed: number): number {
   return Math.min(1, Math.max(0.01, HOUR / observed));

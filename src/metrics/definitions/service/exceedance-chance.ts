@@ -1,7 +1,8 @@
 /**
- * Estimates the chance that a year has an outage or a loss of data beyond a limit. The years of the nominal
- * path are counted, and the exceedances in importance-sampling branches are added as a Poisson process:
- * chance = 1 - (1 - share of nominal years) * exp(-weighted branches per year)
+ * Estimates the chance that a year has an exceedance: an outage or a loss of data beyond a limit. If s is the
+ * share of the nominal paths' years that have an exceedance, and r is the weighted yearly rate of exceedances
+ * in branches, treated as a Poisson process, then:
+ * chance = 1 - (1 - s) * exp(-r)
  */
 
 import { intervalForIdenticalValues } from "../../../statistics/availability.ts";
@@ -36,9 +37,9 @@ export function countReplicationsWithExceedance({ nominal, branched }: Exceedanc
 }
 
 /**
- * Returns one pseudo-value per replication, whose mean is the probability of an exceedance. Each is that
- * probability plus the replication's influence on it (the delta method), computed among the replications with
- * the same parameter sample.
+ * Returns one pseudo-value per replication. Their mean is the probability of an exceedance. Each value is the
+ * probability estimated from the replications with the same parameter sample, plus this replication's
+ * influence on that estimate (the delta method).
  */
 export function exceedancePseudoValues(
   exceedances: ExceedanceAccumulator,
@@ -105,14 +106,14 @@ function unseenChance({ repeats }: ExceedanceAccumulator, replications: number, 
 
 /**
  * Returns the number of replications without an exceedance that are needed to confirm, at the level
- * `confidence`, that the probability is at most `limit`.
+ * `confidence`, that the chance of an exceedance within `repeats` replications is at most `limit`.
  */
 export function replicationsToConfirmChanceLimit(limit: number, repeats: number, confidence: number): number {
   return Math.ceil((repeats * log1p(-confidence)) / log1p(-limit));
 }
 
 /**
- * Estimates the chance as if all replications had the same parameters. `values` are from
+ * Estimates the chance of an exceedance as if all replications had the same parameters. `values` are from
  * `exceedancePseudoValues`.
  */
 export function pooledExceedanceChance(

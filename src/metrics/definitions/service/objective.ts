@@ -45,8 +45,8 @@ export interface AvailabilitySloWithVerdict {
 
 /**
  * The minimum number of replications for an SLO verdict. Downtime is so skewed that a small sample often
- * contains no bad year. In 20 runs per sample size, the confidence interval lay below the true mean
- * downtime 10 times with four replications, 4 times with ten, and never with twenty.
+ * contains no bad year. In a test, the confidence interval lay below the true mean downtime in 10 of 20 runs
+ * with 4 replications, in 4 of 20 runs with 10, and in none of 20 runs with 20.
  */
 export const REPLICATIONS_TO_DECIDE_MIN = 20;
 
@@ -71,9 +71,9 @@ export function availabilitySloVerdict(availability: Interval, objective: number
 }
 
 /**
- * Returns the verdict on an RTO or RPO from the share of a script's replications that comply. Every
- * replication has the same faults, so a few replications can show that the objective is missed. The objective
- * is met if there are enough replications and all comply.
+ * Returns the verdict on an RTO or RPO in a scripted scenario. `complying` is the share of replications that
+ * meet the objective. Every replication has the same faults, so a few replications can show that the
+ * objective is missed. The objective is met if there are enough replications and all comply.
  */
 export function scriptedRecoverySloVerdict(complying: Interval, target: number): SloVerdict {
   if (complying.upper < target) return "missed";
@@ -173,7 +173,10 @@ export const SLO_METRICS = {
   },
 } satisfies ServiceMetricCatalog;
 
-/** Estimates the share of years that meet the SLOs that count all downtime and have no window. */
+/**
+ * Estimates the share of years that meet a service's plain SLOs, which are those that count all downtime and
+ * have no window.
+ */
 function plainCompliance(source: ServiceEstimatorInput): Interval | undefined {
   const { accumulator, years, yearly = [], confidence, uncertainty } = source;
   const objective = explicitLongRunTarget(source);
@@ -189,8 +192,9 @@ function plainCompliance(source: ServiceEstimatorInput): Interval | undefined {
 }
 
 /**
- * Combines the shares of years that meet several SLOs. The same long outages usually breach all of them, so
- * the estimate is the lowest share. The lower bound holds even if they are breached in different years.
+ * Estimates the share of years that meet all of several SLOs, from the share for each SLO. The same long
+ * outages usually breach all of them, so the estimate is the lowest share. The lower bound holds even if the
+ * SLOs are breached in different years.
  */
 function jointCompliance(shares: readonly Interval[]): Interval {
   const [lowest] = shares.toSorted((a, b) => a.estimate - b.estimate);

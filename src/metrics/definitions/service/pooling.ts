@@ -19,22 +19,25 @@ import type { ConfidenceIntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
 /**
- * Pooling is unsafe if regular causes (those that wear out or follow a schedule) account for more than the
- * share `all` of the downtime, and their outages in branches alone account for more than the share `forced`.
+ * The shares of all downtime that regular causes (those that wear out or follow a schedule) may account for.
+ * Pooling is unsafe if both limits are exceeded:
+ * - `all`: the limit for all outages from regular causes.
+ * - `forced`: the limit for those of their outages that occur in branches.
  */
 const REGULAR_SHARE_MAX = { all: 0.2, forced: 0.01 };
 
 /**
- * Pooling is also unsafe if replications vary too much: their variance is more than `sampling` times the
- * sampling variance of their branches, and the excess is more than `ofYears` times the variance of yearly
- * downtime under a Poisson process.
+ * The limits on the variance of the branches' downtime between replications. Pooling is unsafe if both
+ * conditions hold:
+ * - variance > `sampling` * sampling variance
+ * - variance - sampling variance > `ofYears` * variance of yearly downtime under a Poisson process
  */
 const DISPERSION_MAX = { sampling: 2, ofYears: 0.1 };
 
 /**
- * Below these rates per year, the chance of at least one event is about equal to the rate, however the events
- * are spaced. `mean` limits the rate over all replications, and `concentrated` limits the rate in the
- * replications that have such events.
+ * The yearly rates below which exceedances count as rare. The chance of at least one is then about equal to
+ * the rate, however they are spaced. `mean` limits the rate over all replications, and `concentrated` limits
+ * the rate in the replications that have exceedances.
  */
 const RARE_EXCEEDANCES = { mean: 0.02, concentrated: 0.2 };
 
@@ -74,9 +77,10 @@ export function unforcedYearsIfPoolingUnsafe(
 
 /**
  * Estimates the error in breaches per year that arises because pooling miscounts pairs of outages. With r
- * outages a year, pooling adds r^2 / 2 pairs for a regular cause, and misses a number of pairs equal to half
- * the variance of r between replications. A pair breaches the SLO if each outage uses half the budget, so r
- * is taken as 2 * capped downtime / `budget`.
+ * outages a year:
+ * - Pooling adds r^2 / 2 pairs for a regular cause.
+ * - Pooling misses Var(r) / 2 pairs, where Var(r) is the variance between replications.
+ * - A pair breaches the SLO if each outage uses half the budget, so r = 2 * capped downtime / `budget`.
  */
 function pairError(
   accumulator: ServiceAccumulator,
@@ -90,10 +94,11 @@ function pairError(
 }
 
 /**
- * Returns two variances of the branches' downtime, with outages capped at `cap`. `poisson` is the variance of
- * one replication under a Poisson process, and `excess` is the variance added by differences between
- * replications with the same parameters, or 0 if sampling error explains those differences. They are scaled
- * so that their ratio applies to one year.
+ * Returns two variances of the branches' downtime, with outages capped at `cap`. They are scaled so that
+ * their ratio applies to one year.
+ * - `poisson`: the variance of one replication under a Poisson process.
+ * - `excess`: the variance added by differences between replications with the same parameters, or 0 if
+ *   sampling error explains those differences.
  */
 function dispersionOf(
   { outages, observed }: ServiceAccumulator,

@@ -10,12 +10,13 @@ import { fallbackUnforcedExceedances, unforcedYearsIfPoolingUnsafe } from "./poo
 import type { Slo } from "./thresholds.ts";
 
 /**
- * Returns one value per replication whose mean estimates the `measure` of `slo`. The SLO is met if that mean
- * is at most `slo.limit`. The result is empty if a replication is too short for the measure.
+ * Returns one value per replication. The mean of these values estimates the `measure` of `slo`, and the SLO
+ * is met if that mean is at most `slo.limit`. The result is empty if a replication is too short for the
+ * measure.
  *
- * Shares of windows and years are recomputed from the stored outages at each call, so they omit the
- * replications beyond the limit of that store. With importance sampling, they depend slightly on the other
- * replications, and single values can lie outside [0, 1].
+ * Shares of windows and years are recomputed from `accumulator.outages` at each call, so they omit the
+ * replications that did not fit into that store. With importance sampling, each share depends slightly on the
+ * other replications, and can lie outside [0, 1].
  */
 export function sloMeasureByReplication(
   accumulator: ServiceAccumulator,

@@ -12,8 +12,8 @@ import { YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 
 /**
- * A root cause whose outages of one service appeared in the prescan (a search that forces each class of
- * failure), but not in the run.
+ * A root cause that took a service down in the prescan (a search that forces each class of failure), but
+ * whose outages did not appear in the run.
  */
 export interface UnseenFailure {
   readonly cause: number;
@@ -37,8 +37,9 @@ const LENGTH_RATIO = 2;
  */
 const UNSEEN_OUTAGES_MAX = 3;
 /**
- * Unseen failures widen an interval only if their downtime exceeds all of these limits. A bias of a quarter
- * of the margin of error makes a 95 % interval miss the true value 8 % of the time.
+ * The limits below which the downtime of unseen failures is negligible: a share of the margin of error, a
+ * share of the estimate, and seconds per year. An interval is widened only if all three are exceeded. A bias
+ * of a quarter of the margin of error makes a 95 % interval miss the true value 8 % of the time.
  */
 const NEGLIGIBLE = { ofMargin: 0.25, ofEstimate: 0.005, secondsPerYear: 0.1 };
 
@@ -65,7 +66,7 @@ export function unseenFailures(accumulator: ServiceAccumulator): UnseenFailure[]
   return YEAR * unseenDowntimeShareBound(failures) < NEGLIGIBLE.secondsPerYear ? [] : failures;
 }
 
-/** Returns the bound on the share of time that `failures` keep their service down. */
+/** Returns an upper bound on the share of time for which `failures` keep their service down. */
 export function unseenDowntimeShareBound(failures: readonly UnseenFailure[]): number {
   return sum(failures.map(({ share }) => share));
 }
@@ -79,8 +80,8 @@ export function replicationsToSampleFailure({ outages }: UnseenFailure): number 
 }
 
 /**
- * Returns whether `added` is significant relative to both `estimate` and `margin`, the distance from the
- * estimate to the bound that `added` would move.
+ * Returns whether widening an interval by `added` is significant relative to both `estimate` and `margin`.
+ * `margin` is the distance from the estimate to the bound that would move.
  */
 export function isSignificantWidening(added: number, estimate: number, margin: number): boolean {
   return added > NEGLIGIBLE.ofMargin * margin && added > NEGLIGIBLE.ofEstimate * Math.abs(estimate);

@@ -51,9 +51,8 @@ export class PlaybackClock {
 
   /**
    * The start time of the current incident, in seconds. The incident chosen for playback (`#watched`) is
-   * current while the playback time is within it, give or take `SLOWDOWN_LEAD_SECONDS` seconds. Otherwise the
-   * current incident is the one with the most recent event. Events up to `SLOWDOWN_LEAD_SECONDS` seconds
-   * ahead count as having happened.
+   * current from `SLOWDOWN_LEAD_SECONDS` before its start until equally long after its end. Otherwise, the
+   * current incident is the one with the latest event at or before `time + SLOWDOWN_LEAD_SECONDS`.
    */
   readonly #currentStart = computed(() => {
     const [time, watched] = [this.time.value, this.#watched.value];

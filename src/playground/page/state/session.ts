@@ -31,7 +31,7 @@ export interface SessionChoices {
   readonly beside: Pick<PlaygroundDesign, "platform" | "variant"> | undefined;
 }
 
-/** Returns the playground's state for a built-in scenario before the user has edited anything. */
+/** Returns the session's choices for the initial view `opening`, before the user has edited anything. */
 export function initialChoicesOf(opening: InitialView): SessionChoices {
   return {
     opening,
@@ -52,7 +52,9 @@ export class PlaygroundSession {
   readonly pending = signal<SessionChoices | undefined>(undefined);
   /** The error message to display, or an empty string if there is none. */
   readonly problem = signal("");
-  /** The injected faults and the simulated time, in seconds, before each user action. */
+  /**
+   * For each user action, the injected faults and the simulated time (in seconds) just before that action.
+   */
   readonly #undoStack: { readonly faults: readonly InjectedFault[]; readonly time: number }[] = [];
   readonly #longRuns = new Map<string, LongRunEstimator>();
   #shown = new AbortController();
@@ -184,8 +186,8 @@ export class PlaygroundSession {
     for (const longRun of this.#longRuns.values()) if (!needed.includes(longRun)) longRun.stop();
     for (const site of sites) {
       site.work(life.signal);
-      // Estimating availability is slow with hundreds of hosts (the "folded" scale), so there it starts only
-      // on request.
+      // Estimating availability is slow with hundreds of hosts (the "folded" scale), so at that scale the
+      // estimate starts only on request.
       if (site.plan.scale !== "folded") void site.longRun.start();
     }
   }

@@ -173,8 +173,8 @@ export class DisplayedSimulation {
   }
 
   /**
-   * Forecasts which services the failure of a component at `time` would take down (its blast radius), for the
-   * first few components listed in `open`. Returns these forecasts merged with the earlier ones in `known`.
+   * Forecasts the blast radius of a failure at `time` for each of the first few components in `open`. Returns
+   * these forecasts merged with the earlier ones in `known`.
    */
   async #forecastBatch(known: BlastRadii, time: number, open: readonly number[]): Promise<BlastRadii> {
     const parts = open.slice(0, FORECASTS_PER_REQUEST[this.plan.scale]);

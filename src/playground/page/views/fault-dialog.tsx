@@ -114,9 +114,9 @@ function rolesOf({ plan, moment }: DisplayedSimulation, part: number): string[] 
 }
 
 /**
- * Returns the components related to `part` that are too small to click in the diagram: for a host, its
- * instances and the failure domains that only this host needs; for an instance, its host and any nested host
- * that runs in the instance.
+ * Returns the components related to `part` that are too small to click in the diagram:
+ * - For a host: its instances, and the failure domains that only this host needs.
+ * - For an instance: its host, and any nested host that runs in the instance.
  */
 function relatedParts({ plan, moment: { value: moment } }: DisplayedSimulation, part: number): number[] {
   const { firstInstance, firstDomain } = plan.parts;

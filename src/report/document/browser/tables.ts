@@ -1,6 +1,8 @@
 /** A script that runs in the HTML report and adds controls for sorting and filtering its long tables. */
 
-/** A table row with a heading cell, and the continuation rows without one that follow it. */
+/**
+ * A table row that starts with a heading cell, followed by its continuation rows, which have no heading cell.
+ */
 type Entry = readonly HTMLTableRowElement[];
 
 /** The entries below one group heading, in their original order. */

@@ -30,9 +30,11 @@ import { adviceIntervalNote, adviceOverview, adviceTitle, fewerHostsSentence, sl
 import { briefUnreplicatedWorkloads, unreplicatedWorkloadsSection } from "./unreplicated.ts";
 
 /**
- * The limits that keep the advice on one screen. Platform settings are shown only if the plan has at most
- * `settings` steps. The other fields limit how many alternatives, ineffective catalog entries and changes
- * that stop planned work are listed.
+ * The limits that keep the advice on one screen:
+ * - `settings`: the most plan steps for which platform settings are shown.
+ * - `alternatives`: the most alternatives listed.
+ * - `entries`: the most ineffective catalog entries listed.
+ * - `stopping`: the most changes listed that stop planned work.
  */
 const SHOWN = { settings: 2, alternatives: 3, entries: 8, stopping: 2 };
 
@@ -143,8 +145,8 @@ function alternativesBlock({ alternatives, plan }: Advice): Blocks {
 }
 
 /**
- * Returns sentences about the rejected changes. Inconclusive and harmful changes are named by title, and
- * changes with little or no gain by catalog entry.
+ * Returns sentences about the rejected changes. They name inconclusive and harmful changes by their titles.
+ * They name changes with little or no gain by their catalog entries.
  */
 function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: boolean): string[] {
   const harmful = rejected.filter(({ status, stops_work }) => status === "harmful" && !stops_work);

@@ -41,7 +41,10 @@ export function adviceEstimateText(amount: AdviceEstimate, scale: UnitScale = DU
   return joinEstimateAndInterval(formatAdviceEstimate(amount, scale));
 }
 
-/** Formats a saving of downtime without negative figures or fractions of a second. */
+/**
+ * Formats a saving of downtime. A negative saving is worded as "adds ..." or "nothing", and a fraction of a
+ * second as "< 1 s" or "nothing".
+ */
 export function formatSaving(saving: AdviceEstimate): FormattedEstimate {
   const { estimate, lower, upper } = saving;
   const plain = (words: string): FormattedEstimate => ({ estimate: words, interval: "" });

@@ -55,8 +55,8 @@ export interface BatchRow {
 export const BATCH_SUMMARY_ROWS_MAX = 60;
 
 /**
- * Returns the services of all runs, shortened to about `most` rows. Each scenario keeps its leading service
- * and every service with a missed or undecided SLO.
+ * Returns a row for each service of each run, limited to about `most` rows. Each scenario keeps its first
+ * service in display order, and every service with a missed or undecided SLO.
  */
 export function batchRows(runs: readonly Result[], most = Infinity): BatchRow[] {
   const all = runs.map((result) => leadingServices(result).map((service) => ({ result, service })));

@@ -52,8 +52,8 @@ export function baselineDifferenceCell(
 }
 
 /**
- * Formats the share of uncertain-parameter samples in which variant `name` beats the baseline, if any were
- * drawn.
+ * Formats the share of parameter samples in which variant `name` beats the baseline. Returns undefined if no
+ * parameter samples were drawn.
  */
 export function chanceOfBeatingBaselineText(pairs: readonly Difference[], name: string): string | undefined {
   const change = differenceFromBaseline(pairs, name);

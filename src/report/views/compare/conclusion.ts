@@ -96,7 +96,10 @@ export function unbeatenVariants(
   return best === undefined ? variants.filter((variant) => !beaten.includes(variant)) : [best];
 }
 
-/** Returns a sentence for each leader of `ranking` that is degraded longer than another variant. */
+/**
+ * Returns a sentence for each unbeaten variant in `ranking` in which `service` is degraded longer than in
+ * another variant.
+ */
 function degradedCaveats(
   ranking: VariantRanking,
   variants: readonly string[],
@@ -114,7 +117,7 @@ function degradedCaveats(
   });
 }
 
-/** Returns a sentence for each leader of `ranking` that loses more data than another variant. */
+/** Returns a sentence for each unbeaten variant in `ranking` that loses more data than another variant. */
 function lossCaveats(
   ranking: VariantRanking,
   variants: readonly string[],

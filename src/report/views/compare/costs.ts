@@ -58,9 +58,9 @@ function priceOf({ run }: Result): number {
 }
 
 /**
- * Returns a sentence on whether the extra spending pays off, for each variant that costs more or less than
- * the baseline. If the scenario gives no cost of downtime, the sentence states the break-even cost per hour
- * of `service` downtime.
+ * Returns a sentence for each variant whose cost differs from the baseline's, on whether the more expensive
+ * of the two pays off. If the scenario gives no cost of downtime, the sentence states the break-even cost per
+ * hour of `service` downtime.
  */
 export function breakEvenLines(
   runs: readonly Result[],

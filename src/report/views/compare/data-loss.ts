@@ -13,7 +13,7 @@ const MENTIONED_MIN = 1;
 
 export interface ExtraDataLoss {
   readonly service: string;
-  /** The additional period of lost writes, in seconds per year. */
+  /** The additional data loss, in seconds of writes per year. */
   readonly excess: Estimate;
 }
 

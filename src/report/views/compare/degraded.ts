@@ -31,14 +31,17 @@ export function degradedCell({ metrics, observed }: ServiceResult, isScript: boo
     : formatRoughInterval(degraded, DURATION_UNIT_SCALE);
 }
 
-/** Extra degraded time of this many seconds per year is mentioned even if it is not yet significant. */
+/**
+ * Extra degraded time of at least this many seconds per year is mentioned even if it is not statistically
+ * significant.
+ */
 const MENTIONED_MIN = 60;
 
 export interface ExtraDegradedTime {
   readonly service: string;
   /**
-   * The additional degraded time, in seconds per `period` of `servicesDegradedLonger`, which is a year by
-   * default.
+   * The additional degraded time, in seconds per period. The period is the `period` argument of
+   * `servicesDegradedLonger`, a year by default.
    */
   readonly excess: Estimate;
 }

@@ -44,7 +44,9 @@ export interface SeveralRunsOutputInput {
   readonly notRun: readonly string[];
   /** The results folder of the comparison or batch. */
   readonly folder: string;
-  /** Present if the runs are a batch that forms a grid. */
+  /**
+   * The effects of the grid's parameters. Present only if the runs are a batch whose scenarios form a grid.
+   */
   readonly grid?: GridParameterEffects;
 }
 

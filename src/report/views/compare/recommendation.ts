@@ -23,8 +23,9 @@ export interface RebalancingRecommendation {
 }
 
 /**
- * The tolerance for differences in harm between variants, as a share of the worst variant's harm. Each
- * `HarmMeasure` limits the tolerance with its `floor` and `ceiling`.
+ * The share of a variant's harm up to which a difference between variants is immaterial. With the `floor` and
+ * `ceiling` of a `HarmMeasure`:
+ * tolerance = max(floor, MATERIAL_SHARE * best harm, min(ceiling, MATERIAL_SHARE * worst harm))
  */
 const MATERIAL_SHARE = 0.05;
 /** The floor and ceiling of the tolerance for downtime plus degraded time, in seconds per year. */

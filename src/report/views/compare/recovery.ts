@@ -80,8 +80,9 @@ function hasLossIn(runs: readonly Result[], name: string): boolean {
 }
 
 /**
- * A variant's chance of data loss counts as similar to the baseline's if the whole confidence interval of the
- * difference is within this share of the variant's chance.
+ * The tolerance for calling a variant's chance of data loss similar to the baseline's. Both confidence bounds
+ * of the difference must satisfy:
+ * |bound| < SIMILAR_SHARE * the variant's chance
  */
 const SIMILAR_SHARE = 0.1;
 

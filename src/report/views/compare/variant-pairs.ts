@@ -56,7 +56,9 @@ export class PairwiseDifferences {
     return pair?.verdict === (pair?.variant === a ? "better" : "worse");
   }
 
-  /** Returns how much lower the metric is in `a` than in `b`, which is 0 if they were not compared. */
+  /**
+   * Returns how much lower the metric is in `a` than in `b`. Returns 0 if the two variants were not compared.
+   */
   saved(a: string, b: string): Estimate {
     const { variant = b, estimate = 0, lower = 0, upper = 0 } = this.between(a, b) ?? {};
     return variant === b ? { estimate, lower, upper } : { estimate: -estimate, lower: -upper, upper: -lower };

@@ -94,7 +94,8 @@ function quantitySection(analysis: FitAnalysis, { confidence, seed, width }: Fit
 
 function ranking({ fits, observed }: FitAnalysis, seed: string): Blocks {
   const unit = parseNumberWithUnit(`1${observed.unit}`, "duration");
-  // Converts log-likelihoods from densities per second to densities per time unit of the data.
+  // Adding `shift` to a log-likelihood converts it from densities per second to densities per time unit of
+  // the data.
   const shift = observed.ended.length * Math.log("value" in unit ? unit.value : 1);
   return [
     table("Distributions ranked by AIC", fits, [

@@ -21,7 +21,9 @@ import {
 } from "../../document/document.ts";
 import { DEGRADED_SHOWN_MIN, withConfidenceLevel } from "../services.ts";
 
-/** The smallest share of the degraded time for which a sentence names a cause or a resource. */
+/**
+ * A sentence names a cause or a resource only if it accounts for at least this share of the degraded time.
+ */
 const NAMED_SHARE_MIN = 0.05;
 const NAMED_CAUSES_MAX = 2;
 

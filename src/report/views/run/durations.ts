@@ -81,7 +81,10 @@ export function outageDurationsSection(
   );
 }
 
-/** Returns the share of outages that last longer than `x` seconds. */
+/**
+ * Returns the share of values, such as outage durations or data losses, that exceed `x` seconds on the
+ * survival curve `points`.
+ */
 export function shareOfOutagesLongerThan(points: readonly SurvivalChartPoint[], x: number): number {
   return points.findLast((point) => point.x <= x)?.share ?? 1;
 }

@@ -25,19 +25,19 @@ import { leadingServices } from "../services.ts";
 import { highestErrorBudgetUseCell } from "../verdict.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
 
-/** The smallest share of a service's downtime that is worth a mention. */
+/** The smallest share of a service's downtime that must depend on assumed values for them to be mentioned. */
 const SHARE_MIN = 0.005;
 /**
- * The summary describes one service whose SLO lies within its plausible range, and names at most this many
- * others.
+ * The maximum number of further services that the summary names, after it describes one service whose SLO
+ * lies within its plausible range.
  */
 const NAMED_MAX = 2;
 
 /**
  * Returns the summary's paragraph on assumed values, or undefined if no downtime depends on them. It
- * describes the first service whose SLO lies within its plausible range, or else the first service that
- * depends on assumed values. Unless `isFull` is set, the SLO must also be a close call (see
- * `isSloCloseCall`).
+ * describes the first service whose SLO is a close call (see `isSloCloseCall`). With `isFull`, any SLO within
+ * the plausible range qualifies. If no SLO qualifies, it describes the first service that depends on assumed
+ * values.
  */
 export function plausibleRangeLine(result: Result, isFull = false): Exclude<TextLine, string> | undefined {
   const services = dependentServices(result).filter(
@@ -82,9 +82,9 @@ export function sloMarginsSection(runs: readonly Result[]): Section | undefined 
 }
 
 /**
- * Formats the share of the error budget used if the run's only SLO is a long-run SLO that is met but is a
- * close call (see `isSloCloseCall`). Otherwise returns undefined. `plausibleRangeLine` states this share in
- * place of the verdict sentence.
+ * Formats the share of the error budget used, which `plausibleRangeLine` states in place of the verdict
+ * sentence. Returns undefined unless the run has exactly one SLO, and that SLO is long-run, met and a close
+ * call (see `isSloCloseCall`).
  */
 export function closeCallErrorBudgetText(result: Result): string | undefined {
   const [service, ...others] = result.services.filter(({ thresholds }) => thresholds.length > 0);
@@ -106,7 +106,10 @@ export function withoutDefaultRateWarnings(result: Result): Result {
   return { ...result, run: { ...result.run, diagnostics } };
 }
 
-/** Lists the effect of each assumed value on each service. `values` supplies their values and ranges. */
+/**
+ * Lists the effect of each assumed value on each service. `values` holds the run's inputs, which supply each
+ * assumed value and its range.
+ */
 export function plausibleRangeSection(
   result: Result,
   most: number,
@@ -168,9 +171,9 @@ function dependentServices(result: Result): ServiceResult[] {
 
 /**
  * Returns the share of a service's downtime that depends on assumed values, and the plausible range in
- * seconds per year. The relevant SLO is the one within that range, or else the first downtime SLO. If it
- * excludes planned maintenance and applies at all hours, both figures exclude maintenance too and
- * `isUnplanned` is true.
+ * seconds per year. If the relevant SLO excludes planned maintenance and applies at all hours, both figures
+ * exclude maintenance too and `isUnplanned` is true. The relevant SLO is the one within the plausible range,
+ * or else the first downtime SLO.
  */
 function countedRangeOf(service: ServiceResult): {
   share: Interval;
@@ -202,8 +205,9 @@ function closeSlo(service: ServiceResult): SloWithVerdict | undefined {
 }
 
 /**
- * Returns sentences on how far the assumed values must change to reverse the verdict of the SLO that the
- * plausible range crosses. Returns undefined for older results, which lack these figures.
+ * For the SLO whose verdict depends on assumed values, returns two sentences: how much failure rates must
+ * change to flip it, and how many plausible sites meet it. Returns undefined if the result lacks these
+ * figures, as older ones do.
  */
 function marginSentences(service: ServiceResult, used: string | undefined): string[] | undefined {
   const { name, thresholds } = service;

@@ -1,4 +1,7 @@
-/** Describes the recovery time and the data loss of the services that have data, an RTO or an RPO. */
+/**
+ * Describes the recovery time and the data loss of the services that have simulated data loss, an RTO or an
+ * RPO.
+ */
 import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 import { DATA_LOSS_METRICS } from "../../../metrics/definitions/service/data-loss.ts";
 import {
@@ -54,7 +57,7 @@ const {
 
 export const RECOVERY_HEADING = { title: "Recovery time and data loss", label: "Recovery" } as const;
 
-/** Formats a duration without its interval, or returns undefined if there is none. */
+/** Formats the estimate of a duration, omitting its interval. Returns undefined if `seconds` is undefined. */
 export function durationWithoutInterval(seconds: Estimate | undefined): string | undefined {
   if (seconds === undefined) return undefined;
   if (!Number.isFinite(seconds.estimate)) return "unknown";
@@ -64,8 +67,8 @@ export function durationWithoutInterval(seconds: Estimate | undefined): string |
 }
 
 /**
- * Builds the summary's table of recovery time and data loss. With `hasDowntime`, it includes the downtime
- * columns and replaces the table of yearly downtime.
+ * Builds the summary's table of recovery time and data loss. `hasDowntime` adds the downtime columns, for a
+ * summary that has no separate table of yearly downtime.
  */
 export function recoveryTable(
   { run }: Result,
@@ -195,7 +198,7 @@ function breakdownTable(
   );
 }
 
-/** A service's curves, with their label in the legend. */
+/** A service with its chart data, and its label in the legend. */
 interface LabeledService {
   readonly label: string;
   readonly service: ServiceWithChartData;

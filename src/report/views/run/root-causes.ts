@@ -30,7 +30,10 @@ import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
 interface CauseRow {
   readonly risk: RootCauseRiskRow;
   readonly service: ServiceResult;
-  /** The frequency, per year, and the mean duration of the outages that the row counts. */
+  /**
+   * `rate` is the number of outages per year that the row counts, and `duration` is their mean duration in
+   * seconds.
+   */
   readonly rate: number;
   readonly duration: number;
   /** The downtime of all outages from the cause, in seconds per year. */
@@ -162,7 +165,10 @@ function recurrence(rate: number): string {
   return formatRoughValue(YEAR / rate, rate > 1.05 ? DURATION_UNIT_SCALE : IN_YEARS);
 }
 
-/** A list of services that is longer than this many characters is cut to its first name. */
+/**
+ * The maximum length of a list of services, in characters. A longer list shows only its first name and a
+ * count of the rest.
+ */
 const NAMES_LENGTH_MAX = 32;
 
 function otherServices({ risk, service }: CauseRow, shown: readonly ServiceResult[]): string | undefined {

@@ -58,7 +58,10 @@ export function yearlyDowntimeSection({ shown }: RunReportData, prefix: string):
   );
 }
 
-/** Returns the error budget per year in seconds, unless the service has none or only one per window. */
+/**
+ * Returns the service's error budget in seconds per year. Returns undefined if it has no error budget, or
+ * only a budget per window.
+ */
 function annualBudget({ objective, thresholds }: ServiceWithChartData): number | undefined {
   const isPerWindow = thresholds.some(({ budget }) => budget?.setsObjective);
   return objective === undefined || isPerWindow ? undefined : (1 - objective.availability) * YEAR;

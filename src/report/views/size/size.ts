@@ -97,8 +97,8 @@ export function sizingReport(sizing: Sizing): Document {
 
 /**
  * Returns the headline, which names the best designs. The candidates are the designs that meet the SLOs or,
- * if there are none, the designs that may meet them. They are ranked by the fewest failure tests not
- * survived, then by cost or, without prices, by host count.
+ * if there are none, the designs that may meet them. The candidates that fail the fewest failure tests win.
+ * Cost breaks ties, or host count if there are no prices.
  */
 function conclusion({ designs }: Sizing): string {
   const isShown = designs.some(({ verdict }) => verdict === "met");

@@ -30,7 +30,10 @@ export interface SweepAnswer {
   readonly tone?: Tone;
   /** The design point that the conclusion names, if any. */
   readonly design?: DesignResult;
-  /** The other designs that are as good as `design`, which is then only the first of a tie. */
+  /**
+   * The other designs that are as good as `design`. If there are any, `design` is merely the first of the
+   * tied designs.
+   */
   readonly tied?: readonly DesignResult[];
   /** Whether `design` was chosen for its cost or for its downtime. */
   readonly goal: StoredSelection["goal"];
@@ -60,8 +63,8 @@ export function sweepAnswerOf(data: SweepReportData): SweepAnswer {
   const [conclusion, certainty] = sentencesOf(data, selection, design);
   const decidedTone = design === undefined ? "bad" : "good";
   return {
-    // `certainty` can advise raising the replication limit. Omit it if the sweep was interrupted, because the
-    // limit is then not what stopped the sweep.
+    // Omit `certainty` if the sweep was interrupted. That sentence can advise raising the replication limit,
+    // but the limit did not stop the sweep.
     sentences: [
       conclusion,
       ...exclusionSentences(data),
@@ -107,9 +110,12 @@ function withCapacity({ run }: SweepReportData): string {
 
 /**
  * Returns the index of the service by which designs are ranked. A sweep with a selection uses the selection's
- * first service. Other sweeps prefer, in this order, a service with an SLO, with verdicts that differ between
- * designs, with a missed SLO, with an undecided SLO, and with the largest share of its error budget used in
- * any design.
+ * first service. Other sweeps choose a service by these criteria, in order:
+ * 1. It has an SLO.
+ * 2. Its verdicts differ between designs.
+ * 3. It misses an SLO.
+ * 4. It has an undecided SLO.
+ * 5. It uses the largest share of its error budget in any design.
  */
 export function decidingServiceIndex({ designs, run }: SweepReportData): number {
   if (run.selection !== undefined) return Math.max(0, run.services.indexOf(run.selection.services[0]));
@@ -139,8 +145,9 @@ export function hasSlo({ services }: DesignResult): boolean {
 }
 
 /**
- * Returns whether downtimes below `ANNUAL_DOWNTIME_FLOOR` must be printed in full, because one of the
- * service's SLOs or an indifference zone is below that floor.
+ * Returns whether downtimes below `ANNUAL_DOWNTIME_FLOOR` must be printed in full. They must if one of the
+ * service's SLOs allows less downtime than that floor, or if the largest difference in downtime that the
+ * selection counts as a tie is below it.
  */
 export function needsDigitsBelowDowntimeFloor(
   { run }: SweepReportData,
@@ -249,7 +256,10 @@ function atLimit({ run }: SweepReportData): string {
   return `at the limit of ${formatCount(run.replications.per_point)} replications per design`;
 }
 
-/** Reports the replications used to select a design, and the saving over running all designs equally long. */
+/**
+ * Reports how many replications the selection used, and the saving compared with giving every design as many
+ * replications as the longest-running one.
+ */
 function effort({ points }: StoredSelection): string {
   const counts = points
     .filter(({ standing }) => standing !== "overloaded")

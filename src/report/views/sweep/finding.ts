@@ -134,7 +134,8 @@ function meanDowntime(designs: readonly DesignResult[], service: number): Estima
 
 /** Returns the lowest and the highest downtime of a service, as in "< 1 s to 7.6 min". */
 export function downtimeRangeText(data: SweepReportData, service: number): string {
-  // A design without an outage is shown by its upper bound, which can exceed the estimates of the others.
+  // Sort a design without an outage by its upper bound, because that is the value printed for it. This bound
+  // can exceed the estimates of other designs.
   const shown = ({ estimate, upper }: Estimate): number =>
     estimate > 0 || !Number.isFinite(upper) ? estimate : upper;
   const sorted = data.designs

@@ -21,8 +21,8 @@ function quorumRestores({ scenario }: ResolvedScenario, model: Model): AssumedRe
   const parts = new ComponentNumbering(model);
   return Object.entries(scenario.services ?? {}).flatMap(([service, { quorum = {} }]) =>
     Object.entries(quorum).flatMap(([name, { times }]) => {
-      // Object identity shows which quorums use the built-in restore time, because the key `rebuild` replaces
-      // that distribution with another object.
+      // Compare by object identity to find the quorums that use the built-in restore time. A quorum that sets
+      // the key `rebuild` has a different distribution object.
       const own = [...model.quorums.keys()].filter((index) => model.quorums[index].restore === times.restore);
       if (own.length === 0) return [];
       return {

@@ -103,8 +103,8 @@ export class AssumedSettingIndexer {
         name,
         assumption,
         errorFactor: range!.errorFactor,
-        // A generator that fails while running has a delay instead of a rate, so the delay scales with the
-        // inverse of the assumed failure rate.
+        // The key `after` gives the delay until a running generator fails. That delay is inversely
+        // proportional to the assumed failure rate, so the setting counts as a rate.
         isRate: (isRateKey(key) && key !== "chance") || key === "after",
         ...("value" in chance && { chance: Number(chance.value) }),
       }) - 1

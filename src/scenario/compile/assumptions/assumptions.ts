@@ -24,7 +24,10 @@ import type { Compilation } from "../compilation.ts";
 import { instanceGroupsOf } from "../groups.ts";
 import { AssumedSettingIndexer, type Summand } from "./assumed-settings.ts";
 
-/** Returns the assumed rates and times of `model`, or undefined if no failure uses an assumed value. */
+/**
+ * Returns how the incidents and recoveries of `model` scale with assumed rates and times, or undefined if no
+ * failure uses an assumed value.
+ */
 export function compileAssumptions(
   { assumed, scenario }: ResolvedScenario,
   compilation: Compilation,
@@ -93,8 +96,9 @@ class AssumptionCompiler {
   }
 
   /**
-   * Returns the scalings of common-cause failures. A beta factor, alpha factor or multiple Greek letter model
-   * takes a share of the failure mode's rate and so scales with it, whereas shocks have an independent rate.
+   * Returns how common-cause failures scale with assumptions. A beta factor, alpha factor or multiple Greek
+   * letter model takes a share of the failure mode's rate, so its frequency scales with that rate. Shocks
+   * have their own rate.
    */
   #ofCommonCauses(): FailureScalings[] {
     return this.#model.commonCauses.flatMap(({ cause, processes, trigger, jointFailure }, index) => {
@@ -220,8 +224,9 @@ class AssumptionCompiler {
   }
 
   /**
-   * Returns the failures of standby generators, keyed by the domain that they back up. A generator counts
-   * only if every requirement that includes the domain also includes the generator.
+   * Returns the failures of standby generators, keyed by the domain that the generator backs up. A generator
+   * counts as a domain's backup only if every requirement that includes the domain also includes the
+   * generator.
    */
   #standbys(): Map<number, CommonCause[]> {
     const { commonCauses, processes, domains } = this.#model;

@@ -126,7 +126,7 @@ function isUsualFailure(
   const usual = domainLossEffect(compilation.domainSpecs[domain]);
   if (effect === usual.effect) return JSON.stringify(slow) === JSON.stringify(usual.slow);
   // A scripted `down` normally means that the domain fails with its own configured effect. The exception is a
-  // location that also loses disks, such as a room on fire, whose hosts must stop even if its configured
-  // effect is only a partition.
+  // location where the script also destroys disks, such as a room on fire. Its hosts must stop even if the
+  // location's configured effect is only a partition.
   return effect === "down" && !(diskLoss > 0 && compilation.domains[domain].isPlace);
 }

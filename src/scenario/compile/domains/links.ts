@@ -63,8 +63,9 @@ export function checkLinkEnds(compilation: Compilation, links: readonly number[]
 }
 
 /**
- * Returns a host's requirements on inter-site links: one for each of `needs` whose storage or network exists
- * only at another site. Losing the links has the same effect as losing that equipment.
+ * Returns a host's requirements on inter-site links. There is one for each requirement in `needs` whose
+ * storage or network exists only at another site. Losing the links has the same effect as losing that storage
+ * or network.
  */
 export function interSiteLinkRequirements(
   { domains, sites }: Compilation,

@@ -42,8 +42,9 @@ export function addCommonCauses(compilation: Compilation): void {
 
 /**
  * Returns the fractions of one component's failures that involve 1, 2, 3, ... members of its common-cause
- * group; they sum to 1. If Q_t is a member's total and Q_k covers exactly k given members out of m, fraction
- * k is C(m-1, k-1) Q_k / Q_t:
+ * group. They sum to 1. In a group of m members, Q_t is one member's total failure probability, and Q_k is
+ * the probability that exactly k given members fail together.
+ * fraction k = C(m-1, k-1) Q_k / Q_t
  * - Beta factor: 1 - beta for k = 1, and beta for k = m.
  * - Alpha factors (non-staggered testing): k alpha_k / alpha_t, where alpha_t = sum of k alpha_k.
  * - Multiple Greek letters: rho_1 ... rho_k (1 - rho_(k+1)), where rho = 1, beta, gamma, ...
@@ -112,11 +113,12 @@ function splitFailures(
 
 /**
  * Returns the failure rates of a common-cause group, per second. Element k - 1 is the rate at which one
- * specific subset of k members fails together.
- * A member's total unavailability is Q_t = repair / (up + repair), where `up` and `repair` are mean times in
- * seconds. As in NUREG/CR-5485, `shares[k - 1]` is the fraction of Q_t due to failures of k members at once.
- * That amount is split evenly among the subsets of size k that contain the member. Each subset is modeled as
- * one repairable unit, with the rate that yields its portion of the unavailability.
+ * specific subset of k members fails together. `up` and `repair` are mean times in seconds. As in
+ * NUREG/CR-5485, `shares[k - 1]` is the fraction of a member's total unavailability Q_t that is due to
+ * failures of k members at once. Each subset is modeled as one repairable unit with the unavailability Q_k:
+ * Q_t = repair / (up + repair)
+ * Q_k = shares[k - 1] * Q_t / C(members - 1, k - 1)
+ * rate = Q_k / (repair * (1 - Q_k))
  */
 function ratesByNumber(shares: readonly number[], members: number, up: number, repair: number): number[] {
   const known = Number.isFinite(repair) ? repair : 0;
@@ -136,9 +138,9 @@ function choose(n: number, k: number): number {
 }
 
 /**
- * Lets the common cause `cause` trigger the failure mode `process`, such as one host's crash. It adds a copy
- * of the failure mode that only this cause can trigger, and returns the copy's index. The copy has no repair
- * time of its own, because all components that a common cause fails together share one repair.
+ * Adds a copy of the failure process `process`, such as one host's crash, that only the common cause `cause`
+ * can trigger. Returns the copy's index. The copy has no repair time of its own, because all components that
+ * a common cause fails together share one repair.
  */
 function addCommon(compilation: Compilation, process: number, cause: number, path: KeyPath): number {
   const { name, owner, subject, effect, slow, diskLoss, noticed, tested, resetBy, crew, scope } =

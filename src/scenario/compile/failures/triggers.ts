@@ -84,10 +84,9 @@ function resolveTrigger(compilation: Compilation, when: NameAtPath): NameMatch |
 }
 
 /**
- * Returns the instances in one service's own copy of the instance group `name`, such as `tenant-1-db` for
- * `db`. The scenario key `per` creates these copies. `process` is the index of a failure mode, and the
- * service is the one that has this failure mode. Returns an empty list if the failure mode does not belong to
- * a service.
+ * Returns the instances in a service's own copy of the instance group `name`, such as `tenant-1-db` for `db`.
+ * The scenario key `per` creates these copies. The service is the owner of the failure process with the index
+ * `process`. Returns an empty list if the owner is not a service.
  */
 function perService(
   { names, processes, services }: Compilation,

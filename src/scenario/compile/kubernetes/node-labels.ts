@@ -13,7 +13,9 @@ export class TopologyCollector {
   readonly all: TopologyLabel[] = [];
   readonly #compilation: Compilation;
   readonly #nodes: readonly number[];
-  /** Maps each node label that the scenario sets to its values, keyed by the node's host index. */
+  /**
+   * The values of the node labels that the scenario sets, keyed by label and then by the node's host index.
+   */
   readonly #labels = new Map<string, Map<number, string>>();
   readonly #endsByKey = new Map<string, readonly (string | number | undefined)[]>();
 
@@ -104,9 +106,9 @@ export class TopologyCollector {
   }
 
   /**
-   * Maps hosts to their values for the topology `key`, or to undefined if they have none. The hosts are the
-   * cluster's nodes, except that a nested node without a value is replaced by the hosts that can run its VM,
-   * unless `key` is a node label.
+   * Maps each node of the cluster to its value for the topology `key`, or to undefined if it has no value. If
+   * a nested node has no value and `key` is not a node label, the map lists the hosts that can run the node's
+   * VM instead of the node.
    */
   #sources(key: string): Map<number, string | number | undefined> {
     const valueAt = this.#valuesOf(key);

@@ -112,8 +112,8 @@ export class PodRuleCompiler {
         kind: "spread",
         ...this.#scopeOf(over, rule),
         isRequired: strict,
-        // A pod that does not match its own rule's selector does not increase the skew, so a strict rule's
-        // `maxSkew` is raised by 1.
+        // A pod that does not match the selector of its own rule adds nothing to the skew when it is placed.
+        // To allow for that, a strict rule's `maxSkew` is raised by 1.
         maxSkew: strict && !isCounted ? skew + 1 : skew,
         honorsTaints: nodeTaintsPolicy === "Honor",
         ...(tainted && { tainted: new Set(tainted.flatMap((node) => this.#named(node, "host"))) }),

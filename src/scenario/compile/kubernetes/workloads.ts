@@ -112,7 +112,8 @@ function addNodeResources({ hosts, names }: Compilation, cluster: string, spec: 
 }
 
 /**
- * Returns a copy of `model` in which a workload runs as static pods if its own cluster's API depends on it.
+ * Returns a copy of `model` in which the workloads that their own cluster's API depends on run as static
+ * pods.
  */
 export function withStaticPods(model: Model): Model {
   if (!model.groups.some(({ workload }) => workload !== undefined)) return model;

@@ -49,7 +49,7 @@ export function primaryAndStandbysOf(
   const groups = [...primary, ...standbys].map((name) =>
     partsNamed(name, ["service", "instance", "host"], "instance group, host or service"),
   );
-  // The primary is removed from the standbys, because they may name its whole group, as in `primary: pg-2`
+  // Remove duplicates, because `standbys` may name a group that includes the primary, as in `primary: pg-2`
   // with `standbys: pg`.
   const members = [...new Map(groups.flat().map((part) => [`${part.kind} ${part.index}`, part])).values()];
   const path = ["services", key, "primary"];

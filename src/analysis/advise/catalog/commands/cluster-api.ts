@@ -12,7 +12,7 @@ import { DOCUMENTATION_URLS, sh, shellInstructions } from "./settings.ts";
 
 export const MANAGEMENT_CLUSTER_KUBECTL = "kubectl --context MANAGEMENT_CLUSTER -n NAMESPACE";
 
-/** Returns a setting that runs `lines` against the management cluster of Cluster API. */
+/** Returns instructions that run `lines` against the management cluster of Cluster API. */
 export function clusterApiInstructions(summary: string, ...lines: readonly string[]): ChangeInstructions {
   const steps = ["# This applies only if Cluster API manages these nodes.", ...lines];
   return shellInstructions(`${summary} (only with Cluster API)`, steps, DOCUMENTATION_URLS.clusterApi);

@@ -24,7 +24,8 @@ import {
 const LABEL_MAX = 63;
 
 /**
- * Returns a setting that runs the commands in `first` once, and then runs `commands` for each VM of `groups`.
+ * Returns instructions that run the commands in `first` once, and then run `commands` for each VM of
+ * `groups`.
  */
 export function perVmInstructions(
   summary: string,
@@ -57,7 +58,10 @@ export function perVmInstructions(
   );
 }
 
-/** Returns a new label for the VMs of a group. Their existing labels may also match other VMs. */
+/**
+ * Returns a new label that selects only the VMs of a group. An existing label is not used, because it may
+ * also match other VMs.
+ */
 function labelOf({ localName }: SiteGroup): Record<string, string> {
   const label = `quorate-${localName}`
     .replace(/[^\w.-]+/g, "-")

@@ -69,9 +69,9 @@ export function powerCliClusterInstructions(
 }
 
 /**
- * Wraps `lines` in PowerCLI code that reconfigures HA. They can change the HA configuration `$ha` and the VM
- * defaults `$protection` and `$monitoring`. The API keeps unset fields of `$ha`, but does not promise this
- * for nested fields, so their current values are sent again.
+ * Wraps `lines` in PowerCLI code that reconfigures HA. The lines can change the HA configuration `$ha` and
+ * the VM defaults `$protection` and `$monitoring`. The API leaves unset fields of `$ha` unchanged, but does
+ * not promise this for nested fields, so the code resends the current VM defaults.
  */
 export function haReconfigurationLines(lines: readonly string[]): string[] {
   const parts = [

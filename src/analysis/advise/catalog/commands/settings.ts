@@ -47,7 +47,9 @@ export function chainCommands(steps: readonly string[]): string {
   return steps.map((step, i) => (isCommand(step) && i < last ? `${step} &&` : step)).join("\n");
 }
 
-/** Returns a setting that runs `steps` in a shell. `source` is the page that documents them. */
+/**
+ * Returns instructions that run `steps` in a shell. `source` is the URL of the page that documents the steps.
+ */
 export function shellInstructions(
   summary: string,
   steps: readonly string[],

@@ -15,8 +15,8 @@ const NOVA_SPECS = "https://github.com/openstack/nova/blob/master/nova/api/valid
 const QM = "https://pve.proxmox.com/pve-docs/qm.1.html";
 
 /**
- * The PowerCLI lines that enable VM Monitoring. A guest with a read-only disk still sends heartbeats, so a
- * separate setting resets it after a storage stall.
+ * The PowerCLI lines that enable VM Monitoring. A guest whose disk became read-only in a storage stall still
+ * sends heartbeats, so the lines also set `VmReactionOnAPDCleared` to reset it.
  */
 const VM_MONITORING = haReconfigurationLines([
   "$ha.VmMonitoring = 'vmMonitoringOnly'",

@@ -40,7 +40,7 @@ export const podReplicas: ChangeCatalogEntry = {
 
 /**
  * Returns whether the pods of a Deployment share a volume claim that is tied to one node or zone. The
- * simulation differs, because it gives each replica its own volume.
+ * simulation does not model this sharing: it gives each replica its own volume.
  */
 function sharesTiedClaim({ workload }: SiteGroup): boolean {
   return workload?.kind === "Deployment" && (workload.attachesVolume || workload.boundTo !== undefined);

@@ -24,11 +24,12 @@ export function canSafelyAddReplica(group: SiteGroup): boolean {
   return replicaObstacle(group) === undefined;
 }
 
-/** Returns whether a command may change the pod template of `group`, which replaces all its pods. */
+/** Returns whether it is safe to change the pod template of `group`. Such a change replaces all its pods. */
 export function isRestartable(group: SiteGroup): boolean {
   const hasVolume = group.storage !== "ephemeral" && group.runs !== "ephemeral-store";
   if (isStore(group) && !hasVolume) return false;
-  // Even without a surge, a rolling update starts a pod while the old one is still terminating.
+  // Only a StatefulSet or the Recreate strategy stops the old pod first. A Deployment's rolling update starts
+  // the new pod while the old one is still terminating, even without a surge.
   const stopsFirst = group.workload?.kind !== "Deployment" || group.workload.recreates;
   return canSafelyAddReplica(group) || (hasVolume && stopsFirst);
 }

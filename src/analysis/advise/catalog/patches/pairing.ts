@@ -11,7 +11,7 @@ export const COMMON_CAUSE_SHARE = "10%";
 
 /**
  * Returns the patch that gives each device of the domain `name` a redundant partner, or undefined if nothing
- * depends on just one such device.
+ * depends on such a device without redundancy.
  */
 export function redundantDevicePatch(site: CatalogDesignView, name: string): Patch | undefined {
   const listed = listedHostNames({ [name]: site.at(["domains", name]) });
@@ -27,8 +27,8 @@ export function redundantDevicePatch(site: CatalogDesignView, name: string): Pat
 const partnerOf = (device: string): string => `${device}-partner`;
 
 /**
- * Returns the patch that doubles the number of devices. Returns undefined unless each dependent host or
- * service uses exactly one of them.
+ * Returns the patch that doubles the number of devices of the domain `name`. Returns undefined unless each
+ * dependent host or service uses exactly one of the devices.
  */
 function doubled(site: CatalogDesignView, name: string, listed: readonly string[]): Patch | undefined {
   const path = ["domains", name];

@@ -7,7 +7,7 @@ import type { CatalogDesignView, SiteCluster, SiteGroup } from "../site.ts";
 
 /**
  * Returns the patch that gives `group` a new `count`. A relative need such as `80% of worker` would grow with
- * the group, so the patch replaces it with its current number of instances.
+ * the group, so the patch replaces it with the number of instances that it requires now.
  */
 export function resizingPatch(site: CatalogDesignView, group: SiteGroup, count: number): Patch {
   const size = group.instances.length;

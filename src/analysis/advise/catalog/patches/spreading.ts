@@ -35,7 +35,8 @@ export function spreadProposals(site: CatalogDesignView, group: SiteGroup): Chan
 }
 
 /**
- * Returns the patch and the real setting, or undefined if the platform has no setting that quorate models.
+ * Returns the patch and the instructions that spread `group` over the given locations, or undefined if the
+ * platform has no such setting that quorate models.
  */
 function spreadOver(
   group: SiteGroup,

@@ -88,7 +88,7 @@ export const secondArray: ChangeCatalogEntry = {
 };
 
 /**
- * Returns the patch that removes the datastore software domain that `platformSoftware` would add to
+ * Returns the patch that stops `platformSoftware` from adding a failure domain for the datastore software of
  * `cluster`. The shared failures of the two arrays already represent that software.
  */
 function withoutAddedSoftware({ written, model }: CatalogDesignView, cluster: string): Patch {
@@ -101,7 +101,7 @@ function withoutAddedSoftware({ written, model }: CatalogDesignView, cluster: st
 
 /**
  * Returns the location that contains `array`, followed by a second location of the same kind if one exists.
- * It prefers the largest kind that has several locations.
+ * If locations of several kinds contain the array, the largest kind with more than one location is preferred.
  */
 function locationsFor(
   { model: { domains } }: CatalogDesignView,

@@ -31,7 +31,8 @@ export const storageWitness: ChangeCatalogEntry = {
         store.arbitration?.monitors.length
       )
         return [];
-      // Distributed storage also needs a full copy on each side, which its stretched mode provides.
+      // Besides a witness, distributed storage needs a full copy of the data at each of the two sites. Its
+      // stretched mode provides those copies.
       const stretched = store.kind === "replicated" && {
         apart: locations.level,
         ...(product === "ceph" && { copies: 4 }),

@@ -46,7 +46,7 @@ const ELASTICSEARCH = z.object({
 const [CLUSTER, MASTER, DATA] = ["cluster-name", "node-master", "node-data"].map(
   (key) => `elasticsearch.k8s.elastic.co/${key}`,
 );
-/** ECK gives a node 2 GiB of memory and a volume of 1 GiB by default. */
+/** The memory that ECK requests for an Elasticsearch node by default. The node's default volume is 1 GiB. */
 const DEFAULT_RESOURCES = CONTAINER_RESOURCES.parse({ requests: { memory: "2Gi" } });
 
 export const elastic: OperatorReader = {

@@ -58,7 +58,10 @@ export interface OperatorReader {
   };
 }
 
-/** The other services to which the definition of a cluster can refer. */
+/**
+ * Gives the definition of an operator-managed cluster, such as a database, access to the other services that
+ * it can refer to.
+ */
 export interface OperatedClusterContext {
   /**
    * Returns the service of the operator that performs the failovers, or undefined if that operator is not in

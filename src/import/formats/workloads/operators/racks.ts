@@ -28,8 +28,9 @@ export function assignReplicaNodesAcrossRacks(
 
 /**
  * Returns a function that gives the requirement, in scenario syntax, of `members` that hold replicated data.
- * Up to `spare` pods may be down. With rack awareness, whole racks may be down as long as they hold at most
- * `spare` copies in total.
+ * Up to `operated.spare` pods may be down. With rack awareness, the number of whole racks that may be down
+ * is:
+ * floor(spare / ceil(copies / racks))
  */
 export function replicatedDataRequirementBuilder(
   members: readonly OperatedClusterWorkload[],

@@ -70,8 +70,8 @@ export const zalando: OperatorReader = {
       volume: spec.volume ?? {},
       services: ["", "-repl", "-pooler"].map((suffix) => metadata.name + suffix),
       isOrdered: true,
-      // The budget protects the primary until the operator has moved the role to a standby. A single instance
-      // gets no budget, because the operator moves its pod.
+      // The budget protects the primary until the operator has switched over to a standby. A database with a
+      // single instance gets no budget, because the operator moves that instance's pod.
       budget: (spec.numberOfInstances ?? 1) > 1 ? { minAvailable: 1 } : undefined,
       ...(spec.patroni && patroniSettings(spec.patroni)),
     })),

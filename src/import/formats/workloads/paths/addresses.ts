@@ -7,15 +7,16 @@ import { anyProductPattern } from "../../../../catalog/products.ts";
  */
 const NOT_CALLED =
   /no_?proxy|cors|allowed|(^|_)(origins?$|image(_(name|tag))?$|sans?$)|issuer|audience|redirect/;
-/** Matches the last word of a setting that holds something other than a host, as in POSTGRES_USER. */
+/**
+ * Matches the names of settings whose last word shows that the value is not a host name, such as
+ * POSTGRES_USER.
+ */
 const NOT_A_HOST =
   /(user(name)?|pass(word|wd)?|secret|token|key|(?<!(host|server|service)_?)name|(otel|dd|jaeger)_service(_name)?|(postgres(ql)?|pg|mysql|mariadb|mongo(db)?|initdb|db)_?(db|database)|namespace|type|kind|mode|driver|dialect|vendor|engine|adapter|provider|scheme|schema|protocol|role|env|profiles?(_active)?|prefix|bucket|topic|group|(^|_)id|label|selector|class|component|format|level|exporter|path|dir)$/;
 const HOST_KEY = /(host(name)?|server|addr(ess)?|ur[il]|endpoint|upstream|backend|broker|_pass)(e?s)?$|^_h$/;
 const WORD = /[\w.-]+/g;
 const HOST_LENGTH_MAX = 253;
-/**
- * The maximum number of characters that are examined of a key, and of the text between a key and its value.
- */
+/** The maximum number of characters to examine in a key, and in the text between a key and its value. */
 const KEY_REACH = 80;
 
 function normalized(key: string): string {
@@ -23,9 +24,9 @@ function normalized(key: string): string {
 }
 
 /**
- * Returns the possible host names in `value`, which is the value of the setting `name`. A word counts if it
- * is in a URL, or has a port or a domain. A bare word counts if it is the whole value or an item of it, or if
- * it follows a key such as `host`.
+ * Returns the possible host names in `value`, which is the value of the setting `name`. A word qualifies if
+ * it is in a URL, or has a port or a domain. Any other word qualifies if it is the whole value, is an item in
+ * a list, or follows a key such as `host`.
  */
 export function hostNamesIn(name: string, value: string): string[] {
   if (NOT_CALLED.test(normalized(name))) return [];
@@ -63,7 +64,10 @@ export function hostNamesIn(name: string, value: string): string[] {
   return [...hosts];
 }
 
-/** Returns the Services that `host` can mean, in the order in which a pod's resolver tries them. */
+/**
+ * Returns the name and namespace of each Service that `host` can refer to, in the order in which a pod's DNS
+ * resolver tries them.
+ */
 export function servicesNamedBy(host: string): { name: string; namespace?: string; isFull?: true }[] {
   // The name of an SRV record begins with its port and protocol.
   const labels = host

@@ -53,8 +53,9 @@ export function requiredServicePredicate(
 }
 
 /**
- * Adds assumed calls from each entry point to the services that no known call reaches. The candidates come
- * from the Helm release of its backends or, failing that, from their namespace.
+ * Adds assumed calls from each entry point to the services that no known call reaches. The candidates are the
+ * services in the same Helm release as the entry point's backends or, if a release is unknown, in the same
+ * namespace.
  */
 export function addAssumedCalls(
   graph: ServiceGraph,
@@ -131,9 +132,9 @@ function mayHideAddresses({ purpose, usesSecret, lacksConfigMap }: GraphWorkload
 }
 
 /**
- * Sets `applications` on the services of one namespace, so that a scenario can later assume calls from an
- * entry point that the user names. The services are grouped by Helm release, as for assumed calls.
- * `published` holds the releases that already have an entry point.
+ * Sets the field `applications` of each service in one namespace, grouping the services by Helm release as
+ * `addAssumedCalls` does. A scenario later uses these groups to assume calls from an entry point that the
+ * user names. `published` holds the releases that already have an entry point.
  */
 function assignApplications(
   members: readonly { service: InventoryService; workload: GraphWorkload }[],

@@ -38,8 +38,8 @@ const POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name";
 const POD_INDEX_LABEL = "apps.kubernetes.io/pod-index";
 
 /**
- * The services that can answer a call: single workloads, groups of workloads behind one Service, and
- * operator-managed clusters such as databases.
+ * Creates and looks up the services that can answer a call: single workloads, groups of workloads behind one
+ * Service, and operator-managed clusters such as databases.
  */
 export class CallBackendResolver {
   readonly services: InventoryService[] = [];
@@ -170,14 +170,14 @@ export class CallBackendResolver {
   }
 
   /**
-   * Returns the zero-based index of the replica of `whole` that the address always leads to, or undefined if
-   * it can lead to several.
+   * Returns the zero-based index of the replica of the service `whole` that the address always reaches, or
+   * undefined if the address can reach several replicas.
    */
   replicaAt({ service, pod }: ServiceAddress, whole: InventoryService): number | undefined {
     const { kind, metadata, spec } = this.#index.workloads[whole.members[0]];
     if (whole.members.length > 1 || kind !== "StatefulSet") return undefined;
-    // The selector of an operator's Service is ignored, because the operator points it at another pod when it
-    // fails over.
+    // The selector of an operator's Service is ignored, because the operator points the Service at another
+    // pod during a failover.
     const isMoved = this.clusters.has(whole) || service.metadata.ownerReferences?.length;
     const selector = (!isMoved && service.spec?.selector) || {};
     const name = pod ?? selector[POD_NAME_LABEL] ?? `${metadata.name}-${selector[POD_INDEX_LABEL]}`;

@@ -15,8 +15,8 @@ export interface ServiceAddress {
 }
 
 /**
- * The Service addresses found in one setting of a workload. `source` is how the estate refers to that
- * setting.
+ * The Service addresses found in one setting of a workload. `source` is the name by which the estate refers
+ * to that setting.
  */
 export interface AddressMention extends CallEvidence {
   readonly source: string;
@@ -61,8 +61,8 @@ export class CallFinder {
     return servicesNamedBy(host).flatMap(({ name, namespace, isFull }) => {
       const found = this.#services(name, namespace ?? from);
       if (new Set(found.map(({ metadata }) => namespaceOf(metadata))).size > 1) return [];
-      // A Service without a namespace matches any namespace, so this filter keeps a file name such as
-      // web.conf from being read as the Service web in the namespace conf.
+      // A Service without a namespace matches any namespace. Without this filter, a file name such as
+      // `web.conf` would be read as the Service `web` in the namespace `conf`.
       return found.filter(
         ({ metadata }) => isFull || [undefined, from, namespaceOf(metadata)].includes(namespace),
       );

@@ -100,9 +100,9 @@ export function addAuthentication(
       graph.finder.resolve(host, namespace) ?? graph.finder.resolve(host, front?.namespace),
     );
     if (inside) return [inside];
-    // The URL may use a public host name that is routed back into the cluster. The servers are then the
-    // backends of that host's unauthenticated routes. The variable `$host` stands for the host of the
-    // request.
+    // The URL may use a public host name that is routed back into the cluster. The authentication servers are
+    // then the backends of that host name's unauthenticated routes. If the URL has a variable such as
+    // `$host`, the entry point's own host names are used.
     return (host.startsWith("$") ? (point.hosts ?? []) : [host])
       .flatMap((each) => published.get(each) ?? [])
       .flatMap(({ entry }) => (entry.point.authServers?.length ? [] : entry.backends));

@@ -115,8 +115,8 @@ export function istioAuthServers(
 }
 
 /**
- * Returns the extension providers in Istio's mesh configuration. An unreadable configuration gives none, so
- * that their servers are reported as missing.
+ * Returns the extension providers in Istio's mesh configuration. If the configuration is unreadable, it
+ * returns an empty list, and the policies' authorization servers are then reported as missing.
  */
 function providersIn(mesh: string): z.infer<typeof MESH>["extensionProviders"] {
   try {

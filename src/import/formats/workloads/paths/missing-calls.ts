@@ -105,8 +105,8 @@ function noteUncalled(
     concerns: entries.length > 0 ? entries : undefined,
     callees: unreached,
   });
-  // Two kinds of service may be missing a caller: a store that another entry point uses, and any other
-  // service that no entry point uses at all.
+  // The import may have missed an entry point's call to two kinds of service: a store that only other entry
+  // points use, and a service other than a store that no entry point uses.
   const nearby = new Map(
     groupByKey(
       possibleCallees(graph).filter((service) => isStore(service) === isReached(service)),

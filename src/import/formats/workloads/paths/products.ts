@@ -62,8 +62,8 @@ const VOTING_PROGRAM =
 const PEER_PORTS: readonly number[] = [2888, 3888, 2380];
 
 /**
- * The evidence that the pods of a workload form a quorum. `guess` names the hint, such as "its name", and is
- * absent if the evidence is firm.
+ * The evidence that the pods of a workload form a quorum. If the evidence is only a hint, `guess` describes
+ * it, such as "its name". If the evidence is firm, `guess` is absent.
  */
 export interface QuorumEvidence {
   readonly guess?: string;
@@ -130,7 +130,10 @@ export function isClusterDns(workload: WorkloadManifest): boolean {
   );
 }
 
-/** Returns the pattern for the classes that `workload` serves, if it is a known ingress controller. */
+/**
+ * If `workload` is a known ingress controller, returns a pattern for the names of the ingress classes that it
+ * serves.
+ */
 export function ingressClassPatternOf(workload: WorkloadManifest): RegExp | undefined {
   const { name, namespace = "" } = workload.metadata;
   if (NOT_A_CONTROLLER.test(imageBaseNameOf(workload)) || hasDataStoreImage(workload)) return undefined;

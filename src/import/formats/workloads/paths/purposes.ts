@@ -11,8 +11,8 @@ import { softwareKindOf } from "../software.ts";
 import { hasDataStoreImage, imageBaseNameOf, isClusterDns, isIngressController } from "./products.ts";
 
 /**
- * What a workload is for. A "collector" scrapes or forwards traces, metrics or logs, and a "monitor" stores
- * or shows them. A "tool" serves operators, or the cluster itself. Whatever is not recognized is
+ * The purpose of a workload. A "collector" scrapes or forwards traces, metrics or logs, and a "monitor"
+ * stores or shows them. A "tool" serves administrators or the cluster itself. An unrecognized workload is an
  * "application".
  */
 export type WorkloadPurpose = "application" | "store" | "collector" | "monitor" | "tool";
@@ -109,7 +109,8 @@ export function dependencyStrength(
   { setting, isWholesale, isFrontOfTelemetry }: CallEvidence,
 ): InventoryCall["need"] | undefined {
   const takesTelemetry = isTelemetry(callee) || canStoreTelemetry(callee);
-  // Any other service that a collector names is a scrape target, not a dependency.
+  // A collector has only optional calls, to services that accept telemetry. Any other service that it names
+  // is a scrape target, not a dependency.
   if (caller.purpose === "collector") return takesTelemetry ? "optional" : undefined;
   const program = imageBaseNameOf(caller.manifest);
   if (isWholesale && caller.purpose === "store") {

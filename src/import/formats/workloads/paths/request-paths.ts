@@ -37,8 +37,8 @@ export function buildRequestPaths(
   const entries = keepApplicationEntryPoints(graph, proposed);
   if (entries.length === 0 && index.workloads.length > 1) addGeneralNote(notes, "no-entry-point");
   const applications = entries.filter((entry) => hasApplicationBackend(graph, entry));
-  // Assumed calls are added before observed ones, so that a call observed behind one entry point does not
-  // suppress an assumed call of another.
+  // Assumed calls go only to services that no known call reaches. They are added before observed calls, so
+  // that a call observed behind one entry point does not suppress an assumed call from another entry point.
   addAssumedCalls(graph, applications, new Set([...webhooks.values()].flat()));
   addObservedCalls(graph, manifests, proposed, observed);
   demoteAlternatives(services);

@@ -154,7 +154,8 @@ export class ServiceGraph {
         !isTelemetry(this.workloadOf(target)),
     );
     // A gateway with several backends needs only one of them for each request, and the export does not say
-    // which routes matter to its users.
+    // which routes matter to its users. Its calls to these backends are therefore marked as assumed instead
+    // of required.
     const routes = isGateway(workload.manifest) && backends.length > 1 ? backends : [];
     for (const { target, addresses, source, ...evidence } of mentions) {
       if (target === undefined) {
@@ -186,9 +187,9 @@ export class ServiceGraph {
   }
 
   /**
-   * Finds the proposed services behind the Kubernetes Services that `isWanted` accepts. Each maps to a
-   * function that returns what a caller needs: the service of a single pod if those Services select only that
-   * pod, and otherwise the whole service.
+   * Returns a map whose keys are the proposed services behind the Kubernetes Services that `isWanted`
+   * accepts. Each value is a function that returns the service to call: that of a single pod if those
+   * Services select only that pod, and otherwise the key itself.
    */
   targets(isWanted: (service: ServiceManifest) => boolean): Map<InventoryService, () => InventoryService> {
     const served = [...this.#targets].flatMap(([service, whole]) =>
