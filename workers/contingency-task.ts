@@ -8,7 +8,7 @@ import { FailureTestSimulation } from "../src/engine/failure-tests/failure-probe
 import type { SimulationOptions, SimulationSnapshot } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
 import type { ColumnBatch, TableDefinition } from "../src/tables/table.ts";
-import { OUTAGES, REPLICATIONS } from "../src/tables/tables.ts";
+import { OUTAGES_TABLE, REPLICATIONS_TABLE } from "../src/tables/tables.ts";
 
 /** The data that each contingency worker receives once, at startup. */
 export interface ContingencySetup {
@@ -132,7 +132,9 @@ export class ContingencySimulator {
         const tables = this.#simulation.take();
         for (const [service, { effect, seconds }] of outageEffects(tables))
           addEffect(down, downTimes, set * services + service, effect, seconds);
-        for (const [service, seconds] of columnsOf(tables, REPLICATIONS, ["degraded_s"]).columns[0].entries())
+        for (const [service, seconds] of columnsOf(tables, REPLICATIONS_TABLE, [
+          "degraded_s",
+        ]).columns[0].entries())
           if (service < services && seconds > 0)
             addEffect(degraded, degradedTimes, set * services + service, INTERRUPTED, seconds);
       }
@@ -222,7 +224,7 @@ function addEffect(
 
 /** Returns the outcome and the downtime in seconds of each service that had an outage. */
 function outageEffects(tables: readonly ColumnBatch[]): Map<number, { effect: number; seconds: number }> {
-  const { rows, columns } = columnsOf(tables, OUTAGES, ["service", "duration_s", "censored"]);
+  const { rows, columns } = columnsOf(tables, OUTAGES_TABLE, ["service", "duration_s", "censored"]);
   const [service, duration, censored] = columns;
   const effects = new Map<number, { effect: number; seconds: number }>();
   for (let row = 0; row < rows; row++) {

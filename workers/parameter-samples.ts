@@ -7,7 +7,7 @@ import { type BranchPlan, planForParameterSample } from "../src/engine/rare-even
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
-import { sampledLifetimes } from "../src/scenario/uncertainty/rate-samples.ts";
+import { sampledLifetimeDistributions } from "../src/scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../src/scenario/uncertainty/sampled-model.ts";
 import { parameterSampleIndexOf } from "../src/statistics/uncertainty/parameter-samples.ts";
 import { type ColumnBatch, joinedBatches } from "../src/tables/table.ts";
@@ -57,7 +57,7 @@ export class ParameterSampleSimulator implements Simulator {
   }
 
   #sampleFor(seed: string, replication: number, hasBranches: boolean) {
-    const lifetimes = sampledLifetimes(this.#model, seed, replication);
+    const lifetimes = sampledLifetimeDistributions(this.#model, seed, replication);
     if (lifetimes !== undefined) {
       this.#reweighted[Number(hasBranches)] ??= new (hasBranches ? BranchingSimulation : Simulation)(
         this.#model,

@@ -2,7 +2,7 @@ import { BranchingSimulation } from "../src/engine/rare-events/branching-simulat
 import { type AuxiliaryTask, runAuxiliaryTask } from "./auxiliary-tasks.ts";
 import { LruCache } from "./lru-cache.ts";
 import type { ParameterSampleSimulator } from "./parameter-samples.ts";
-import { createTaskHandler } from "./simulators.ts";
+import { createSimulationTaskHandler } from "./simulators.ts";
 import type { ReplicationTaskWithModelIndex, ReplicationWorkerSetup } from "./task.ts";
 
 /**
@@ -16,7 +16,7 @@ export function createReplicationTaskHandler(
 ): (task: ReplicationTaskWithModelIndex | AuxiliaryTask) => unknown {
   const { models, migrations, keptModels = Infinity } = setup;
   const branching = new LruCache<number, BranchingSimulation>(keptModels);
-  const replicate = createTaskHandler(setup, Sampler, branching);
+  const replicate = createSimulationTaskHandler(setup, Sampler, branching);
   return (task) => {
     if ("seed" in task) return replicate(task);
     const model = models[task.model];

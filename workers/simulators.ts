@@ -15,7 +15,7 @@ import {
  * it loads the whole scenario compiler. The handler keeps its importance-sampling simulations in
  * `branching`, keyed by model index.
  */
-export function createTaskHandler(
+export function createSimulationTaskHandler(
   { models, migrations, overlap = 1, keptModels = Infinity }: ReplicationWorkerSetup,
   Sampler?: typeof ParameterSampleSimulator,
   branching = new LruCache<number, BranchingSimulation>(keptModels),

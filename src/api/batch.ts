@@ -3,7 +3,7 @@
 import type { BatchMember } from "../analysis/batch/members.ts";
 import { executeBatch } from "../analysis/batch/run-batch.ts";
 import { studyWarnings } from "../analysis/study/warnings.ts";
-import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
+import type { SensitivityRow } from "../analysis/sweep/sensitivity.ts";
 import { metricRows } from "../metrics/estimates/metric-rows.ts";
 import type { Result } from "../metrics/estimates/result.ts";
 import type { Progress } from "../runner/pool/progress.ts";
@@ -25,7 +25,7 @@ export interface Batch extends StudyTables {
   /** One result per scenario, without deprecated fields. An interrupted batch may have fewer. */
   readonly runs: readonly Result[];
   /** The main effect of each parameter, if the scenarios form a grid. */
-  readonly sensitivity: readonly Sensitivity[];
+  readonly sensitivity: readonly SensitivityRow[];
   /** The warnings about the batch as a whole. Each run has its own in `run.diagnostics`. */
   readonly warnings: readonly Warning[];
   /** True if `signal` stopped the batch early. */

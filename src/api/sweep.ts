@@ -1,9 +1,9 @@
 /** The `sweep` function of the public API. */
-import { requestedSweep } from "../analysis/sweep/request.ts";
+import { planSweepFromRequest } from "../analysis/sweep/request.ts";
 import { runSweep } from "../analysis/sweep/run-sweep.ts";
 import { designMethodFromOptions } from "../analysis/sweep/sampling-choice.ts";
-import type { Sensitivity } from "../analysis/sweep/sensitivity.ts";
-import { studyRows } from "../analysis/sweep/study-rows.ts";
+import type { SensitivityRow } from "../analysis/sweep/sensitivity.ts";
+import { sweepStudyRows } from "../analysis/sweep/study-rows.ts";
 import { sweepRows } from "../analysis/sweep/tables.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { type SweepConclusionJson, sweepConclusionJson } from "../report/json/sweep.ts";
@@ -57,7 +57,7 @@ export interface SweepOptions extends RunOptions {
 export interface SweepResult extends StudyTables {
   /** The rows of sweep.arrow, which join to `designs` by `point`. */
   readonly points: readonly DesignRow[];
-  readonly sensitivity: readonly Sensitivity[];
+  readonly sensitivity: readonly SensitivityRow[];
   /** The recommended design, or null if the sweep has neither an SLO nor `select`. */
   readonly conclusion: SweepConclusionJson | null;
   readonly warnings: readonly Warning[];
@@ -100,12 +100,12 @@ export async function sweep(
       plan,
       select,
     };
-    return requestedSweep(compiled, request, common.seed, "designs").sweep;
+    return planSweepFromRequest(compiled, request, common.seed, "designs").sweep;
   });
   const outcome = await withOutputFolder(options.folder, (folder) =>
     runSweep(planned, { ...common, method, replications, precision, select, folder, signal, onProgress }),
   );
-  const rows = studyRows(planned.parameters, planned.inputs, outcome.points);
+  const rows = sweepStudyRows(planned.parameters, planned.inputs, outcome.points);
   const data = sweepReportDataOf(outcome);
   return {
     designs: rows.designs.rows,

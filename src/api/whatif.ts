@@ -3,7 +3,7 @@ import type { WhatIfAnswer, WhatIfTable } from "../analysis/whatif/answer.ts";
 import { answerRollingReboot } from "../analysis/whatif/roll.ts";
 import type { LiveSite, QuestionTarget } from "../analysis/whatif/site.ts";
 import { targetNamed } from "../analysis/whatif/targets.ts";
-import { type AnswerOptions, answerQuestion, buildWhatIfTable } from "../analysis/whatif/whatif.ts";
+import { answerQuestion, buildWhatIfTable, type WhatIfAnswerOptions } from "../analysis/whatif/whatif.ts";
 import { selectedMachines } from "../import/live-state/selection.ts";
 import { readLiveSite } from "../import/live-state/site.ts";
 import { parseNumberWithUnit } from "../text/units.ts";
@@ -86,7 +86,7 @@ export async function whatifTable(
   return buildWhatIfTable(await readLiveSite(files), { ...settings, onProgress });
 }
 
-function answerOptionsOf({ strict, tolerate, ignore = [], force }: WhatIfTableOptions): AnswerOptions {
+function answerOptionsOf({ strict, tolerate, ignore = [], force }: WhatIfTableOptions): WhatIfAnswerOptions {
   const parsed =
     typeof tolerate === "string" ? parseNumberWithUnit(tolerate, "duration") : { value: tolerate };
   if ("problem" in parsed) throw new RangeError(`tolerate: ${parsed.problem}`);

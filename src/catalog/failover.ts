@@ -23,7 +23,7 @@ const ANY_FAILOVER: DefaultTree = {
  * The defaults of an automatic failover when no manager is named. They combine the slower failover of
  * CloudNativePG with the leader lock of Patroni.
  */
-export const AUTOMATIC_FAILOVER: DefaultTree = {
+export const AUTOMATIC_FAILOVER_DEFAULTS: DefaultTree = {
   ...ANY_FAILOVER,
   takes: sourced(
     "40s..80s",
@@ -32,7 +32,9 @@ export const AUTOMATIC_FAILOVER: DefaultTree = {
   lease: sourced("10s..20s", `${PATRONI}: retry_timeout 10 s, plus up to loop_wait 10 s`),
 };
 
-/** The defaults of each failover manager, where they differ from the generic `AUTOMATIC_FAILOVER`. */
+/**
+ * The defaults of each failover manager, where they differ from the generic `AUTOMATIC_FAILOVER_DEFAULTS`.
+ */
 export const FAILOVER_MANAGER_DEFAULTS: Readonly<Record<FailoverManager, DefaultTree>> = {
   generic: {},
   patroni: {
@@ -66,7 +68,7 @@ export const FAILOVER_MANAGER_POLICIES: Readonly<Record<FailoverManager, Failove
 };
 
 /** The defaults for a failover that responders perform by hand. */
-export const MANUAL_FAILOVER: DefaultTree = {
+export const MANUAL_FAILOVER_DEFAULTS: DefaultTree = {
   ...ANY_FAILOVER,
   takes: assumed("15m..1h", "responders decide, and then follow a runbook"),
   switchover: assumed("15m..1h", "a planned move follows the same runbook"),

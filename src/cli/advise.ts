@@ -12,7 +12,7 @@ import {
   parseSetOverrides,
   warnOfMisspelledSettings,
 } from "./options/scenario.ts";
-import { type SearchArguments, withSearchOptions } from "./options/search.ts";
+import { type DesignSearchArguments, withDesignSearchOptions } from "./options/search.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
 
@@ -22,7 +22,7 @@ export function register(program: Command): void {
     .description("find the changes that save most downtime, and the cheapest way to meet an SLO")
     .argument("<file>", "scenario file")
     .addOption(createScenarioOverrideOption());
-  withSearchOptions(command, "advice", "each change's patch, commands and side effects")
+  withDesignSearchOptions(command, "advice", "each change's patch, commands and side effects")
     .addHelpText("after", HELP)
     .action(advise);
 }
@@ -36,7 +36,7 @@ Exit codes: 0 success, 2 invalid input, 130 interrupted.`;
 
 async function advise(
   file: string,
-  options: SearchArguments & { readonly set?: readonly string[] },
+  options: DesignSearchArguments & { readonly set?: readonly string[] },
 ): Promise<void> {
   const { variant, seed } = options;
   const [{ model, resolved }] = await readScenarios(
@@ -60,7 +60,7 @@ async function advise(
 export async function adviseAndReport(
   resolved: ResolvedScenario,
   folder: () => string,
-  options: SearchArguments,
+  options: DesignSearchArguments,
   realNames?: RealObjectsByCluster,
 ): Promise<void> {
   const { baselineDesignForAdvice, runAndStoreAdviceSearch } = await import("../analysis/advise/advise.ts");

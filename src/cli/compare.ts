@@ -16,7 +16,7 @@ import {
   withMetricsOnly,
 } from "./input/scenarios.ts";
 import {
-  checkRunOptions,
+  checkRunSizeOptions,
   EXIT_OBJECTIVE_MISSED,
   missesObjective,
   type RunArguments,
@@ -92,7 +92,7 @@ async function compare(files: string[], options: GateArguments): Promise<void> {
   for (const [flag, value] of Object.entries(ofGate))
     if (value !== undefined) throw new UsageError(`--${flag} requires --against`);
   const variants = await readVariants(files, options);
-  checkRunOptions(options, [variants.map(({ model }) => model)]);
+  checkRunSizeOptions(options, [variants.map(({ model }) => model)]);
   if (options.shard !== undefined) return executeRunShard(variants, options.shard, options);
   return compareAndReport(variants, options.out ?? defaultFolder(variants, files, options), options);
 }

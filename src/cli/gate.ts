@@ -6,7 +6,7 @@
 import { isAbsolute, relative } from "node:path";
 import { withSimultaneousIntervals } from "../analysis/compare/expected-changes.ts";
 import { matchServices } from "../analysis/gate/matching.ts";
-import { gateFailures, inconclusiveServices } from "../analysis/gate/verdict.ts";
+import { gateFailures, servicesWithUnconfirmedRise } from "../analysis/gate/verdict.ts";
 import { describeScenarioEdits } from "../import/changes.ts";
 import { leadingManifestFields } from "../metrics/estimates/manifest.ts";
 import { jsonText } from "../report/json/text.ts";
@@ -22,7 +22,7 @@ import {
   withMetricsOnly,
 } from "./input/scenarios.ts";
 import {
-  checkRunOptions,
+  checkRunSizeOptions,
   EXIT_OBJECTIVE_MISSED,
   type RunArguments,
   runOptionsOf,
@@ -68,7 +68,7 @@ export async function compareAgainstRevision(
   const versions = [...(old ? [await compileForRun(old.source.fileName, old)] : []), current].map((each) =>
     withMetricsOnly(each, options.metricsOnly),
   );
-  checkRunOptions(options, [versions.map(({ model }) => model)]);
+  checkRunSizeOptions(options, [versions.map(({ model }) => model)]);
   const request = {
     file: isAbsolute(file) ? relative(".", file) : file,
     against,
@@ -121,7 +121,7 @@ export async function gateAndReport(
     is_new: isNew,
     services,
     expected_changes: expected,
-    inconclusive: inconclusiveServices(expected, request.tolerate_s),
+    inconclusive: servicesWithUnconfirmedRise(expected, request.tolerate_s),
     ...diagnosticsField(now.scenario.gaps?.()),
   };
   process.stdout.write(

@@ -11,7 +11,7 @@ import { runBatchAndReport } from "./batch/run.ts";
 import { compareAndReport } from "./compare.ts";
 import { type CompiledInputScenario, checkUniqueScenarioNames } from "./input/scenarios.ts";
 import {
-  checkRunOptions,
+  checkRunSizeOptions,
   type ResumableArguments,
   runOptionsOf,
   specifiesRunSize,
@@ -47,7 +47,7 @@ The exit codes are those of the command that is resumed, with its --fail-on.
 For Slurm and Kubernetes examples, see docs/guides/batch.md.`;
 
 async function resume(folder: string, flags: ResumableArguments, command: Command): Promise<void> {
-  checkRunOptions(flags);
+  checkRunSizeOptions(flags);
   const given = {
     ...flags,
     failOn: command.getOptionValueSource("failOn") === "cli" ? flags.failOn : undefined,

@@ -7,7 +7,7 @@ import { startBatch } from "./batch/start.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import { type CompiledInputScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
 import {
-  checkRunOptions,
+  checkRunSizeOptions,
   EXIT_OBJECTIVE_MISSED,
   missesObjective,
   type RunArguments,
@@ -68,7 +68,7 @@ async function run(
     )
   ).map((read) => withMetricsOnly(read, options.metricsOnly));
   for (const { resolved } of scenarios) await warnOfMisspelledSettings(resolved);
-  checkRunOptions(
+  checkRunSizeOptions(
     options,
     scenarios.map(({ model }) => [model]),
   );

@@ -3,12 +3,12 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { PreparedSizing, SizeInputs } from "../analysis/size/question.ts";
 import { PRODUCTION_SETUPS } from "../catalog/production.ts";
 import { readScenarios } from "./input/scenarios.ts";
-import { type SearchArguments, withSearchOptions } from "./options/search.ts";
+import { type DesignSearchArguments, withDesignSearchOptions } from "./options/search.ts";
 import { parseCores, parsePercentageUpTo, parseSizeText } from "./options/values.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { searchAndReport } from "./running/search.ts";
 
-interface SizeArguments extends SearchArguments, Omit<SizeInputs, "platforms" | "host"> {
+interface SizeArguments extends DesignSearchArguments, Omit<SizeInputs, "platforms" | "host"> {
   readonly platform?: readonly string[];
   readonly hostCpu?: number;
   readonly hostMemory?: string;
@@ -46,7 +46,7 @@ export function register(program: Command): void {
       ).choices(["keep", "own"]),
     )
     .option("--prices <file>", "price sheet for hosts and licenses");
-  withSearchOptions(command, "sizing", "each design's bill of materials, limits and translation")
+  withDesignSearchOptions(command, "sizing", "each design's bill of materials, limits and translation")
     .addHelpText("after", HELP)
     .action(size);
 }
@@ -85,7 +85,7 @@ async function size(file: string, options: SizeArguments): Promise<void> {
 export async function sizeAndReport(
   question: PreparedSizing,
   folder: string,
-  options: SearchArguments,
+  options: DesignSearchArguments,
 ): Promise<void> {
   const { sizePlatforms } = await import("../analysis/size/size.ts");
   const { sizingOutput } = await import("../report/views/size/size.ts");

@@ -2,7 +2,7 @@
 
 import { type Command, Option } from "commander";
 import { hasSweepResult, type SweepOutcome } from "../analysis/sweep/outcome.ts";
-import { designMethodFromOptions, type SweepSamplingOptions } from "../analysis/sweep/sampling-choice.ts";
+import { designMethodFromOptions, type SweepDesignOptions } from "../analysis/sweep/sampling-choice.ts";
 import type { SweptScenario } from "../analysis/sweep/scenarios.ts";
 import { withLegacySweepDefaults } from "../compat/cli/index.ts";
 import { jsonText } from "../report/json/text.ts";
@@ -19,7 +19,7 @@ import { UsageError } from "../usage-error.ts";
 import { version } from "../version.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import {
-  checkRunOptions,
+  checkRunSizeOptions,
   EXIT_OBJECTIVE_MISSED,
   precisionGoalOf,
   scenarioOverridesOf,
@@ -36,7 +36,7 @@ import { type ShowProgress, withProgress } from "./running/progress.ts";
 import { renderForStdout } from "./running/render.ts";
 import { executeShard } from "./running/shard.ts";
 
-interface SweepArguments extends SweepSamplingOptions {
+interface SweepArguments extends SweepDesignOptions {
   readonly precision?: number;
   readonly maxReplications?: number;
   readonly timeLimit?: number;
@@ -137,7 +137,7 @@ async function sweep(
   options: SweepArguments & { readonly variant?: readonly string[] },
 ): Promise<void> {
   const { set = [], select, indifference, out, seed, variant = [] } = options;
-  checkRunOptions(options);
+  checkRunSizeOptions(options);
   const plan = designMethodFromOptions(options, options.designs !== undefined);
   const { files } = await scenarioFilesIn(paths);
   const { readSweptScenarios } = await import("./input/swept-scenarios.ts");
@@ -169,10 +169,10 @@ export async function sweepAndReport(
   folderOf: () => string,
   options: SweepArguments,
 ): Promise<void> {
-  const { requestedSweep } = await import("../analysis/sweep/request.ts");
+  const { planSweepFromRequest } = await import("../analysis/sweep/request.ts");
   const { runSweep, runAndSaveSweepShard } = await import("../analysis/sweep/run-sweep.ts");
   const { seed, method, replications, confidence, workers = defaultWorkerCount(), shard, resumes } = options;
-  const { sweep, note } = requestedSweep(scenarios, request, seed, options.designs ?? REQUEST_FILE);
+  const { sweep, note } = planSweepFromRequest(scenarios, request, seed, options.designs ?? REQUEST_FILE);
   if (note !== undefined) printNote(note);
   const label = `${formatCount(sweep.design.points.length)} designs: `;
   const sweepOptions = (folder: string, signal: AbortSignal, show: ShowProgress) => ({

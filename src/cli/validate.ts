@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
-import type { ValidScenario } from "../report/views/validate.ts";
+import type { ValidScenarioSummary } from "../report/views/validate.ts";
 import type { Problem } from "../scenario/index.ts";
 import type { ScenarioWarning } from "../warnings/warnings.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
@@ -40,7 +40,7 @@ async function validate(
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const { validationOutput } = await import("../report/views/validate.ts");
   const scenarios = [];
-  const valid: ValidScenario[] = [];
+  const valid: ValidScenarioSummary[] = [];
   for (const file of files) {
     try {
       const text = readScenarioText(file);

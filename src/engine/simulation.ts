@@ -11,7 +11,7 @@ import { type LoopHooks, runUntil } from "../kernel/event-loop.ts";
 import { NONE } from "../kernel/none.ts";
 import { RunawaySimulationError } from "../kernel/runaway.ts";
 import type { Model } from "../model/model.ts";
-import type { Moment, MomentChanges } from "../model/moment.ts";
+import type { SiteMoment, SiteMomentChanges } from "../model/moment.ts";
 import { ComponentNumbering } from "../model/parts.ts";
 import { FailureSourceNumbers } from "../model/source-numbers.ts";
 import type { ColumnBatch } from "../tables/table.ts";
@@ -19,7 +19,7 @@ import { DisplayStatusTracker } from "./attribution/conditions.ts";
 import { orderedEventHandlers } from "./consequences/index.ts";
 import { createMechanisms, type Mechanisms } from "./mechanisms/all.ts";
 import type { MechanismContext } from "./mechanisms/context.ts";
-import { connectListeners, type EventHandlers, type Subscriber } from "./mechanisms/dispatcher.ts";
+import { connectListeners, type EventHandlers, type EventSubscriber } from "./mechanisms/dispatcher.ts";
 import { Events } from "./mechanisms/events.ts";
 import { createIsUp } from "./mechanisms/is-up.ts";
 import { InitialPlacementSampler } from "./mechanisms/placement/placement-draws.ts";
@@ -69,7 +69,7 @@ export interface SimulationOptions {
  * any event, the plug-in can act (`afterEvent`) and end the current `Simulation.advance` call (`isStopped`).
  */
 export interface SimulationExtension {
-  readonly listeners: readonly Subscriber[];
+  readonly listeners: readonly EventSubscriber[];
   readonly afterEvent?: () => void;
   readonly isStopped?: () => boolean;
 }
@@ -152,7 +152,7 @@ export class Simulation {
    * a number. Next come those that record results, and then `others`. The last ones simulate the consequences
    * of each event (consequences/).
    */
-  private connect(others: readonly Subscriber[]): void {
+  private connect(others: readonly EventSubscriber[]): void {
     const incidentNumbering: EventHandlers = {
       incidentOpened: () => {
         this.engine.queue.incident = this.incidents[0]++;
@@ -332,7 +332,7 @@ export class Simulation {
   /**
    * Returns the current condition (such as up or down) of every component. Requires the `conditions` option.
    */
-  moment(): Moment {
+  moment(): SiteMoment {
     return this.requireConditions().moment();
   }
 
@@ -340,7 +340,7 @@ export class Simulation {
    * Returns how the components' conditions (such as up or down) have changed since the previous call. The
    * simulation must have been created with the `conditions` option.
    */
-  takeChanges(): MomentChanges {
+  takeChanges(): SiteMomentChanges {
     return this.requireConditions().take();
   }
 

@@ -4,7 +4,7 @@
  */
 
 import { builtInCauseIndex } from "../model/parts.ts";
-import { outermostFirst } from "../model/structure/nesting.ts";
+import { clustersOutermostFirst } from "../model/structure/nesting.ts";
 import type { Mechanisms } from "./mechanisms/all.ts";
 import type { MechanismContext } from "./mechanisms/context.ts";
 import type { Events } from "./mechanisms/events.ts";
@@ -26,7 +26,7 @@ export function startAllComponents(
     events.partChanged(parts.firstDomain + domain, true);
   }
   for (let host = 0; host < model.hosts.length; host++) hosts.refresh(host);
-  for (const cluster of outermostFirst(model)) {
+  for (const cluster of clustersOutermostFirst(model)) {
     for (const instance of model.clusters[cluster].instances) bringUpInstance(mechanisms, instance);
   }
   quorums.begin();

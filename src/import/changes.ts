@@ -435,7 +435,7 @@ function newlyLocated(before: Model, now: Model): string[] {
  * Returns whether the only change is that the starting hosts of VMs have become known. Changes to single
  * points of failure are allowed too, because they follow from those hosts.
  */
-export function isOnlyChangeKnownStartingHosts(
+export function onlyStartingHostsBecameKnown(
   changes: readonly ImportChange[],
   before: Model,
   now: Model,

@@ -17,11 +17,11 @@ import { UsageError } from "../usage-error.ts";
 import { WHATIF_IMPORT_FORMATS } from "./formats/index.ts";
 import { noteUnmatchedCalls } from "./formats/observed-calls.ts";
 import type { InventoryCluster } from "./inventory.ts";
-import { joinCeph } from "./join/ceph.ts";
+import { recordCephHostLossLimits } from "./join/ceph.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillMissingSizes } from "./join/gaps.ts";
 import { fillMissingMemoryUse } from "./join/memory-use.ts";
-import { joinNodes } from "./join/nodes.ts";
+import { joinKubernetesNodes } from "./join/nodes.ts";
 import { assignHostLocations, noteIncompleteHostLocations } from "./join/places.ts";
 import { assignScenarioPriorities } from "./join/priorities.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
@@ -115,13 +115,13 @@ export async function readInventory(
     keepsLiveState,
   );
   noteUnmatchedCalls(inventory);
-  joinNodes(inventory);
+  joinKubernetesNodes(inventory);
   joinWitnesses(inventory);
   const omitted = assignHostLocations(inventory);
   const inferred = joinFaultDomains(inventory);
   joinStretchedStorage(inventory);
   noteIncompleteHostLocations(inventory, omitted, inferred);
-  joinCeph(inventory);
+  recordCephHostLossLimits(inventory);
   for (const cluster of inventory.clusters) {
     recordHostSizeLimits(cluster, inventory);
     assignScenarioPriorities(cluster, inventory);

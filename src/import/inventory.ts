@@ -36,7 +36,11 @@ export interface Inventory {
   readonly stretchModes: CephStretchMode[];
   /** The Ceph clusters whose OSD tree or monitor map is among the files. */
   readonly ceph: CephState[];
-  readonly leftOut: { readonly vm: Vm; readonly why: ExclusionReason; readonly cluster?: InventoryCluster }[];
+  readonly leftOut: {
+    readonly vm: Vm;
+    readonly why: VmExclusionReason;
+    readonly cluster?: InventoryCluster;
+  }[];
   readonly notes: ImportNote[];
 }
 
@@ -274,9 +278,9 @@ export interface InventoryHost {
  * The kinds of location, from the outermost to the innermost. Availability zones are not listed, because a
  * user-defined zone can be larger or smaller than a room.
  */
-export const INVENTORY_LEVELS = ["site", "room", "row", "rack"] as const;
+export const NESTED_LOCATION_LEVELS = ["site", "room", "row", "rack"] as const;
 
-export type LocationLevel = (typeof INVENTORY_LEVELS)[number] | "zone";
+export type LocationLevel = (typeof NESTED_LOCATION_LEVELS)[number] | "zone";
 /** What a host needs besides its location: a network switch and a power feed. */
 export const HOST_SUPPLY_KINDS = ["switch", "feed"] as const;
 export type HostSupplyKind = (typeof HOST_SUPPLY_KINDS)[number];
@@ -385,7 +389,7 @@ export const VM_EXCLUSION_REASON_PLURALS = {
   "without a cluster": "without a cluster",
 } as const;
 
-export type ExclusionReason = keyof typeof VM_EXCLUSION_REASON_PLURALS;
+export type VmExclusionReason = keyof typeof VM_EXCLUSION_REASON_PLURALS;
 
 /** A placement rule: anti-affinity (`apart`), VM-VM affinity (`together`) or VM-host affinity (`on`). */
 export interface InventoryRule {
@@ -522,7 +526,7 @@ export function addVm(
   inventory: Inventory,
   cluster: InventoryCluster | undefined,
   vm: Vm,
-  why?: ExclusionReason,
+  why?: VmExclusionReason,
 ): void {
   if (why === undefined && cluster !== undefined) cluster.vms.push(vm);
   else inventory.leftOut.push({ vm, why: why ?? "without a cluster", cluster });

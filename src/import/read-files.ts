@@ -16,7 +16,7 @@ import { IMPORT_FORMATS } from "./formats/index.ts";
 import type { Inventory } from "./inventory.ts";
 import { addNote } from "./notes/add.ts";
 import { type CompanionFile, type RecognizedContent, recognizeInputFile } from "./recognize.ts";
-import { notesNamingUnusedInput, notesOnUnusedInput } from "./unused.ts";
+import { createUnusedInputNotes, notesOnUnusedInput } from "./unused.ts";
 
 /** The maximum size of an input file in bytes, just below the longest string that Node can hold. */
 const BYTES_MAX = 500e6;
@@ -79,7 +79,7 @@ export async function readInventoryFiles(
   });
   inventory.notes.push(
     ...formats.flatMap((format, i) => notesOnUnusedInput(format, inputs[i], isAnonymous)),
-    ...notesNamingUnusedInput("not-used-folder", [["file", unsupported]], isAnonymous),
+    ...createUnusedInputNotes("not-used-folder", [["file", unsupported]], isAnonymous),
   );
   return { inventory, titles: formats.map(({ title }) => title) };
 }

@@ -7,12 +7,12 @@ import { csvTable } from "./files/csv-table.ts";
 import { parseJsonDocuments } from "./files/documents.ts";
 import type { InputPath } from "./files/folders.ts";
 import { listingOf, type ObjectListing } from "./files/listing.ts";
-import { type InputTable, type IsHeader, sanitizeForDisplay } from "./files/table.ts";
+import { type HeaderRowPredicate, type InputTable, sanitizeForDisplay } from "./files/table.ts";
 import { cleanExportText, isClearlyJson, kubernetesKindsIn, syntaxOf } from "./files/text-syntax.ts";
 import { readWorkbook } from "./files/workbook.ts";
 import { yamlDocuments } from "./files/yaml-documents.ts";
 import type { ImportFormat } from "./formats/format.ts";
-import { neededSheets } from "./formats/rvtools-sheets.ts";
+import { neededRvtoolsSheets } from "./formats/rvtools-sheets.ts";
 import { ESTATE_FILE } from "./write/estate.ts";
 
 /** A table or listing, with the format that reads it. */
@@ -70,7 +70,7 @@ export async function recognizeInputFile(
   const file = input.path;
   const formatOf = (table: Pick<InputTable, "file" | "sheet" | "header">) =>
     formats.find((format) => format.knowsTable?.(table));
-  const isHeader: IsHeader = (header) => formatOf({ file: "", header }) !== undefined;
+  const isHeader: HeaderRowPredicate = (header) => formatOf({ file: "", header }) !== undefined;
   const knownAmong = (tables: readonly InputTable[]) =>
     tables.flatMap((content) => {
       const format = formatOf(content);
@@ -88,7 +88,7 @@ export async function recognizeInputFile(
     let sheets: readonly string[] = [];
     const choose = (names: readonly string[]) => {
       sheets = names;
-      return neededSheets(names) ?? names.slice(0, SHEETS_MAX).map((name) => ({ name }));
+      return neededRvtoolsSheets(names) ?? names.slice(0, SHEETS_MAX).map((name) => ({ name }));
     };
     const contents = knownAmong(await readWorkbook(file, bytes, choose, isHeader));
     const otherSheets = sheets

@@ -15,7 +15,7 @@ import { kindOfItem, type ObjectListing, schemasUsedToParse } from "./files/list
 import { incompleteLists, type ListingPage } from "./files/pages.ts";
 import { normalizeHeading } from "./files/table.ts";
 import type { ReadTrackingTable } from "./files/tracked-table.ts";
-import { addUnreadFields } from "./files/unread-fields.ts";
+import { recordReadAndUnreadFields } from "./files/unread-fields.ts";
 import type { IgnorableInput, ImportFormat } from "./formats/format.ts";
 import type { ImportNote } from "./inventory.ts";
 import { createNote } from "./notes/add.ts";
@@ -101,7 +101,7 @@ export function notesOnUnusedInput(
       const details = { format: format.title, ...(total !== undefined && { count, total }) };
       return { ...createNote("missing-pages", { details }), names: [basename(file)] };
     }),
-    ...notesNamingUnusedInput(format.unusedNote, parts, isAnonymous),
+    ...createUnusedInputNotes(format.unusedNote, parts, isAnonymous),
   ];
 }
 
@@ -109,7 +109,7 @@ export function notesOnUnusedInput(
  * Returns a short warning that names `parts` and, if it cannot name them all, a full list for estate.yaml. An
  * anonymous import only counts the parts, because headings and keys can contain the user's names.
  */
-export function notesNamingUnusedInput(
+export function createUnusedInputNotes(
   code: UnusedInputCode,
   parts: readonly UnusedInputNames[],
   isAnonymous: boolean,
@@ -188,7 +188,7 @@ function usageInListings(listings: readonly ObjectListing[]): { kinds: string[];
     for (const item of items) {
       const [schemas, kind] = [schemasUsedToParse(item), kindOfItem(item, envelope)];
       if (schemas.length === 0) kinds.add(kind ?? `unrecognized entries in ${basename(file)}`);
-      else addUnreadFields(item, schemas, usageFor(kind));
+      else recordReadAndUnreadFields(item, schemas, usageFor(kind));
       if (kind !== undefined && kind === item.type) usageFor(kind).unread.delete("type");
     }
     // Any other list of objects in the same response is reported as unread.

@@ -42,7 +42,7 @@ export const COMPONENT_CONDITIONS = [
 export type ComponentCondition = (typeof COMPONENT_CONDITIONS)[number];
 
 /** The condition (such as up or down) of every component, and the host of every instance, at one moment. */
-export interface Moment {
+export interface SiteMoment {
   /**
    * The condition of each component, such as up or down, as an index into `COMPONENT_CONDITIONS`. The array
    * is indexed by the component numbers that `ComponentNumbering` assigns.
@@ -58,18 +58,18 @@ export interface Moment {
 }
 
 /** A columnar log with one row for each change of a component's condition or host, in time order. */
-export interface MomentChanges extends Moment {
+export interface SiteMomentChanges extends SiteMoment {
   /** The time of each change, in seconds. */
   readonly times: Float64Array;
   readonly parts: Int32Array;
 }
 
-export function conditionOf({ conditions }: Moment, part: number): ComponentCondition {
+export function conditionOf({ conditions }: SiteMoment, part: number): ComponentCondition {
   return COMPONENT_CONDITIONS[conditions[part]];
 }
 
 const DOWN = COMPONENT_CONDITIONS.indexOf("down");
 
-export function isComponentServing({ conditions }: Moment, part: number): boolean {
+export function isComponentServing({ conditions }: SiteMoment, part: number): boolean {
   return conditions[part] < DOWN;
 }

@@ -1,7 +1,7 @@
 /** Computes what a service depends on, and how many more failures it can tolerate. */
 
 import type { Model } from "../model/model.ts";
-import { isComponentServing, type Moment } from "../model/moment.ts";
+import { isComponentServing, type SiteMoment } from "../model/moment.ts";
 import type { FailoverSettings } from "../model/service-data.ts";
 import { locksNeededByPrimary } from "../model/service-data.ts";
 import type { ComponentRef } from "../model/services.ts";
@@ -57,7 +57,7 @@ function failoverOf({ data = [] }: Model, service: number): FailoverSettings | u
  */
 export function tightestConditionOf(
   needs: readonly KOfN[],
-  moment: Moment,
+  moment: SiteMoment,
 ): (KOfN & { have: number }) | undefined {
   return needs
     .map((condition) => ({

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { isComponentServing, type Moment } from "../model/moment.ts";
+import { isComponentServing, type SiteMoment } from "../model/moment.ts";
 import { primaryOf, type TopologyLayout } from "../report/topology/plan.ts";
 import { formatCount, formatCountWithNoun } from "../text/format/format.ts";
 import { kOfNConditionsOfService, tightestConditionOf } from "./margin.ts";
@@ -31,7 +31,7 @@ export function EngineVersionWarning({ text }: { readonly text: string | undefin
 
 interface ServicesProps {
   readonly plan: TopologyLayout;
-  readonly moment: Moment;
+  readonly moment: SiteMoment;
   readonly live?: {
     /** Returns the text shown after "down", which is the duration of the service's current outage. */
     readonly since: (service: number) => ComponentChildren;

@@ -4,7 +4,7 @@
  */
 
 import { ParameterSampleSimulator } from "../../workers/parameter-samples.ts";
-import { createTaskHandler } from "../../workers/simulators.ts";
+import { createSimulationTaskHandler } from "../../workers/simulators.ts";
 import {
   type ReplicationBatch,
   ReplicationError,
@@ -14,7 +14,7 @@ import {
 import { editableSettingsOf } from "../analysis/interactive/editable-settings.ts";
 import { exportYaml } from "../analysis/interactive/export-yaml.ts";
 import type { InjectedFault } from "../analysis/interactive/injected-faults.ts";
-import { type LiveEstimate, refineEstimate } from "../analysis/interactive/live-estimate.ts";
+import { type LiveEstimate, refineLiveEstimate } from "../analysis/interactive/live-estimate.ts";
 import {
   clustersAbleToChangePlatform,
   moveScenarioToPlatform,
@@ -37,7 +37,7 @@ export class PlaygroundSimulator {
   readonly #model: Model;
   readonly #leftOut: readonly string[];
   readonly #converted: readonly string[];
-  readonly #run: ReturnType<typeof createTaskHandler>;
+  readonly #run: ReturnType<typeof createSimulationTaskHandler>;
   #recorder!: PlaybackRecorder;
 
   /** Compiles `design`. Throws a ScenarioError if it is invalid. */
@@ -50,7 +50,10 @@ export class PlaygroundSimulator {
     this.#converted = converted;
     this.#resolved = readScenario(written);
     this.#model = compile(this.#resolved);
-    this.#run = createTaskHandler({ models: [this.#model], migrations: false }, ParameterSampleSimulator);
+    this.#run = createSimulationTaskHandler(
+      { models: [this.#model], migrations: false },
+      ParameterSampleSimulator,
+    );
   }
 
   /**
@@ -103,7 +106,7 @@ export class PlaygroundSimulator {
     run: ReplicationRunner["run"],
     onEstimate: (estimate: LiveEstimate) => void,
   ): Promise<void> {
-    return refineEstimate({ workers, run }, this.#model, seed, onEstimate);
+    return refineLiveEstimate({ workers, run }, this.#model, seed, onEstimate);
   }
 
   run(task: ReplicationTask): ReplicationBatch {

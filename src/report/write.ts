@@ -22,7 +22,7 @@ import {
   commandsForBatch,
   commandsForRun,
   commandsForSeveralRuns,
-  commandsForVariant,
+  replayAndExplainCommands,
 } from "./views/commands.ts";
 import { comparisonDocument } from "./views/compare/page.ts";
 import { runSections } from "./views/run/page.ts";
@@ -108,7 +108,7 @@ async function runDocument(run: RunReportData): Promise<Document> {
 
 async function severalDocument({ runs, differences }: SeveralRuns, folder: string): Promise<Document> {
   const variants: RunReportWithCommands[] = [];
-  for (const run of runs) variants.push(await withTimeline(run, commandsForVariant(run, folder)));
+  for (const run of runs) variants.push(await withTimeline(run, replayAndExplainCommands(run, folder)));
   return comparisonDocument(
     variants,
     differences,

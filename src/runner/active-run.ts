@@ -24,7 +24,15 @@ import { momentsOf } from "../statistics/moments.ts";
 import { complementInterval } from "../statistics/nines.ts";
 import { writeRows } from "../storage/write-rows.ts";
 import type { RowOf, TableDefinition } from "../tables/table.ts";
-import { CAUSES, CUT_SETS, IMPORTANCE, INPUTS, METRICS, RISKS, YEARS } from "../tables/tables.ts";
+import {
+  CAUSES_TABLE,
+  CUT_SETS_TABLE,
+  IMPORTANCE_TABLE,
+  METRICS_TABLE,
+  PARAMETER_SAMPLES_TABLE,
+  RISKS_TABLE,
+  YEARLY_DOWNTIME_TABLE,
+} from "../tables/tables.ts";
 import { YEAR } from "../text/units.ts";
 import { examinedPlacementCount } from "../warnings/single-points/fatal-losses.ts";
 import type { Warning } from "../warnings/warning.ts";
@@ -337,7 +345,7 @@ export async function simulateInStages(
 /** Writes the tables of estimates. Returns the row count of each by file name. */
 async function writeEstimates(
   estimates: RunEstimates,
-  years: readonly RowOf<typeof YEARS>[],
+  years: readonly RowOf<typeof YEARLY_DOWNTIME_TABLE>[],
   model: Model,
   folder: string,
   { metadata, stored }: TableLayout,
@@ -345,13 +353,15 @@ async function writeEstimates(
   const { services, risks, causes } = estimates;
   const written: Record<string, number> = {};
   for (const [table, rows] of [
-    [METRICS, metricRows(estimates, model)],
-    [RISKS, risks],
-    [CAUSES, causes],
-    [YEARS, years],
-    ...(model.unknowns ? [[INPUTS, uncertainParameterRows(model, metadata.seed)] as const] : []),
-    [IMPORTANCE, services.flatMap(({ importance }) => importance)],
-    [CUT_SETS, services.flatMap(({ cutSets }) => cutSets)],
+    [METRICS_TABLE, metricRows(estimates, model)],
+    [RISKS_TABLE, risks],
+    [CAUSES_TABLE, causes],
+    [YEARLY_DOWNTIME_TABLE, years],
+    ...(model.unknowns
+      ? [[PARAMETER_SAMPLES_TABLE, uncertainParameterRows(model, metadata.seed)] as const]
+      : []),
+    [IMPORTANCE_TABLE, services.flatMap(({ importance }) => importance)],
+    [CUT_SETS_TABLE, services.flatMap(({ cutSets }) => cutSets)],
   ] as const) {
     if (!isTableStored(table, model)) continue;
     await writeRows<TableDefinition>(join(folder, table.file), stored(table), rows, metadata);

@@ -14,7 +14,7 @@ import type { CostModel } from "../model/cost.ts";
 import { isScriptOnly } from "../model/injection/without-random-faults.ts";
 import type { Model } from "../model/model.ts";
 import { singlePointWarnings } from "../warnings/single-points/single-point-warnings.ts";
-import { entryOrSloServiceCallWarnings } from "../warnings/uncertain-calls.ts";
+import { mainServiceCallWarnings } from "../warnings/uncertain-calls.ts";
 import { siteCapacity } from "../warnings/unequal-capacity.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
 import type { RunnerOptions } from "./options.ts";
@@ -99,7 +99,7 @@ export function runManifest(
       ...(scenario.gaps?.() ?? []),
       ...(isScripted
         ? []
-        : entryOrSloServiceCallWarnings(
+        : mainServiceCallWarnings(
             model,
             services.map(({ metrics }) => metrics.downtime_per_year.estimate),
             scenario.imported,

@@ -3,7 +3,7 @@
 import { legacyPrecisionGoal } from "../compat/api/run-defaults.ts";
 import {
   lastingEffectsMissedByBranches,
-  replicationsToSample,
+  replicationsToSampleEffect,
 } from "../engine/rare-events/lasting-effects.ts";
 import { REPLICATIONS_MIN } from "../engine/rare-events/tuning.ts";
 import { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
@@ -84,7 +84,7 @@ function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling
   const names = new Set(deciding.map((service) => services[service].name));
   return lastingEffectsMissedByBranches(sampling.runner.plan)
     .filter(({ service, measure }) => names.has(service) && measure !== "overlaps")
-    .map(replicationsToSample)
+    .map(replicationsToSampleEffect)
     .filter((count) => count <= goal.maximum)
     .concat(deciding.map((service) => sampling.leastReplications?.[service] ?? 0))
     .reduce((most, count) => Math.max(most, count), 0);

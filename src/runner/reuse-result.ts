@@ -7,7 +7,13 @@ import { nameDictionariesOf } from "../metrics/accumulators/row-validation.ts";
 import { readStoredRowBatches } from "../metrics/accumulators/stored-rows.ts";
 import { taskRowsForTable } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
-import { ACTIVITY, CHAINS, LOSSES, OUTAGES, PARTS } from "../tables/tables.ts";
+import {
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  DATA_LOSSES_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  OUTAGES_TABLE,
+} from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
 import { resultStorageSpecFor } from "./run-tables.ts";
 import type { StoredRun } from "./stored/stored-run.ts";
@@ -36,7 +42,10 @@ export async function checkpointStoredRun(
     // Result tables identify components by name, so a recorded failure is ambiguous if two components share
     // that name. Replications with such a failure are simulated again instead of being reused.
     if (isSaved || failedParts(batches).some((parts) => parts.some((part) => isAmbiguous[part]))) continue;
-    const events = taskRowsForTable(batches, ACTIVITY).columns.events.reduce((sum, count) => sum + count, 0);
+    const events = taskRowsForTable(batches, ACTIVITY_TABLE).columns.events.reduce(
+      (sum, count) => sum + count,
+      0,
+    );
     saved.save({ from, to, batches, events, pilotStatistics: [], busy: 0 });
   }
   checkpoints.flush();
@@ -50,13 +59,15 @@ function duplicateFlags(names: readonly string[]): boolean[] {
 }
 
 /**
- * Returns the failed components named in stored results, as arrays of indexes into a list of component
- * names. The first array holds the component that started each causal chain of failures. The others are
- * the `part` (component) columns of the `OUTAGES`, `PARTS` and `LOSSES` tables.
+ * Returns the failed components named in stored results, as arrays of indexes into a list of component names.
+ * The first array holds the component that started each causal chain of failures. The others are the `part`
+ * (component) columns of the `OUTAGES_TABLE`, `FAILED_COMPONENTS_TABLE` and `DATA_LOSSES_TABLE` tables.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
-  const { part, step } = taskRowsForTable(batches, CHAINS).columns;
+  const { part, step } = taskRowsForTable(batches, CAUSAL_CHAINS_TABLE).columns;
   const roots = part.filter((_, row) => step[row] === 0);
-  const tables = [OUTAGES, PARTS, LOSSES].filter(({ name }) => batches.some(({ table }) => table === name));
+  const tables = [OUTAGES_TABLE, FAILED_COMPONENTS_TABLE, DATA_LOSSES_TABLE].filter(({ name }) =>
+    batches.some(({ table }) => table === name),
+  );
   return [roots, ...tables.map((table) => taskRowsForTable(batches, table).columns.part)];
 }

@@ -7,7 +7,7 @@ import type { Model } from "../model/model.ts";
 import { builtInCauseIndex } from "../model/parts.ts";
 import { columnBatchForTable, taskRowsForTable } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
-import { CHAINS, INCIDENTS, VIOLATIONS } from "../tables/tables.ts";
+import { CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE, RULE_VIOLATIONS_TABLE } from "../tables/tables.ts";
 
 const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout", "peak load"] as const;
 
@@ -17,13 +17,13 @@ const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout", "peak load"] as
  */
 export function nonRoutineIncidentRows(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
   const routine = ROUTINE_CAUSES.map((cause) => builtInCauseIndex(model, cause));
-  const incidents = columnBatchForTable(batches, INCIDENTS);
-  const { cause, recovery_s, replication, incident } = taskRowsForTable(batches, INCIDENTS).columns;
+  const incidents = columnBatchForTable(batches, INCIDENTS_TABLE);
+  const { cause, recovery_s, replication, incident } = taskRowsForTable(batches, INCIDENTS_TABLE).columns;
   if (!routine.some((code) => cause.includes(code))) return incidents;
   const referenced = new Map<number, Set<number>>();
   for (const { rows, columns } of [
-    taskRowsForTable(batches, CHAINS),
-    taskRowsForTable(batches, VIOLATIONS),
+    taskRowsForTable(batches, CAUSAL_CHAINS_TABLE),
+    taskRowsForTable(batches, RULE_VIOLATIONS_TABLE),
   ]) {
     const { cause, replication, incident } = columns;
     for (let row = 0; row < rows; row++) {

@@ -9,21 +9,21 @@ import { rewriteTable } from "../storage/rewrite-table.ts";
 import { TableWriter } from "../storage/table-writer.ts";
 import { withDowntimePerYear } from "../storage/yearly-downtime-column.ts";
 import { columnBatchForTable } from "../tables/batch-rows.ts";
-import { INPUTS } from "../tables/schemas/inputs.ts";
-import { METRICS } from "../tables/schemas/metrics.ts";
+import { PARAMETER_SAMPLES_TABLE } from "../tables/schemas/inputs.ts";
+import { METRICS_TABLE } from "../tables/schemas/metrics.ts";
 import type { ColumnBatch, TableDefinition } from "../tables/table.ts";
 import {
-  ACTIVITY,
-  CHAINS,
-  DEGRADED,
-  INCIDENTS,
-  LOSSES,
-  MIGRATIONS,
-  OUTAGES,
-  PARTS,
-  REPLICATIONS,
-  UNFORCED,
-  VIOLATIONS,
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  DATA_LOSSES_TABLE,
+  DEGRADED_TIME_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  INCIDENTS_TABLE,
+  LIVE_MIGRATIONS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  RULE_VIOLATIONS_TABLE,
+  UNFORCED_OUTAGES_TABLE,
 } from "../tables/tables.ts";
 import type { CheckpointedDesign } from "./checkpoints/checkpoint-store.ts";
 import { nonRoutineIncidentRows } from "./routine-incidents.ts";
@@ -38,31 +38,38 @@ export function resultStorageSpecFor(
   migrations: boolean,
 ): Omit<CheckpointedDesign, "plan"> {
   const tables: TableDefinition[] = [
-    REPLICATIONS,
-    ACTIVITY,
-    OUTAGES,
-    CHAINS,
-    PARTS,
-    VIOLATIONS,
-    INCIDENTS,
-    DEGRADED,
-    UNFORCED,
+    REPLICATIONS_TABLE,
+    ACTIVITY_TABLE,
+    OUTAGES_TABLE,
+    CAUSAL_CHAINS_TABLE,
+    FAILED_COMPONENTS_TABLE,
+    RULE_VIOLATIONS_TABLE,
+    INCIDENTS_TABLE,
+    DEGRADED_TIME_TABLE,
+    UNFORCED_OUTAGES_TABLE,
   ];
-  if (simulatesDataLoss(model.services)) tables.push(LOSSES);
+  if (simulatesDataLoss(model.services)) tables.push(DATA_LOSSES_TABLE);
   // The incidents table normally omits routine activity such as rebalancing. Keep those rows here, because
   // the migrations table refers to them.
-  if (migrations) return { number, model, tables: [...tables, MIGRATIONS] };
+  if (migrations) return { number, model, tables: [...tables, LIVE_MIGRATIONS_TABLE] };
   // For a scenario in the 0.1.0 format, keep routine activity such as rebalancing in the incidents table, as
   // version 0.1.0 did.
   if (model.legacy !== undefined) return { number, model, tables };
   const thinned = (batches: readonly ColumnBatch[]) =>
-    batches.map((batch) => (batch.table === INCIDENTS.name ? nonRoutineIncidentRows(batches, model) : batch));
+    batches.map((batch) =>
+      batch.table === INCIDENTS_TABLE.name ? nonRoutineIncidentRows(batches, model) : batch,
+    );
   return { number, model, tables, thinned };
 }
 
 /** Returns whether a run of `model` keeps `table` in its results folder. */
 export function isTableStored(table: TableDefinition, { isMetricsOnly }: Model): boolean {
-  return !isMetricsOnly || ([METRICS, INPUTS, REPLICATIONS, ACTIVITY] as TableDefinition[]).includes(table);
+  return (
+    !isMetricsOnly ||
+    (
+      [METRICS_TABLE, PARAMETER_SAMPLES_TABLE, REPLICATIONS_TABLE, ACTIVITY_TABLE] as TableDefinition[]
+    ).includes(table)
+  );
 }
 
 /** The metadata and column types with which the tables of one run are written. */
@@ -112,9 +119,9 @@ export class RunTableWriter {
   async close(replications: number): Promise<Record<string, number>> {
     const rows: Record<string, number> = {};
     for (const { table, writer } of this.#writers) rows[table.file] = writer.close().rows;
-    if (!isTableStored(OUTAGES, this.#model)) return rows;
+    if (!isTableStored(OUTAGES_TABLE, this.#model)) return rows;
     const { horizon, warmUp } = this.#model;
-    await rewriteTable(join(this.#folder, OUTAGES.file), (outages) =>
+    await rewriteTable(join(this.#folder, OUTAGES_TABLE.file), (outages) =>
       withDowntimePerYear(outages, replications * (horizon - warmUp)),
     );
     return rows;

@@ -29,7 +29,7 @@ const ERROR_PER_SHARE = 3;
  * prevents other episodes from starting for the time `lengths[i]` + `tail`. `periods` is the total observed
  * time. All times are measured in periods, such as years.
  */
-export function withDeadTimeCorrection(
+export function withBlockingCorrection(
   episodes: ImportanceSampledEpisodes,
   lengths: Float64Array,
   tail: number,

@@ -8,7 +8,7 @@ import type { NameDictionary } from "./table-schema.ts";
  * and files are compared byte by byte. The function modifies `source`, and the result shares memory with
  * `source`. Throws if a value is invalid for the column.
  */
-export function arrowColumn(
+export function toArrowColumnData(
   column: ColumnDefinition,
   type: DataType,
   source: ColumnArray,

@@ -10,12 +10,12 @@ import {
 import "./arrow-bounds.ts";
 import type { ColumnType } from "../tables/table.ts";
 import { damagedFileError, describeFileError, ResultsError } from "./results-error.ts";
-import type { OpenTableReader, StoredColumnDescription } from "./table-source.ts";
+import type { StoredColumnDescription, TableBatchReader } from "./table-source.ts";
 
 const INVALID_ARROW = "it is truncated or contains invalid Arrow data";
 
 /** Reads an Arrow file one record batch at a time, holding only that batch and the dictionaries in memory. */
-export class ArrowFileReader implements OpenTableReader {
+export class ArrowFileReader implements TableBatchReader {
   readonly path: string;
   readonly schema: Schema;
   readonly columns: readonly StoredColumnDescription[];

@@ -30,7 +30,7 @@ export interface LoadedTable<T extends TableDefinition> {
  * columns are ignored. Rejects with a ResultsError if the file is missing, is not Arrow, or lacks a column of
  * `table`.
  */
-export async function* readInBatches<T extends TableDefinition>(
+export async function* readTableInBatches<T extends TableDefinition>(
   path: string,
   table: T,
 ): AsyncGenerator<LoadedTable<T>> {
@@ -57,10 +57,10 @@ export async function* readInBatches<T extends TableDefinition>(
   }
 }
 
-/** Reads a whole table into memory. Rejects with the same errors as `readInBatches`. */
+/** Reads a whole table into memory. Rejects with the same errors as `readTableInBatches`. */
 export async function readTable<T extends TableDefinition>(path: string, table: T): Promise<LoadedTable<T>> {
   const batches: LoadedTable<T>[] = [];
-  for await (const batch of readInBatches(path, table)) batches.push(batch);
+  for await (const batch of readTableInBatches(path, table)) batches.push(batch);
   const { rows, columns } = joinedBatches(
     batches.map((batch) => ({ table: table.name, rows: batch.rows, columns: Object.values(batch.columns) })),
   );

@@ -1,6 +1,6 @@
 import { ArrowFileWriter } from "./arrow-file.ts";
 import { ArrowFileReader } from "./arrow-table-file.ts";
-import type { OpenTableReader } from "./table-source.ts";
+import type { TableBatchReader } from "./table-source.ts";
 
 /**
  * Rewrites the Arrow file at `path` with the table that `change` derives from it, one record batch at a time.
@@ -8,7 +8,7 @@ import type { OpenTableReader } from "./table-source.ts";
  */
 export async function rewriteTable(
   path: string,
-  change: (table: OpenTableReader) => OpenTableReader,
+  change: (table: TableBatchReader) => TableBatchReader,
 ): Promise<void> {
   const original = await ArrowFileReader.open(path);
   let writer: ArrowFileWriter | undefined;

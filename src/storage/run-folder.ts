@@ -1,6 +1,6 @@
 /** Names the files of a results folder, and writes its JSON and scenario files. */
 import { join } from "node:path";
-import { RESULT_TABLES, VERDICTS } from "../tables/tables.ts";
+import { RESULT_TABLES, SLO_VERDICTS_TABLE } from "../tables/tables.ts";
 import { writeAtomically } from "./atomic-file.ts";
 
 /**
@@ -18,7 +18,7 @@ export const SCENARIO_FILE = "scenario.yaml";
  * The file that bundles the other files a scenario references, as a map from file name to content. Absent if
  * the scenario references none.
  */
-export const REFERENCED_FILES_FILE = "files.json";
+export const REFERENCED_FILES_BUNDLE = "files.json";
 /** The file with the importance sampling plan. Absent for plain Monte Carlo. */
 export const SAMPLING_PLAN_FILE = "branches.json";
 /**
@@ -59,14 +59,18 @@ export const SWEEP_FILE = "sweep.arrow";
 /** The file that keeps the replications of a finished sweep. Only `quorate resume` reads it. */
 export const KEPT_REPLICATIONS_FILE = "replications.bin";
 
-export const TABLE_FILES = [...RESULT_TABLES.map((table) => table.file), SWEEP_FILE, VERDICTS.file];
+export const TABLE_FILE_NAMES = [
+  ...RESULT_TABLES.map((table) => table.file),
+  SWEEP_FILE,
+  SLO_VERDICTS_TABLE.file,
+];
 /** The names of all files that a result can consist of. */
 export const RESULT_FILE_NAMES = [
   RUN_MANIFEST_FILE,
   REPORT_FILE,
   ORIGINAL_REPORT_FILE,
-  ...TABLE_FILES,
-  REFERENCED_FILES_FILE,
+  ...TABLE_FILE_NAMES,
+  REFERENCED_FILES_BUNDLE,
   SAMPLING_PLAN_FILE,
   RESOLVED_INPUTS_FILE,
   WORST_TIMELINE_FILE,
@@ -90,5 +94,5 @@ export function writeScenario(
   { text, files }: { readonly text: string; readonly files: Readonly<Record<string, string>> },
 ): void {
   writeAtomically(join(folder, SCENARIO_FILE), [text]);
-  if (Object.keys(files).length > 0) writeJson(folder, REFERENCED_FILES_FILE, files);
+  if (Object.keys(files).length > 0) writeJson(folder, REFERENCED_FILES_BUNDLE, files);
 }

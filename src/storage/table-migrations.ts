@@ -7,18 +7,18 @@ import {
   STUN_TIME_COLUMN,
 } from "../tables/schemas/activity.ts";
 import { VARIANT_COLUMN } from "../tables/schemas/columns.ts";
-import { DIFFERENCES, ORDER_CHANCE_COLUMN } from "../tables/schemas/differences.ts";
+import { DIFFERENCES_TABLE, RANKING_HOLDS_CHANCE_COLUMN } from "../tables/schemas/differences.ts";
 import {
   DISPLACED_BY_COLUMN,
   PLANNED_TIME_COLUMNS,
   PREVIOUS_OUTAGE_COLUMN,
 } from "../tables/schemas/outages.ts";
 import { DEGRADED_TIME_COLUMN } from "../tables/schemas/replications.ts";
-import { ACTIVITY, OUTAGES, REPLICATIONS, VERDICTS } from "../tables/tables.ts";
+import { ACTIVITY_TABLE, OUTAGES_TABLE, REPLICATIONS_TABLE, SLO_VERDICTS_TABLE } from "../tables/tables.ts";
 import { ArrowFileReader } from "./arrow-table-file.ts";
 import { PROVENANCE_SCHEMA, requireSupportedProvenance, STORED_FORMAT } from "./provenance.ts";
 import { damagedFileError } from "./results-error.ts";
-import { type OpenTableReader, withConstantColumn, withCopiedColumn, withMetadata } from "./table-source.ts";
+import { type TableBatchReader, withConstantColumn, withCopiedColumn, withMetadata } from "./table-source.ts";
 import { withDowntimePerYear } from "./yearly-downtime-column.ts";
 
 /**
@@ -32,10 +32,10 @@ export interface RunObservedTime {
 
 /** Converts a table to the next stored format. `table` is its name, such as "outages". */
 type Migration = (
-  source: OpenTableReader,
+  source: TableBatchReader,
   table: string,
   run: RunObservedTime | undefined,
-) => OpenTableReader;
+) => TableBatchReader;
 
 /**
  * The functions that upgrade a table by one stored format version, keyed by the version that they read. They
@@ -44,19 +44,19 @@ type Migration = (
 const MIGRATIONS: Readonly<Record<number, Migration>> = {
   1: tableFromFormat1,
   2: (source, table, run) =>
-    table === OUTAGES.name && run !== undefined ? withDowntimePerYear(source, run.observed) : source,
+    table === OUTAGES_TABLE.name && run !== undefined ? withDowntimePerYear(source, run.observed) : source,
   3: (source, table) =>
-    table === ACTIVITY.name
+    table === ACTIVITY_TABLE.name
       ? MAINTENANCE_DELAY_COLUMNS.reduce((view, column) => withConstantColumn(view, column), source)
       : source,
   4: (source, table) => {
-    if (table === ACTIVITY.name) return withConstantColumn(source, STUN_TIME_COLUMN);
-    if (table === OUTAGES.name)
+    if (table === ACTIVITY_TABLE.name) return withConstantColumn(source, STUN_TIME_COLUMN);
+    if (table === OUTAGES_TABLE.name)
       return [...PLANNED_TIME_COLUMNS, DISPLACED_BY_COLUMN].reduce(
         (view, column) => withConstantColumn(view, column),
         source,
       );
-    return table === REPLICATIONS.name ? withConstantColumn(source, DEGRADED_TIME_COLUMN) : source;
+    return table === REPLICATIONS_TABLE.name ? withConstantColumn(source, DEGRADED_TIME_COLUMN) : source;
   },
   5: (source) => source,
   // Format 7 only adds advice.arrow.
@@ -66,17 +66,17 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   // Format 9 only adds sizes.arrow.
   8: (source) => source,
   9: (source, table) =>
-    table === DIFFERENCES.name ? withConstantColumn(source, ORDER_CHANCE_COLUMN) : source,
+    table === DIFFERENCES_TABLE.name ? withConstantColumn(source, RANKING_HOLDS_CHANCE_COLUMN) : source,
   // Format 11 only adds materials.arrow and optional fields.
   10: (source) => source,
   // Format 12 only adds unforced.arrow and optional fields.
   11: (source) => source,
   12: (source, table) => {
-    if (table === VERDICTS.name) return withCopiedColumn(source, VARIANT_COLUMN, "scenario");
-    return table === ACTIVITY.name ? withConstantColumn(source, REBALANCING_EVICTIONS_COLUMN) : source;
+    if (table === SLO_VERDICTS_TABLE.name) return withCopiedColumn(source, VARIANT_COLUMN, "scenario");
+    return table === ACTIVITY_TABLE.name ? withConstantColumn(source, REBALANCING_EVICTIONS_COLUMN) : source;
   },
   13: (source, table) =>
-    table === OUTAGES.name ? withConstantColumn(source, PREVIOUS_OUTAGE_COLUMN) : source,
+    table === OUTAGES_TABLE.name ? withConstantColumn(source, PREVIOUS_OUTAGE_COLUMN) : source,
 };
 
 /**
@@ -84,12 +84,12 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
  * columns that depend on the run's observed time. Rejects with a ResultsError if the file is missing, damaged
  * or of a newer format.
  */
-export async function openTable(path: string, run?: RunObservedTime): Promise<OpenTableReader> {
+export async function openTable(path: string, run?: RunObservedTime): Promise<TableBatchReader> {
   const file = await ArrowFileReader.open(path);
   try {
     const table = file.schema.metadata.get("table") ?? "";
     const stored = formatOf(file);
-    let source: OpenTableReader = file;
+    let source: TableBatchReader = file;
     for (let format = stored; format < STORED_FORMAT; format++)
       source = MIGRATIONS[format](source, table, run);
     return stored === STORED_FORMAT ? source : withMetadata(source, { migrated_from_format: String(stored) });
@@ -99,7 +99,7 @@ export async function openTable(path: string, run?: RunObservedTime): Promise<Op
   }
 }
 
-function formatOf({ path, schema: { metadata } }: OpenTableReader): number {
+function formatOf({ path, schema: { metadata } }: TableBatchReader): number {
   const format = metadata.has("format") ? Number(metadata.get("format")) : undefined;
   const stored = PROVENANCE_SCHEMA.safeParse({ quorate: metadata.get("version") ?? "", format });
   if (!stored.success) throw damagedFileError(path, "its metadata has no valid format number");

@@ -9,7 +9,7 @@ import {
   createColumnArray,
   initialCellValue,
 } from "../tables/table.ts";
-import { arrowColumn } from "./arrow-column.ts";
+import { toArrowColumnData } from "./arrow-column.ts";
 import { damagedFileError } from "./results-error.ts";
 import { arrowFieldOfColumn } from "./table-schema.ts";
 
@@ -29,7 +29,7 @@ export interface StoredColumnDescription {
  * An open table that is read one record batch at a time. It is either an Arrow file or a view of one or more
  * files.
  */
-export interface OpenTableReader {
+export interface TableBatchReader {
   readonly path: string;
   readonly schema: Schema;
   readonly columns: readonly StoredColumnDescription[];
@@ -43,7 +43,7 @@ export interface OpenTableReader {
  * its type is not one of `types`.
  */
 export function columnPositionOf(
-  source: OpenTableReader,
+  source: TableBatchReader,
   name: string,
   ...types: readonly ColumnType[]
 ): number {
@@ -57,19 +57,21 @@ export function columnPositionOf(
  * -1 represent null, as in `ColumnDefinition`. `compute` must return a new array.
  */
 export function withComputedColumn(
-  source: OpenTableReader,
+  source: TableBatchReader,
   column: ColumnDefinition,
   compute: (batch: RecordBatch) => ColumnArray,
-): OpenTableReader {
-  return withColumn(source, column, (batch, type) => arrowColumn(column, type, compute(batch), undefined));
+): TableBatchReader {
+  return withColumn(source, column, (batch, type) =>
+    toArrowColumnData(column, type, compute(batch), undefined),
+  );
 }
 
 /** Returns a view with an extra numeric column that has `value`, by default null, in every row. */
 export function withConstantColumn(
-  source: OpenTableReader,
+  source: TableBatchReader,
   column: ColumnDefinition,
   value = initialCellValue(column),
-): OpenTableReader {
+): TableBatchReader {
   return withComputedColumn(source, column, ({ numRows }) =>
     createColumnArray(column.type, numRows).fill(value),
   );
@@ -79,10 +81,10 @@ export function withConstantColumn(
  * Returns a view with an extra column that copies the existing column `from`, which must have the same type.
  */
 export function withCopiedColumn(
-  source: OpenTableReader,
+  source: TableBatchReader,
   column: ColumnDefinition,
   from: string,
-): OpenTableReader {
+): TableBatchReader {
   const position = columnPositionOf(source, from, column.type);
   return withColumn(source, column, ({ data }, type) => {
     const original: Data = data.children[position];
@@ -96,9 +98,9 @@ export function withCopiedColumn(
  * Returns a view in which `entries` are added to the table's metadata, replacing those with the same keys.
  */
 export function withMetadata(
-  source: OpenTableReader,
+  source: TableBatchReader,
   entries: Readonly<Record<string, string>>,
-): OpenTableReader {
+): TableBatchReader {
   const metadata = new Map([...source.schema.metadata, ...Object.entries(entries)]);
   return viewOf(
     source,
@@ -109,10 +111,10 @@ export function withMetadata(
 }
 
 function withColumn(
-  source: OpenTableReader,
+  source: TableBatchReader,
   column: ColumnDefinition,
   dataOf: (batch: RecordBatch, type: Data["type"]) => Data,
-): OpenTableReader {
+): TableBatchReader {
   const { fields, metadata } = source.schema;
   const field = arrowFieldOfColumn(column, fields.length);
   const { name, type, nullable = false, description, unit } = column;
@@ -129,11 +131,11 @@ function withColumn(
 }
 
 function viewOf(
-  source: OpenTableReader,
+  source: TableBatchReader,
   schema: Schema,
   columns: readonly StoredColumnDescription[],
   childrenOf: (batch: RecordBatch) => Data[],
-): OpenTableReader {
+): TableBatchReader {
   const type = new Struct(schema.fields);
   return {
     path: source.path,

@@ -7,7 +7,7 @@ import {
   createColumnArray,
   type TableDefinition,
 } from "../tables/table.ts";
-import { arrowColumn } from "./arrow-column.ts";
+import { toArrowColumnData } from "./arrow-column.ts";
 import { ArrowFileWriter } from "./arrow-file.ts";
 import { type ArrowSchemaWithDictionaries, buildArrowSchema } from "./table-schema.ts";
 
@@ -110,7 +110,7 @@ export class TableWriter {
     const children: Data[] = this.#stored.map(({ column }, index) => {
       try {
         const values = this.#pending[index].subarray(0, this.#pendingRows);
-        return arrowColumn(column, schema.fields[index].type, values, names[index]);
+        return toArrowColumnData(column, schema.fields[index].type, values, names[index]);
       } catch (error) {
         const problem = error instanceof Error ? error.message : String(error);
         throw new Error(`${this.#table.name}.${column.name}, after ${this.#file.rows} rows: ${problem}`, {

@@ -5,13 +5,13 @@
 
 import { DOWNTIME_PER_YEAR_COLUMN } from "../tables/schemas/outages.ts";
 import { YEAR } from "../text/units.ts";
-import { columnPositionOf, type OpenTableReader, withComputedColumn } from "./table-source.ts";
+import { columnPositionOf, type TableBatchReader, withComputedColumn } from "./table-source.ts";
 
 /**
  * Returns a view of `outages` with the column `downtime_per_year_s`. `observed` is the total observed time of
  * all replications, in seconds.
  */
-export function withDowntimePerYear(outages: OpenTableReader, observed: number): OpenTableReader {
+export function withDowntimePerYear(outages: TableBatchReader, observed: number): TableBatchReader {
   const weight = columnPositionOf(outages, "weight", "float64");
   const duration = columnPositionOf(outages, "duration_s", "float64");
   const years = observed / YEAR;

@@ -4,65 +4,65 @@
  * the data dictionary.
  */
 
-import { ACTIVITY } from "./schemas/activity.ts";
-import { ADVICE } from "./schemas/advice.ts";
-import { BATCH_METRICS, VERDICTS } from "./schemas/batch.ts";
-import { CAUSES } from "./schemas/causes.ts";
-import { CHAINS } from "./schemas/chains.ts";
-import { CONTINGENCIES } from "./schemas/contingencies.ts";
-import { CUT_SETS } from "./schemas/cut-sets.ts";
-import { DEGRADED } from "./schemas/degraded.ts";
-import { DESIGNS } from "./schemas/designs.ts";
-import { DIFFERENCES } from "./schemas/differences.ts";
-import { IMPORTANCE } from "./schemas/importance.ts";
-import { INCIDENTS } from "./schemas/incidents.ts";
-import { INPUTS } from "./schemas/inputs.ts";
-import { LOSSES } from "./schemas/losses.ts";
-import { MATERIALS } from "./schemas/materials.ts";
-import { METRICS } from "./schemas/metrics.ts";
-import { MIGRATIONS } from "./schemas/migrations.ts";
-import { OUTAGES } from "./schemas/outages.ts";
-import { PARTS } from "./schemas/parts.ts";
-import { RECOVERIES } from "./schemas/recoveries.ts";
-import { REPLICATIONS } from "./schemas/replications.ts";
-import { RISKS } from "./schemas/risks.ts";
-import { SENSITIVITY } from "./schemas/sensitivity.ts";
-import { SIZES } from "./schemas/sizes.ts";
-import { TIMELINE } from "./schemas/timeline.ts";
-import { UNFORCED } from "./schemas/unforced.ts";
-import { VIOLATIONS } from "./schemas/violations.ts";
-import { YEARS } from "./schemas/years.ts";
+import { ACTIVITY_TABLE } from "./schemas/activity.ts";
+import { ADVICE_TABLE } from "./schemas/advice.ts";
+import { BATCH_METRICS_TABLE, SLO_VERDICTS_TABLE } from "./schemas/batch.ts";
+import { CAUSES_TABLE } from "./schemas/causes.ts";
+import { CAUSAL_CHAINS_TABLE } from "./schemas/chains.ts";
+import { CONTINGENCIES_TABLE } from "./schemas/contingencies.ts";
+import { CUT_SETS_TABLE } from "./schemas/cut-sets.ts";
+import { DEGRADED_TIME_TABLE } from "./schemas/degraded.ts";
+import { DESIGNS_TABLE } from "./schemas/designs.ts";
+import { DIFFERENCES_TABLE } from "./schemas/differences.ts";
+import { IMPORTANCE_TABLE } from "./schemas/importance.ts";
+import { INCIDENTS_TABLE } from "./schemas/incidents.ts";
+import { PARAMETER_SAMPLES_TABLE } from "./schemas/inputs.ts";
+import { DATA_LOSSES_TABLE } from "./schemas/losses.ts";
+import { BILL_OF_MATERIALS_TABLE } from "./schemas/materials.ts";
+import { METRICS_TABLE } from "./schemas/metrics.ts";
+import { LIVE_MIGRATIONS_TABLE } from "./schemas/migrations.ts";
+import { OUTAGES_TABLE } from "./schemas/outages.ts";
+import { FAILED_COMPONENTS_TABLE } from "./schemas/parts.ts";
+import { DISASTER_RECOVERIES_TABLE } from "./schemas/recoveries.ts";
+import { REPLICATIONS_TABLE } from "./schemas/replications.ts";
+import { RISKS_TABLE } from "./schemas/risks.ts";
+import { SENSITIVITY_TABLE } from "./schemas/sensitivity.ts";
+import { SIZED_DESIGNS_TABLE } from "./schemas/sizes.ts";
+import { TIMELINE_TABLE } from "./schemas/timeline.ts";
+import { UNFORCED_OUTAGES_TABLE } from "./schemas/unforced.ts";
+import { RULE_VIOLATIONS_TABLE } from "./schemas/violations.ts";
+import { YEARLY_DOWNTIME_TABLE } from "./schemas/years.ts";
 import type { TableDefinition } from "./table.ts";
 
 export {
-  ACTIVITY,
-  ADVICE,
-  BATCH_METRICS,
-  CAUSES,
-  CHAINS,
-  CONTINGENCIES,
-  CUT_SETS,
-  DEGRADED,
-  DESIGNS,
-  DIFFERENCES,
-  IMPORTANCE,
-  INCIDENTS,
-  INPUTS,
-  LOSSES,
-  METRICS,
-  MIGRATIONS,
-  OUTAGES,
-  PARTS,
-  RECOVERIES,
-  REPLICATIONS,
-  RISKS,
-  SENSITIVITY,
-  SIZES,
-  TIMELINE,
-  UNFORCED,
-  VERDICTS,
-  VIOLATIONS,
-  YEARS,
+  ACTIVITY_TABLE,
+  ADVICE_TABLE,
+  BATCH_METRICS_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  CAUSES_TABLE,
+  CONTINGENCIES_TABLE,
+  CUT_SETS_TABLE,
+  DATA_LOSSES_TABLE,
+  DEGRADED_TIME_TABLE,
+  DESIGNS_TABLE,
+  DIFFERENCES_TABLE,
+  DISASTER_RECOVERIES_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  IMPORTANCE_TABLE,
+  INCIDENTS_TABLE,
+  LIVE_MIGRATIONS_TABLE,
+  METRICS_TABLE,
+  OUTAGES_TABLE,
+  PARAMETER_SAMPLES_TABLE,
+  REPLICATIONS_TABLE,
+  RISKS_TABLE,
+  RULE_VIOLATIONS_TABLE,
+  SENSITIVITY_TABLE,
+  SIZED_DESIGNS_TABLE,
+  SLO_VERDICTS_TABLE,
+  TIMELINE_TABLE,
+  UNFORCED_OUTAGES_TABLE,
+  YEARLY_DOWNTIME_TABLE,
 };
 
 /**
@@ -70,30 +70,30 @@ export {
  * a batch, and the timeline of `quorate replay`.
  */
 export const RESULT_TABLES: readonly TableDefinition[] = [
-  METRICS,
-  RISKS,
-  CAUSES,
-  YEARS,
-  DESIGNS,
-  DIFFERENCES,
-  REPLICATIONS,
-  INPUTS,
-  ACTIVITY,
-  OUTAGES,
-  LOSSES,
-  DEGRADED,
-  UNFORCED,
-  CHAINS,
-  CUT_SETS,
-  IMPORTANCE,
-  PARTS,
-  VIOLATIONS,
-  INCIDENTS,
-  MIGRATIONS,
-  CONTINGENCIES,
-  RECOVERIES,
-  SENSITIVITY,
-  ADVICE,
-  SIZES,
-  MATERIALS,
+  METRICS_TABLE,
+  RISKS_TABLE,
+  CAUSES_TABLE,
+  YEARLY_DOWNTIME_TABLE,
+  DESIGNS_TABLE,
+  DIFFERENCES_TABLE,
+  REPLICATIONS_TABLE,
+  PARAMETER_SAMPLES_TABLE,
+  ACTIVITY_TABLE,
+  OUTAGES_TABLE,
+  DATA_LOSSES_TABLE,
+  DEGRADED_TIME_TABLE,
+  UNFORCED_OUTAGES_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  CUT_SETS_TABLE,
+  IMPORTANCE_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  RULE_VIOLATIONS_TABLE,
+  INCIDENTS_TABLE,
+  LIVE_MIGRATIONS_TABLE,
+  CONTINGENCIES_TABLE,
+  DISASTER_RECOVERIES_TABLE,
+  SENSITIVITY_TABLE,
+  ADVICE_TABLE,
+  SIZED_DESIGNS_TABLE,
+  BILL_OF_MATERIALS_TABLE,
 ];

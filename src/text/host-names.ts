@@ -21,7 +21,7 @@ interface LabelNode {
  * preference: exact, differing only in case, more fully qualified (`esx07.example.com` for `esx07`), and less
  * fully qualified.
  */
-export function hostFinder(known: Iterable<string>): (name: string) => readonly string[] {
+export function hostNameMatcher(known: Iterable<string>): (name: string) => readonly string[] {
   const names = new Set(known);
   const root = treeOf(names);
   return (name) => {

@@ -4,7 +4,7 @@
  * failure rates.
  */
 
-export type Dimension = "duration" | "size" | "bandwidth" | "percentage" | "eventRate" | "timePerSize";
+export type UnitDimension = "duration" | "size" | "bandwidth" | "percentage" | "eventRate" | "timePerSize";
 
 interface DimensionInfo {
   /** The name of the dimension in messages, with its article, such as "a duration". */
@@ -58,7 +58,7 @@ const BIT_RATES = ["", "k", "M", "G", "T"].flatMap((prefix, i) =>
   ]),
 );
 
-const DIMENSIONS: Record<Dimension, DimensionInfo> = {
+const DIMENSIONS: Record<UnitDimension, DimensionInfo> = {
   duration: {
     name: "a duration",
     example: "250ms, 30s, 15m, 4h, 7d, 2.5y",
@@ -94,7 +94,7 @@ const DIMENSIONS: Record<Dimension, DimensionInfo> = {
 const NUMBER_AND_UNIT = /^([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)\s*(\S.*)?$/;
 
 /** Returns the regular expression that matches values of `dimension` in the JSON Schema. */
-export function numberWithUnitPattern(dimension: Dimension): string {
+export function numberWithUnitPattern(dimension: UnitDimension): string {
   const units = [...DIMENSIONS[dimension].units.keys()].map((unit) => unit.replaceAll("/", "\\/"));
   const number = "\\s*[0-9.]+([eE][+-]?[0-9]+)?\\s*";
   if (dimension === "duration") return `^((${number}(${units.join("|")}|(${WORDS})s?)\\s*)+|${WORDS})$`;
@@ -118,12 +118,12 @@ export function abbreviateTimeUnits(text: string): string {
     .replaceAll(WRITTEN_OUT, (_, word: string) => SPELLED_OUT[word]);
 }
 
-export function unitExamples(dimension: Dimension): string[] {
+export function unitExamples(dimension: UnitDimension): string[] {
   return DIMENSIONS[dimension].example.split(", ");
 }
 
 /** Returns the name of `dimension` with its article, such as "a duration". */
-export function dimensionName(dimension: Dimension): string {
+export function dimensionName(dimension: UnitDimension): string {
   return DIMENSIONS[dimension].name;
 }
 
@@ -149,7 +149,11 @@ const TEXT_LENGTH_MAX = 100;
  * Parses `text` as a number with a unit of `dimension`. The value is in seconds, bytes, bytes per second, a
  * fraction, events per second or seconds per byte. `usualUnit` is the unit to suggest if `text` has none.
  */
-export function parseNumberWithUnit(text: string, dimension: Dimension, usualUnit?: string): ParsedUnitValue {
+export function parseNumberWithUnit(
+  text: string,
+  dimension: UnitDimension,
+  usualUnit?: string,
+): ParsedUnitValue {
   const { name, example, units } = DIMENSIONS[dimension];
   if (text.length > TEXT_LENGTH_MAX) return { problem: `${quote(text)} is too long for ${name}: ${example}` };
   const [, hours, minutes] = /^\s*(\d+):(\d\d)\s*$/.exec(text) ?? [];
@@ -200,7 +204,7 @@ function parseCompoundDuration(first: string, rest: string): ParsedUnitValue {
  * Returns the error message for a number that lacks its required unit, with a suggested correction, such as
  * "99.9%" for 0.999.
  */
-export function missingUnitProblem(value: number, dimension: Dimension, usualUnit?: string): UnitProblem {
+export function missingUnitProblem(value: number, dimension: UnitDimension, usualUnit?: string): UnitProblem {
   const { name, usualUnit: usual, example } = DIMENSIONS[dimension];
   if (!Number.isFinite(value)) return { problem: `${value} is not ${name}: ${example}` };
   if (dimension === "percentage" && value > 0 && value < 1) {
@@ -211,7 +215,7 @@ export function missingUnitProblem(value: number, dimension: Dimension, usualUni
   return { problem: `${value} has no unit; did you mean ${instead}? (${name}: ${example})`, instead };
 }
 
-function unitProblem(text: string, number: string, unit: string, dimension: Dimension): UnitProblem {
+function unitProblem(text: string, number: string, unit: string, dimension: UnitDimension): UnitProblem {
   const { name, example, units } = DIMENSIONS[dimension];
   // Guess which unit was meant, ignoring case. Appending "B" turns the Kubernetes form 16Gi into 16GiB. Gb/s
   // is first rewritten as Gbit/s, so that it does not match GB/s (gigabytes per second).

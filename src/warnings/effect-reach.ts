@@ -20,7 +20,7 @@ export type FaultTarget = Pick<FailureProcess, "owner" | "subject">;
 /**
  * Determines which components the effect of a failure can reach, in order to detect effects that do nothing.
  */
-export class FailureEffectReachFinder {
+export class FailureEffectChecker {
   readonly #model: Model;
   #dependents: RequirementWithDependent[][] | undefined;
   #voters: Readonly<Record<"host" | "instance", Set<number>>> | undefined;

@@ -3,7 +3,7 @@
  * could not read or had to assume. It is open until the user supplies the information or accepts the gap.
  */
 
-import { dependenciesOf } from "../model/causes/software.ts";
+import { criticalityByDependency } from "../model/causes/software.ts";
 import type { Model } from "../model/model.ts";
 import { ComponentNumbering } from "../model/parts.ts";
 import type { ComponentRef } from "../model/services.ts";
@@ -68,7 +68,7 @@ export function importGapWarnings(resolved: ResolvedScenario, model: Model): War
     };
   });
   model.services.forEach(({ name }, index) => {
-    const needed = dependenciesOf(model, parts, { kind: "service", index });
+    const needed = criticalityByDependency(model, parts, { kind: "service", index });
     for (const { numbers, touched } of open) if (numbers.some((part) => needed.has(part))) touched.push(name);
   });
   return open

@@ -10,13 +10,13 @@ import type { ResolvedScenario } from "../scenario/index.ts";
 import { type KeyPath, valueAt } from "../scenario/paths.ts";
 import type { ScriptEvent } from "../scenario/schema/script.ts";
 import { groupByKey } from "../text/format/grouped.ts";
-import { FailureEffectReachFinder, type FaultTarget } from "./effect-reach.ts";
+import { FailureEffectChecker, type FaultTarget } from "./effect-reach.ts";
 import type { ScenarioFinding } from "./warning.ts";
 import type { NoEffectReason } from "./wording/effect-catalog.ts";
 
 export function ineffectiveFaultWarnings(resolved: ResolvedScenario, model: Model): ScenarioFinding[] {
   const lines = resolved.scenario.script?.lines ?? [];
-  const effects = new FailureEffectReachFinder(model);
+  const effects = new FailureEffectChecker(model);
   return [
     ...lines.flatMap((line, i) => scriptFindings(model, effects, line, i)),
     ...modeFindings(resolved, model, effects),
@@ -30,7 +30,7 @@ export function ineffectiveFaultWarnings(resolved: ResolvedScenario, model: Mode
 function modeFindings(
   resolved: ResolvedScenario,
   model: Model,
-  effects: FailureEffectReachFinder,
+  effects: FailureEffectChecker,
 ): ScenarioFinding[] {
   return failureModesOf(resolved).flatMap(({ path, spec, processes }) => {
     const isWritten = (key: string): boolean => valueAt(resolved.written, [...path, key]) !== undefined;
@@ -48,7 +48,7 @@ function modeFindings(
 
 function scriptFindings(
   model: Model,
-  effects: FailureEffectReachFinder,
+  effects: FailureEffectChecker,
   line: ScriptEvent,
   i: number,
 ): ScenarioFinding[] {

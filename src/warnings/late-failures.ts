@@ -13,7 +13,7 @@ import type { KeyPath } from "../scenario/paths.ts";
 import type { FailureModeSpec } from "../scenario/schema/failures.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
-export function hardlyOccurringFailureWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
+export function suppressedFailureModeWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   return failuresIn(scenario).flatMap(([path, failure]) => [
     ...triggerEndsFirst(failure, model),
     ...(maintenanceResetsWear(path, failure, model) ?? wearBeyondHorizon(path, failure, scenario)),

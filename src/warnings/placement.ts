@@ -141,7 +141,7 @@ export function overcommittedMemoryWarnings({ clusters }: Scenario, model: Model
  * Finds the clusters in which the failover reserve (scenario key `spare`) has no effect, because admission
  * control counts only resource reservations and no instance has any.
  */
-export function unreservedSpareWarnings({ values }: ResolvedScenario, model: Model): ScenarioFinding[] {
+export function ineffectiveSpareWarnings({ values }: ResolvedScenario, model: Model): ScenarioFinding[] {
   return model.clusters.flatMap((cluster): ScenarioFinding[] => {
     const { name, admission, instances } = cluster;
     const path = ["clusters", name, "spare"];

@@ -22,7 +22,7 @@ const DOWNTIME_MIN = 1;
  * services, it checks the service with the most downtime. `downtimes` holds each service's mean downtime in
  * seconds per year.
  */
-export function entryOrSloServiceCallWarnings(
+export function mainServiceCallWarnings(
   model: Model,
   downtimes: readonly number[],
   imported?: () => EstateValueLookup | undefined,

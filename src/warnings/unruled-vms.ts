@@ -6,7 +6,7 @@ import type { Model } from "../model/model.ts";
 import type { ComponentRef } from "../model/services.ts";
 import type { Scenario } from "../scenario/index.ts";
 import { groupByKey } from "../text/format/grouped.ts";
-import { NodeVmMoveAnalyzer } from "./kubernetes/vm-moves.ts";
+import { VmMoveAnalyzer } from "./kubernetes/vm-moves.ts";
 import { instanceGroupPaths } from "./placement.ts";
 import {
   minMembersLostToFail,
@@ -23,7 +23,7 @@ const MEETING_MAX = 3;
 
 export function missingAntiAffinityWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   if (scenario.only === "script") return [];
-  const moves = new NodeVmMoveAnalyzer(model);
+  const moves = new VmMoveAnalyzer(model);
   const groupOf = (vm: number): number => model.instances[vm].group;
   const ruled = new Set(model.rules.flatMap(({ kind, instances }) => (kind === "pin" ? [] : instances)));
 

@@ -38,13 +38,13 @@ import {
   podStuckOnFailedNodeWarnings,
   volumeIgnoredByRecoveryWarnings,
 } from "./kubernetes/stuck-pods.ts";
-import { hardlyOccurringFailureWarnings } from "./late-failures.ts";
+import { suppressedFailureModeWarnings } from "./late-failures.ts";
 import { failoverOverloadWarnings } from "./overload/overload.ts";
 import {
   controlPlaneHostWarnings,
+  ineffectiveSpareWarnings,
   overcommittedMemoryWarnings,
   unplacedGroupWarnings,
-  unreservedSpareWarnings,
 } from "./placement.ts";
 import { platformShortfallWarnings } from "./platform-needs.ts";
 import { unstretchedReplicaWarnings } from "./stretched-storage.ts";
@@ -154,14 +154,14 @@ function findingsIn(
     ...frequentRolloutWarnings(resolved.scenario),
     ...noServiceWarnings(resolved),
     ...noFailureDomainWarnings(model),
-    ...unreservedSpareWarnings(resolved, model),
+    ...ineffectiveSpareWarnings(resolved, model),
     ...twoMemberQuorumWarnings(resolved.scenario, model),
     ...guessedQuorumKindWarnings(resolved, model),
     ...unstatedFailoverNeedWarnings(model),
     ...guessedFailureScopeWarnings(resolved, model),
     ...unusedDomainWarnings(resolved, model),
     ...ineffectiveFaultWarnings(resolved, model),
-    ...hardlyOccurringFailureWarnings(resolved.scenario, model),
+    ...suppressedFailureModeWarnings(resolved.scenario, model),
     ...misleadingReferenceWarnings(resolved.scenario, model),
     ...unpairedDependencyWarnings(resolved.scenario),
     ...unknownGapWarnings(resolved),

@@ -4,7 +4,7 @@ import { REBALANCING_MIGRATION } from "../../src/engine/mechanisms/migration/out
 import { Simulation } from "../../src/engine/simulation.ts";
 import { TIMELINE_EVENTS } from "../../src/engine/timeline/table.ts";
 import { causeNames } from "../../src/model/parts.ts";
-import { TIMELINE } from "../../src/tables/tables.ts";
+import { TIMELINE_TABLE } from "../../src/tables/tables.ts";
 import { durations, modelFor, simulate, totals } from "../support/simulate.ts";
 
 const HOUR = 3600;
@@ -247,7 +247,7 @@ describe("after the loss of a host", () => {
     const simulation = new Simulation(model, { timeline: true });
     simulation.run("timeline", 0);
     const { columns } = simulation.takeTimeline();
-    const codes = columns[TIMELINE.columns.findIndex(({ name }) => name === "event")];
+    const codes = columns[TIMELINE_TABLE.columns.findIndex(({ name }) => name === "event")];
     const events = Array.from(codes, (code) => TIMELINE_EVENTS[code]);
     expect(events).not.toContain("effect began");
     expect(events.filter((event) => /^service (short|no longer)/.test(event))).toEqual([

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { dirname, join } from "node:path";
 import { expect } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
-import { BATCH_METRICS, METRICS, VERDICTS } from "../../src/tables/tables.ts";
+import { BATCH_METRICS_TABLE, METRICS_TABLE, SLO_VERDICTS_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import {
@@ -37,7 +37,7 @@ function workspace(name: string, files: Readonly<Record<string, string>> = SCENA
     resume: (line: string): Promise<Finished> => call(`resume ${line} --no-report --quiet`),
     /** The checksums cover run.json, request.json and both tables. */
     checksums: (batch: string): string => readFileSync(path(batch, "SHA256SUMS"), "utf8"),
-    verdicts: (batch: string) => readRows(path(batch, VERDICTS.file), VERDICTS),
+    verdicts: (batch: string) => readRows(path(batch, SLO_VERDICTS_TABLE.file), SLO_VERDICTS_TABLE),
   };
 }
 
@@ -60,8 +60,8 @@ ciTest("a folder gives combined tables, exports and a report", async () => {
   const p = 1000 / 1020;
   expect(met.estimate).toBeCloseTo(3 * p * p - 2 * p * p * p, 3);
 
-  const own = (scenario: string) => readRows(path(batch, scenario, METRICS.file), METRICS);
-  expect(await readRows(path(batch, METRICS.file), BATCH_METRICS)).toEqual([
+  const own = (scenario: string) => readRows(path(batch, scenario, METRICS_TABLE.file), METRICS_TABLE);
+  expect(await readRows(path(batch, METRICS_TABLE.file), BATCH_METRICS_TABLE)).toEqual([
     ...(await own("a")).map((row) => ({ scenario: "a", ...row })),
     ...(await own("b")).map((row) => ({ scenario: "b", ...row })),
   ]);

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
-import { DIFFERENCES, METRICS, REPLICATIONS } from "../../src/tables/tables.ts";
+import { DIFFERENCES_TABLE, METRICS_TABLE, REPLICATIONS_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
@@ -60,13 +60,19 @@ describe("quorate compare", () => {
   it("writes differences that match the tables of the variants", async () => {
     await compare(file(), "--out", "out");
     const rowsOf = async (variant: string) => {
-      const { columns, names } = await readTable(inFolder("out", variant, REPLICATIONS.file), REPLICATIONS);
+      const { columns, names } = await readTable(
+        inFolder("out", variant, REPLICATIONS_TABLE.file),
+        REPLICATIONS_TABLE,
+      );
       const service = names.service.indexOf("two-of-three");
       return [...columns.downtime_s].filter((_, row) => columns.service[row] === service);
     };
     const [small, five] = [await rowsOf("small"), await rowsOf("five")];
     const mean = small.reduce((sum, seconds, i) => sum + five[i] - seconds, 0) / small.length / 2;
-    const { columns, names, rows } = await readTable(inFolder("out", DIFFERENCES.file), DIFFERENCES);
+    const { columns, names, rows } = await readTable(
+      inFolder("out", DIFFERENCES_TABLE.file),
+      DIFFERENCES_TABLE,
+    );
     const matchingRows = Array.from({ length: rows }, (_, row) => row).filter(
       (row) =>
         names.service[columns.service[row]] === "two-of-three" &&
@@ -84,12 +90,15 @@ describe("quorate compare", () => {
     const path = file();
     await compare(path, "--out", "out");
     await run(path, "--out", "alone");
-    const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS.file));
+    const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS_TABLE.file));
     expect(metrics("out/small").equals(metrics("alone"))).toBe(true);
     const replay = await quorate(["replay", "out/five", "--replication", "3", "--json"], inFolder());
     expect(replay.stderr).toBe("");
     const replayed = JSON.parse(replay.stdout);
-    const { columns, names, rows } = await readTable(inFolder("out/five", REPLICATIONS.file), REPLICATIONS);
+    const { columns, names, rows } = await readTable(
+      inFolder("out/five", REPLICATIONS_TABLE.file),
+      REPLICATIONS_TABLE,
+    );
     const row = Array.from({ length: rows }, (_, i) => i).find(
       (i) => columns.replication[i] === 3 && names.service[columns.service[i]] === "two-of-three",
     ) as number;
@@ -174,7 +183,7 @@ describe("quorate compare", () => {
     expect(stdout).toMatch(/count +5 +set by you/);
     await run(path, "--variant", "five", "-o", "five");
     await compare(path, "--out", "out");
-    const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS.file));
+    const metrics = (folder: string) => readFileSync(inFolder(folder, METRICS_TABLE.file));
     expect(metrics("five").equals(metrics("out/five"))).toBe(true);
     const wrong = await run(path, "--variant", "six");
     expect(wrong.code).toBe(2);

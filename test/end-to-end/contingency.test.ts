@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
-import { CONTINGENCIES, RECOVERIES } from "../../src/tables/tables.ts";
+import { CONTINGENCIES_TABLE, DISASTER_RECOVERIES_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
@@ -91,7 +91,7 @@ ciTest("writes the same table whatever the number of workers", async () => {
   expect(tables[2].equals(tables[0])).toBe(true);
   const { rows, columns, names, metadata } = await readTable(
     inFolder("out-1", "contingencies.arrow"),
-    CONTINGENCIES,
+    CONTINGENCIES_TABLE,
   );
   expect(metadata).toMatchObject({ scenario: "small", at_s: "3600", apart_s: "0", for_s: "86400" });
   const shown = Array.from({ length: rows }, (_, row) =>
@@ -218,9 +218,9 @@ ciTest("writes the same disaster-recovery table to JSON and Arrow, whatever the 
     JSON.parse((await quorate(["contingency", "sites.yaml", "-q", "--json", ...more], inFolder())).stdout);
   const { recoveries } = await run("-w", "1", "-o", "one");
   await run("-w", "2", "-o", "two");
-  const file = (folder: string) => inFolder(folder, RECOVERIES.file);
+  const file = (folder: string) => inFolder(folder, DISASTER_RECOVERIES_TABLE.file);
   expect(readFileSync(file("one")).equals(readFileSync(file("two")))).toBe(true);
-  const { rows, columns } = await readTable(file("one"), RECOVERIES);
+  const { rows, columns } = await readTable(file("one"), DISASTER_RECOVERIES_TABLE);
   expect(rows).toBe(recoveries.length);
   expect(columns.recovery_max_s[0]).toBeCloseTo(50, 3);
   expect(recoveries[0]).toMatchObject({

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parseScenario, run } from "../../src/index.ts";
 import { readRows } from "../../src/storage/read-rows.ts";
-import { DIFFERENCES, LOSSES, VERDICTS } from "../../src/tables/tables.ts";
+import { DATA_LOSSES_TABLE, DIFFERENCES_TABLE, SLO_VERDICTS_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -54,7 +54,7 @@ test("a scripted failover that loses more than the RPO fails the gate, and meets
     { rto_s: 300, verdict: "met" },
     { rpo_s: 10, verdict: "missed" },
   ]);
-  const losses = await readRows(inFolder("out", LOSSES.file), LOSSES);
+  const losses = await readRows(inFolder("out", DATA_LOSSES_TABLE.file), DATA_LOSSES_TABLE);
   expect(losses.map(({ service, lost_s, recovery }) => [service, lost_s, recovery])).toEqual(
     Array(20).fill(["db", 30, "failover"]),
   );
@@ -94,7 +94,7 @@ ciTest("a comparison pairs the data lost, and qualifies a verdict on cost", asyn
   const { text } = await command("compare", scenario, "--method", "plain", "-n", "2000", "--no-report");
   expect(text).toMatch(/Service db loses [23]\S* s .*?more of its writes per year in s than in synchronous/);
   expect(text).toMatch(/ s 10 s: not met [\d.]+ % synchronous 10 s: met below 0.15 %/);
-  const rows = await readRows(inFolder("out", DIFFERENCES.file), DIFFERENCES);
+  const rows = await readRows(inFolder("out", DIFFERENCES_TABLE.file), DIFFERENCES_TABLE);
   const chance = rows.find(({ metric }) => metric === "chance_of_data_loss");
   expect(chance?.verdict).toBe("better");
   expect(chance?.estimate).toBeCloseTo(Math.expm1(-0.1), 1.5);
@@ -127,7 +127,7 @@ ciTest("a batch fails if one scenario misses its RPO", async () => {
   writeScenario(inFolder("b.yaml"), pair("{rpo: 1m}"));
   const options = ["-q", "--method", "plain", "--out", "out"];
   expect((await quorate(["run", "a.yaml", "b.yaml", ...options], inFolder())).code).toBe(99);
-  expect(await readRows(inFolder("out", VERDICTS.file), VERDICTS)).toMatchObject([
+  expect(await readRows(inFolder("out", SLO_VERDICTS_TABLE.file), SLO_VERDICTS_TABLE)).toMatchObject([
     { objective: "RPO 10 s in 99 % of years", verdict: "missed" },
     { objective: "RPO 1 min in 99 % of years", verdict: "met" },
   ]);

@@ -4,7 +4,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
-import { OUTAGES, REPLICATIONS, TIMELINE } from "../../src/tables/tables.ts";
+import { OUTAGES_TABLE, REPLICATIONS_TABLE, TIMELINE_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
@@ -52,7 +52,7 @@ describe("replaying a run", () => {
     "reproduces the outages in its tables, for the run options %j",
     async (args) => {
       const folder = await run(...args);
-      const { columns, names, rows } = await readTable(`${folder}/${OUTAGES.file}`, OUTAGES);
+      const { columns, names, rows } = await readTable(`${folder}/${OUTAGES_TABLE.file}`, OUTAGES_TABLE);
       let seen = 0;
       for (const replication of [0, 5, 11]) {
         const { outages, seed, horizon_s } = await asJson(folder, "-k", String(replication));
@@ -118,7 +118,10 @@ describe("--worst", () => {
     "selects the replication with the most downtime, whether from a run or from the scenario file",
     async () => {
       const folder = await run("-n", "200", "--seed", "1");
-      const { columns, names, rows } = await readTable(`${folder}/${REPLICATIONS.file}`, REPLICATIONS);
+      const { columns, names, rows } = await readTable(
+        `${folder}/${REPLICATIONS_TABLE.file}`,
+        REPLICATIONS_TABLE,
+      );
       const service = names.service.indexOf("two-of-three");
       let worst = -1;
       let downtime = 0;
@@ -151,7 +154,7 @@ describe("replaying a run that used importance sampling", () => {
     const folder = await run("--method", "forced");
     const worst = await asJson(folder, "--worst", "any");
     expect(worst.branch).toBeGreaterThanOrEqual(0);
-    const { columns, names, rows } = await readTable(`${folder}/${OUTAGES.file}`, OUTAGES);
+    const { columns, names, rows } = await readTable(`${folder}/${OUTAGES_TABLE.file}`, OUTAGES_TABLE);
     const written = Array.from({ length: rows }, (_, row) => row)
       .filter((row) => columns.replication[row] === worst.replication && columns.branch[row] === worst.branch)
       .filter((row) => names.service[columns.service[row]] === "any")
@@ -283,7 +286,10 @@ describe("timeline.arrow", () => {
     const table = readWithPolars(inFolder("t.arrow"));
     expect(table.rows).toBe(timeline.length);
     expect(table.rows).toBeGreaterThan(1000);
-    expect(Object.keys(table.values)).toEqual([...TIMELINE.columns.map(({ name }) => name), "component"]);
+    expect(Object.keys(table.values)).toEqual([
+      ...TIMELINE_TABLE.columns.map(({ name }) => name),
+      "component",
+    ]);
     for (const column of Object.keys(timeline[0])) {
       expect(table.values[column]).toEqual(timeline.map((event: Record<string, unknown>) => event[column]));
     }
@@ -301,7 +307,7 @@ describe("timeline.arrow", () => {
       "--arrow",
       inFolder("t.arrow"),
     );
-    const { metadata } = await readTable(inFolder("t.arrow"), TIMELINE);
+    const { metadata } = await readTable(inFolder("t.arrow"), TIMELINE_TABLE);
     expect(metadata).toMatchObject({ table: "timeline", scenario: "small", seed: "x", replication: "2" });
   });
 });

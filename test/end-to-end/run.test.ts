@@ -4,7 +4,7 @@ import { executeRun } from "../../src/runner/run.ts";
 import { describeScenarioForRun } from "../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { readTable } from "../../src/storage/read-table.ts";
-import { REPLICATIONS } from "../../src/tables/tables.ts";
+import { REPLICATIONS_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
@@ -187,7 +187,7 @@ describe("an interrupted run", () => {
     const { interrupted, replications } = runFile(inFolder("cut"));
     expect(interrupted).toBe(true);
     expect(replications.asked).toBe(100_000_000);
-    const cut = await readTable(inFolder("cut", REPLICATIONS.file), REPLICATIONS);
+    const cut = await readTable(inFolder("cut", REPLICATIONS_TABLE.file), REPLICATIONS_TABLE);
     expect(cut.rows).toBe(2 * replications.finished);
     expect(readdirSync(inFolder("cut")).filter((name) => name.endsWith(".tmp"))).toEqual([]);
 
@@ -205,7 +205,7 @@ describe("an interrupted run", () => {
       ],
       inFolder(),
     );
-    const whole = await readTable(inFolder("whole", REPLICATIONS.file), REPLICATIONS);
+    const whole = await readTable(inFolder("whole", REPLICATIONS_TABLE.file), REPLICATIONS_TABLE);
     expect(cut.columns).toEqual(whole.columns);
   });
 });

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
-import { VERDICTS } from "../../src/tables/tables.ts";
+import { SLO_VERDICTS_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -106,7 +106,7 @@ ciTest("a batch lists the budgets, and stores the measure of each verdict", asyn
   writeScenario(inFolder("b.yaml"), site("{degraded: 20%}", "", RANDOM));
   const { stdout } = await quorate(["run", "a.yaml", "b.yaml", "-q", ...PLAIN, "--out", "both"], inFolder());
   expect(stdout).toContain("per window");
-  expect(await readRows(inFolder("both/verdicts.arrow"), VERDICTS)).toMatchObject([
+  expect(await readRows(inFolder("both/verdicts.arrow"), SLO_VERDICTS_TABLE)).toMatchObject([
     { measure: "share_of_windows", target: 0.8, verdict: "met" },
     { measure: "share_not_degraded", target: 0.8, estimate: 1, verdict: "met" },
   ]);

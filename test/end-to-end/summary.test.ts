@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
-import { INPUTS, OUTAGES } from "../../src/tables/tables.ts";
+import { OUTAGES_TABLE, PARAMETER_SAMPLES_TABLE } from "../../src/tables/tables.ts";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -163,11 +163,11 @@ ciTest(
     expect(
       readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
     ).toBe(true);
-    const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES);
+    const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES_TABLE);
     const [{ branch, duration_s }] = outages.filter(
       ({ replication, service }) => replication === 7 && service === "shop",
     );
-    const inputs = await readRows(inFolder("one/inputs.arrow"), INPUTS);
+    const inputs = await readRows(inFolder("one/inputs.arrow"), PARAMETER_SAMPLES_TABLE);
     expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
     const { stdout } = await quorate(
       ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],

@@ -4,7 +4,7 @@
  */
 import { cpSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
+import { BACKTEST_FALSE_ALARM_RATE } from "../../src/analysis/backtest/backtest.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import { consoleBlocksIn, withOutput } from "../support/console-blocks.ts";
 import { expectGeneratedAtRelease } from "../support/generated-files.ts";
@@ -65,9 +65,10 @@ test.each([
   const share = count() / YEARS;
   reportMeasurement(`alarms on ${(100 * share).toFixed(1)} % of ${YEARS} years`);
   expect(share).toBeLessThan(
-    FALSE_ALARM_RATE + 3 * Math.sqrt((FALSE_ALARM_RATE * (1 - FALSE_ALARM_RATE)) / YEARS),
+    BACKTEST_FALSE_ALARM_RATE +
+      3 * Math.sqrt((BACKTEST_FALSE_ALARM_RATE * (1 - BACKTEST_FALSE_ALARM_RATE)) / YEARS),
   );
-  expect(share).toBeGreaterThan(FALSE_ALARM_RATE / 2);
+  expect(share).toBeGreaterThan(BACKTEST_FALSE_ALARM_RATE / 2);
 });
 
 test.each([

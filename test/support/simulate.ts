@@ -9,16 +9,16 @@ import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { TableRowCollector } from "../../src/tables/column-log.ts";
 import type { ColumnsOf, TableDefinition } from "../../src/tables/table.ts";
 import {
-  ACTIVITY,
-  CHAINS,
-  DEGRADED,
-  INCIDENTS,
-  LOSSES,
-  MIGRATIONS,
-  OUTAGES,
-  PARTS,
-  REPLICATIONS,
-  VIOLATIONS,
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  DATA_LOSSES_TABLE,
+  DEGRADED_TIME_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  INCIDENTS_TABLE,
+  LIVE_MIGRATIONS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  RULE_VIOLATIONS_TABLE,
 } from "../../src/tables/tables.ts";
 import { type Policies, withPolicies } from "./policies.ts";
 
@@ -28,17 +28,17 @@ export interface Simulated {
   /** The start of each replication's observation period, in seconds. The period ends at `horizon`. */
   readonly warmUp: number;
   readonly horizon: number;
-  readonly replications: ColumnsOf<typeof REPLICATIONS>;
-  readonly activity: ColumnsOf<typeof ACTIVITY>;
-  readonly outages: ColumnsOf<typeof OUTAGES>;
-  readonly degraded: ColumnsOf<typeof DEGRADED>;
+  readonly replications: ColumnsOf<typeof REPLICATIONS_TABLE>;
+  readonly activity: ColumnsOf<typeof ACTIVITY_TABLE>;
+  readonly outages: ColumnsOf<typeof OUTAGES_TABLE>;
+  readonly degraded: ColumnsOf<typeof DEGRADED_TIME_TABLE>;
   /** The losses of data. The columns are empty if the model has no data. */
-  readonly losses: ColumnsOf<typeof LOSSES>;
-  readonly chains: ColumnsOf<typeof CHAINS>;
-  readonly parts: ColumnsOf<typeof PARTS>;
-  readonly violations: ColumnsOf<typeof VIOLATIONS>;
-  readonly incidents: ColumnsOf<typeof INCIDENTS>;
-  readonly migrations: ColumnsOf<typeof MIGRATIONS>;
+  readonly losses: ColumnsOf<typeof DATA_LOSSES_TABLE>;
+  readonly chains: ColumnsOf<typeof CAUSAL_CHAINS_TABLE>;
+  readonly parts: ColumnsOf<typeof FAILED_COMPONENTS_TABLE>;
+  readonly violations: ColumnsOf<typeof RULE_VIOLATIONS_TABLE>;
+  readonly incidents: ColumnsOf<typeof INCIDENTS_TABLE>;
+  readonly migrations: ColumnsOf<typeof LIVE_MIGRATIONS_TABLE>;
   readonly events: number;
 }
 
@@ -88,23 +88,23 @@ export function modelFor(
 export function rowsOf(
   simulation: Pick<Simulation, "take">,
 ): Omit<Simulated, "count" | "warmUp" | "horizon" | "events"> {
-  const batches = [...simulation.take(), new TableRowCollector(LOSSES).take()];
+  const batches = [...simulation.take(), new TableRowCollector(DATA_LOSSES_TABLE).take()];
   const columns = <T extends TableDefinition>(table: T): ColumnsOf<T> => {
     const batch = batches.find((candidate) => candidate.table === table.name);
     if (batch === undefined) throw new Error(`no rows of ${table.name}`);
     return Object.fromEntries(table.columns.map(({ name }, i) => [name, batch.columns[i]])) as ColumnsOf<T>;
   };
   return {
-    replications: columns(REPLICATIONS),
-    activity: columns(ACTIVITY),
-    outages: columns(OUTAGES),
-    degraded: columns(DEGRADED),
-    losses: columns(LOSSES),
-    chains: columns(CHAINS),
-    parts: columns(PARTS),
-    violations: columns(VIOLATIONS),
-    incidents: columns(INCIDENTS),
-    migrations: columns(MIGRATIONS),
+    replications: columns(REPLICATIONS_TABLE),
+    activity: columns(ACTIVITY_TABLE),
+    outages: columns(OUTAGES_TABLE),
+    degraded: columns(DEGRADED_TIME_TABLE),
+    losses: columns(DATA_LOSSES_TABLE),
+    chains: columns(CAUSAL_CHAINS_TABLE),
+    parts: columns(FAILED_COMPONENTS_TABLE),
+    violations: columns(RULE_VIOLATIONS_TABLE),
+    incidents: columns(INCIDENTS_TABLE),
+    migrations: columns(LIVE_MIGRATIONS_TABLE),
   };
 }
 

@@ -1,14 +1,14 @@
 import { TableRowCollector } from "../../src/tables/column-log.ts";
 import type { ColumnBatch } from "../../src/tables/table.ts";
 import {
-  ACTIVITY,
-  CHAINS,
-  DEGRADED,
-  INCIDENTS,
-  OUTAGES,
-  PARTS,
-  REPLICATIONS,
-  UNFORCED,
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  DEGRADED_TIME_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  INCIDENTS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  UNFORCED_OUTAGES_TABLE,
 } from "../../src/tables/tables.ts";
 import {
   type ReplicationBatch,
@@ -42,13 +42,13 @@ export const STUB_MODEL = { name: "v", parts: [], levels: { names: [], of: new I
 
 /** A stub of the simulation that reports the outages that a test specifies. */
 export class StubSimulator implements Simulator {
-  readonly #totals = new TableRowCollector(REPLICATIONS);
-  readonly #activity = new TableRowCollector(ACTIVITY);
-  readonly #outages = new TableRowCollector(OUTAGES);
-  readonly #chains = new TableRowCollector(CHAINS);
-  readonly #parts = new TableRowCollector(PARTS);
-  readonly #incidents = new TableRowCollector(INCIDENTS);
-  readonly #degraded = new TableRowCollector(DEGRADED);
+  readonly #totals = new TableRowCollector(REPLICATIONS_TABLE);
+  readonly #activity = new TableRowCollector(ACTIVITY_TABLE);
+  readonly #outages = new TableRowCollector(OUTAGES_TABLE);
+  readonly #chains = new TableRowCollector(CAUSAL_CHAINS_TABLE);
+  readonly #parts = new TableRowCollector(FAILED_COMPONENTS_TABLE);
+  readonly #incidents = new TableRowCollector(INCIDENTS_TABLE);
+  readonly #degraded = new TableRowCollector(DEGRADED_TIME_TABLE);
   readonly #outagesOf: (replication: number) => readonly StubOutage[];
   readonly #services: number;
   readonly #horizon: number;
@@ -101,7 +101,7 @@ export class StubSimulator implements Simulator {
       this.#parts.take(),
       this.#incidents.take(),
       this.#degraded.take(),
-      new TableRowCollector(UNFORCED).take(),
+      new TableRowCollector(UNFORCED_OUTAGES_TABLE).take(),
     ];
   }
 

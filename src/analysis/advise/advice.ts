@@ -1,7 +1,7 @@
 /** The result of `quorate advise`. It is the same in run.json, in `--json` output and in the library. */
 import { z } from "zod";
 import { DESIGN_CHANGE_KINDS, DESIGN_CHANGE_STATUSES } from "../../tables/schemas/advice.ts";
-import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_MANIFEST_FIELDS } from "../designs/figures.ts";
+import { DOMINANT_CAUSE_SCHEMA, SEARCH_MANIFEST_FIELDS, STORED_ESTIMATE_SCHEMA } from "../designs/figures.ts";
 
 const PATCH = z.record(z.string(), z.unknown());
 
@@ -21,16 +21,16 @@ const SETTING = z.object({
 /** What one design saves in downtime, money and data compared with another. */
 const SAVING = z.object({
   /** The downtime saved per year, summed over the advised services, in seconds. */
-  saving_s_per_year: ESTIMATE_SCHEMA,
+  saving_s_per_year: STORED_ESTIMATE_SCHEMA,
   /**
    * The yearly value of the saved downtime, which is the yearly cost at which the change breaks even. It is
    * null if downtime has no price.
    */
-  value_per_year: ESTIMATE_SCHEMA.nullable(),
+  value_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /** The added cost per year, or null if the scenario does not price the change. */
   cost_per_year: z.number().nullable(),
   /** The reduction in data loss, in seconds of writes per year, or null if data loss is not simulated. */
-  data_loss_saving_s_per_year: ESTIMATE_SCHEMA.nullable(),
+  data_loss_saving_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /**
    * Whether the figures were measured again with fresh seeds. Otherwise they can be too high, because the
    * search selects the changes that look best.
@@ -126,7 +126,7 @@ const UNREPLICATED = z.object({
    * The seconds per year in which the workload has too few pods in the baseline, or null if this was not
    * measured.
    */
-  downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
+  downtime_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
 });
 
 const VERDICT = z.enum(["met", "missed", "undecided"]);
@@ -154,8 +154,8 @@ export const ADVICE_MANIFEST = z.object({
    * The summed downtime per year of the advised services without the plan, or null if the search was
    * interrupted before measuring it. `advised_downtime_s_per_year` is the same sum with the plan.
    */
-  downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
-  advised_downtime_s_per_year: ESTIMATE_SCHEMA.nullable(),
+  downtime_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
+  advised_downtime_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /**
    * The summed error budgets of the advised services. Present only if each service has an availability SLO
    * that counts all downtime.
@@ -220,7 +220,7 @@ export type Advice = z.infer<typeof ADVICE_MANIFEST>;
 /** One change that `advise` tried. */
 export type AdvisedChange = z.infer<typeof CHANGE>;
 /** An estimate with its confidence interval. */
-export type AdviceEstimate = z.infer<typeof ESTIMATE_SCHEMA>;
+export type AdviceEstimate = z.infer<typeof STORED_ESTIMATE_SCHEMA>;
 export type AdvisedSaving = z.infer<typeof SAVING>;
 /** A large root cause or a single point of failure that remains after the recommended changes. */
 export type RemainingRisk = z.infer<typeof GAP>;

@@ -4,7 +4,7 @@ import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import type { ResolvedScenario } from "../../scenario/index.ts";
 import { errorFromDiagnostics } from "../../scenario/load/problems.ts";
 import type { RealObjectsByCluster } from "../../scenario/real-names.ts";
-import { ADVICE } from "../../tables/tables.ts";
+import { ADVICE_TABLE } from "../../tables/tables.ts";
 import { runAndStoreSearch, type SearchRequest } from "../designs/store.ts";
 import type { Advice } from "./advice.ts";
 import { advisedScenarioFileTexts } from "./advised-scenario.ts";
@@ -49,7 +49,7 @@ export async function runAndStoreAdviceSearch(
 ): Promise<Advice> {
   const scenario = describeScenarioForRun(baseline.resolved, baseline.model);
   return runAndStoreSearch(
-    { command: "advise", table: ADVICE, scenario, real_names: baseline.realNames },
+    { command: "advise", table: ADVICE_TABLE, scenario, real_names: baseline.realNames },
     request,
     async (pool) => {
       const findings = await searchForAdvice(pool, baseline, request);

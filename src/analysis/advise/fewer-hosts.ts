@@ -4,7 +4,7 @@ import { hasObjective } from "../../model/services.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { findFirstOverload } from "../../warnings/overload/overload.ts";
 import type { DesignEvaluation } from "../designs/evaluation.ts";
-import { isOverErrorBudget, worstVerdict } from "../designs/slo-status.ts";
+import { isOverErrorBudget, worstSloVerdict } from "../designs/slo-status.ts";
 import { largestHostGroup, type ResizableHostGroup } from "./catalog/patches/resizing.ts";
 import { catalogViewOf, type SiteCluster } from "./catalog/site.ts";
 import type { PatchedDesign } from "./design.ts";
@@ -66,7 +66,7 @@ export async function searchFewerHosts(
     if (findFirstOverload(after.model, [...after.model.services.keys()]) !== undefined) continue;
     if (findBlockedOperations(after).length > 0) continue;
     const sloStatuses = await screening.sloStatusesOf(after, true);
-    if (worstVerdict(sloStatuses) !== "met") continue;
+    if (worstSloVerdict(sloStatuses) !== "met") continue;
     const { platform } = screening;
     const count = 2 * platform.first;
     const [from, to] = await platform.experiment.run([before, after], count);

@@ -101,7 +101,7 @@ export function blocksRolloutOrPlacement({ after }: AppliedChange): boolean {
 }
 
 /** The statuses of changes that help, although they are not in the plan. */
-export const HELPFUL_STATUSES: readonly ChangeStatus[] = [
+export const HELPFUL_CHANGE_STATUSES: readonly ChangeStatus[] = [
   "overlapping",
   "protects-data",
   "too-costly",

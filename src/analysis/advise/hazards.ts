@@ -11,7 +11,7 @@ import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import type { AppliedChange } from "./candidates.ts";
 import { pickEvenlySpaced } from "./catalog/hazards.ts";
 import type { PatchedDesign } from "./design.ts";
-import { type DowntimeSaving, type SavingOptions, savingBetween } from "./savings.ts";
+import { type DowntimeSaving, type SavingEstimationOptions, savingBetween } from "./savings.ts";
 
 /**
  * The number of hazard events in a replication, and the time between them. The gap makes them fall on
@@ -28,7 +28,7 @@ export async function measureHazardDowntime(
   runner: EvaluationRunner,
   { candidate: { hazard }, before, after }: AppliedChange,
   seed: string,
-  options: SavingOptions,
+  options: SavingEstimationOptions,
 ): Promise<Pick<DowntimeSaving, "seconds" | "weighted"> | undefined> {
   if (hazard === undefined || hazard.lines.length === 0) return undefined;
   const lines = pickEvenlySpaced(hazard.lines, EVENTS.count);

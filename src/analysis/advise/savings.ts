@@ -54,7 +54,7 @@ export interface DowntimeSaving {
   readonly isConfirmed: boolean;
 }
 
-export interface SavingOptions {
+export interface SavingEstimationOptions {
   readonly targets: TargetServices;
   readonly confidence: number;
   readonly isConfirmed: boolean;
@@ -73,7 +73,7 @@ export function savingBetween(
   before: DesignEvaluation,
   after: DesignEvaluation,
   replications: number,
-  { targets, confidence, isConfirmed, hiddenShare }: SavingOptions,
+  { targets, confidence, isConfirmed, hiddenShare }: SavingEstimationOptions,
 ): DowntimeSaving {
   const { uncertainty } = after.accumulator;
   const saved = (

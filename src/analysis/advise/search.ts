@@ -3,7 +3,7 @@
 import { formatWholePercent } from "../../text/format/format.ts";
 import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.ts";
 import { EvaluationRunner, type SearchControls, SearchInterrupted } from "../designs/evaluation-runner.ts";
-import { largestCauses } from "../designs/figures.ts";
+import { largestDowntimeCauses } from "../designs/figures.ts";
 import type { DesignWorkerPool } from "../designs/pool.ts";
 import { targetServicesOf } from "../designs/targets.ts";
 import type { ChangeCatalogEntry } from "./catalog/entry.ts";
@@ -73,7 +73,7 @@ export async function searchForAdvice(
 
 /** Returns the largest cause of downtime, and the changes that seem to save most. */
 function provisionalAdvice({ now, plan, others }: AdviceSearchState, { model }: PatchedDesign): string[] {
-  const causes = now ? largestCauses(now, targetServicesOf(model).services).slice(0, 1) : [];
+  const causes = now ? largestDowntimeCauses(now, targetServicesOf(model).services).slice(0, 1) : [];
   const best = [...plan, ...[...others.values()].filter(({ status }) => status !== "harmful")]
     .filter(({ saving }) => saving.seconds.estimate >= RECOMMENDED_SAVING_MIN.seconds)
     .sort((a, b) => b.saving.weighted.estimate - a.saving.weighted.estimate);

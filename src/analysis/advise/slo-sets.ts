@@ -1,6 +1,11 @@
 /** Searches for the cheapest set of changes that meets every SLO, and for the set with the fewest changes. */
 
-import { isOverErrorBudget, type SloStatus, type SloStatuses, worstVerdict } from "../designs/slo-status.ts";
+import {
+  isOverErrorBudget,
+  type SloStatus,
+  type SloStatuses,
+  worstSloVerdict,
+} from "../designs/slo-status.ts";
 import {
   type AppliedChange,
   applyCandidatesInOrder,
@@ -13,7 +18,7 @@ import {
   blocksRolloutOrPlacement,
   type ChangeSet,
   type ChangeSetsMeetingSlos,
-  HELPFUL_STATUSES,
+  HELPFUL_CHANGE_STATUSES,
 } from "./findings.ts";
 import { addedCostOf } from "./savings.ts";
 import { AT_RISK_ERROR_BUDGET_SHARE, type ChangeScreener } from "./screening.ts";
@@ -72,7 +77,7 @@ export async function searchChangeSetsMeetingSlos(
   const others = [...findings.others.values()].filter(({ status }) => status !== "harmful");
   const helpful = [
     ...planned,
-    ...others.flatMap(({ candidate, status }) => (HELPFUL_STATUSES.includes(status) ? candidate : [])),
+    ...others.flatMap(({ candidate, status }) => (HELPFUL_CHANGE_STATUSES.includes(status) ? candidate : [])),
   ];
   const everything = [...new Set([...helpful, ...others.map(({ candidate }) => candidate)])];
   const useful = await search.usefulAmong(everything, helpful);
@@ -255,7 +260,7 @@ class SetSearch {
   async #judge(chain: Chain): Promise<"met" | "probable" | "missed"> {
     if (chain.length === 0 || blocksRolloutOrPlacement(chain[chain.length - 1])) return "missed";
     const sloStatuses = await this.#screening.sloStatusesOf(this.#designOf(chain), true);
-    return worstVerdict(sloStatuses) === "met"
+    return worstSloVerdict(sloStatuses) === "met"
       ? "met"
       : sloStatuses.some(isOverErrorBudget)
         ? "missed"

@@ -3,7 +3,7 @@ import { explicitLongRunTarget } from "../../model/services.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { YEAR } from "../../text/units.ts";
 import { largestCausesOfSloOverruns, summedDowntimeEstimate, toStoredEstimate } from "../designs/figures.ts";
-import { sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
+import { sloStatusesOf, worstSloVerdict } from "../designs/slo-status.ts";
 import type { SearchMetadata } from "../designs/store.ts";
 import { type TargetServices, targetServicesOf } from "../designs/targets.ts";
 import type { Advice, AdvisedChange, AdvisedSaving, SloMeetingChangeSet } from "./advice.ts";
@@ -12,7 +12,7 @@ import {
   type AdviceSearchState,
   type ChangeOutsidePlan,
   type ChangeSet,
-  HELPFUL_STATUSES,
+  HELPFUL_CHANGE_STATUSES,
 } from "./findings.ts";
 import { patchBetween } from "./patch.ts";
 import { remainingRisksOf } from "./remaining-risks.ts";
@@ -43,7 +43,7 @@ export function summarizeAdvice(
       ? null
       : {
           changes: set.changes.map(({ candidate }) => candidate.id),
-          verdict: worstVerdict(verdicts.get(set.after) ?? set.sloStatuses),
+          verdict: worstSloVerdict(verdicts.get(set.after) ?? set.sloStatuses),
           ...savingFields(set.saving, addedCostOf(set.changes), targets),
           patch: set.after.patch,
         };
@@ -65,8 +65,8 @@ export function summarizeAdvice(
     cost_per_year: hasCosts ? yearlyCostOf(baseline) : null,
     plan: plan.map((change, afterSteps) => changeOf({ ...change, status: "planned", afterSteps })),
     total: total ? savingFields(total, addedCostOf(plan), targets) : null,
-    alternatives: others.filter(({ status }) => HELPFUL_STATUSES.includes(status)).map(changeOf),
-    rejected: others.filter(({ status }) => !HELPFUL_STATUSES.includes(status)).map(changeOf),
+    alternatives: others.filter(({ status }) => HELPFUL_CHANGE_STATUSES.includes(status)).map(changeOf),
+    rejected: others.filter(({ status }) => !HELPFUL_CHANGE_STATUSES.includes(status)).map(changeOf),
     untried: findings.advised
       ? []
       : findings.candidates.flatMap(({ id, title }) => (measured.has(id) ? [] : title)),

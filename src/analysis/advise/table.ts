@@ -1,9 +1,9 @@
 /** Builds the rows of advice.arrow. */
 import type { CellValue } from "../../storage/write-rows.ts";
-import type { ADVICE } from "../../tables/tables.ts";
+import type { ADVICE_TABLE } from "../../tables/tables.ts";
 import type { AdviceBody } from "./summary.ts";
 
-type AdviceRow = Record<(typeof ADVICE)["columns"][number]["name"], CellValue>;
+type AdviceRow = Record<(typeof ADVICE_TABLE)["columns"][number]["name"], CellValue>;
 
 export function adviceRows({ plan, alternatives, rejected }: AdviceBody, variant: string): AdviceRow[] {
   return [...plan, ...alternatives, ...rejected].map((change, i) => ({

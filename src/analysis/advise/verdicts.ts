@@ -5,7 +5,7 @@
 import { executeRun } from "../../runner/run.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
-import { type SloStatus, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
+import { type SloStatus, sloStatusesOf, worstSloVerdict } from "../designs/slo-status.ts";
 import type { AdviceSearchState } from "./findings.ts";
 import type { ChangeScreener } from "./screening.ts";
 
@@ -57,6 +57,6 @@ export async function recordFinalSloVerdicts(
       };
     });
     verdicts.set(design, settled);
-    if (design === baseline && worstVerdict(settled) === "met") findings.sloSets = undefined;
+    if (design === baseline && worstSloVerdict(settled) === "met") findings.sloSets = undefined;
   }
 }

@@ -84,7 +84,7 @@ export interface ValueBounds {
  * The significance level of a backtest: if the model is correct, this is the maximum probability that an
  * outage log is wrongly reported as contradicting it.
  */
-export const FALSE_ALARM_RATE = 0.05;
+export const BACKTEST_FALSE_ALARM_RATE = 0.05;
 /**
  * The coverage of the range that a backtest reports as expected for a statistic: this fraction of the
  * simulated values falls within it.
@@ -171,7 +171,7 @@ export function testOutageLogAgainstSimulation(
     };
   });
   const chance = tried.reduce((least, { chanceOfAny }) => Math.min(least, chanceOfAny), 1);
-  return { subjects: tested, chance, isAlarm: chance <= FALSE_ALARM_RATE };
+  return { subjects: tested, chance, isAlarm: chance <= BACKTEST_FALSE_ALARM_RATE };
 }
 
 /**
@@ -212,7 +212,7 @@ function testedStatistic(
     expected: { ...centralRange(sorted, EXPECTED_RANGE_COVERAGE), mean },
     chance,
     chanceOfAny,
-    isAlarm: chanceOfAny <= FALSE_ALARM_RATE,
+    isAlarm: chanceOfAny <= BACKTEST_FALSE_ALARM_RATE,
     factor: factor && factor.upper > 0 && factor.upper < Infinity ? factor : undefined,
   };
 }

@@ -24,7 +24,7 @@ export interface CoordinatorFailure extends TaskFailure {
   readonly code: string;
 }
 
-export type RunnerMethod = "run" | "placements" | "prescan" | "searchUnlucky" | "record";
+export type ForwardedRunnerMethod = "run" | "placements" | "prescan" | "searchUnlucky" | "record";
 
 /** A `Progress` whose functions are replaced by their values. */
 export interface ProgressValues extends Omit<Progress, "current" | "overall" | "provisional"> {
@@ -34,7 +34,12 @@ export interface ProgressValues extends Omit<Progress, "current" | "overall" | "
 }
 
 export type CoordinatorMessage =
-  | { readonly kind: "call"; readonly id: number; readonly method: RunnerMethod; readonly argument: unknown }
+  | {
+      readonly kind: "call";
+      readonly id: number;
+      readonly method: ForwardedRunnerMethod;
+      readonly argument: unknown;
+    }
   | { readonly kind: "progress"; readonly progress: ProgressValues };
 
 /** A message from the main thread to a coordinator. */

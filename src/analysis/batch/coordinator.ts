@@ -15,9 +15,9 @@ import type {
   CoordinatorFailure,
   CoordinatorMessage,
   CoordinatorTask,
+  ForwardedRunnerMethod,
   MainThreadMessage,
   ProgressValues,
-  RunnerMethod,
 } from "./coordinator-messages.ts";
 
 /**
@@ -88,7 +88,7 @@ function connect(
     pending.get(message.id)?.(message.result);
     pending.delete(message.id);
   });
-  const call = async <T>(method: RunnerMethod, argument?: unknown): Promise<T> => {
+  const call = async <T>(method: ForwardedRunnerMethod, argument?: unknown): Promise<T> => {
     const id = calls++;
     port.postMessage({ kind: "call", id, method, argument } satisfies CoordinatorMessage);
     const answer = await new Promise<Answer>((resolve) => pending.set(id, resolve));

@@ -8,14 +8,14 @@ import { mainEffectVarianceShares } from "../../statistics/sensitivity/main-effe
 import type { ReplicationGroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
 import { parameterSampleIndexOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
-import { readInBatches } from "../../storage/read-table.ts";
-import { REPLICATIONS } from "../../tables/tables.ts";
+import { readTableInBatches } from "../../storage/read-table.ts";
+import { REPLICATIONS_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import { VaryingInputCollector } from "../study/design-inputs.ts";
 import { fullGridParametersOf, type GridParameter } from "../study/grid.ts";
 import { REPLICATION_GROUP_COUNT } from "../sweep/point-record.ts";
 import { sweepRandom } from "../sweep/random.ts";
-import { SENSITIVITY_REPLICATIONS_MIN, type Sensitivity, sensitivityRow } from "../sweep/sensitivity.ts";
+import { SENSITIVITY_REPLICATIONS_MIN, type SensitivityRow, sensitivityRow } from "../sweep/sensitivity.ts";
 
 /** The maximum number of services whose sensitivity is measured. */
 const SERVICES_MAX = 4;
@@ -30,7 +30,7 @@ export interface GridParameterEffects {
   /**
    * The main effect of each parameter on downtime. The list is empty if a design has too few replications.
    */
-  readonly sensitivities: readonly Sensitivity[];
+  readonly sensitivities: readonly SensitivityRow[];
 }
 
 export interface GridRun extends Pick<StoredResult, "folder" | "inputs"> {
@@ -96,8 +96,8 @@ async function groupMeans(
   groupOf: (replication: number) => number,
 ): Promise<ReplicationGroupMeans[]> {
   const [downtimes, observed] = [0, 1].map(() => services.map(() => new Float64Array(groups)));
-  const path = verifiedResultFilePath(folder, REPLICATIONS.file);
-  for await (const { rows, columns, names } of readInBatches(path, REPLICATIONS)) {
+  const path = verifiedResultFilePath(folder, REPLICATIONS_TABLE.file);
+  for await (const { rows, columns, names } of readTableInBatches(path, REPLICATIONS_TABLE)) {
     for (let row = 0; row < rows; row++) {
       const service = services.indexOf(names.service[columns.service[row]]);
       if (service < 0) continue;

@@ -2,9 +2,9 @@
 import { join } from "node:path";
 import { z } from "zod";
 import {
-  REQUEST_SCHEMA,
   readChecksummedRequest,
   readRequestInFolder,
+  STORED_REQUEST_SCHEMA,
   type StoredRequest,
 } from "../../runner/checkpoints/request.ts";
 import { singleRunSubfolders } from "../../storage/folder/batch-files.ts";
@@ -23,7 +23,7 @@ const BATCH_REQUEST = PROVENANCE_SCHEMA.extend({
     .array(
       z.object({
         folder: z.string().regex(BATCH_MEMBER_FOLDER_PATTERN),
-        request: REQUEST_SCHEMA.refine(
+        request: STORED_REQUEST_SCHEMA.refine(
           ({ command, scenarios }) => command === "run" && scenarios.length === 1,
         ),
       }),

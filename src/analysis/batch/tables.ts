@@ -19,14 +19,14 @@ import { readRows } from "../../storage/read-rows.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { writeRows } from "../../storage/write-rows.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { BATCH_METRICS, METRICS, VERDICTS } from "../../tables/tables.ts";
+import { BATCH_METRICS_TABLE, METRICS_TABLE, SLO_VERDICTS_TABLE } from "../../tables/tables.ts";
 import { VaryingInputCollector } from "../study/design-inputs.ts";
 import { type DesignsTable, designsTable } from "../study/designs-table.ts";
 import { writeStudyTables } from "../study/tables.ts";
 import { type GridParameterEffects, type GridRun, mainEffectsOfGridParameters } from "./grid-effects.ts";
 
 /** The scenarios whose results are combined. */
-export interface BatchContents extends Pick<BatchManifest, "not_run" | "interrupted"> {
+export interface BatchTableInputs extends Pick<BatchManifest, "not_run" | "interrupted"> {
   /** The batch folder. */
   readonly folder: string;
   /** The folders of the scenarios that have results, relative to the batch folder. */
@@ -45,11 +45,11 @@ export interface BatchFindings {
 }
 
 /** Writes the combined tables, run.json and the checksums to the folder `staged`. */
-export async function writeBatchTables(staged: string, contents: BatchContents): Promise<BatchFindings> {
+export async function writeBatchTables(staged: string, contents: BatchTableInputs): Promise<BatchFindings> {
   const { folder, members, version, not_run, interrupted } = contents;
   const scenarios: BatchManifest["scenarios"] = [];
-  const metrics: RowOf<typeof BATCH_METRICS>[] = [];
-  const verdicts: RowOf<typeof VERDICTS>[] = [];
+  const metrics: RowOf<typeof BATCH_METRICS_TABLE>[] = [];
+  const verdicts: RowOf<typeof SLO_VERDICTS_TABLE>[] = [];
   const causes: ServiceRootCauseRow[] = [];
   const runs: GridRun[] = [];
   const varied = new VaryingInputCollector();
@@ -60,7 +60,7 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
     varied.add(inputs.values ?? []);
     for (const row of result.causes) causes.push(row);
     const { scenario, seed, horizon_s, warm_up_s, replications } = result.run;
-    for (const row of await readRows(verifiedResultFilePath(path, METRICS.file), METRICS))
+    for (const row of await readRows(verifiedResultFilePath(path, METRICS_TABLE.file), METRICS_TABLE))
       metrics.push({ scenario: scenario.name, ...row });
     for (const row of verdictRows(result)) verdicts.push(row);
     scenarios.push({
@@ -75,8 +75,8 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
   }
   const seeds = new Set(scenarios.map(({ seed }) => seed));
   const metadata = { ...(seeds.size === 1 && { seed: scenarios[0].seed }), version };
-  await writeRows(join(staged, BATCH_METRICS.file), BATCH_METRICS, metrics, metadata);
-  await writeRows(join(staged, VERDICTS.file), VERDICTS, verdicts, metadata);
+  await writeRows(join(staged, BATCH_METRICS_TABLE.file), BATCH_METRICS_TABLE, metrics, metadata);
+  await writeRows(join(staged, SLO_VERDICTS_TABLE.file), SLO_VERDICTS_TABLE, verdicts, metadata);
   const designs = designsTable(
     scenarios.map(({ name }) => ({ variant: name })),
     varied.varying(),
@@ -88,7 +88,11 @@ export async function writeBatchTables(staged: string, contents: BatchContents):
     scenarios,
     not_run,
     interrupted,
-    tables: { [BATCH_METRICS.file]: metrics.length, [VERDICTS.file]: verdicts.length, ...counts },
+    tables: {
+      [BATCH_METRICS_TABLE.file]: metrics.length,
+      [SLO_VERDICTS_TABLE.file]: verdicts.length,
+      ...counts,
+    },
   } satisfies BatchManifest);
   return { designs, grid: not_run.length === 0 ? await mainEffectsOfGridParameters(runs) : undefined };
 }
@@ -109,7 +113,7 @@ export function scenariosWithAlteredResults(folder: string, { scenarios }: Batch
 
 function metricsChecksum(folder: string): string | undefined {
   try {
-    return readResultChecksums(folder).get(METRICS.file) ?? undefined;
+    return readResultChecksums(folder).get(METRICS_TABLE.file) ?? undefined;
   } catch (error) {
     if (error instanceof ResultsError) return undefined;
     throw error;
@@ -123,9 +127,9 @@ const MEASURES = {
   degraded: "share_not_degraded",
 } as const;
 
-function verdictRows({ run, services }: Result): RowOf<typeof VERDICTS>[] {
+function verdictRows({ run, services }: Result): RowOf<typeof SLO_VERDICTS_TABLE>[] {
   return services.flatMap((service) =>
-    service.thresholds.map((threshold): RowOf<typeof VERDICTS> => {
+    service.thresholds.map((threshold): RowOf<typeof SLO_VERDICTS_TABLE> => {
       const { words, measure, limit, reached, verdict } = threshold;
       return {
         scenario: run.scenario.name,

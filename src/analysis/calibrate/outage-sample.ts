@@ -7,8 +7,8 @@ import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { groupOutagesIntoFailures } from "../../scenario/logs/statistics.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
-import { CHAINS } from "../../tables/schemas/chains.ts";
-import { OUTAGES } from "../../tables/schemas/outages.ts";
+import { CAUSAL_CHAINS_TABLE } from "../../tables/schemas/chains.ts";
+import { OUTAGES_TABLE } from "../../tables/schemas/outages.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
@@ -91,8 +91,8 @@ export async function sampleOutages(
 }
 
 export function scalableOutagesOf(batches: readonly ColumnBatch[], model: Model): ScalableOutage[] {
-  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
-  const chains = taskRowsForTable(batches, CHAINS);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
+  const chains = taskRowsForTable(batches, CAUSAL_CHAINS_TABLE);
   const software = nonInfrastructureCauses(model);
   const planned = [builtInCauseIndex(model, "maintenance"), builtInCauseIndex(model, "rollout")];
   let chain = 0;

@@ -17,7 +17,7 @@ import type { Model } from "../../model/model.ts";
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { log } from "../../statistics/numerics/elementary.ts";
 import { shuffledIndexes } from "../../statistics/sensitivity/latin-hypercube.ts";
-import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import {
@@ -199,7 +199,7 @@ export function predictYearlyDowntime(
   const [lower_s, median_s, upper_s] = [0.05, 0.5, 0.95].map(
     (level) => downtimes[Math.floor(level * downtimes.length)],
   );
-  const mean = estimateShareOfTime(shares, { confidence: 0.95, uncertainty: NO_UNCERTAINTY });
+  const mean = estimateShareOfTime(shares, { confidence: 0.95, uncertainty: NO_PARAMETER_UNCERTAINTY });
   const met = estimateService(service, periods, mean, 0.95).metrics.chance_of_meeting_objective;
   const counted = own
     .filter(({ isPlanned }) => isSufficient || isPlanned)

@@ -27,7 +27,7 @@ import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { removeEmptyFolders } from "../../storage/folder/entries.ts";
 import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
-import { DIFFERENCES } from "../../tables/tables.ts";
+import { DIFFERENCES_TABLE } from "../../tables/tables.ts";
 import { VaryingInputCollector } from "../study/design-inputs.ts";
 import { designsTable } from "../study/designs-table.ts";
 import { writeStudyTables } from "../study/tables.ts";
@@ -180,7 +180,7 @@ async function writeComparison(
   const { runs, differences } = outcome;
   const [first] = runs;
   const written = runs.filter(({ run }) => run.replications.finished > 0);
-  await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, differences, { seed, version });
+  await writeRows(join(folder, DIFFERENCES_TABLE.file), DIFFERENCES_TABLE, differences, { seed, version });
   const varied = new VaryingInputCollector();
   for (const { scenario } of variants.slice(0, written.length)) varied.add(scenario.values);
   const designs = designsTable(
@@ -205,7 +205,7 @@ async function writeComparison(
     confidence: options.confidence,
     replications: { asked: first?.run.replications.asked ?? 0, finished: leastFinished(runs) },
     interrupted: outcome.interrupted,
-    tables: { [DIFFERENCES.file]: differences.length, ...counts },
+    tables: { [DIFFERENCES_TABLE.file]: differences.length, ...counts },
   });
   return designs.omitted;
 }

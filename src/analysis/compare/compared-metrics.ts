@@ -4,13 +4,13 @@ import type { DataLossAccumulator } from "../../metrics/accumulators/loss-accumu
 import type { ActivityColumn, RunAccumulator } from "../../metrics/accumulators/run-accumulator.ts";
 import {
   breachSharesByReplication,
-  sloWindowsInReplication,
+  sloBreachFinderOf,
 } from "../../metrics/definitions/service/breach-chances.ts";
 import { exceedancePseudoValues } from "../../metrics/definitions/service/exceedance-chance.ts";
 import type { WidenedQuantity } from "../../metrics/definitions/service/lasting-margins.ts";
 import type { UnseenFailure } from "../../metrics/definitions/service/unseen-failures.ts";
 import { momentsOf } from "../../statistics/moments.ts";
-import { formatSloWithOwnBudget } from "../../text/format/objective.ts";
+import { formatErrorBudgetSlo } from "../../text/format/objective.ts";
 import { YEAR } from "../../text/units.ts";
 
 interface ServiceComparand {
@@ -106,9 +106,9 @@ export function sloWindowBreachShares(
   const slo = model.services[service].budgets?.find(({ window }) => window !== undefined);
   const accumulator = services[service];
   if (slo === undefined || accumulator.outages.replications === 0) return undefined;
-  if (sloWindowsInReplication(slo, accumulator.observed).count === 0) return undefined;
+  if (sloBreachFinderOf(slo, accumulator.observed).count === 0) return undefined;
   return {
-    words: formatSloWithOwnBudget(slo),
+    words: formatErrorBudgetSlo(slo),
     values: breachSharesByReplication(accumulator, slo, uncertainty).windows,
   };
 }

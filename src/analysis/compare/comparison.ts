@@ -7,7 +7,7 @@ import type { RunAccumulator } from "../../metrics/accumulators/run-accumulator.
 import { costTotals, downtimeCostsPerSecond } from "../../metrics/definitions/cost.ts";
 import type { ConfidenceIntervalOptions } from "../../metrics/definitions/estimators.ts";
 import {
-  isWidenedForLastingEffects,
+  isWidenedForUnsampledHarm,
   type LastingEffectMargins,
   lastingEffectMargins,
   NO_LASTING_EFFECT_MARGINS,
@@ -22,10 +22,10 @@ import { momentsOf } from "../../statistics/moments.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { pairedDifference } from "../../statistics/paired-difference.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
-import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { DIFFERENCES } from "../../tables/tables.ts";
+import { DIFFERENCES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import {
   COMPARED_DATA_LOSS_METRICS,
@@ -44,7 +44,7 @@ import {
 import { type VariantModelDifferences, variantModelDifferences } from "./variant-changes.ts";
 
 /** The difference in one service metric: its value in `variant` minus its value in the variant `than`. */
-export type Difference = RowOf<typeof DIFFERENCES>;
+export type Difference = RowOf<typeof DIFFERENCES_TABLE>;
 
 /** The value of the column `service` in differences that concern the whole site. */
 export const ALL_SERVICES = "all services";
@@ -80,7 +80,7 @@ interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit
 export function compareVariants(
   variants: readonly RunAccumulator[],
   confidence: number,
-  uncertainty = NO_UNCERTAINTY,
+  uncertainty = NO_PARAMETER_UNCERTAINTY,
   models: readonly Model[] = [],
   formerNames?: ReadonlyMap<string, string>,
 ): Difference[] {
@@ -308,8 +308,8 @@ function pairsOf(
         (value) => value * over + fixedDifference,
       );
       const hasOnlySamplingError =
-        uncertainty.isNone && fixedDifference === 0 && !isWidenedForLastingEffects(difference);
-      const row = normalizeRow(DIFFERENCES, {
+        uncertainty.isNone && fixedDifference === 0 && !isWidenedForUnsampledHarm(difference);
+      const row = normalizeRow(DIFFERENCES_TABLE, {
         ...compared,
         variant: later.variant,
         than: earlier.variant,
@@ -319,7 +319,7 @@ function pairsOf(
         confidence,
         comparisons,
         verdict:
-          paired.verdict === "alike" && !isWidenedForLastingEffects(difference)
+          paired.verdict === "alike" && !isWidenedForUnsampledHarm(difference)
             ? verdictOfDifference(fixedDifference, fixedDifference, "alike")
             : verdictOfDifference(lower, upper, "undecided"),
         chance_better: uncertainty.chanceBelow(-fixedDifference / over, differences),

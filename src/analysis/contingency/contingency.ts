@@ -25,13 +25,13 @@ import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { LockedResultsFolder } from "../../storage/folder/output.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
-import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
-import { CONTINGENCIES } from "../../tables/tables.ts";
+import { DISASTER_RECOVERIES_TABLE } from "../../tables/schemas/recoveries.ts";
+import { CONTINGENCIES_TABLE } from "../../tables/tables.ts";
 import { diagnosticsField } from "../../warnings/warning.ts";
 import { hostEquivalenceClasses } from "./equivalent-hosts.ts";
 import { PooledFailureSets, placementCountsBySetSize } from "./placements.ts";
 import { ContingencyError, ContingencyPool } from "./pool.ts";
-import { type Contingency, ContingencyAccumulator, type ServiceContingencies } from "./record.ts";
+import { ContingencyAccumulator, type FailureSetOutage, type ServiceContingencies } from "./record.ts";
 import { type DisasterRecoveryTable, simulateDisasterRecoveryTable } from "./recoveries.ts";
 import { countCombinationsOrPermutations, failureCombinations } from "./sets.ts";
 
@@ -194,10 +194,20 @@ async function tryWith(
     apart_s: String(apart),
     for_s: String(duration),
   };
-  const written = await writeRows(join(options.folder, CONTINGENCIES.file), CONTINGENCIES, rows, metadata);
+  const written = await writeRows(
+    join(options.folder, CONTINGENCIES_TABLE.file),
+    CONTINGENCIES_TABLE,
+    rows,
+    metadata,
+  );
   if (recoveries !== undefined) {
     const ofVariant = recoveries.rows.map((row) => ({ variant: model.name, ...row }));
-    await writeRows(join(options.folder, RECOVERIES.file), RECOVERIES, ofVariant, metadata);
+    await writeRows(
+      join(options.folder, DISASTER_RECOVERIES_TABLE.file),
+      DISASTER_RECOVERIES_TABLE,
+      ofVariant,
+      metadata,
+    );
   }
   const outcome: ContingencyOutcome = {
     scenario,
@@ -260,7 +270,7 @@ function tasks(
 }
 
 function tableRow(
-  { parts, service, isLost, seconds }: Contingency,
+  { parts, service, isLost, seconds }: FailureSetOutage,
   variant: string,
   services: readonly string[],
   candidates: readonly ContingencyCandidate[],
@@ -300,8 +310,8 @@ function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
       counts,
     })),
     tables: {
-      [CONTINGENCIES.file]: outcome.rows,
-      ...(recoveries && { [RECOVERIES.file]: recoveries.rows.length }),
+      [CONTINGENCIES_TABLE.file]: outcome.rows,
+      ...(recoveries && { [DISASTER_RECOVERIES_TABLE.file]: recoveries.rows.length }),
     },
     timing: { workers: timing.workers, wall_s: timing.wall, events: timing.events },
   };

@@ -10,7 +10,7 @@ import { type FailureSetPattern, groupFailureSets } from "./groups.ts";
 import { failureSetKey, properSubsets } from "./sets.ts";
 
 /** A set of failures that causes a temporary or sustained outage of a service. */
-export interface Contingency {
+export interface FailureSetOutage {
   /**
    * The failed components, as indexes into the list of components that may fail, in the order in which they
    * fail.
@@ -72,7 +72,7 @@ export class ContingencyAccumulator {
   /**
    * Every pair of a failure set and a service that it affects, in the order in which the sets were simulated.
    */
-  readonly affected: Contingency[] = [];
+  readonly affected: FailureSetOutage[] = [];
   readonly #candidates: readonly ContingencyCandidate[];
   readonly #services: readonly string[];
   /**
@@ -116,7 +116,7 @@ export class ContingencyAccumulator {
     }
   }
 
-  #addAffected(contingency: Contingency, typical: number): void {
+  #addAffected(contingency: FailureSetOutage, typical: number): void {
     const { service, isLost, seconds, probability } = contingency;
     if (contingency.parts.length > 0) this.affected.push(contingency);
     const parts = [...contingency.parts].sort((a, b) => a - b);

@@ -11,7 +11,7 @@ import type { RecoveryObjective, Service } from "../../model/services.ts";
 import { runConcurrentlyInOrder } from "../../runner/pool/in-order.ts";
 import { type Progress, secondsSince } from "../../runner/pool/progress.ts";
 import type { WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
-import type { RECOVERIES } from "../../tables/schemas/recoveries.ts";
+import type { DISASTER_RECOVERIES_TABLE } from "../../tables/schemas/recoveries.ts";
 import type { RowOf } from "../../tables/table.ts";
 import { ContingencyError, DisasterRecoveryWorkerPool } from "./pool.ts";
 
@@ -33,7 +33,7 @@ const TOLERANCE = 1e-6;
  * A row of the disaster-recovery table. Its times are Infinity if the service does not recover, and NaN if
  * they are not simulated.
  */
-export type DisasterRecoveryRow = Omit<RowOf<typeof RECOVERIES>, "variant">;
+export type DisasterRecoveryRow = Omit<RowOf<typeof DISASTER_RECOVERIES_TABLE>, "variant">;
 
 export interface DisasterRecoveryTable {
   readonly replications: number;

@@ -6,7 +6,7 @@ import { parameterUncertaintyOf } from "../../model/uncertainty/uncertain-parame
 import { momentsOf } from "../../statistics/moments.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
-import { LOSSES } from "../../tables/tables.ts";
+import { DATA_LOSSES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { DesignSimulationJob } from "./simulate.ts";
 import type { TargetServices } from "./targets.ts";
@@ -117,11 +117,11 @@ export class DesignEvaluation {
   add({ batches }: ReplicationBatch): void {
     this.accumulator.add(batches);
     this.onBatch?.(batches);
-    if (!batches.some(({ table }) => table === LOSSES.name)) return;
+    if (!batches.some(({ table }) => table === DATA_LOSSES_TABLE.name)) return;
     const {
       rows,
       columns: { replication, weight, lost_s },
-    } = taskRowsForTable(batches, LOSSES);
+    } = taskRowsForTable(batches, DATA_LOSSES_TABLE);
     for (let row = 0; row < rows; row++)
       this.#lost[replication[row]] = (this.#lost[replication[row]] ?? 0) + weight[row] * lost_s[row];
   }

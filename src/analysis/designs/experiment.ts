@@ -3,13 +3,13 @@ import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import {
   type LastingEffectFindings,
   lastingEffectsMissedByBranches,
-  replicationsToSample,
+  replicationsToSampleEffect,
 } from "../../engine/rare-events/lasting-effects.ts";
 import { forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
 import { MAINTENANCE_STRATUM, UNDISTURBED_STRATUM } from "../../engine/rare-events/strata.ts";
 import {
-  serviceFailureSourceNumbers,
   servicesWithIsolatedFaults,
+  softwareFaultSourceNumbers,
   withoutServiceSoftwareFaults,
 } from "../../model/causes/own-faults.ts";
 import type { Model } from "../../model/model.ts";
@@ -97,7 +97,7 @@ export class PairedDesignExperiment {
         ({ measure, service }) =>
           measure === "downtime" && matters(models[0].services.findIndex(({ name }) => name === service)),
       )
-      .map(replicationsToSample);
+      .map(replicationsToSampleEffect);
     experiment.leastReplications = Math.max(
       0,
       ...(baseline.leastReplications ?? []).filter((_, service) => matters(service)),
@@ -168,7 +168,7 @@ const OWN_FAULT_BRANCHES = 40;
  * between designs.
  */
 function withOwnFaultsForced(plan: BranchPlan, model: Model): BranchPlan {
-  const own = serviceFailureSourceNumbers(model, servicesWithIsolatedFaults(model));
+  const own = softwareFaultSourceNumbers(model, servicesWithIsolatedFaults(model));
   const classes = forcibleFailureClasses(model);
   const frequencies = plan.frequencies.slice();
   for (const [index, { members }] of classes.entries())

@@ -17,13 +17,13 @@ import type { TargetServices } from "./targets.ts";
  * An estimate with its interval. A bound is null if it is not finite, as when no replication shows a
  * difference between two designs.
  */
-export const ESTIMATE_SCHEMA = z.object({
+export const STORED_ESTIMATE_SCHEMA = z.object({
   estimate: z.number(),
   lower: z.number().nullable(),
   upper: z.number().nullable(),
 });
 
-export type StoredEstimate = z.infer<typeof ESTIMATE_SCHEMA>;
+export type StoredEstimate = z.infer<typeof STORED_ESTIMATE_SCHEMA>;
 
 export const DOMINANT_CAUSE_SCHEMA = z.object({ service: z.string(), cause: z.string(), share: z.number() });
 
@@ -71,13 +71,13 @@ export function largestCausesOfSloOverruns(
       .filter(isOverErrorBudget)
       .map(({ service }) => service),
   );
-  return largestCauses(evaluation, [...services]);
+  return largestDowntimeCauses(evaluation, [...services]);
 }
 
 /**
  * Returns up to three of the largest root causes for each of `services`, with their shares of its downtime.
  */
-export function largestCauses(
+export function largestDowntimeCauses(
   evaluation: DesignEvaluation,
   services: readonly number[],
 ): z.infer<typeof DOMINANT_CAUSE_SCHEMA>[] {

@@ -65,7 +65,7 @@ export function sloStatusesOf(evaluation: DesignEvaluation, confidence: number):
 }
 
 /** Returns the worst verdict of `sloStatuses`, which is "met" if there are no SLOs. */
-export function worstVerdict(sloStatuses: SloStatuses): SloVerdict {
+export function worstSloVerdict(sloStatuses: SloStatuses): SloVerdict {
   return overallVerdict(sloStatuses) ?? "met";
 }
 

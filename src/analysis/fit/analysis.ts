@@ -244,7 +244,7 @@ function dependsOnUnobservedTail(
 }
 
 /** Converts fitted parameters to a distribution that the simulator can sample. */
-export function distributionOf(
+export function distributionFromFitParameters(
   family: DistributionFamilyName,
   { spread, location }: LogScaleParameters,
 ): kernel.Distribution {
@@ -269,7 +269,7 @@ function drawsOf(
   { family, point }: DistributionFit,
   seed: string,
 ): (simulation: number) => BootstrapDraws {
-  const distribution = distributionOf(family.name, point);
+  const distribution = distributionFromFitParameters(family.name, point);
   const streams = new RandomStreams(new StateArrays(), [
     `fit|${key}|${family.name}|lifetime`,
     `fit|${key}|${family.name}|censoring`,

@@ -29,7 +29,7 @@ import {
 import type { FitInput } from "./observed.ts";
 
 /** The maximum number of durations in a file, which equals the limit for an `empirical` distribution. */
-export const OBSERVATIONS_MAX = 1_000_000;
+export const FIT_OBSERVATIONS_MAX = 1_000_000;
 
 /** The longest duration that is accepted, in seconds. A longer one indicates a wrong unit. */
 const DURATION_MAX = 30_000 * YEAR;
@@ -83,10 +83,10 @@ export function readDurations(
     const isCensored = censoring !== undefined && censoredIn(cellOf(row, censoring), problems);
     const count = counting === undefined ? 1 : countIn(cellOf(row, counting), problems);
     const target = isCensored ? censored : ended;
-    if (ended.length + censored.length + count > OBSERVATIONS_MAX)
+    if (ended.length + censored.length + count > FIT_OBSERVATIONS_MAX)
       throw problems.fatal(
         cellOf(row, column),
-        `the file has more than ${formatCount(OBSERVATIONS_MAX)} durations; use a smaller sample`,
+        `the file has more than ${formatCount(FIT_OBSERVATIONS_MAX)} durations; use a smaller sample`,
       );
     for (let i = 0; i < count; i++) target.push(duration);
   }
@@ -185,10 +185,11 @@ function censoredIn(cell: OutageLogCell, problems: OutageLogProblemCollector): b
 
 function countIn(cell: OutageLogCell, problems: OutageLogProblemCollector): number {
   const count = Number(cell.text);
-  if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= OBSERVATIONS_MAX) return count;
+  if (cell.text !== "" && Number.isInteger(count) && count >= 0 && count <= FIT_OBSERVATIONS_MAX)
+    return count;
   problems.add(
     cell,
-    `${quoteForTerminal(cell.text)} is not a count; use a whole number from 0 to ${OBSERVATIONS_MAX}`,
+    `${quoteForTerminal(cell.text)} is not a count; use a whole number from 0 to ${FIT_OBSERVATIONS_MAX}`,
   );
   return 0;
 }

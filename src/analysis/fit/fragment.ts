@@ -133,16 +133,16 @@ export function failureModeYamlLines(analyses: readonly FitAnalysis[]): string[]
  * The longest plausible mean lifetime, in seconds. A longer estimate extrapolates far beyond the data, so the
  * recommendation is then an annualized failure rate rather than a lifetime distribution.
  */
-export const LIFETIME_MAX = 200 * YEAR;
+export const PLAUSIBLE_LIFETIME_MAX = 200 * YEAR;
 
 /**
  * Returns the annualized failure rate as an uncertain range (scenario key `unknown`) if the mean lifetime may
- * exceed `LIFETIME_MAX`, and undefined otherwise. When few of many components fail, the data determine the
- * failure rate but not the lifetime.
+ * exceed `PLAUSIBLE_LIFETIME_MAX`, and undefined otherwise. When few of many components fail, the data
+ * determine the failure rate but not the lifetime.
  */
 function annualizedFailureRate({ verdict, data }: FitAnalysis): string | undefined {
   if (!("take" in verdict) || data === undefined) return undefined;
-  if (!(fittedMeanInterval(verdict.take, data, UNCERTAIN_RANGE_COVERAGE).upper > LIFETIME_MAX))
+  if (!(fittedMeanInterval(verdict.take, data, UNCERTAIN_RANGE_COVERAGE).upper > PLAUSIBLE_LIFETIME_MAX))
     return undefined;
   const { lower, upper } = poissonRateInterval(
     data.ended.length,

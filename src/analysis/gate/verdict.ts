@@ -53,7 +53,7 @@ export function gateFailures(
  * Returns the services whose downtime is estimated to rise by more than `tolerate` seconds a year, although
  * the confidence interval does not confirm it.
  */
-export function inconclusiveServices(expected: readonly Difference[], tolerate: number): string[] {
+export function servicesWithUnconfirmedRise(expected: readonly Difference[], tolerate: number): string[] {
   const downtimes = expected.filter(isDowntimeDifference);
   return groupByKey(downtimes, ({ service }) => service).flatMap(([service, rows]) =>
     rows.every(({ estimate, lower }) => estimate > tolerate && lower <= tolerate) ? service : [],

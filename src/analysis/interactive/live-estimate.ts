@@ -36,7 +36,7 @@ const REPORTED_REPLICATIONS_MIN = { forced: 5, plain: 20 };
  * Calls `onEstimate` with increasingly precise availability estimates, ending with the final one. Rejects if
  * `runner` fails to simulate a replication.
  */
-export async function refineEstimate(
+export async function refineLiveEstimate(
   runner: ReplicationRunner,
   model: Model,
   seed: string,

@@ -9,12 +9,12 @@ import { timelineDictionaries } from "../../engine/timeline/names.ts";
 import { TIMELINE_EVENT_TABLE, TIMELINE_EVENTS } from "../../engine/timeline/table.ts";
 import { withInjectableFailures } from "../../model/injection/injection-points.ts";
 import type { Model } from "../../model/model.ts";
-import type { Moment, MomentChanges } from "../../model/moment.ts";
+import type { SiteMoment, SiteMomentChanges } from "../../model/moment.ts";
 import { decodeTimelineEvent, type ReplayedEvent } from "../../runner/replay/replay.ts";
 import { type SamplePath, startSamplePathSimulation } from "../../runner/replay/sample-path.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
-import { TIMELINE } from "../../tables/tables.ts";
+import { TIMELINE_TABLE } from "../../tables/tables.ts";
 import {
   faultsDivergeAt,
   type InjectedFault,
@@ -30,7 +30,7 @@ import {
  */
 export interface RecordedChunk {
   readonly until: number;
-  readonly changes: MomentChanges;
+  readonly changes: SiteMomentChanges;
   /**
    * The events in this chunk of simulated time. For routine incidents such as maintenance, only the events
    * that concern services are included.
@@ -62,7 +62,7 @@ const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 
 export class PlaybackRecorder {
   /** The initial state and the events at time 0. */
-  readonly opening: { readonly moment: Moment; readonly events: readonly ReplayedEvent[] };
+  readonly opening: { readonly moment: SiteMoment; readonly events: readonly ReplayedEvent[] };
   readonly #model: Model;
   readonly #simulation: Simulation;
   readonly #injector: FaultInjector;
@@ -116,7 +116,7 @@ export class PlaybackRecorder {
   }
 
   /** Returns the state of all components at `time`, in seconds. */
-  momentAt(time: number): Moment {
+  momentAt(time: number): SiteMoment {
     this.#goTo(time);
     return this.#simulation.moment();
   }
@@ -185,7 +185,7 @@ export class PlaybackRecorder {
   }
 
   #takeEvents(): ReplayedEvent[] {
-    const { rows, columns } = taskRowsForTable([this.#simulation.takeTimeline()], TIMELINE);
+    const { rows, columns } = taskRowsForTable([this.#simulation.takeTimeline()], TIMELINE_TABLE);
     const scriptedTimes = new Set([
       ...this.#steps.map(({ time }) => time),
       ...this.#model.script.map(({ at }) => at),

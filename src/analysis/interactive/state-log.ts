@@ -2,19 +2,24 @@
  * Reconstructs the state of a site at any recorded time without simulating, by applying and undoing a log of
  * state changes.
  */
-import type { Moment, MomentChanges } from "../../model/moment.ts";
+import type { SiteMoment, SiteMomentChanges } from "../../model/moment.ts";
 
 export class SiteStateHistory {
-  readonly #state: Moment;
+  readonly #state: SiteMoment;
   /**
    * The logged state changes, one per row. Applying a row swaps its values with those of the current state,
    * so applying it again undoes it.
    */
-  readonly #rows: Record<keyof MomentChanges, number[]> = { times: [], parts: [], conditions: [], hosts: [] };
+  readonly #rows: Record<keyof SiteMomentChanges, number[]> = {
+    times: [],
+    parts: [],
+    conditions: [],
+    hosts: [],
+  };
   #played = 0;
-  #shown: Moment | undefined;
+  #shown: SiteMoment | undefined;
 
-  constructor(opening: Moment) {
+  constructor(opening: SiteMoment) {
     this.#state = copyOf(opening);
   }
 
@@ -23,9 +28,9 @@ export class SiteStateHistory {
     return this.#rows.times.length - this.#played;
   }
 
-  append(changes: MomentChanges): void {
+  append(changes: SiteMomentChanges): void {
     for (const [name, column] of Object.entries(this.#rows)) {
-      for (const value of changes[name as keyof MomentChanges]) column.push(value);
+      for (const value of changes[name as keyof SiteMomentChanges]) column.push(value);
     }
   }
 
@@ -39,7 +44,7 @@ export class SiteStateHistory {
    * Returns the state after all changes up to and including `time`, in seconds. The same object is returned
    * until the state changes.
    */
-  at(time: number): Moment {
+  at(time: number): SiteMoment {
     const { times } = this.#rows;
     while (this.ahead > 0 && times[this.#played] <= time) this.#swap(this.#played++);
     while (this.#played > 0 && times[this.#played - 1] > time) this.#swap(--this.#played);
@@ -56,6 +61,6 @@ export class SiteStateHistory {
   }
 }
 
-function copyOf({ conditions, hosts }: Moment): Moment {
+function copyOf({ conditions, hosts }: SiteMoment): SiteMoment {
   return { conditions: conditions.slice(), hosts: hosts.slice() };
 }

@@ -19,7 +19,7 @@ import { readJson } from "../../storage/read-json.ts";
 import { RUN_MANIFEST_FILE, SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { quoteForShell } from "../../text/shell-word.ts";
 import { UsageError } from "../../usage-error.ts";
-import { SWEEP_MANIFEST } from "../sweep/manifest.ts";
+import { SWEEP_MANIFEST_SCHEMA } from "../sweep/manifest.ts";
 import { shortestDistinctPathNames } from "../sweep/names.ts";
 import { yamlValueText } from "../sweep/parse-parameters.ts";
 import { SCENARIO_PARAMETER_NAME } from "../sweep/scenarios.ts";
@@ -43,7 +43,7 @@ export function replaySourceOfDesign(
     throw new UsageError(`${folder} is not the results folder of a sweep; omit --design`);
   runSubfolders(folder);
   const request = readEarlierResult(folder)?.request;
-  const run = request && readJson(verifiedResultFilePath(folder, RUN_MANIFEST_FILE), SWEEP_MANIFEST);
+  const run = request && readJson(verifiedResultFilePath(folder, RUN_MANIFEST_FILE), SWEEP_MANIFEST_SCHEMA);
   if (request === undefined || run?.designs === undefined)
     throw new UsageError(
       `${folder} does not list the designs of a sweep, as those before 0.7.0 do not; repeat the sweep, for example with quorate resume ${quoteForShell(folder)}`,

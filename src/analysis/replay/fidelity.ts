@@ -8,7 +8,7 @@ import type { StoredRun } from "../../runner/stored/stored-run.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
-import { OUTAGES } from "../../tables/tables.ts";
+import { OUTAGES_TABLE } from "../../tables/tables.ts";
 
 /**
  * Checks that a replay reproduced the original run: returns whether the replayed `outages` match the rows
@@ -20,11 +20,11 @@ export async function matchesStoredOutages(
   { replication, branch }: SamplePath,
   outages: readonly ReplayedOutage[],
 ): Promise<boolean | undefined> {
-  if (replication >= run.finished || !entryExists(join(run.folder, OUTAGES.file))) return undefined;
+  if (replication >= run.finished || !entryExists(join(run.folder, OUTAGES_TABLE.file))) return undefined;
   const replayed = new Set(outages.map(({ service, start, duration }) => `${service} ${start} ${duration}`));
   let stored = 0;
-  for await (const { to, batches } of readStoredRowBatches(run, [OUTAGES])) {
-    const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+  for await (const { to, batches } of readStoredRowBatches(run, [OUTAGES_TABLE])) {
+    const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
     for (let row = 0; row < rows; row++) {
       if (columns.replication[row] !== replication || columns.branch[row] !== (branch?.number ?? NONE))
         continue;

@@ -62,7 +62,7 @@ export interface ReplaySelection {
   readonly omittedDelays: number;
   /**
    * The simulated time, in seconds, at which the collection of events stopped because it reached
-   * `EVENTS_MAX`. It is undefined if no events were cut off.
+   * `REPLAY_EVENTS_MAX`. It is undefined if no events were cut off.
    */
   readonly cutAt: number | undefined;
 }
@@ -81,7 +81,7 @@ export interface IncidentDisplayLimits {
 }
 
 /** The maximum number of events to collect. Half a million events take about 100 MB. */
-export const EVENTS_MAX = 500_000;
+export const REPLAY_EVENTS_MAX = 500_000;
 export const TEXT_INCIDENT_LIMITS: IncidentDisplayLimits = { incidents: 5, contributing: 4 };
 export const JSON_INCIDENT_LIMITS: IncidentDisplayLimits = { incidents: Infinity, contributing: Infinity };
 
@@ -126,7 +126,13 @@ export function selectForReplay(
   const lastDelay = delays.reduce((last, delay) => Math.max(last, delay.to), 0);
   const until =
     incidents === undefined ? to : Math.min(to, Math.max(lastDelay, lastEventTime(incidents, overview)));
-  const { events, cutAt } = replayEvents(model, samplePath, filter, until + TIME_RESOLUTION, EVENTS_MAX);
+  const { events, cutAt } = replayEvents(
+    model,
+    samplePath,
+    filter,
+    until + TIME_RESOLUTION,
+    REPLAY_EVENTS_MAX,
+  );
   const byIncident = groupByIncident(events, overview);
   return { query, samplePath, overview, outages, events, byIncident, omittedIncidents, omittedDelays, cutAt };
 }

@@ -6,7 +6,7 @@ import { type ReplayOverview, simulateReplayOverview } from "../../runner/replay
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { TableWriter } from "../../storage/table-writer.ts";
-import { TIMELINE } from "../../tables/tables.ts";
+import { TIMELINE_TABLE } from "../../tables/tables.ts";
 
 /**
  * Simulates a sample path, writes its timeline to `path` and returns its summary. If the file cannot be
@@ -39,7 +39,7 @@ export function writeTimeline(
 
 function openWriter(path: string, model: Model, metadata: Readonly<Record<string, string>>): TableWriter {
   try {
-    return new TableWriter(path, TIMELINE, timelineDictionaries(model), metadata);
+    return new TableWriter(path, TIMELINE_TABLE, timelineDictionaries(model), metadata);
   } catch (error) {
     throw asResultsError(path, error);
   }

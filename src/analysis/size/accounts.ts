@@ -6,7 +6,7 @@
 import type { InstanceGroup } from "../../model/instances.ts";
 import { instanceGroupsOf } from "../../scenario/compile/groups.ts";
 import { valueAt } from "../../scenario/paths.ts";
-import type { ExportedVmKind, ExportedVmTotal } from "../../scenario/schema/exported.ts";
+import type { ExportedVmTotal, ExportedVmTotalKind } from "../../scenario/schema/exported.ts";
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
@@ -20,7 +20,7 @@ import {
 import { countVmsWithUnknownDisk } from "./input-checks.ts";
 import { witnessCounts } from "./machines.ts";
 import { RECONCILED_AMOUNTS, RECONCILIATION_ROW_KINDS, type ReconciliationRow } from "./sizing.ts";
-import { groupsOfVms, UNSIMULATED_VM_KINDS, vcpuCounter, vmTotalsNeedingCapacity } from "./usage.ts";
+import { groupsOfVms, realVcpuCountFinder, UNSIMULATED_VM_KINDS, vmTotalsNeedingCapacity } from "./usage.ts";
 
 type Amounts = Record<(typeof RECONCILED_AMOUNTS)[number], number>;
 type Entry = readonly [
@@ -34,7 +34,7 @@ type Entry = readonly [
  * The categories of VMs in the exports. They do not overlap, and together they cover everything that was
  * exported.
  */
-const LISTED: readonly ExportedVmKind[] = [
+const LISTED: readonly ExportedVmTotalKind[] = [
   "running",
   "stopped",
   "templates",
@@ -149,7 +149,7 @@ function vmsIn(
   { resolved: { scenario, written }, model }: HostCountDesign,
   sized: ClusterToSize,
 ): { listed: Map<string, Amounts>; builtIn: Amounts } {
-  const vcpusOf = vcpuCounter(model, sized);
+  const vcpusOf = realVcpuCountFinder(model, sized);
   const keys = instanceGroupsOf(scenario, sized.name).filter(
     ({ key }) => valueAt(written, ["clusters", sized.name, "instances", key]) === undefined,
   );
@@ -186,7 +186,7 @@ function vmEntries(
   const { listed: after, builtIn } = sized
     ? vmsIn(design, sized)
     : { listed: new Map<string, Amounts>(), builtIn: {} };
-  const kept = (...kinds: ExportedVmKind[]): ExportedVmTotal[] =>
+  const kept = (...kinds: ExportedVmTotalKind[]): ExportedVmTotal[] =>
     sized ? vmTotalsNeedingCapacity(design, sized, kinds) : [];
   const [assumedBefore, assumed] = [
     countVmsWithUnknownDisk(today, old),
@@ -258,11 +258,11 @@ function vmEntries(
  * templates.
  */
 function idleEntries(
-  exported: Partial<Record<ExportedVmKind, ExportedVmTotal>> | undefined,
-  isKept: (kind: ExportedVmKind) => boolean,
+  exported: Partial<Record<ExportedVmTotalKind, ExportedVmTotal>> | undefined,
+  isKept: (kind: ExportedVmTotalKind) => boolean,
 ): Entry[] {
   const idle = (
-    kind: ExportedVmKind,
+    kind: ExportedVmTotalKind,
     item: string,
     carried: readonly (keyof Amounts)[],
     reason: string,

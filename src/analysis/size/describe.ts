@@ -2,16 +2,16 @@
 
 import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
-import type { SIZES } from "../../tables/schemas/sizes.ts";
+import type { SIZED_DESIGNS_TABLE } from "../../tables/schemas/sizes.ts";
 import type { DesignEvaluation } from "../designs/evaluation.ts";
 import {
   isRobustlyBetter,
-  largestCauses,
   largestCausesOfSloOverruns,
+  largestDowntimeCauses,
   type StoredEstimate,
   summedDowntimeEstimate,
 } from "../designs/figures.ts";
-import { isOverErrorBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
+import { isOverErrorBudget, sloStatusesOf, worstSloVerdict } from "../designs/slo-status.ts";
 import { weightedServicesOfSampledVms } from "./average-vm.ts";
 import { comparedDowntime, subtractEstimates } from "./differences.ts";
 import { describeHardware, type HardwareDescriptionContext } from "./hardware.ts";
@@ -70,14 +70,14 @@ export function describeSizedDesign(
     })),
     downtime_s_per_year: downtime,
     change_s_per_year: evaluation === today ? null : subtractEstimates(downtime, now),
-    verdict: sloStatuses.length === 0 ? null : worstVerdict(sloStatuses),
+    verdict: sloStatuses.length === 0 ? null : worstSloVerdict(sloStatuses),
     ...(sloStatuses.some(({ verdict, isInDoubt }) => isInDoubt && verdict !== "undecided") && {
       verdict_reversible: true as const,
     }),
     order: orderOf(evaluation, downtime, basis),
     dominant: sloStatuses.some(isOverErrorBudget)
       ? largestCausesOfSloOverruns(evaluation, confidence)
-      : largestCauses(evaluation, services.slice(0, 1)),
+      : largestDowntimeCauses(evaluation, services.slice(0, 1)),
     replications: evaluation.replications,
   };
 }
@@ -108,7 +108,10 @@ function orderOf(
 export function sizesTableRows({
   today,
   designs,
-}: Pick<Sizing, "today" | "designs">): Record<(typeof SIZES)["columns"][number]["name"], CellValue>[] {
+}: Pick<Sizing, "today" | "designs">): Record<
+  (typeof SIZED_DESIGNS_TABLE)["columns"][number]["name"],
+  CellValue
+>[] {
   return [today ?? [], designs].flat().map((design) => {
     const {
       platform,

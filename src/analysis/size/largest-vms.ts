@@ -6,7 +6,7 @@ import type { ExportedVmTotal } from "../../scenario/schema/exported.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import { gibText, threeDigitNumberText } from "./amounts.ts";
 import type { ClusterToSize, HostCountDesign } from "./design.ts";
-import { type Machine, machinesOf, runsVms } from "./machines.ts";
+import { machinesOf, runsVms, type SizedMachine } from "./machines.ts";
 import type { FailedSizingCheck } from "./sizing.ts";
 
 /**
@@ -22,7 +22,7 @@ interface Need {
   readonly amount: number;
   /** The amount formatted with its unit for messages, such as "64 vCPUs". */
   readonly size: string;
-  readonly offeredBy: (machine: Machine) => number;
+  readonly offeredBy: (machine: SizedMachine) => number;
   readonly offerText: (amount: number) => string;
 }
 
@@ -65,7 +65,7 @@ function needsOf({ resolved: { scenario } }: HostCountDesign, sized: ClusterToSi
  * Returns a failed check if some VM is too large for every host of `design`. Adding hosts cannot fix such a
  * failure.
  */
-export function findOversizedVmFailure(
+export function failedOversizedVmCheck(
   design: HostCountDesign,
   sized: ClusterToSize,
 ): FailedSizingCheck | undefined {
@@ -86,7 +86,7 @@ export function findOversizedVmFailure(
  * Checks that each of the largest VMs still fits on some host after the number of host failures that the
  * cluster must survive.
  */
-export function checkLargestVmsFit(
+export function failedLargestVmsCheck(
   design: HostCountDesign,
   sized: ClusterToSize,
 ): FailedSizingCheck | undefined {

@@ -15,7 +15,7 @@ import {
 } from "./design.ts";
 import type { HostRole } from "./sizing.ts";
 
-export interface Machine {
+export interface SizedMachine {
   readonly host: number;
   readonly role: HostRole;
   readonly cores: number;
@@ -37,7 +37,7 @@ export function runsVms({ role }: { readonly role: HostRole }): boolean {
 export function machinesOf(
   { resolved: { scenario, written }, model }: HostCountDesign,
   sized: ClusterToSize,
-): Machine[] {
+): SizedMachine[] {
   const cluster = findClusterInModel(model, sized);
   const open = new Set(vmHostsOf(model, cluster));
   const setup = PRODUCTION_SETUPS[cluster.platform];

@@ -2,7 +2,7 @@
 
 import { sumBy } from "../../statistics/sum.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
-import { MATERIALS } from "../../tables/schemas/materials.ts";
+import { BILL_OF_MATERIALS_TABLE } from "../../tables/schemas/materials.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { roundUpToThreeDigits } from "./amounts.ts";
 import { type ClusterToSize, findClusterInModel, type HostCountDesign } from "./design.ts";
@@ -128,7 +128,7 @@ export function billOfMaterialsRows({
   today,
   designs,
 }: Pick<Sizing, "today" | "designs">): Record<string, CellValue>[] {
-  const empty = Object.fromEntries(MATERIALS.columns.map(({ name }) => [name, null]));
+  const empty = Object.fromEntries(BILL_OF_MATERIALS_TABLE.columns.map(({ name }) => [name, null]));
   return [today ?? [], designs].flat().flatMap(({ platform, clusters, licenses = [] }) => {
     const ofClusters = clusters.flatMap(({ name: cluster, materials = [], use, data_bytes }) => {
       const shares = (["cpu", "memory", "disk", "vcpus_per_thread", "vcpus_per_core"] as const).flatMap(

@@ -9,7 +9,7 @@ import type { DesignEvaluation } from "../designs/evaluation.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import { PairedDesignExperiment } from "../designs/experiment.ts";
 import { meanDifference } from "../designs/figures.ts";
-import { isOverErrorBudget, sloStatusesOf, worstVerdict } from "../designs/slo-status.ts";
+import { isOverErrorBudget, sloStatusesOf, worstSloVerdict } from "../designs/slo-status.ts";
 import { weightedServicesOfSampledVms, withServicesForSampledVms } from "./average-vm.ts";
 import type { HostCountDesign } from "./design.ts";
 
@@ -126,7 +126,7 @@ export class PlatformDesignEvaluator {
   }
 
   #isDecided(evaluation: DesignEvaluation): boolean {
-    return worstVerdict(sloStatusesOf(evaluation, this.#options.confidence)) !== "undecided";
+    return worstSloVerdict(sloStatusesOf(evaluation, this.#options.confidence)) !== "undecided";
   }
 
   /**

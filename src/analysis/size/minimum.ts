@@ -9,7 +9,7 @@ import { COMPACT_CLUSTER_LIMITS, type DesignFamily } from "./family.ts";
 import { smallestPassingCount } from "./fewest-steps.ts";
 import { countsAfterAddingHosts } from "./host-order.ts";
 import { blameFailedCheckOnVm, largeVmOf } from "./large-vm.ts";
-import { findOversizedVmFailure } from "./largest-vms.ts";
+import { failedOversizedVmCheck } from "./largest-vms.ts";
 import { firstFailedSimulatedCheck } from "./simulated-checks.ts";
 import type { FailedSizingCheck } from "./sizing.ts";
 import { failedQuorumCheck, firstFailedCapacityCheck, invalidDesignAsFailedCheck } from "./totals.ts";
@@ -70,7 +70,7 @@ export async function smallestDesignByCapacity(
   if (tooSmall !== undefined) return tooSmall;
   const valid = await firstValidDesign(family, () => pause(0));
   if (valid instanceof ScenarioError) return family.tooLarge(valid) ?? invalidDesignAsFailedCheck(valid);
-  const oversized = clusters.flatMap((cluster) => findOversizedVmFailure(valid, cluster) ?? []).at(0);
+  const oversized = clusters.flatMap((cluster) => failedOversizedVmCheck(valid, cluster) ?? []).at(0);
   if (oversized !== undefined) return oversized;
   let { counts } = valid;
   const limits = new Map<string, FailedSizingCheck>();

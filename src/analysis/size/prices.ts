@@ -15,7 +15,7 @@ import {
   number,
   optional,
   required,
-  type ValueOf,
+  type SchemaValueOf,
   word,
 } from "../../scenario/schema/type.ts";
 import { sumBy } from "../../statistics/sum.ts";
@@ -47,7 +47,7 @@ const sheet = map({
   licenses: required(mapOfNamedEntries(list(license)), "licenses of each platform"),
 });
 
-export type PriceSheet = ValueOf<typeof sheet>;
+export type PriceSheet = SchemaValueOf<typeof sheet>;
 
 /**
  * Reads a price sheet. Throws a ScenarioError if it is invalid, or has no license entry for one of
@@ -134,7 +134,7 @@ type LicensedHosts = BillOfMaterialsHostLine & { readonly platform: string; read
  */
 export function licensesOf(hosts: readonly LicensedHosts[], prices: PriceSheet | undefined): LicenseLine[] {
   return groupByKey(hosts, ({ platform }) => platform).flatMap(([platform, own]) => {
-    const licenses: readonly (Partial<ValueOf<typeof license>> & Pick<LicenseLine, "per">)[] =
+    const licenses: readonly (Partial<SchemaValueOf<typeof license>> & Pick<LicenseLine, "per">)[] =
       prices?.licenses[platform] ?? LICENSE_UNITS.map((per) => ({ per }));
     const unitsOf = ({
       per,

@@ -1,8 +1,8 @@
 /** Implements `quorate size`: finds the smallest design that works on each platform. */
 import { formatProvisionalDowntime } from "../../runner/provisional.ts";
 import { SIZE_OUTPUT_FILES } from "../../storage/run-folder.ts";
-import { MATERIALS } from "../../tables/schemas/materials.ts";
-import { SIZES } from "../../tables/schemas/sizes.ts";
+import { BILL_OF_MATERIALS_TABLE } from "../../tables/schemas/materials.ts";
+import { SIZED_DESIGNS_TABLE } from "../../tables/schemas/sizes.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import type { DesignEvaluation } from "../designs/evaluation.ts";
 import { EvaluationRunner, SearchInterrupted } from "../designs/evaluation-runner.ts";
@@ -27,7 +27,7 @@ type SizingBody = Omit<Sizing, keyof SearchMetadata | "command">;
 export function sizePlatforms(question: PreparedSizing, request: SearchRequest): Promise<Sizing> {
   const { scenario, today, families, services, growth, prices } = question;
   return runAndStoreSearch(
-    { command: "size", table: SIZES, scenario, size: question.asked },
+    { command: "size", table: SIZED_DESIGNS_TABLE, scenario, size: question.asked },
     request,
     async (pool) => {
       const body: SizingBody = {
@@ -56,7 +56,7 @@ export function sizePlatforms(question: PreparedSizing, request: SearchRequest):
         body,
         stored: {
           rows: sizesTableRows(body),
-          more: [[MATERIALS, billOfMaterialsRows(body)] as const],
+          more: [[BILL_OF_MATERIALS_TABLE, billOfMaterialsRows(body)] as const],
           files: scenarioAndOutageLogTexts(today.resolved, variants, header, SIZE_OUTPUT_FILES),
         },
       };

@@ -6,7 +6,7 @@
 import { z } from "zod";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import { TRANSLATION_NOTE_KINDS } from "../../scenario/translation/draft.ts";
-import { DOMINANT_CAUSE_SCHEMA, ESTIMATE_SCHEMA, SEARCH_MANIFEST_FIELDS } from "../designs/figures.ts";
+import { DOMINANT_CAUSE_SCHEMA, SEARCH_MANIFEST_FIELDS, STORED_ESTIMATE_SCHEMA } from "../designs/figures.ts";
 
 /** The checks that a design must pass. See docs/methods/sizing.md. */
 const CHECKS = [
@@ -94,8 +94,8 @@ const ACCOUNT_ROW = z.object({
 });
 
 const COMPARED = z.object({
-  downtime_s_per_year: ESTIMATE_SCHEMA,
-  change_s_per_year: ESTIMATE_SCHEMA.nullable(),
+  downtime_s_per_year: STORED_ESTIMATE_SCHEMA,
+  change_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /**
    * The root cause that contributes most to the change in downtime. It is null if the change is not
    * significant or no cause stands out.
@@ -152,8 +152,8 @@ const DESIGN = z.object({
   average_vm: COMPARED.nullable().optional(),
   services: z.array(COMPARED.extend({ name: z.string() })).optional(),
   /** The downtime of the compared services together, and its difference from today's. */
-  downtime_s_per_year: ESTIMATE_SCHEMA,
-  change_s_per_year: ESTIMATE_SCHEMA.nullable(),
+  downtime_s_per_year: STORED_ESTIMATE_SCHEMA,
+  change_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /** The worst verdict on any SLO, or null without SLOs. */
   verdict: z.enum(["met", "missed", "undecided"]).nullable(),
   /** Present if other plausible values of the assumed rates and repair times could reverse an SLO verdict. */
@@ -217,7 +217,7 @@ export function isSignificantDowntimeChange({
   estimate,
   lower,
   upper,
-}: z.infer<typeof ESTIMATE_SCHEMA>): boolean {
+}: z.infer<typeof STORED_ESTIMATE_SCHEMA>): boolean {
   return (Number(lower) > 0 || Number(upper) < 0) && Math.abs(estimate) >= 1;
 }
 

@@ -17,7 +17,7 @@ import {
   locationLossesToSurvive,
   vmHostsOf,
 } from "./design.ts";
-import { checkLargestVmsFit } from "./largest-vms.ts";
+import { failedLargestVmsCheck } from "./largest-vms.ts";
 import { machinesOf, runsVms } from "./machines.ts";
 import type { FailedSizingCheck } from "./sizing.ts";
 import {
@@ -49,7 +49,7 @@ export function firstFailedCapacityCheck(
     resourceBalancesOf(design, sized)
       .flatMap((balance) => failedHeadroomCheck(balance, sized) ?? [])
       .at(0) ??
-    checkLargestVmsFit(design, sized) ??
+    failedLargestVmsCheck(design, sized) ??
     failedRules(model, findClusterInModel(model, sized), sized.separated) ??
     failedDiskSpaceCheck(design, sized) ??
     failedReplicaHostCheck(design, sized)

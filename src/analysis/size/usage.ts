@@ -3,7 +3,7 @@
 import { withPeakCpuDemand } from "../../engine/failure-tests/peak-load-test.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
-import type { ExportedVmKind, ExportedVmTotal } from "../../scenario/schema/exported.ts";
+import type { ExportedVmTotal, ExportedVmTotalKind } from "../../scenario/schema/exported.ts";
 import { ASSUMED_DISK_BYTES } from "../../scenario/schema/instances.ts";
 import type { StorageSpec } from "../../scenario/schema/storage.ts";
 import { sumBy } from "../../statistics/sum.ts";
@@ -18,16 +18,16 @@ import {
   locationLossesToSurvive,
   vmHostsOf,
 } from "./design.ts";
-import { type Machine, machinesOf, runsVms } from "./machines.ts";
+import { machinesOf, runsVms, type SizedMachine } from "./machines.ts";
 
-export type Resource = keyof Machine["free"];
+export type SizingResource = keyof SizedMachine["free"];
 
 /**
  * The demand for one resource (`need`) and the capacity that remains after a failure (`left`). For threads,
  * the demand is in vCPUs.
  */
 export interface ResourceBalance {
-  readonly resource: Resource;
+  readonly resource: SizingResource;
   /** A name for what has failed, such as "2 hosts" or a location. It is absent for normal operation. */
   readonly lost?: string;
   /**
@@ -46,7 +46,7 @@ export interface ResourceBalance {
 export const UNSIMULATED_VM_KINDS = {
   compute: ["placeholders", "unsized", "reduced"],
   data: ["stopped", "templates", "unsized", "replicas"],
-} as const satisfies Record<string, readonly ExportedVmKind[]>;
+} as const satisfies Record<string, readonly ExportedVmTotalKind[]>;
 
 /**
  * Returns the totals of the exported VMs of the given `kinds` that need capacity. The kinds "placeholders"
@@ -55,7 +55,7 @@ export const UNSIMULATED_VM_KINDS = {
 export function vmTotalsNeedingCapacity(
   { resolved }: HostCountDesign,
   { name, terms }: ClusterToSize,
-  kinds: readonly ExportedVmKind[],
+  kinds: readonly ExportedVmTotalKind[],
 ): ExportedVmTotal[] {
   const totals = resolved.scenario.exported?.[name] ?? {};
   const isReserved = terms !== undefined && totals.placeholders?.keep !== false;
@@ -74,7 +74,7 @@ export function groupsOfVms({ groups, instances }: Model, vms: readonly number[]
  * Returns a function that gives the real vCPUs of a VM. The model caps a VM's vCPUs at the cores of the
  * largest host, so for a VM at that cap it returns today's vCPU count instead.
  */
-export function vcpuCounter(model: Model, sized: ClusterToSize): (group: InstanceGroup) => number {
+export function realVcpuCountFinder(model: Model, sized: ClusterToSize): (group: InstanceGroup) => number {
   const most = Math.floor(
     Math.max(
       ...new Set(vmHostsOf(model, findClusterInModel(model, sized)).map((host) => model.hosts[host].cores)),
@@ -147,10 +147,10 @@ export function resourceBalancesOf(design: HostCountDesign, sized: ClusterToSize
 function needCounter(
   design: HostCountDesign,
   sized: ClusterToSize,
-): (vms: readonly number[], isWhole: boolean) => Machine["free"] {
+): (vms: readonly number[], isWhole: boolean) => SizedMachine["free"] {
   const { model, resolved } = design;
   const isLimited = resolved.scenario.clusters[sized.name].overcommit.memory < Infinity;
-  const vcpusOf = vcpuCounter(model, sized);
+  const vcpusOf = realVcpuCountFinder(model, sized);
   const growth = sized.terms?.growth ?? 0;
   const others = vmTotalsNeedingCapacity(design, sized, UNSIMULATED_VM_KINDS.compute);
   const own = groupsOfVms(model, findClusterInModel(model, sized).instances);
@@ -189,7 +189,7 @@ function needCounter(
  */
 export function normalAndWorstBalances(
   balances: readonly ResourceBalance[],
-  resource: Resource,
+  resource: SizingResource,
 ): [before: ResourceBalance, after: ResourceBalance] {
   const own = balances.filter((each) => each.resource === resource && each.tiedTo === undefined);
   return [own[own.length - 1], own.reduce((a, b) => (b.need * a.left > a.need * b.left ? b : a))];

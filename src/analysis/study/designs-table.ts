@@ -1,7 +1,7 @@
 /** Builds designs.arrow, whose columns are the inputs that differ between the designs of a study. */
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
-import { DESIGNS } from "../../tables/tables.ts";
+import { DESIGNS_TABLE } from "../../tables/tables.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { parseQuantityText, type VaryingInput } from "./design-inputs.ts";
 
@@ -24,14 +24,14 @@ export interface DesignsTable {
 export function designsTable(
   keys: readonly Readonly<Record<string, CellValue>>[],
   inputs: readonly VaryingInput[],
-  keyColumns: readonly ColumnDefinition[] = DESIGNS.columns,
+  keyColumns: readonly ColumnDefinition[] = DESIGNS_TABLE.columns,
   most = INPUTS_MAX,
 ): DesignsTable {
   const coverage = ({ values }: VaryingInput): number => values.filter((value) => value !== undefined).length;
   const kept = new Set(inputs.toSorted((a, b) => coverage(b) - coverage(a)).slice(0, most));
   const typed = inputs.filter((input) => kept.has(input)).map(typedColumn);
   return {
-    table: { ...DESIGNS, columns: [...keyColumns, ...typed.map(({ column }) => column)] },
+    table: { ...DESIGNS_TABLE, columns: [...keyColumns, ...typed.map(({ column }) => column)] },
     rows: keys.map((key, design) => ({
       ...key,
       ...Object.fromEntries(typed.map(({ column, cells }) => [column.name, cells[design]])),

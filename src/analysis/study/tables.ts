@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import type { MetricRow } from "../../metrics/estimates/metric-rows.ts";
 import { writeRows } from "../../storage/write-rows.ts";
-import { CAUSES, METRICS } from "../../tables/tables.ts";
+import { CAUSES_TABLE, METRICS_TABLE } from "../../tables/tables.ts";
 import { type DesignsTable, omittedInputsWarning } from "./designs-table.ts";
 
 export interface StudyRows {
@@ -26,7 +26,11 @@ export async function writeStudyTables(
   const counts: Record<string, number> = {};
   counts[table.file] = (await writeRows(join(folder, table.file), table, rows, noted)).rows;
   if (metrics !== undefined)
-    counts[METRICS.file] = (await writeRows(join(folder, METRICS.file), METRICS, metrics, metadata)).rows;
-  counts[CAUSES.file] = (await writeRows(join(folder, CAUSES.file), CAUSES, causes, metadata)).rows;
+    counts[METRICS_TABLE.file] = (
+      await writeRows(join(folder, METRICS_TABLE.file), METRICS_TABLE, metrics, metadata)
+    ).rows;
+  counts[CAUSES_TABLE.file] = (
+    await writeRows(join(folder, CAUSES_TABLE.file), CAUSES_TABLE, causes, metadata)
+  ).rows;
   return counts;
 }

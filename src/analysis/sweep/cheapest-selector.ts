@@ -6,7 +6,7 @@ import type {
   DesignSelectorInput,
   DesignSelectorOptions,
   SelectionStatus,
-  SweepChoice,
+  SweepSelectionResult,
 } from "./selector.ts";
 import { SequentialSloTester } from "./slo-search.ts";
 
@@ -31,7 +31,7 @@ export class CheapestDesignSelector implements DesignSelector {
     this.#search.update();
   }
 
-  choice(): SweepChoice {
+  choice(): SweepSelectionResult {
     const { candidates, services } = this.#input;
     const statuses = candidates.map(
       (_, point): SelectionStatus => this.#search.statuses.get(point) ?? "overloaded",

@@ -14,11 +14,11 @@ import { estateValueLookup } from "../../scenario/load/imported-values.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
 import { suspectOverrides, suspectOverrideWarning, withoutOverrides } from "../../warnings/override-paths.ts";
 import { singlePointWarnings } from "../../warnings/single-points/single-point-warnings.ts";
-import { entryOrSloServiceCallWarnings } from "../../warnings/uncertain-calls.ts";
+import { mainServiceCallWarnings } from "../../warnings/uncertain-calls.ts";
 import { siteCapacity } from "../../warnings/unequal-capacity.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { type StructuralFindings, scenarioWarnings, structuralFindings } from "../../warnings/warnings.ts";
-import type { CompiledDesign, PlannedSweep, SweepSetup } from "./outcome.ts";
+import type { CompiledDesign, PlannedSweep, SweepRunOptions } from "./outcome.ts";
 import { isParameterRange } from "./parameter.ts";
 import type { SweepPilots } from "./pilots.ts";
 import type { SweepDesignResult } from "./point-record.ts";
@@ -31,7 +31,7 @@ interface LayoutFindings {
 
 export class DesignWarningFinder {
   readonly #sweep: PlannedSweep;
-  readonly #options: Pick<SweepSetup, "method" | "select" | "precision">;
+  readonly #options: Pick<SweepRunOptions, "method" | "select" | "precision">;
   readonly #pilots: SweepPilots;
   readonly #layouts = new Map<string, LayoutFindings>();
   /** A cache of each swept scenario with its overrides removed, keyed by the scenario's name. */
@@ -39,7 +39,7 @@ export class DesignWarningFinder {
 
   constructor(
     sweep: PlannedSweep,
-    options: Pick<SweepSetup, "method" | "select" | "precision">,
+    options: Pick<SweepRunOptions, "method" | "select" | "precision">,
     pilots: SweepPilots,
   ) {
     this.#pilots = pilots;
@@ -68,7 +68,7 @@ export class DesignWarningFinder {
       ...ifRandom(() => defaultRateWarnings(defaultFailureRates(resolved), result.assumedShares ?? [])),
       ...importGapWarnings(resolved, model),
       ...ifRandom(() =>
-        entryOrSloServiceCallWarnings(model, downtimesOf(model, result), () => estateValueLookup(resolved)),
+        mainServiceCallWarnings(model, downtimesOf(model, result), () => estateValueLookup(resolved)),
       ),
       ...fixedParameterWarnings(resolved),
     ];

@@ -14,7 +14,7 @@ import {
   type DesignSelectorInput,
   type DesignSelectorOptions,
   type SelectionStatus,
-  type SweepChoice,
+  type SweepSelectionResult,
 } from "./selector.ts";
 import { SequentialSloTester } from "./slo-search.ts";
 
@@ -92,7 +92,7 @@ export class LeastDowntimeSelector implements DesignSelector {
     }
   }
 
-  choice(): SweepChoice {
+  choice(): SweepSelectionResult {
     const { candidates, services, eligible } = this.#input;
     const result = this.#ranking?.result();
     const selected = result && this.#remaining[result.selected];

@@ -19,7 +19,7 @@ import { namesOfParameters } from "./names.ts";
 import type { SweepOutcome } from "./outcome.ts";
 import { isParameterRange, type SweepParameter } from "./parameter.ts";
 import { scenarioIndexOf } from "./scenarios.ts";
-import { SELECTION_GOALS, SELECTION_STATUSES, type SweepChoice } from "./selector.ts";
+import { SELECTION_GOALS, SELECTION_STATUSES, type SweepSelectionResult } from "./selector.ts";
 import { type LowestDowntimeTie, lowestDowntimeTieOf } from "./ties.ts";
 import {
   type DesignWithFindings,
@@ -95,7 +95,7 @@ const OVERLOADED = z.object({
  * The schema of a sweep's run.json. It must accept the files of every release, so a new field must be
  * optional.
  */
-export const SWEEP_MANIFEST = PROVENANCE_SCHEMA.extend({
+export const SWEEP_MANIFEST_SCHEMA = PROVENANCE_SCHEMA.extend({
   version: z.number(),
   command: z.literal("sweep"),
   scenario: MANIFEST_SCENARIO_SCHEMA,
@@ -155,8 +155,8 @@ export const SWEEP_MANIFEST = PROVENANCE_SCHEMA.extend({
   }),
 });
 
-export type SweepManifest = z.infer<typeof SWEEP_MANIFEST>;
-export type StoredParameter = z.infer<typeof PARAMETER>;
+export type SweepManifest = z.infer<typeof SWEEP_MANIFEST_SCHEMA>;
+export type StoredSweepParameter = z.infer<typeof PARAMETER>;
 export type StoredSelection = z.infer<typeof SELECTION>;
 
 export function sweepManifest(outcome: SweepOutcome): SweepManifest {
@@ -232,7 +232,7 @@ function omissionsJson(
   }));
 }
 
-function parameterJson({ name, paths, values }: SweepParameter): StoredParameter {
+function parameterJson({ name, paths, values }: SweepParameter): StoredSweepParameter {
   if (!isParameterRange(values))
     return { name, paths, values: values.map(({ raw }) => (raw.length === 1 ? raw[0] : raw)) };
   const { low, high, unit, isWhole, isLogarithmic } = values;
@@ -240,7 +240,7 @@ function parameterJson({ name, paths, values }: SweepParameter): StoredParameter
   return { name, paths, low: `${low}${unit}`, high: `${high}${unit}`, whole: isWhole, scale };
 }
 
-function choiceJson(choice: SweepChoice, { points }: SweepOutcome): StoredSelection {
+function choiceJson(choice: SweepSelectionResult, { points }: SweepOutcome): StoredSelection {
   return {
     goal: choice.goal,
     services: choice.services,

@@ -11,8 +11,8 @@ import type { VaryingInput } from "../study/design-inputs.ts";
 import type { SweepDesignSummary } from "./candidates.ts";
 import type { DesignMatrix, DesignPoint } from "./design.ts";
 import type { SweepParameter } from "./parameter.ts";
-import type { SweepChoice } from "./selector.ts";
-import type { Sensitivity } from "./sensitivity.ts";
+import type { SweepSelectionResult } from "./selector.ts";
+import type { SensitivityRow } from "./sensitivity.ts";
 import type { SimulatedDesign } from "./tables.ts";
 
 /** One design of a sweep. Its model has the median of each uncertain parameter. */
@@ -51,7 +51,7 @@ export interface PlannedSweep {
   readonly warmUp: number;
 }
 
-export interface SweepSetup {
+export interface SweepRunOptions {
   readonly seed: string;
   /** The sampling method: importance sampling (the default) or plain Monte Carlo. */
   readonly method?: SamplingMethod;
@@ -98,12 +98,12 @@ export type OverloadsByDesign = ReadonlyMap<number, DesignOverload>;
 
 export interface SweepOutcome {
   readonly sweep: PlannedSweep;
-  readonly options: SweepSetup;
+  readonly options: SweepRunOptions;
   readonly points: readonly SimulatedDesign[];
   /** The names of the reported services. */
   readonly services: readonly string[];
-  readonly sensitivities: readonly Sensitivity[];
-  readonly choice?: SweepChoice;
+  readonly sensitivities: readonly SensitivityRow[];
+  readonly choice?: SweepSelectionResult;
   /** The design points that were ruled out for lack of capacity. */
   readonly overloaded: OverloadsByDesign;
   readonly interrupted: boolean;

@@ -1,7 +1,7 @@
 /** Defines the parameters of a sweep: paths into a scenario and the values that they take. */
 import { hertzOf } from "../../compat/scenario/old.ts";
 import { isMap } from "../../scenario/paths.ts";
-import { type Dimension, parseNumberWithUnit } from "../../text/units.ts";
+import { parseNumberWithUnit, type UnitDimension } from "../../text/units.ts";
 
 /** A YAML value to assign to a scenario path. The value null removes the key. */
 export type RawYamlValue =
@@ -55,7 +55,7 @@ export interface SweepParameter {
   readonly values: readonly ParameterValue[] | ParameterRange;
 }
 
-const SI_UNITS: Readonly<Record<Dimension, string>> = {
+const SI_UNITS: Readonly<Record<UnitDimension, string>> = {
   duration: "s",
   size: "B",
   bandwidth: "B/s",
@@ -74,7 +74,7 @@ export function quantityOf(raw: unknown): Quantity | undefined {
   if (typeof raw === "number") return Number.isFinite(raw) ? { value: raw, unit: "1" } : undefined;
   if (typeof raw !== "string") return undefined;
   for (const [dimension, unit] of Object.entries(SI_UNITS)) {
-    const parsed = parseNumberWithUnit(raw, dimension as Dimension);
+    const parsed = parseNumberWithUnit(raw, dimension as UnitDimension);
     if ("value" in parsed) return { value: parsed.value, unit };
   }
   const hertz = hertzOf(raw);

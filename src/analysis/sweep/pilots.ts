@@ -18,7 +18,7 @@ import { chooseSampling } from "../../runner/method.ts";
 import { withImportanceSampling } from "../../runner/pool/branches.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
-import type { PlannedSweep, SweepSetup } from "./outcome.ts";
+import type { PlannedSweep, SweepRunOptions } from "./outcome.ts";
 import { checkpointedTablesOf } from "./point-record.ts";
 import { DESIGNS_PER_WORKER_POOL, type SweepPools } from "./pools.ts";
 import { measureSecondsPerReplication } from "./speed.ts";
@@ -39,7 +39,7 @@ const BRIEF_PILOTS = { listed: 100, sampled: 9 };
  */
 const TIMED_DESIGNS = 3;
 
-type PilotOptions = Pick<SweepSetup, "seed" | "signal" | "method" | "onProgress">;
+type PilotOptions = Pick<SweepRunOptions, "seed" | "signal" | "method" | "onProgress">;
 
 /** Returns the designs among `points` that get a pilot, starting with those that get a full one. */
 export function designsToPilot(

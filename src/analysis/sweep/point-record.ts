@@ -35,11 +35,18 @@ import type { CheckpointedDesign } from "../../runner/checkpoints/checkpoint-sto
 import { resultStorageSpecFor } from "../../runner/run-tables.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import type { ReplicationGroupMeans } from "../../statistics/sensitivity/noisy-output.ts";
-import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import { assumptionEffects } from "../../statistics/uncertainty/plausible-range.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
-import { ACTIVITY, CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
+import {
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  INCIDENTS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  UNFORCED_OUTAGES_TABLE,
+} from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { SiteCapacity } from "../../warnings/unequal-capacity.ts";
 import type { Warning } from "../../warnings/warning.ts";
@@ -122,9 +129,12 @@ const OUTAGES_MAX = 20_000;
  * Returns which tables and rows a `DesignAccumulator` reads. The checkpoints of its design must store them.
  */
 export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "tables" | "thinned"> {
-  const tables = [...serviceTablesOf(model), UNFORCED, ACTIVITY];
+  const tables = [...serviceTablesOf(model), UNFORCED_OUTAGES_TABLE, ACTIVITY_TABLE];
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
-  return { tables: [...tables, CHAINS, INCIDENTS], thinned: resultStorageSpecFor(model, 0, false).thinned };
+  return {
+    tables: [...tables, CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE],
+    thinned: resultStorageSpecFor(model, 0, false).thinned,
+  };
 }
 
 /** Accumulates the replications of one design point, and computes its estimates and warnings from them. */
@@ -159,23 +169,26 @@ export class DesignAccumulator implements DesignObservations {
   /** Adds the next batch of replications, which must arrive in order. */
   add({ batches, events, from, to }: ReplicationBatch): void {
     this.#records.add(batches);
-    const outages = taskRowsForTable(batches, OUTAGES);
+    const outages = taskRowsForTable(batches, OUTAGES_TABLE);
     addAttributedDowntime(
       this.#attributed,
       this.#model.levels,
-      taskRowsForTable(batches, REPLICATIONS),
+      taskRowsForTable(batches, REPLICATIONS_TABLE),
       outages,
     );
     if (this.#assumed ?? this.#savings) this.#addChains(batches);
-    const activity = taskRowsForTable(batches, ACTIVITY).columns;
+    const activity = taskRowsForTable(batches, ACTIVITY_TABLE).columns;
     for (const name of MAINTENANCE_COLUMNS) this.#activity[name].pushAll(activity[name]);
     this.#replications += to - from;
     this.#events += events;
   }
 
   #addChains(batches: readonly ColumnBatch[]): void {
-    const [outages, chains] = [taskRowsForTable(batches, OUTAGES), taskRowsForTable(batches, CHAINS)];
-    const incidents = taskRowsForTable(batches, INCIDENTS);
+    const [outages, chains] = [
+      taskRowsForTable(batches, OUTAGES_TABLE),
+      taskRowsForTable(batches, CAUSAL_CHAINS_TABLE),
+    ];
+    const incidents = taskRowsForTable(batches, INCIDENTS_TABLE);
     forEachOutageWithChainRows(outages, chains, (outage, first, end) => {
       if (this.#watched.some(({ index }) => index === outages.columns.service[outage]))
         this.#assumed?.addOutage(outages.columns, outage, chains.columns, first, end, incidents);
@@ -244,7 +257,10 @@ export class DesignAccumulator implements DesignObservations {
         shares: this.#assumed === undefined ? [] : assumptionEffects(this.#assumed.of(numbers[i])),
       })),
       causes: this.#attributed.flatMap((attributed, service) =>
-        rootCauseRowsOf(this.#model, service, attributed, { confidence, uncertainty: NO_UNCERTAINTY }),
+        rootCauseRowsOf(this.#model, service, attributed, {
+          confidence,
+          uncertainty: NO_PARAMETER_UNCERTAINTY,
+        }),
       ),
       unseen: services.flatMap((service, i) =>
         hasUnseenFailures(service)

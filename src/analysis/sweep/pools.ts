@@ -3,7 +3,7 @@ import { concurrentPilotCount } from "../../runner/method.ts";
 import { OutagePrescanCache } from "../../runner/pool/outage-prescans.ts";
 import { type PooledRunner, ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import type { WorkerPoolOptions } from "../../runner/pool/worker-pool.ts";
-import type { CompiledDesign, PlannedSweep, SweepSetup } from "./outcome.ts";
+import type { CompiledDesign, PlannedSweep, SweepRunOptions } from "./outcome.ts";
 
 /**
  * The number of designs whose models and simulations are in memory together. Each group of this size needs a
@@ -23,13 +23,13 @@ const PRESCAN_DURATION_RATIO = 1.5;
  */
 const YOUNG_GENERATION_MB = 12;
 
-export interface PooledDesign extends CompiledDesign {
+export interface DesignWithRunner extends CompiledDesign {
   readonly runner: PooledRunner;
 }
 
 interface DesignsInPool {
   readonly pool: ReplicationPool;
-  readonly designs: readonly PooledDesign[];
+  readonly designs: readonly DesignWithRunner[];
 }
 
 /**
@@ -45,7 +45,7 @@ export class SweepPools {
 
   constructor(
     sweep: Pick<PlannedSweep, "designOf" | "candidates">,
-    { workers, signal, select }: WorkerPoolOptions & Pick<SweepSetup, "select">,
+    { workers, signal, select }: WorkerPoolOptions & Pick<SweepRunOptions, "select">,
   ) {
     this.#sweep = sweep;
     this.#options = { workers, signal, youngGenerationMb: YOUNG_GENERATION_MB };
@@ -60,7 +60,7 @@ export class SweepPools {
    */
   async use<T>(
     points: readonly number[],
-    work: (designs: readonly PooledDesign[]) => Promise<T>,
+    work: (designs: readonly DesignWithRunner[]) => Promise<T>,
   ): Promise<T> {
     const { candidates } = this.#sweep;
     if (candidates.length <= DESIGNS_PER_WORKER_POOL) {

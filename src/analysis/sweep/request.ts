@@ -10,7 +10,7 @@ import type { SweptScenario } from "./scenarios.ts";
  * Plans a sweep from a request. `file` is the name that messages use for the table of designs. The returned
  * `note` warns about skipped rows. Throws a UsageError for an invalid request.
  */
-export function requestedSweep(
+export function planSweepFromRequest(
   scenarios: readonly SweptScenario[],
   { set, table, plan, select }: StoredSweepRequest,
   seed: string,

@@ -17,16 +17,16 @@ import {
   type OverloadsByDesign,
   type PlannedSweep,
   type SweepOutcome,
-  type SweepSetup,
+  type SweepRunOptions,
 } from "./outcome.ts";
 import { findOverloadedAmongCheapest, findOverloadedDesigns } from "./overloaded.ts";
 import { runPilots, type SweepPilots } from "./pilots.ts";
 import { DesignAccumulator, type SweepDesignResult } from "./point-record.ts";
-import { type PooledDesign, SweepPools } from "./pools.ts";
+import { type DesignWithRunner, SweepPools } from "./pools.ts";
 import { sweepRandom } from "./random.ts";
 import { createDesignSelector } from "./selection.ts";
-import type { DesignSelectorInput, SweepChoice } from "./selector.ts";
-import { type Sensitivity, sensitivityOf } from "./sensitivity.ts";
+import type { DesignSelectorInput, SweepSelectionResult } from "./selector.ts";
+import { type SensitivityRow, sensitivityOf } from "./sensitivity.ts";
 import { type DesignRunnerWrapper, simulateShard, simulateSweepDesigns } from "./simulate-points.ts";
 import { replicationCountRuleOf } from "./stages.ts";
 import { scenarioFolders, writeScenarios, writeSweepTables } from "./store.ts";
@@ -42,7 +42,7 @@ const REPLICATIONS_WITH_BRANCHES = 30;
 /** The default maximum number of replications per design point for `--select`. */
 const SELECTED_MAX = 10_000;
 
-type RequestedOptions = Omit<SweepSetup, "replications"> & { readonly replications?: number };
+type RequestedOptions = Omit<SweepRunOptions, "replications"> & { readonly replications?: number };
 
 /**
  * Simulates all design points and writes the results folder. The tables are byte-identical for any number of
@@ -169,7 +169,7 @@ interface SweepSampling {
   readonly pilots: SweepPilots;
   readonly pools: SweepPools;
   readonly runnerOf: DesignRunnerWrapper;
-  readonly options: SweepSetup;
+  readonly options: SweepRunOptions;
 }
 
 /**
@@ -238,7 +238,7 @@ function simulateAll(
 }
 
 /** Returns a callback that reports progress toward the `total` replications, timed from this call. */
-function progressReporter(total: () => number, { onProgress }: SweepSetup): (done: number) => void {
+function progressReporter(total: () => number, { onProgress }: SweepRunOptions): (done: number) => void {
   const start = performance.now();
   return (done) => onProgress?.({ phase: "run", done, of: total(), elapsed: secondsSince(start) });
 }
@@ -250,11 +250,11 @@ function progressReporter(total: () => number, { onProgress }: SweepSetup): (don
  */
 async function simulateToSelect(
   watched: readonly (readonly ReportedService[])[],
-  designs: readonly PooledDesign[],
+  designs: readonly DesignWithRunner[],
   input: Pick<DesignSelectorInput, "services" | "eligible">,
   sweep: PlannedSweep,
   { runnerOf, pilots, options }: SweepSampling,
-): Promise<{ results: SweepDesignResult[]; choice: SweepChoice }> {
+): Promise<{ results: SweepDesignResult[]; choice: SweepSelectionResult }> {
   const { seed, signal, confidence, replications } = options;
   const start = performance.now();
   let done = 0;
@@ -295,8 +295,8 @@ function sensitivitiesOf(
   points: readonly SimulatedDesign[],
   services: readonly string[],
   { design, parameters }: PlannedSweep,
-  { replications, confidence, seed }: SweepSetup,
-): Sensitivity[] {
+  { replications, confidence, seed }: SweepRunOptions,
+): SensitivityRow[] {
   const isComplete = points.map((point) => point.replications >= replications);
   return services.flatMap((service) =>
     sensitivityOf(

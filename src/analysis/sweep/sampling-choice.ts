@@ -6,7 +6,7 @@ import type { DesignGenerationMethod } from "./design.ts";
  * The options of `sweep` that determine which design points are simulated, and how many replications they
  * get.
  */
-export interface SweepSamplingOptions {
+export interface SweepDesignOptions {
   readonly latin?: number;
   readonly morris?: number;
   readonly sobol?: number;
@@ -19,7 +19,7 @@ export interface SweepSamplingOptions {
 
 /** Returns the plan that the options select. Throws a UsageError if they conflict. */
 export function designMethodFromOptions(
-  options: SweepSamplingOptions,
+  options: SweepDesignOptions,
   hasTable: boolean,
 ): DesignGenerationMethod {
   const { latin, morris, sobol, oneAtATime, select, indifference } = options;

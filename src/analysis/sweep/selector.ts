@@ -39,7 +39,7 @@ export const SELECTION_STATUSES = [
 export type SelectionStatus = (typeof SELECTION_STATUSES)[number];
 
 /** The outcome of `sweep --select`: the selected design point, if any, and the status of every point. */
-export interface SweepChoice {
+export interface SweepSelectionResult {
   readonly goal: SelectionGoal;
   /** The services whose SLOs must be met, or the single service whose downtime is minimized. */
   readonly services: readonly string[];
@@ -90,7 +90,7 @@ export interface DesignSelectorInput {
 export interface DesignSelector {
   wanted(): readonly ObservationRequest[];
   update(): void;
-  choice(): SweepChoice;
+  choice(): SweepSelectionResult;
 }
 
 export interface DesignSelectorOptions {

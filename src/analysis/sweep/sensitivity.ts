@@ -11,7 +11,7 @@ import { pairedOutputChangeInterval } from "../../statistics/sensitivity/paired-
 import { sobolIndices, sobolPointsPerSample } from "../../statistics/sensitivity/sobol.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { SENSITIVITY } from "../../tables/tables.ts";
+import { SENSITIVITY_TABLE } from "../../tables/tables.ts";
 import type { DesignMatrix } from "./design.ts";
 import { rangeEndsOrListedValues, type SweepParameter } from "./parameter.ts";
 import type { SweepDesignResult } from "./point-record.ts";
@@ -25,8 +25,8 @@ import { isScenarioParameter } from "./scenarios.ts";
  *   over the parameter's whole range.
  * - `change`: the downtime with one value changed minus that of the baseline, in seconds per year.
  */
-export type Sensitivity = RowOf<typeof SENSITIVITY>;
-export type SensitivityMeasure = Sensitivity["measure"];
+export type SensitivityRow = RowOf<typeof SENSITIVITY_TABLE>;
+export type SensitivityMeasure = SensitivityRow["measure"];
 
 const UNITS: Readonly<Record<SensitivityMeasure, string>> = {
   main_effect: "1",
@@ -54,7 +54,7 @@ export function sensitivityOf(
   isComplete: readonly boolean[],
   confidence: number,
   uniform: () => number,
-): Sensitivity[] {
+): SensitivityRow[] {
   const rows = completeRows(design, parameters.length, isComplete);
   const first = points[design.rows[rows[0]]];
   if (rows.length < 2 || first.replications < SENSITIVITY_REPLICATIONS_MIN) return [];
@@ -123,9 +123,9 @@ export function sensitivityRow(
   measure: SensitivityMeasure,
   { estimate, lower, upper, confidence, method }: Interval,
   value: string | null = null,
-): Sensitivity {
+): SensitivityRow {
   const labels = { service, parameter, measure, value, unit: UNITS[measure] };
-  return normalizeRow(SENSITIVITY, { ...labels, estimate, lower, upper, confidence, method });
+  return normalizeRow(SENSITIVITY_TABLE, { ...labels, estimate, lower, upper, confidence, method });
 }
 
 function groupMeansOf({ services }: SweepDesignResult, name: string): ReplicationGroupMeans {

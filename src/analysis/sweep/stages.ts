@@ -2,7 +2,7 @@
  * Decides whether a design of a sweep gets more replications than the first stage, which all designs share.
  */
 import { extendForPrecision } from "../../runner/pilot.ts";
-import type { PlannedSweep, SweepSetup } from "./outcome.ts";
+import type { PlannedSweep, SweepRunOptions } from "./outcome.ts";
 import type { SweepPilots } from "./pilots.ts";
 import type { DesignAccumulator, SweepDesignResult } from "./point-record.ts";
 
@@ -29,7 +29,7 @@ export type ReplicationCountRule = (
  */
 export function replicationCountRuleOf(
   { design }: Pick<PlannedSweep, "design">,
-  { precision, isDefaultSize, replications, confidence }: SweepSetup,
+  { precision, isDefaultSize, replications, confidence }: SweepRunOptions,
   pilots: SweepPilots,
 ): ReplicationCountRule | undefined {
   if (precision !== undefined)

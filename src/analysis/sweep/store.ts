@@ -7,19 +7,19 @@ import { makeFolders } from "../../storage/folder/entries.ts";
 import { variantFolderName } from "../../storage/folder/variant-folder.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { writeRows } from "../../storage/write-rows.ts";
-import { SENSITIVITY } from "../../tables/tables.ts";
+import { SENSITIVITY_TABLE } from "../../tables/tables.ts";
 import { writeStudyTables } from "../study/tables.ts";
-import type { PlannedSweep, SweepSetup } from "./outcome.ts";
-import type { Sensitivity } from "./sensitivity.ts";
-import { studyRows } from "./study-rows.ts";
+import type { PlannedSweep, SweepRunOptions } from "./outcome.ts";
+import type { SensitivityRow } from "./sensitivity.ts";
+import { sweepStudyRows } from "./study-rows.ts";
 import { type SimulatedDesign, sweepRows, sweepTableSchema } from "./tables.ts";
 
 /** Writes the tables, and returns the number of rows in each file. */
 export async function writeSweepTables(
   { parameters, inputs, scenarios: [scenario], horizon, warmUp }: PlannedSweep,
   points: readonly SimulatedDesign[],
-  sensitivities: readonly Sensitivity[],
-  { folder, seed, version }: SweepSetup,
+  sensitivities: readonly SensitivityRow[],
+  { folder, seed, version }: SweepRunOptions,
 ): Promise<Record<string, number>> {
   const metadata = {
     scenario: scenario.name,
@@ -31,9 +31,9 @@ export async function writeSweepTables(
   };
   const table = sweepTableSchema(parameters, points);
   const written = await writeRows(join(folder, table.file), table, sweepRows(parameters, points), metadata);
-  await writeRows(join(folder, SENSITIVITY.file), SENSITIVITY, sensitivities, metadata);
-  const counts = await writeStudyTables(folder, studyRows(parameters, inputs, points), metadata);
-  return { [table.file]: written.rows, [SENSITIVITY.file]: sensitivities.length, ...counts };
+  await writeRows(join(folder, SENSITIVITY_TABLE.file), SENSITIVITY_TABLE, sensitivities, metadata);
+  const counts = await writeStudyTables(folder, sweepStudyRows(parameters, inputs, points), metadata);
+  return { [table.file]: written.rows, [SENSITIVITY_TABLE.file]: sensitivities.length, ...counts };
 }
 
 /** Returns the subfolder for the copy of each scenario. A single scenario needs none. */

@@ -4,7 +4,7 @@
  */
 import type { ServiceRootCauseRow } from "../../metrics/estimates/causes.ts";
 import { type MetricRow, metricRows } from "../../metrics/estimates/metric-rows.ts";
-import { DESIGNS } from "../../tables/tables.ts";
+import { DESIGNS_TABLE } from "../../tables/tables.ts";
 import type { VaryingInput } from "../study/design-inputs.ts";
 import { designsTable } from "../study/designs-table.ts";
 import type { StudyRows } from "../study/tables.ts";
@@ -12,7 +12,7 @@ import type { SweepParameter } from "./parameter.ts";
 import { isScenarioParameter } from "./scenarios.ts";
 import { DESIGN_NUMBER_COLUMN, SCENARIO_COLUMN, type SimulatedDesign } from "./tables.ts";
 
-export function studyRows(
+export function sweepStudyRows(
   parameters: readonly SweepParameter[],
   inputs: readonly VaryingInput[],
   points: readonly SimulatedDesign[],
@@ -23,15 +23,19 @@ export function studyRows(
     point: point.number,
     ...(hasScenarios && { [SCENARIO_COLUMN.name]: point.values[0]?.text ?? null }),
   }));
-  const keyColumns = [...DESIGNS.columns, DESIGN_NUMBER_COLUMN, ...(hasScenarios ? [SCENARIO_COLUMN] : [])];
+  const keyColumns = [
+    ...DESIGNS_TABLE.columns,
+    DESIGN_NUMBER_COLUMN,
+    ...(hasScenarios ? [SCENARIO_COLUMN] : []),
+  ];
   return {
     designs: designsTable(keys, inputs, keyColumns, Infinity),
     metrics: metricsOf(points),
-    causes: causeRows(points),
+    causes: sweepCauseRows(points),
   };
 }
 
-export function causeRows(points: readonly SimulatedDesign[]): ServiceRootCauseRow[] {
+export function sweepCauseRows(points: readonly SimulatedDesign[]): ServiceRootCauseRow[] {
   return points.flatMap((point) =>
     (point.causes ?? []).map((row) => ({ ...row, variant: designVariantName(point) })),
   );

@@ -1,5 +1,5 @@
 /** Finds the designs of a sweep that cannot be told apart from the one with the lowest downtime. */
-import { isWidenedForLastingEffects } from "../../metrics/definitions/service/lasting-margins.ts";
+import { isWidenedForUnsampledHarm } from "../../metrics/definitions/service/lasting-margins.ts";
 import { ANNUAL_DOWNTIME_FLOOR, negligibleDowntimeThreshold } from "../../statistics/nines.ts";
 import { pairedOutputChangeInterval } from "../../statistics/sensitivity/paired-change.ts";
 import { YEAR } from "../../text/units.ts";
@@ -72,7 +72,7 @@ function mayBeEqual(
   // difference, which uses only the replications of the first stage.
   if (own.upper < rival.lower) return false;
   if (!isPaired) return true;
-  if (isWidenedForLastingEffects(low.metrics.availability) && own.upper >= rival.estimate) return true;
+  if (isWidenedForUnsampledHarm(low.metrics.availability) && own.upper >= rival.estimate) return true;
   return !(
     pairedOutputChangeInterval(low.groupMeans, high.groupMeans, lowest.groupCounts, confidence).lower > 0
   );

@@ -4,13 +4,13 @@
  */
 import { isWidenedForUnseenFailures } from "../../metrics/definitions/service/unseen-failures.ts";
 import type { SweepDesignResult } from "./point-record.ts";
-import type { SweepChoice } from "./selector.ts";
+import type { SweepSelectionResult } from "./selector.ts";
 
 /** Returns `choice`, but undecided if unseen failures could make the selected design the wrong one. */
 export function undecidedIfUnseenFailuresMatter(
-  choice: SweepChoice,
+  choice: SweepSelectionResult,
   results: readonly SweepDesignResult[],
-): SweepChoice {
+): SweepSelectionResult {
   const { selected, goal, statuses } = choice;
   if (selected === undefined) return choice;
   if (mayMissSlo(results[selected]))
@@ -37,7 +37,11 @@ function mayMissSlo({ services }: SweepDesignResult): boolean {
 }
 
 /** Returns whether the selected design could lose its lead over `point` once unseen failures count. */
-function mayBeBetter(point: number, choice: SweepChoice, results: readonly SweepDesignResult[]): boolean {
+function mayBeBetter(
+  point: number,
+  choice: SweepSelectionResult,
+  results: readonly SweepDesignResult[],
+): boolean {
   const {
     selected = point,
     services: [service],

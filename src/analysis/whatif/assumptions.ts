@@ -22,7 +22,7 @@ export type SimulateQuestions = (
  * unknown). The assumptions are dropped one after another and stay dropped, so that a harm that depends on
  * several is found too.
  */
-export function reportAssumedOutagesAsGaps(
+export function convertAssumedHarmsToGaps(
   site: LiveSite,
   cautious: readonly QuestionOutcome[],
   simulate: SimulateQuestions,

@@ -15,7 +15,7 @@ export interface DrainScope {
  * hosts, the whole site or a VM that must move. A gap about a pod affects only its replacement, and a drain
  * waits for that replacement only if the same disruption budget covers another pod that the drain must evict.
  */
-export function mayBlock(site: LiveSite, gap: SiteGap, drain: DrainScope): boolean {
+export function gapMayBlockDrain(site: LiveSite, gap: SiteGap, drain: DrainScope): boolean {
   const { hosts, instances, step } = gap;
   if (gap.mayBlock === false || step === "failure") return false;
   if (instances === undefined) return hosts?.some((host) => drain.hosts.includes(host)) ?? true;

@@ -6,7 +6,7 @@ import type { Model } from "../../model/model.ts";
 import type { ComponentRef } from "../../model/services.ts";
 import { componentUpPredicate, directlyNeededComponents } from "../../model/structure/terms.ts";
 import { createFinding } from "./answer.ts";
-import { isUp, type QuestionSimulationState } from "./probe-state.ts";
+import { isComponentUp, type QuestionSimulationState } from "./probe-state.ts";
 import type { LiveSite, SiteGap } from "./site.ts";
 
 /**
@@ -19,7 +19,7 @@ export function contradictionGaps(probe: QuestionSimulationState): SiteGap[] {
 
 function serviceGaps(probe: QuestionSimulationState): SiteGap[] {
   const { site } = probe;
-  const isAvailable = componentUpPredicate(site.model, (part) => isUp(probe, part));
+  const isAvailable = componentUpPredicate(site.model, (part) => isComponentUp(probe, part));
   return [...site.services].flatMap(([index, name]) => {
     if (isAvailable({ kind: "service", index })) return [];
     const members = membersOf(site, index);

@@ -7,7 +7,7 @@ import { majoritySize } from "../../model/structure/terms.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { createFinding, type WhatIfFinding } from "./answer.ts";
-import { isUp, type QuestionSimulationState } from "./probe-state.ts";
+import { isComponentUp, type QuestionSimulationState } from "./probe-state.ts";
 import type { LiveSite } from "./site.ts";
 
 const NAMES_MAX = 3;
@@ -77,7 +77,7 @@ function exposureOf(
   { name, members, need, noun }: RedundantSet,
   when: string,
 ): WhatIfFinding | undefined {
-  const up = members.filter((member) => isUp(probe, member));
+  const up = members.filter((member) => isComponentUp(probe, member));
   // A quorum or workload that is already down is not reported as exposed, because `outageFindings` reports
   // its outage.
   if (up.length < need) return undefined;

@@ -7,7 +7,7 @@ import type { QuestionSimulationState } from "./probe-state.ts";
 import { describeRefusal } from "./reasons.ts";
 import type { SiteGap } from "./site.ts";
 
-export function haChoiceGaps(probe: QuestionSimulationState): SiteGap[] {
+export function proxmoxHaPlacementGaps(probe: QuestionSimulationState): SiteGap[] {
   const { site, recorder } = probe;
   return [...recorder.refusedChoices].map(([vm, { host, reason }]): SiteGap => {
     const name = site.instances[vm]?.name;

@@ -11,7 +11,7 @@ import { barePodFindingsOn, refusedEvictionFindingsOn, withDrainBlockerFindings 
 import { evacuateEssentialDataCopies, powerOffVmsStoppedByDrain } from "./evacuation.ts";
 import type { WhatIfModel } from "./probe-model.ts";
 import type { QuestionSimulationState } from "./probe-state.ts";
-import { hostLossLimitDrainBlockers } from "./reserves.ts";
+import { drainBlockersFromHostLossLimits } from "./reserves.ts";
 import type { LiveSite, QuestionTarget } from "./site.ts";
 
 /** The drain of one host or node. A blocked drain has the duration Infinity. */
@@ -190,7 +190,7 @@ export class SimulatedEngineer {
     const bare = this.#isForced ? [] : barePodFindingsOn(this.#probe, node);
     if (bare.length > 0) return { seconds: Infinity, findings: bare };
     const findings = [
-      ...hostLossLimitDrainBlockers(this.#probe.site, node, taken),
+      ...drainBlockersFromHostLossLimits(this.#probe.site, node, taken),
       ...refusedEvictionFindingsOn(this.#probe, node),
     ];
     this.#probe.simulation.runScriptedEvent(this.#events.ofHost[node].drain);
@@ -200,7 +200,7 @@ export class SimulatedEngineer {
   #beginOnHypervisor(host: number, taken: ReadonlySet<number>): BegunDrain {
     const probe = this.#probe;
     const { state } = probe.simulation.context;
-    const refusals = hostLossLimitDrainBlockers(probe.site, host, taken);
+    const refusals = drainBlockersFromHostLossLimits(probe.site, host, taken);
     if (refusals.length > 0) return { seconds: Infinity, findings: refusals };
     if (state.instancesOn(host).length === 0 && !state.isServing(host)) return { seconds: 0, findings: [] };
     powerOffVmsStoppedByDrain(probe, host);

@@ -3,7 +3,7 @@
  * simulates both the worse (cautious) and the better (lenient) case.
  */
 import type { Cluster } from "../../model/clusters.ts";
-import { reportAssumedOutagesAsGaps, type SimulateQuestions, withPossibleExposures } from "./assumptions.ts";
+import { convertAssumedHarmsToGaps, type SimulateQuestions, withPossibleExposures } from "./assumptions.ts";
 import { BARE_PODS_CHECK } from "./blockers.ts";
 import { combinedOutcome, findingKey, type QuestionOutcome } from "./combine.ts";
 import { QuestionSimulator, type SeedOutcome, type WhatIfQuestion } from "./probe.ts";
@@ -138,7 +138,7 @@ function settled(
     const steps = simulated(lenient, questions.slice(0, Math.max(...indexes) + 1), quiet);
     return indexes.map((i) => steps[i]);
   };
-  const outcomes = reportAssumedOutagesAsGaps(site, simulated(site, questions, plan), simulate);
+  const outcomes = convertAssumedHarmsToGaps(site, simulated(site, questions, plan), simulate);
   const failing = [...outcomes.keys()].filter((i) => questions[i].failures.length > 0);
   return withPossibleExposures(site, outcomes, failing, simulate);
 }

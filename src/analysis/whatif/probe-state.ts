@@ -39,7 +39,10 @@ export function hasOnlyPaused({ simulation, recorder }: QuestionSimulationState,
 }
 
 /** Returns whether a host, an instance or a domain is up now. */
-export function isUp({ site, simulation }: QuestionSimulationState, { kind, index }: ComponentRef): boolean {
+export function isComponentUp(
+  { site, simulation }: QuestionSimulationState,
+  { kind, index }: ComponentRef,
+): boolean {
   const { state } = simulation.context;
   // A domain counts as down only if it represents a broken static pod. Any other domain passed here is a
   // witness outside the cluster, which is assumed to be up.

@@ -8,11 +8,11 @@ import { POD_RUNNING } from "../../engine/mechanisms/kubernetes/pod-table.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { HOUR } from "../../text/units.ts";
 import type { WhatIfFinding, WhatIfWorkload } from "./answer.ts";
-import { mayBlock } from "./blocking.ts";
+import { gapMayBlockDrain } from "./blocking.ts";
 import { contradictionGaps } from "./contradictions.ts";
 import { permuteEvacuationOrder } from "./evacuation.ts";
 import { exposureFindings } from "./exposures.ts";
-import { haChoiceGaps } from "./ha-choices.ts";
+import { proxmoxHaPlacementGaps } from "./ha-choices.ts";
 import { lostDatastoreFindings, outageFindings } from "./harms.ts";
 import { type HostDrain, machineKindOf, REBOOT_TIME, SimulatedEngineer } from "./operator.ts";
 import { buildWhatIfModel, type WhatIfModel } from "./probe-model.ts";
@@ -20,10 +20,10 @@ import type { QuestionSimulationState } from "./probe-state.ts";
 import { QuestionRecorder } from "./recorder.ts";
 import {
   datastoreGaps,
+  doubleBookedNodeGaps,
   freeCapacityOfKubeVirtNodes,
   pendingPodGaps,
   relevantGaps,
-  sharedCapacityGaps,
   unreadyPodGaps,
 } from "./relevant-gaps.ts";
 import { brokenHostFindings, informationalFindings, waitingReplicaFindings } from "./remarks.ts";
@@ -215,9 +215,9 @@ export class QuestionSimulator {
     const gaps = [
       ...relevant.filter(({ isRemark }) => !isRemark),
       ...reserves.gaps,
-      ...haChoiceGaps(probe),
+      ...proxmoxHaPlacementGaps(probe),
       ...slowStartGaps(probe, harms),
-      ...sharedCapacityGaps(probe, freeBefore),
+      ...doubleBookedNodeGaps(probe, freeBefore),
       ...datastoreGaps(question.failures),
     ];
     const exposed = exposureFindings(probe, "afterward");
@@ -305,7 +305,7 @@ export class QuestionSimulator {
     const times = hosts.map((host) => (drains.get(host) as HostDrain).seconds);
     return {
       seconds: times.reduce((total, time) => (isRebooted ? Math.max(total, time) : total + time), 0),
-      mayBeBlocked: gaps.some((gap) => mayBlock(this.#site, gap, scope)),
+      mayBeBlocked: gaps.some((gap) => gapMayBlockDrain(this.#site, gap, scope)),
       isManual: [...residents].some((vm) => instances[vm]?.whyManual),
     };
   }

@@ -114,7 +114,7 @@ export function freeCapacityOfKubeVirtNodes({
  * Returns a gap for each KubeVirt node that is overbooked because the simulation has given the same free
  * capacity to both VMs and pods.
  */
-export function sharedCapacityGaps(
+export function doubleBookedNodeGaps(
   probe: QuestionSimulationState,
   before: ReadonlyMap<number, FreeCapacity>,
 ): SiteGap[] {

@@ -22,7 +22,7 @@ function isExceeded(site: LiveSite, { hosts, spare, step }: HostLossLimit, lost:
  * Returns a `blocked` finding for each `HostLossLimit` that would be exceeded by draining `host` in addition
  * to the `earlier` hosts.
  */
-export function hostLossLimitDrainBlockers(
+export function drainBlockersFromHostLossLimits(
   site: LiveSite,
   host: number,
   earlier: ReadonlySet<number>,

@@ -11,10 +11,10 @@ import { seedCountFor, simulateQuestionOutcomes, WHATIF_SEED } from "./outcomes.
 import { QuestionSimulator, type WhatIfQuestion } from "./probe.ts";
 import type { LiveSite, QuestionTarget } from "./site.ts";
 import {
-  type AnswerOptions,
   answerFromOutcome,
-  safeOptionsAndNextSteps,
+  safeWithOrNextSteps,
   VERDICT_SEVERITY,
+  type WhatIfAnswerOptions,
 } from "./whatif.ts";
 
 /**
@@ -44,10 +44,10 @@ export function answerRollingReboot(
   site: LiveSite,
   targets: readonly QuestionTarget[],
   parallel: number,
-  options: AnswerOptions,
+  options: WhatIfAnswerOptions,
 ): WhatIfAnswer {
   const total = 2 * targets.length;
-  const progressFrom = (start: number): AnswerOptions => ({
+  const progressFrom = (start: number): WhatIfAnswerOptions => ({
     ...options,
     onProgress: (done, of) => options.onProgress?.(start + Math.floor((targets.length * done) / of), total),
   });
@@ -64,7 +64,7 @@ export function simulateRollingReboot(
   site: LiveSite,
   targets: readonly QuestionTarget[],
   parallel: number,
-  options: AnswerOptions,
+  options: WhatIfAnswerOptions,
 ): RolledAnswer {
   const questions = stepsOf(targets, parallel);
   const acceptance = new HarmAcceptancePolicy(site, options);
@@ -104,7 +104,7 @@ export function simulateRollingReboot(
       duration_s: total < Infinity ? total : null,
     },
     ...answerContextOf(site, questions, outcomes, acceptance.warnings),
-    ...(verdict !== "safe" && safeOptionsAndNextSteps(site, questions, raw, options)),
+    ...(verdict !== "safe" && safeWithOrNextSteps(site, questions, raw, options)),
   };
 }
 
@@ -125,7 +125,7 @@ function largestParallel(
   site: LiveSite,
   targets: readonly QuestionTarget[],
   given: RolledAnswer,
-  options: AnswerOptions,
+  options: WhatIfAnswerOptions,
 ): ParallelSearch {
   const sizes = new Set([given.roll.parallel, targets.length]);
   for (let size = 1; size < targets.length; size = size < EVERY_SIZE_MAX ? size + 1 : Math.round(1.25 * size))

@@ -5,11 +5,11 @@ import type { LiveSite, QuestionTarget } from "./site.ts";
 
 const NEAREST_MAX = 3;
 /** Matches what `kubectl get nodes -o name` puts before a name. */
-export const NODE_PREFIX = /^(nodes?|no)\//;
+export const KUBECTL_NODE_PREFIX = /^(nodes?|no)\//;
 
 /** Returns the targets that are called `given`, which may be written like `node/NAME`. */
 export function targetsMatchingName({ targets }: LiveSite, given: string): QuestionTarget[] {
-  const name = given.replace(NODE_PREFIX, "");
+  const name = given.replace(KUBECTL_NODE_PREFIX, "");
   const isSame = (other: string): boolean => other.toLowerCase() === name.toLowerCase();
   const matching = (among: readonly QuestionTarget[]): QuestionTarget[] => {
     const exact = among.filter((target) => isSame(target.name));
@@ -40,7 +40,7 @@ export function targetNamed(site: LiveSite, name: string): QuestionTarget {
     throw new UsageError(`${JSON.stringify(name)} is a list; repeat the flag for each name`);
   const names = new Set(targets.flatMap((target) => [target.name, ...target.aliases.slice(1)]));
   const near = Array.from({ length: NEAREST_MAX }).flatMap(() => {
-    const next = mostSimilarName(name.replace(NODE_PREFIX, ""), names);
+    const next = mostSimilarName(name.replace(KUBECTL_NODE_PREFIX, ""), names);
     return next !== undefined && names.delete(next) ? next : [];
   });
   const hint =

@@ -21,7 +21,7 @@ import type { LiveSite } from "./site.ts";
 
 export const VERDICT_SEVERITY: Readonly<Record<WhatIfVerdict, number>> = { safe: 0, unknown: 1, unsafe: 2 };
 
-export interface AnswerOptions extends WhatIfAcceptance {
+export interface WhatIfAnswerOptions extends WhatIfAcceptance {
   /** If true, the verdict is unknown when the exports lack the input data of a check. */
   readonly strict?: boolean;
   readonly onProgress?: WhatIfProgressCallback;
@@ -32,7 +32,7 @@ type TableRow = WhatIfTable["rows"][number];
 export function answerQuestion(
   site: LiveSite,
   question: WhatIfQuestion,
-  options: AnswerOptions = {},
+  options: WhatIfAnswerOptions = {},
 ): WhatIfAnswer {
   const acceptance = new HarmAcceptancePolicy(site, options);
   const outcomes = simulateQuestionOutcomes(site, [question], { ...options, seeds: seedCountFor(site, 1) });
@@ -41,7 +41,7 @@ export function answerQuestion(
   return {
     ...answer,
     ...answerContextOf(site, [question], [outcome], acceptance.warnings),
-    ...(answer.verdict !== "safe" && safeOptionsAndNextSteps(site, [question], outcomes, options)),
+    ...(answer.verdict !== "safe" && safeWithOrNextSteps(site, [question], outcomes, options)),
   };
 }
 
@@ -49,7 +49,7 @@ export function answerQuestion(
  * Returns a table with the answers for a drain, a failure and a reboot of each node, host and location, worst
  * rows first.
  */
-export function buildWhatIfTable(site: LiveSite, options: AnswerOptions = {}): WhatIfTable {
+export function buildWhatIfTable(site: LiveSite, options: WhatIfAnswerOptions = {}): WhatIfTable {
   const targets = site.targets.filter(({ hosts }) => hosts.length > 0);
   const questions = targets.flatMap((target) => [
     { drains: [target], failures: [] },
@@ -92,7 +92,7 @@ export function answerFromOutcome(
   site: LiveSite,
   question: WhatIfQuestion,
   outcome: QuestionOutcome,
-  { strict }: AnswerOptions,
+  { strict }: WhatIfAnswerOptions,
 ): WhatIfAnswer {
   const { drains, findings, workloads, seeds } = outcome;
   const unknowns = unknownsOf(site, question, outcome, strict);
@@ -115,11 +115,11 @@ export function answerFromOutcome(
  * Returns the answer's field `safe_with` if extra `whatif` options would make all `questions` safe. Otherwise
  * returns the field `next_steps`, if there are any steps.
  */
-export function safeOptionsAndNextSteps(
+export function safeWithOrNextSteps(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
   outcomes: ActualAndForcedOutcomes,
-  options: AnswerOptions,
+  options: WhatIfAnswerOptions,
 ): Pick<WhatIfAnswer, "safe_with" | "next_steps"> {
   const flags = safeWithSuggestionFor(site, questions, outcomes, options);
   if (flags.safe_with) return flags;
@@ -134,7 +134,7 @@ function safeWithSuggestionFor(
   site: LiveSite,
   questions: readonly WhatIfQuestion[],
   { actual, forced }: ActualAndForcedOutcomes,
-  options: AnswerOptions,
+  options: WhatIfAnswerOptions,
 ): Pick<WhatIfAnswer, "safe_with"> {
   const force = forced.length > 0;
   const outcomes = force ? forced.flatMap((outcome) => outcome ?? []) : actual;

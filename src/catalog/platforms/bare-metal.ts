@@ -5,15 +5,15 @@
  * one takes the provisioning time.
  */
 import { assumed, sourced } from "../sourced-default.ts";
-import { ROOK } from "./ceph.ts";
-import { DISK_TIMEOUT } from "./disk-timeout.ts";
+import { ROOK_DATASTORE } from "./ceph.ts";
+import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
 import { NODE_CONTROLLER_DEFAULTS, NODE_GRACE_PERIOD_OPTION, nodeHealthCheckOptions } from "./kubevirt.ts";
 import type { Platform } from "./platform.ts";
 import {
   DEFAULT_CPU_DEMAND,
-  GUEST_DEFAULTS,
   HOST_GROUP_DEFAULTS,
   HOST_PATCHING_DEFAULTS,
+  INSTANCE_GROUP_DEFAULTS,
   NO_BALANCING,
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
@@ -42,14 +42,14 @@ export const bareMetal: Platform = {
   // On bare metal, an instance stands for the node that runs directly on a host. Its failures are modeled on
   // the host, so the instance has no failure modes.
   instances: {
-    start: GUEST_DEFAULTS.start,
+    start: INSTANCE_GROUP_DEFAULTS.start,
     dirtyRate: sourced("0B/s", "bare-metal nodes do not migrate"),
     failures: {},
   },
   policies: {
     recovery: {
       ...NODE_CONTROLLER_DEFAULTS,
-      diskTimeout: DISK_TIMEOUT,
+      diskTimeout: GUEST_DISK_TIMEOUT,
       concurrencyPerHost: sourced(1, "one node per host"),
       concurrencyPerLostHost: sourced(1, "one node per host"),
       ...RESPONDER_TIMES,
@@ -84,6 +84,6 @@ export const bareMetal: Platform = {
     },
   },
   rebalancing: NO_BALANCING,
-  storage: { ceph: ROOK },
+  storage: { ceph: ROOK_DATASTORE },
   options: { "node-monitor-grace-period": NODE_GRACE_PERIOD_OPTION },
 };

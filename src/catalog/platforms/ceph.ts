@@ -2,7 +2,7 @@
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import type { PlatformDatastore } from "./platform.ts";
 import { BACKUP_RESTORE_TIME } from "./server.ts";
-import { DATASTORE_SALVAGE, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
+import { DATASTORE_SALVAGE_DEFAULTS, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
 import { CEPH_STRETCHED_VOTING_RULES } from "./stretched.ts";
 
 const OUT = "ceph src/common/options/mon.yaml.in mon_osd_down_out_interval";
@@ -50,7 +50,7 @@ export const cephDatastore = (
       "300s",
       "ceph src/common/options: mon_osd_adjust_heartbeat_grace extends the grace period of an OSD that keeps returning, by up to mon_osd_laggy_max_interval",
     ),
-    ...DATASTORE_SALVAGE,
+    ...DATASTORE_SALVAGE_DEFAULTS,
   },
 });
 
@@ -61,7 +61,7 @@ export const NOOUT_REBUILD_DELAY = assumed(
 );
 
 /** Ceph on Kubernetes, managed by the Rook operator. */
-export const ROOK = cephDatastore(
+export const ROOK_DATASTORE = cephDatastore(
   sourced(
     "when-whole",
     "rook design/ceph/ceph-managed-disruptionbudgets.md: no host in another failure domain can be drained until all placement groups are active+clean",

@@ -9,12 +9,12 @@
 import { assumed, sourced } from "../sourced-default.ts";
 import { RKE2_ETCD_TIMEOUTS } from "./etcd.ts";
 import {
-  AUTOMATIC_RECOVERY_METHODS,
   ETCD_MANAGEMENT_PLANE,
+  KUBEVIRT_AUTO_RECOVERY_METHODS,
+  KUBEVIRT_MANUAL_RECOVERY,
+  KUBEVIRT_NO_RESTART_RECOVERY,
   kubevirt,
-  MANUAL_RECOVERY,
   maxPodsOption,
-  NO_RESTART_RECOVERY,
   notReadyTimeoutOption,
   vmPodMemoryOverheadDefaults,
 } from "./kubevirt.ts";
@@ -87,9 +87,9 @@ export const harvester: Platform = {
         ),
       },
     },
-    none: NO_RESTART_RECOVERY,
-    ...AUTOMATIC_RECOVERY_METHODS,
-    people: MANUAL_RECOVERY,
+    none: KUBEVIRT_NO_RESTART_RECOVERY,
+    ...KUBEVIRT_AUTO_RECOVERY_METHODS,
+    people: KUBEVIRT_MANUAL_RECOVERY,
   },
   storage: { longhorn: LONGHORN },
   management: { ...ETCD_MANAGEMENT_PLANE, controllers: "among", settings: RKE2_ETCD_TIMEOUTS },

@@ -5,9 +5,9 @@
  * Sources are paths in kubernetes/kubernetes unless stated otherwise.
  */
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
-import { ROOK } from "./ceph.ts";
+import { ROOK_DATASTORE } from "./ceph.ts";
 import { maxPodsOption, NODE_CONTROLLER_DEFAULTS, NODE_GRACE_PERIOD_OPTION } from "./kubevirt.ts";
-import { LONGHORN } from "./longhorn.ts";
+import { LONGHORN_DATASTORE } from "./longhorn.ts";
 import { type Platform, type PlatformOption, platformOption } from "./platform.ts";
 import {
   HOST_GROUP_DEFAULTS,
@@ -95,7 +95,7 @@ export const kubernetes: Platform = {
     },
   },
   rebalancing: NO_BALANCING,
-  storage: { ceph: ROOK, longhorn: LONGHORN },
+  storage: { ceph: ROOK_DATASTORE, longhorn: LONGHORN_DATASTORE },
   options: {
     "node-monitor-grace-period": NODE_GRACE_PERIOD_OPTION,
     maxPods: maxPodsOption(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),

@@ -9,9 +9,9 @@
  */
 
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
-import { ROOK } from "./ceph.ts";
-import { DISK_TIMEOUT } from "./disk-timeout.ts";
-import { LONGHORN } from "./longhorn.ts";
+import { ROOK_DATASTORE } from "./ceph.ts";
+import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
+import { LONGHORN_DATASTORE } from "./longhorn.ts";
 import {
   type ManagementPlaneDefaults,
   type Platform,
@@ -154,7 +154,7 @@ export const maxPodsOption = (otherwise: SourcedDefault): PlatformOption =>
  * The automatic recovery methods of KubeVirt: self-remediation, fence agents, and the rescheduling of
  * stateless pods without fencing.
  */
-export const AUTOMATIC_RECOVERY_METHODS: RecoveryOrRebalancingMethods = {
+export const KUBEVIRT_AUTO_RECOVERY_METHODS: RecoveryOrRebalancingMethods = {
   "self-remediation": {
     does: "A failed or unreachable node reboots itself, and its VMs restart on other nodes after about 9 min.",
     recovery: {
@@ -214,7 +214,7 @@ export const AUTOMATIC_RECOVERY_METHODS: RecoveryOrRebalancingMethods = {
  * The recovery method `none`, in which the VMs of a failed node stay down until the node returns. By default,
  * they then start automatically.
  */
-export const NO_RESTART_RECOVERY = noRecovery(
+export const KUBEVIRT_NO_RESTART_RECOVERY = noRecovery(
   "kubevirt user guide: the run strategy Always restarts a VM, whereas Manual does not",
   true,
 );
@@ -231,10 +231,10 @@ const NODE_DELETION = { preparation: "0s", podRemoval: "40s..80s", forcedDetach:
  * recovery, the VMs would stay off until the node is repaired, about a day later. Real operators would not
  * wait, so this method is the default.
  */
-export const MANUAL_RECOVERY = {
+export const KUBEVIRT_MANUAL_RECOVERY = {
   ...RECOVERY_BY_RESPONDERS,
   settings: {
-    ...NO_RESTART_RECOVERY.settings,
+    ...KUBEVIRT_NO_RESTART_RECOVERY.settings,
     "delete-node": platformOption(
       assumed(
         false,
@@ -304,7 +304,7 @@ export const kubevirt: Platform = {
       backOff: sourced("10s", BACKOFF),
       retryEvery: sourced("300s", BACKOFF),
       ...RESPONDER_TIMES,
-      diskTimeout: DISK_TIMEOUT,
+      diskTimeout: GUEST_DISK_TIMEOUT,
       resumedWithin: sourced(
         "180s",
         "kubevirt, pkg/virt-handler/vm.go ioErrorRetryManager: a guest paused by an I/O error is resumed at growing intervals, at most 180 s",
@@ -369,9 +369,9 @@ export const kubevirt: Platform = {
     },
   },
   recovery: {
-    people: MANUAL_RECOVERY,
-    none: NO_RESTART_RECOVERY,
-    ...AUTOMATIC_RECOVERY_METHODS,
+    people: KUBEVIRT_MANUAL_RECOVERY,
+    none: KUBEVIRT_NO_RESTART_RECOVERY,
+    ...KUBEVIRT_AUTO_RECOVERY_METHODS,
   },
   manualGroupRecovery: MANUAL_RUN_STRATEGY,
   rebalancing: {
@@ -411,7 +411,7 @@ export const kubevirt: Platform = {
       },
     },
   },
-  storage: { ceph: ROOK, longhorn: LONGHORN },
+  storage: { ceph: ROOK_DATASTORE, longhorn: LONGHORN_DATASTORE },
   options: {
     [GRACE]: NODE_GRACE_PERIOD_OPTION,
     maxPods: maxPodsOption(sourced(110, "Kubernetes docs, kubelet configuration: maxPods")),

@@ -5,7 +5,7 @@
 import { assumed, type SourcedDefault, sourced } from "../sourced-default.ts";
 import type { PlatformDatastore } from "./platform.ts";
 import { BACKUP_RESTORE_TIME } from "./server.ts";
-import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE } from "./storage-faults.ts";
+import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE_DEFAULTS } from "./storage-faults.ts";
 
 const SETTING = "longhorn-manager, types/setting.go:";
 
@@ -53,12 +53,12 @@ export const longhornDatastore = (
       5,
       "longhorn-manager, scheduler/replica_scheduler.go FailedReplicaMaxRetryCount: a failed replica is reused at most five times",
     ),
-    ...VOLUME_SALVAGE,
+    ...VOLUME_SALVAGE_DEFAULTS,
   },
 });
 
 /** The Longhorn datastore with Longhorn's own defaults for draining nodes and for restarting guests. */
-export const LONGHORN = longhornDatastore(
+export const LONGHORN_DATASTORE = longhornDatastore(
   sourced("while-available", `${SETTING} node-drain-policy block-if-contains-last-replica`),
   sourced(true, `${SETTING} auto-delete-pod-when-volume-detached-unexpectedly`),
 );

@@ -10,7 +10,7 @@
  */
 
 import { assumed, sourced } from "../sourced-default.ts";
-import { DISK_TIMEOUT } from "./disk-timeout.ts";
+import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
 import type { Platform } from "./platform.ts";
 import { QEMU_MIGRATION } from "./qemu.ts";
 import {
@@ -22,7 +22,7 @@ import {
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
-import { DATASTORE_SALVAGE, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
+import { DATASTORE_SALVAGE_DEFAULTS, GRAY_FAILURE_POLICY } from "./storage-faults.ts";
 
 const VMHA = "magander.se, Acropolis virtual machine high availability part II (2017)";
 const COMMUNITY_HA = "next.nutanix.com 39759, Virtual Machine High Availability (2021)";
@@ -60,7 +60,7 @@ export const nutanix: Platform = {
   policies: {
     recovery: {
       ...RESPONDER_TIMES,
-      diskTimeout: DISK_TIMEOUT,
+      diskTimeout: GUEST_DISK_TIMEOUT,
       concurrencyPerHost: assumed(10, "concurrent tasks per host; no published figure found"),
       handling: assumed("2s..5s", "duration of the power-on task of one VM; no published figure found"),
       restartOnReturn: assumed(true, "VMs that were not restarted on another host start with their host"),
@@ -176,7 +176,7 @@ export const nutanix: Platform = {
         resync: assumed("1m..10m", "only changed data is copied"),
         restore: BACKUP_RESTORE_TIME,
         ...GRAY_FAILURE_POLICY,
-        ...DATASTORE_SALVAGE,
+        ...DATASTORE_SALVAGE_DEFAULTS,
         maintenance: assumed(
           "when-whole",
           `${CHECKS}; ${UPGRADES}: the next controller VM is upgraded when the services of the previous one are stable, which is assumed to include its data`,

@@ -10,7 +10,7 @@
 
 import { assumed, sourced } from "../sourced-default.ts";
 import { cephDatastore, NOOUT_REBUILD_DELAY } from "./ceph.ts";
-import { DISK_TIMEOUT } from "./disk-timeout.ts";
+import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
 import { type Platform, platformOption, type RecoveryOrRebalancingMethods } from "./platform.ts";
 import { LIBVIRT_MIGRATION, migrationTimeoutPerGibText } from "./qemu.ts";
 import {
@@ -151,7 +151,7 @@ export const openstack: Platform = {
         10_000,
         "nova/compute/manager.py: max_concurrent_builds limits new builds, but not evacuations",
       ),
-      diskTimeout: DISK_TIMEOUT,
+      diskTimeout: GUEST_DISK_TIMEOUT,
       whenNoRoom: sourced(
         "operator",
         "nova/conductor/manager.py rebuild_instance: NoValidHost puts the instance in the ERROR state",

@@ -10,7 +10,7 @@
 
 import { assumed, sourced } from "../sourced-default.ts";
 import { cephDatastore, NOOUT_REBUILD_DELAY } from "./ceph.ts";
-import { DISK_TIMEOUT } from "./disk-timeout.ts";
+import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
 import { type Platform, platformOption } from "./platform.ts";
 import { QEMU_MIGRATION } from "./qemu.ts";
 import {
@@ -60,7 +60,7 @@ export const proxmox: Platform = {
         `${DOCS}, start failure policy: max_restart 1 and max_relocate 1 allow two attempts on each of two nodes, 10 s apart; the guest then enters the error state`,
       ),
       ...RESPONDER_TIMES,
-      diskTimeout: DISK_TIMEOUT,
+      diskTimeout: GUEST_DISK_TIMEOUT,
       needsManagement: sourced(true, "pve-docs/pvecm.adoc: without quorum no guest can be started"),
       restartOnReturn: sourced(false, ONBOOT),
     },

@@ -43,7 +43,7 @@ export const HOST_GROUP_DEFAULTS: DefaultTree = {
 const COMMON_GUEST = "typical general-purpose cloud VM with 4 vCPUs and 16 GB (AWS m5.xlarge, Azure D4s)";
 
 /** The defaults for an instance group. */
-export const GUEST_DEFAULTS: DefaultTree = {
+export const INSTANCE_GROUP_DEFAULTS: DefaultTree = {
   cpu: assumed(4, COMMON_GUEST),
   memory: assumed("16GB", COMMON_GUEST),
   start: assumed("30s..100s", "Linux boots in 20 to 60 s, and the kubelet is Ready 10 to 40 s later"),
@@ -74,7 +74,7 @@ export const DEFAULT_CPU_DEMAND = assumed(
 export const HYPERVISOR_DEFAULTS = {
   cluster: { demand: DEFAULT_CPU_DEMAND },
   hosts: HOST_GROUP_DEFAULTS,
-  instances: GUEST_DEFAULTS,
+  instances: INSTANCE_GROUP_DEFAULTS,
 };
 
 /**

@@ -17,7 +17,7 @@ export const GRAY_FAILURE_POLICY = {
  * The defaults for salvaging a volume by hand after all its replicas were unreachable: the chance that this
  * is needed, and its duration.
  */
-export const VOLUME_SALVAGE = {
+export const VOLUME_SALVAGE_DEFAULTS = {
   salvageChance: assumed(
     "1%",
     "a few volumes stay faulted or inaccessible; no published figure found",
@@ -34,7 +34,7 @@ export const VOLUME_SALVAGE = {
  * The defaults for salvaging a striped datastore by hand after all replicas of some of its data were
  * unreachable: the chance that this is needed, and its duration.
  */
-export const DATASTORE_SALVAGE = {
+export const DATASTORE_SALVAGE_DEFAULTS = {
   salvageChance: assumed(
     "5%",
     "some data stays inactive after a cold start; no published figure found",

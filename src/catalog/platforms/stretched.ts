@@ -24,7 +24,7 @@ export const CEPH_STRETCHED_VOTING_RULES: StretchedDatastoreVotingRules = {
 };
 
 /** The defaults for a pair of storage arrays that mirror each other. */
-export const MIRRORED_ARRAYS = {
+export const MIRRORED_ARRAY_DEFAULTS = {
   pause: sourced(
     "15s",
     "NetApp ontap-apps-dbs, SnapMirror active sync failure scenarios: I/O pauses for about 15 s",

@@ -10,7 +10,7 @@
 
 import { majoritySize } from "../../model/structure/terms.ts";
 import { assumed, sourced } from "../sourced-default.ts";
-import { DISK_TIMEOUT } from "./disk-timeout.ts";
+import { GUEST_DISK_TIMEOUT } from "./disk-timeout.ts";
 import {
   type Platform,
   type PlatformDatastore,
@@ -26,7 +26,7 @@ import {
   RECOVERY_BY_RESPONDERS,
   RESPONDER_TIMES,
 } from "./server.ts";
-import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE } from "./storage-faults.ts";
+import { GRAY_FAILURE_POLICY, VOLUME_SALVAGE_DEFAULTS } from "./storage-faults.ts";
 import { VSAN_STRETCHED_VOTING_RULES } from "./stretched.ts";
 
 const BOOK = "vSphere HA deep dive";
@@ -158,7 +158,7 @@ const VSAN_STORE: PlatformDatastore = {
     resync: assumed("1m..10m", "only changed data is copied"),
     restore: BACKUP_RESTORE_TIME,
     ...GRAY_FAILURE_POLICY,
-    ...VOLUME_SALVAGE,
+    ...VOLUME_SALVAGE_DEFAULTS,
     maintenance: sourced(
       "while-available",
       "vSAN 6.5 GUID-73493C3C: the default mode is Ensure accessibility; no source confirms that the next host waits for the previous one to resynchronize",
@@ -183,7 +183,7 @@ export const vsphere: Platform = {
       concurrencyPerLostHost: sourced(100_000, `${BOOK}: only the target hosts limit concurrent restarts`),
       handling: assumed("2s..5s", "duration of the power-on task of one VM; no published figure found"),
       ...RESPONDER_TIMES,
-      diskTimeout: DISK_TIMEOUT,
+      diskTimeout: GUEST_DISK_TIMEOUT,
       whenNoRoom: sourced("wait", `${RESTARTING}: the restart stays pending until capacity is free`),
       restartOnReturn: sourced(false, AUTOSTART),
     },

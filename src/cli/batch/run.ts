@@ -30,7 +30,7 @@ export async function runBatchAndReport(
       resumes: options.resumes,
       signal: interrupt.signal,
       writesReports: options.report,
-      onProgress: options.quiet ? undefined : (now, i) => show(now, progressLabel(members, i)),
+      onProgress: options.quiet ? undefined : (now, i) => show(now, batchProgressLabel(members, i)),
     }),
   ).finally(interrupt.finish);
   if (isPublished || shouldPrintResult(interrupt, options))
@@ -50,7 +50,7 @@ export async function runBatchAndReport(
 }
 
 /** Returns the prefix of the progress line while the scenario with the index `i` runs. */
-export function progressLabel(members: readonly BatchMember[], i: number): string {
+export function batchProgressLabel(members: readonly BatchMember[], i: number): string {
   return `${members[i].model.name} (${i + 1} of ${members.length}): `;
 }
 

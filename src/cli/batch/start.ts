@@ -8,7 +8,7 @@ import { type CompiledInputScenario, checkUniqueScenarioNames } from "../input/s
 import { type RunArguments, runOptionsOf } from "../options/run.ts";
 import { claimDefaultFolder } from "../running/default-folder.ts";
 import { executeShard, totalReplicationsToShard } from "../running/shard.ts";
-import { progressLabel, runBatchAndReport } from "./run.ts";
+import { batchProgressLabel, runBatchAndReport } from "./run.ts";
 
 /**
  * Runs `scenarios` as a batch, or one shard of it. `paths` are the files and folders on the command line, and
@@ -36,7 +36,7 @@ export async function startBatch(
       executeBatchShard(members, shard, {
         folder,
         signal,
-        onProgress: (now, i) => show(now, progressLabel(members, i)),
+        onProgress: (now, i) => show(now, batchProgressLabel(members, i)),
       }),
     );
   }

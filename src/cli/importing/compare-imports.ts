@@ -10,8 +10,8 @@ import {
 import {
   changesBetweenImports,
   type ImportSnapshot,
-  isOnlyChangeKnownStartingHosts,
   newSinglePointMessages,
+  onlyStartingHostsBecameKnown,
 } from "../../import/changes.ts";
 import { describeLostMembers } from "../../import/lost-members.ts";
 import type { ImportComparison } from "../../report/views/import.ts";
@@ -71,7 +71,7 @@ export async function compareImports(
     differences,
     // An estate from an earlier release does not record which host each VM runs on. If that information is
     // the only difference, the site has not changed, so report no failures.
-    failures: isOnlyChangeKnownStartingHosts(changes, before.model, now.model)
+    failures: onlyStartingHostsBecameKnown(changes, before.model, now.model)
       ? []
       : [...lost, ...newSinglePointMessages(before.model, now.model, exempt), ...losses],
   };

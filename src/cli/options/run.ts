@@ -192,7 +192,10 @@ export function withExecutionOptions(command: Command): Command {
  * given without a precision. A scenario in the 0.1.0 format can supply the precision itself, so `groups` is
  * checked for one. Each group holds compiled scenarios that share their run options.
  */
-export function checkRunOptions(options: RunSizeArguments, groups: readonly (readonly Model[])[] = []): void {
+export function checkRunSizeOptions(
+  options: RunSizeArguments,
+  groups: readonly (readonly Model[])[] = [],
+): void {
   const { replications, precision, maxReplications } = options;
   if (replications !== undefined && precision !== undefined) {
     throw new UsageError("--replications and --precision are mutually exclusive; specify only one of them");

@@ -3,7 +3,7 @@
 import { statSync } from "node:fs";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
-import { setReadableFolders } from "../../scenario/load/read-file.ts";
+import { setAllowedFolders } from "../../scenario/load/read-file.ts";
 import { printNote } from "../running/print-error.ts";
 
 const READERS =
@@ -17,7 +17,7 @@ export function addAllowFolderOption(program: Command): void {
       "let scenarios include files from this folder (repeatable)",
       addFolder,
     );
-  program.hook("preAction", (_, command) => setReadableFolders(command.opts().allowFolder ?? []));
+  program.hook("preAction", (_, command) => setAllowedFolders(command.opts().allowFolder ?? []));
 }
 
 function addFolder(folder: string, folders: readonly string[] = []): string[] {

@@ -4,7 +4,7 @@ import { withExecutionOptions } from "./run.ts";
 import { parsePercentage, parseSeed } from "./values.ts";
 import { VARIANT_OPTION } from "./variant.ts";
 
-export interface SearchArguments {
+export interface DesignSearchArguments {
   readonly variant?: string;
   readonly full?: boolean;
   readonly markdown?: boolean;
@@ -23,7 +23,7 @@ export interface SearchArguments {
  * Adds the options that `advise` and `size` share. In the help, `result` names what the command finds, and
  * `details` says what `--full` adds.
  */
-export function withSearchOptions(command: Command, result: string, details: string): Command {
+export function withDesignSearchOptions(command: Command, result: string, details: string): Command {
   command
     .option(...VARIANT_OPTION)
     .addOption(new Option("--full", `also print ${details}`).conflicts(["json", "markdown"]))

@@ -5,7 +5,7 @@ import type { Document } from "../../report/document/document.ts";
 import { jsonText } from "../../report/json/text.ts";
 import { defaultWorkerCount } from "../../runner/pool/default-workers.ts";
 import { version } from "../../version.ts";
-import type { SearchArguments } from "../options/search.ts";
+import type { DesignSearchArguments } from "../options/search.ts";
 import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./interrupt.ts";
 import { writeHtmlReports } from "./pages.ts";
 import { withProgress } from "./progress.ts";
@@ -17,7 +17,7 @@ import { renderForStdout } from "./render.ts";
  */
 export async function searchAndReport<T extends SearchMetadata>(
   folder: string,
-  options: SearchArguments,
+  options: DesignSearchArguments,
   search: (request: SearchRequest) => Promise<T>,
   view: (result: T, written: string | undefined) => Document,
 ): Promise<void> {

@@ -1,5 +1,5 @@
 /** Helpers for reading a 0.1.0 scenario as untyped YAML data. */
-import { type Dimension, parseNumberWithUnit } from "../../text/units.ts";
+import { parseNumberWithUnit, type UnitDimension } from "../../text/units.ts";
 
 /** A map from a 0.1.0 scenario file, as untyped YAML data. */
 export type OldYamlMap = { readonly [key: string]: unknown };
@@ -50,7 +50,7 @@ export function hertzOf(written: unknown): number | undefined {
 }
 
 /** Returns the SI value of a quantity that the grammar has already accepted. */
-export function siValueOf(written: unknown, dimension: Dimension): number {
+export function siValueOf(written: unknown, dimension: UnitDimension): number {
   const parsed = parseNumberWithUnit(String(written), dimension);
   return "value" in parsed ? parsed.value : Number.NaN;
 }

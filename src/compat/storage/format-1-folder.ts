@@ -7,7 +7,7 @@ import { z } from "zod";
 import { entryExists, textOfFile } from "../../storage/folder/entries.ts";
 import {
   CHECKSUMS_FILE,
-  REFERENCED_FILES_FILE,
+  REFERENCED_FILES_BUNDLE,
   RUN_MANIFEST_FILE,
   SCENARIO_FILE,
 } from "../../storage/run-folder.ts";
@@ -30,7 +30,7 @@ export function format1FileNames(folder: string): string[] | undefined {
   return [
     RUN_MANIFEST_FILE,
     ...Object.keys(run.tables),
-    ...[SCENARIO_FILE, REFERENCED_FILES_FILE].filter((name) => entryExists(join(folder, name))),
+    ...[SCENARIO_FILE, REFERENCED_FILES_BUNDLE].filter((name) => entryExists(join(folder, name))),
     ...run.variants.map((variant) => `${variant.folder}/${CHECKSUMS_FILE}`),
   ].sort();
 }

@@ -1,9 +1,14 @@
 /** The migration of tables from format 1 (quorate 0.1.0) to format 2. */
 
-import { type OpenTableReader, withConstantColumn, withCopiedColumn } from "../../storage/table-source.ts";
+import { type TableBatchReader, withConstantColumn, withCopiedColumn } from "../../storage/table-source.ts";
 import { BRANCH_COLUMN, COMPONENT_COLUMN, WEIGHT_COLUMN } from "../../tables/schemas/columns.ts";
 import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
-import { DIFFERENCES, INCIDENTS, OUTAGES, PARTS } from "../../tables/tables.ts";
+import {
+  DIFFERENCES_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  INCIDENTS_TABLE,
+  OUTAGES_TABLE,
+} from "../../tables/tables.ts";
 import { DEPRECATED_COMPONENT_COLUMN } from "./old-columns.ts";
 
 /**
@@ -12,19 +17,19 @@ import { DEPRECATED_COMPONENT_COLUMN } from "./old-columns.ts";
  * - The importance-sampling weight is 1 and there is no branch, because 0.1.0 had only plain Monte Carlo.
  * - Values that 0.1.0 did not record are null.
  */
-export function tableFromFormat1(source: OpenTableReader, table: string): OpenTableReader {
+export function tableFromFormat1(source: TableBatchReader, table: string): TableBatchReader {
   const hasComponent = source.columns.some(({ name }) => name === DEPRECATED_COMPONENT_COLUMN.name);
   const renamed = hasComponent
     ? withCopiedColumn(source, COMPONENT_COLUMN, DEPRECATED_COMPONENT_COLUMN.name)
     : source;
   switch (table) {
-    case OUTAGES.name:
-    case INCIDENTS.name:
+    case OUTAGES_TABLE.name:
+    case INCIDENTS_TABLE.name:
       return withConstantColumn(withConstantColumn(renamed, BRANCH_COLUMN), WEIGHT_COLUMN, 1);
-    case PARTS.name:
-      return withConstantColumn(renamed, notRecorded(PARTS, "direct_s"));
-    case DIFFERENCES.name:
-      return withConstantColumn(renamed, notRecorded(DIFFERENCES, "chance_better"));
+    case FAILED_COMPONENTS_TABLE.name:
+      return withConstantColumn(renamed, notRecorded(FAILED_COMPONENTS_TABLE, "direct_s"));
+    case DIFFERENCES_TABLE.name:
+      return withConstantColumn(renamed, notRecorded(DIFFERENCES_TABLE, "chance_better"));
     default:
       return renamed;
   }

@@ -2,7 +2,7 @@
 
 import { COMPONENT_COLUMN } from "../../tables/schemas/columns.ts";
 import type { ColumnDefinition, TableDefinition } from "../../tables/table.ts";
-import { CUT_SETS, REPLICATIONS } from "../../tables/tables.ts";
+import { CUT_SETS_TABLE, REPLICATIONS_TABLE } from "../../tables/tables.ts";
 
 export const DEPRECATED_COMPONENT_COLUMN = {
   ...COMPONENT_COLUMN,
@@ -35,7 +35,7 @@ export function withDeprecatedComponentField<Row extends { readonly part: string
  * replications and cut sets change. The counts are exact only for plain Monte Carlo runs.
  */
 export function withWholeOutageCounts<T extends TableDefinition>(table: T): T {
-  if (table.name !== REPLICATIONS.name && table.name !== CUT_SETS.name) return table;
+  if (table.name !== REPLICATIONS_TABLE.name && table.name !== CUT_SETS_TABLE.name) return table;
   const columns = table.columns.map((column) =>
     column.name === "outages" ? { ...column, storedAs: "uint32" } : column,
   );

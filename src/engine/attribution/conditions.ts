@@ -6,15 +6,15 @@ import { NONE } from "../../kernel/none.ts";
 import {
   COMPONENT_CONDITIONS,
   type ComponentCondition,
-  type Moment,
-  type MomentChanges,
+  type SiteMoment,
+  type SiteMomentChanges,
 } from "../../model/moment.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { EventName } from "../mechanisms/events.ts";
 import type { DegradationTracker } from "../mechanisms/overload/degradation.ts";
 import { HOST_UP, INSTANCE_LOST, INSTANCE_OFF, INSTANCE_STARTING } from "../state/phases.ts";
-import { DETECTION_PHASE, OPERATOR, RESTART_PHASE } from "./phases.ts";
+import { DETECTION_PHASE, OPERATOR_PHASE, RESTART_PHASE } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
 /** The display status for each state of a host, indexed by the `HOST_*` constants of state.ts. */
@@ -74,7 +74,7 @@ export class DisplayStatusTracker {
    * The display status and host that were last recorded for each component. Comparing them with the current
    * state reveals what has changed.
    */
-  private readonly recorded: Moment;
+  private readonly recorded: SiteMoment;
   /**
    * Holds 1 for each instance that is migrating. Time spent queued before the migration starts does not
    * count.
@@ -142,7 +142,7 @@ export class DisplayStatusTracker {
   }
 
   /** Returns a snapshot of the current display status and host of every component. */
-  moment(): Moment {
+  moment(): SiteMoment {
     const { conditions, hosts } = this.recorded;
     return {
       conditions: conditions.map((_, part) => COMPONENT_CONDITIONS.indexOf(this.of(part))),
@@ -172,7 +172,7 @@ export class DisplayStatusTracker {
    * Returns and clears the changes in the components' displayed status, such as from "booting" to "up",
    * recorded since the previous call.
    */
-  take(): MomentChanges {
+  take(): SiteMomentChanges {
     const rows = this.rows;
     this.rows = [];
     const column = (index: number) => rows.map((row) => row[index]);
@@ -227,7 +227,7 @@ export class DisplayStatusTracker {
   private ofLost(instance: number): ComponentCondition {
     const phase = this.reasons.instancePhase[instance];
     if (phase === DETECTION_PHASE) return "lost";
-    if (phase === OPERATOR) return "needs-people";
+    if (phase === OPERATOR_PHASE) return "needs-people";
     return phase === RESTART_PHASE ? "queued" : "stranded";
   }
 }

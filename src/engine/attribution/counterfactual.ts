@@ -13,14 +13,14 @@ import type { ClusterState } from "../state/state.ts";
 import type { DownMemberTracker } from "./members.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 import { STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
-import type { RequirementCache } from "./terms.ts";
+import type { ServiceRequirementCache } from "./terms.ts";
 
 export class CounterfactualEvaluator {
   private readonly model: Model;
   private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
-  private readonly terms: RequirementCache;
+  private readonly terms: ServiceRequirementCache;
   private readonly partOf: (incident: number) => number;
   /**
    * For each component, the sequence number of the last query (a call of `evaluate`) in which the component
@@ -66,7 +66,7 @@ export class CounterfactualEvaluator {
     parts: ComponentNumbering,
     state: ClusterState,
     reasons: DownReasonRecords,
-    terms: RequirementCache,
+    terms: ServiceRequirementCache,
     partOf: (incident: number) => number,
   ) {
     this.model = model;

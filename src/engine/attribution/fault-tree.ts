@@ -10,7 +10,7 @@ import type { ComponentNumbering } from "../../model/parts.ts";
 import type { ClusterState } from "../state/state.ts";
 import type { DownMemberTracker } from "./members.ts";
 import type { DownReasonRecords } from "./reasons.ts";
-import type { RequirementCache } from "./terms.ts";
+import type { ServiceRequirementCache } from "./terms.ts";
 
 /**
  * The maximum number of components in a causal chain from a service to a root cause. Each level of nested
@@ -31,7 +31,7 @@ export class FaultTreeWalker {
   private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
-  private readonly terms: RequirementCache;
+  private readonly terms: ServiceRequirementCache;
   private readonly chain = new Int32Array(CAUSAL_CHAIN_LENGTH_MAX);
   /**
    * For each component, the sequence number (`stamp`) of the last fault tree walk that entered it, so that a
@@ -49,7 +49,7 @@ export class FaultTreeWalker {
     parts: ComponentNumbering,
     state: ClusterState,
     reasons: DownReasonRecords,
-    terms: RequirementCache,
+    terms: ServiceRequirementCache,
   ) {
     this.model = model;
     this.parts = parts;

@@ -11,7 +11,7 @@ import { SortedListSet } from "../../kernel/short-lists.ts";
 import type { Model } from "../../model/model.ts";
 import { allComponentNames, type ComponentNumbering } from "../../model/parts.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { CHAINS, PARTS } from "../../tables/tables.ts";
+import { CAUSAL_CHAINS_TABLE, FAILED_COMPONENTS_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { IncidentObserver } from "../observers/incidents.ts";
 import { type Sectors, sectorsOf } from "../rare-events/sectors.ts";
@@ -31,14 +31,14 @@ import { NO_PHASE, RECOVERY_PHASES } from "./phases.ts";
 import { PlannedDowntimeTracker } from "./planned-times.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 import { SoleCauseFinder } from "./sole-causes.ts";
-import { RequirementCache } from "./terms.ts";
+import { ServiceRequirementCache } from "./terms.ts";
 
 /** The largest number of components for which insertion sort is faster than calling `sort`. */
 const INSERTION_SORT_MAX = 32;
 
 export class OutageAttribution {
-  readonly chains = new TableRowCollector(CHAINS);
-  readonly parts = new TableRowCollector(PARTS);
+  readonly chains = new TableRowCollector(CAUSAL_CHAINS_TABLE);
+  readonly parts = new TableRowCollector(FAILED_COMPONENTS_TABLE);
   readonly planned: PlannedDowntimeTracker;
   /**
    * Whether downtime is attributed at all. It is false in a run that collects only metrics, unless an SLO
@@ -50,7 +50,7 @@ export class OutageAttribution {
   private readonly numbering: ComponentNumbering;
   private readonly incidents: IncidentObserver;
   private readonly partTimes: ComponentFailedTimeTracker;
-  private readonly terms: RequirementCache;
+  private readonly terms: ServiceRequirementCache;
   private readonly tree: FaultTreeWalker;
   private readonly counterfactual: CounterfactualEvaluator;
   private readonly phaseResolver: RecoveryPhaseResolver;
@@ -126,7 +126,7 @@ export class OutageAttribution {
     this.partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
     const soleCauses = new SoleCauseFinder(context, reasons);
-    this.terms = new RequirementCache(model, parts, reasons, {
+    this.terms = new ServiceRequirementCache(model, parts, reasons, {
       soleCauseOf: (part) => soleCauses.of(part),
       equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part),
       originOf: partOf,

@@ -18,7 +18,7 @@ import {
   MANAGEMENT_PHASE,
   MIGRATION_PHASE,
   NO_PHASE,
-  OPERATOR,
+  OPERATOR_PHASE,
   REPAIR_PHASE,
   RESTART_PHASE,
   RESTORE_PHASE,
@@ -26,14 +26,14 @@ import {
   STORAGE_PHASE,
 } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
-import type { RequirementCache } from "./terms.ts";
+import type { ServiceRequirementCache } from "./terms.ts";
 
 export class RecoveryPhaseResolver {
   private readonly model: Model;
   private readonly parts: ComponentNumbering;
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
-  private readonly terms: RequirementCache;
+  private readonly terms: ServiceRequirementCache;
   /**
    * The cluster for which `nearestHostPhase` last computed its result. That result is cached in `nearest` and
    * reused until the cluster or `moment` changes.
@@ -47,7 +47,7 @@ export class RecoveryPhaseResolver {
     parts: ComponentNumbering,
     state: ClusterState,
     reasons: DownReasonRecords,
-    terms: RequirementCache,
+    terms: ServiceRequirementCache,
   ) {
     this.model = model;
     this.state = state;
@@ -133,7 +133,7 @@ export class RecoveryPhaseResolver {
   }
 
   private phaseOfQuorum(quorum: number): RecoveryPhase {
-    if (this.reasons.awaitsResponder[quorum] === 1) return OPERATOR;
+    if (this.reasons.awaitsResponder[quorum] === 1) return OPERATOR_PHASE;
     const reason = this.reasons.ofQuorum(quorum);
     switch (reason) {
       case "restore":
@@ -216,7 +216,9 @@ export class RecoveryPhaseResolver {
     const cluster = this.state.clusterOf(instance);
     const host = reasons.instanceHost[instance];
     if (reasons.detectsGhosts[cluster] === 1)
-      return stopsPartitionedInstances(this.model.clusters[cluster].recovery) ? DETECTION_PHASE : OPERATOR;
+      return stopsPartitionedInstances(this.model.clusters[cluster].recovery)
+        ? DETECTION_PHASE
+        : OPERATOR_PHASE;
     return reasons.isSuspected[host] === 1 && reasons.isAnyHostServing(cluster)
       ? DETECTION_PHASE
       : this.phaseOfHost(host);
@@ -244,7 +246,7 @@ export class RecoveryPhaseResolver {
           : phase;
       case "host": {
         const isDown = host !== NONE && this.reasons.up[host] === 0;
-        if (phase === OPERATOR) return isDown ? Math.max(phase, this.phaseOfHost(host)) : phase;
+        if (phase === OPERATOR_PHASE) return isDown ? Math.max(phase, this.phaseOfHost(host)) : phase;
         return isDown ? this.phaseOfHost(host) : RESTART_PHASE;
       }
       case "capacity":

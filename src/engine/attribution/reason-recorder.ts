@@ -23,7 +23,7 @@ import {
   DETECTION_PHASE,
   MAINTENANCE_PHASE,
   NO_PHASE,
-  OPERATOR,
+  OPERATOR_PHASE,
   REPAIR_PHASE,
   RESTART_PHASE,
   type RecoveryPhase,
@@ -102,7 +102,7 @@ export class DownReasonRecorder extends Listener {
   }
 
   override repairAwaited(process: number): void {
-    this.setProcessPhase(process, OPERATOR);
+    this.setProcessPhase(process, OPERATOR_PHASE);
   }
 
   override repairBegan(process: number): void {
@@ -224,11 +224,11 @@ export class DownReasonRecorder extends Listener {
   }
 
   override operatorCalled(instance: number): void {
-    this.setInstancePhase(instance, OPERATOR);
+    this.setInstancePhase(instance, OPERATOR_PHASE);
   }
 
   override operatorAwaited(instance: number): void {
-    this.setInstancePhase(instance, OPERATOR);
+    this.setInstancePhase(instance, OPERATOR_PHASE);
   }
 
   override instanceStarting(instance: number): void {

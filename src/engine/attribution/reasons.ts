@@ -30,7 +30,7 @@ import {
   DETECTION_PHASE,
   MAINTENANCE_PHASE,
   NO_PHASE,
-  OPERATOR,
+  OPERATOR_PHASE,
   RESTART_PHASE,
   type RecoveryPhase,
   STORAGE_PHASE,
@@ -430,7 +430,7 @@ export class DownReasonRecords {
    */
   private waitsForItsHost(instance: number): boolean {
     const phase = this.instancePhase[instance];
-    if (phase !== DETECTION_PHASE && phase !== OPERATOR) return false;
+    if (phase !== DETECTION_PHASE && phase !== OPERATOR_PHASE) return false;
     return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
   }
 

@@ -3,13 +3,19 @@ import { NONE } from "../../kernel/none.ts";
 import type { PrimaryWaitReason } from "../../model/service-data.ts";
 import { PRIMARY_WAIT_REASONS } from "../../model/service-data.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
-import { ELECTION_PHASE, MANAGEMENT_PHASE, OPERATOR, RESTORE_PHASE, type RecoveryPhase } from "./phases.ts";
+import {
+  ELECTION_PHASE,
+  MANAGEMENT_PHASE,
+  OPERATOR_PHASE,
+  RESTORE_PHASE,
+  type RecoveryPhase,
+} from "./phases.ts";
 
 const PHASE_OF_WAIT: Readonly<Record<PrimaryWaitReason, RecoveryPhase>> = {
   failover: ELECTION_PHASE,
   switchover: ELECTION_PHASE,
   standby: ELECTION_PHASE,
-  responders: OPERATOR,
+  responders: OPERATOR_PHASE,
   dependency: MANAGEMENT_PHASE,
   restore: RESTORE_PHASE,
   restart: ELECTION_PHASE,
@@ -71,12 +77,12 @@ export class PrimaryLossRecords {
   }
 
   waiting(service: number, wait: PrimaryWaitReason, primary: number, incident: number): void {
-    // If responders perform the failover manually, the service stays in the `OPERATOR` phase during the
+    // If responders perform the failover manually, the service stays in the `OPERATOR_PHASE` phase during the
     // failover.
-    const isManual = wait === "failover" && this.isWaiting(service) && this.phase[service] === OPERATOR;
+    const isManual = wait === "failover" && this.isWaiting(service) && this.phase[service] === OPERATOR_PHASE;
     this.incident[service] = incident;
     this.primary[service] = primary;
-    this.phase[service] = isManual ? OPERATOR : PHASE_OF_WAIT[wait];
+    this.phase[service] = isManual ? OPERATOR_PHASE : PHASE_OF_WAIT[wait];
     this.wait[service] = PRIMARY_WAIT_REASONS.indexOf(wait);
   }
 

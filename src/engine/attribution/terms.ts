@@ -13,12 +13,12 @@ import { NO_PHASE, type RecoveryPhase } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 
 /** A k-of-n requirement of a service, which is met while at least `need` of its components are up. */
-export interface RequirementState {
+export interface ServiceRequirementState {
   readonly need: number;
   readonly members: DownMemberTracker;
   /**
-   * The index of this requirement's `members` tracker in the array `RequirementCache.members`. Requirements
-   * over the same components share one tracker.
+   * The index of this requirement's `members` tracker in the array `ServiceRequirementCache.members`.
+   * Requirements over the same components share one tracker.
    */
   readonly index: number;
 }
@@ -46,12 +46,12 @@ export interface DownReasonCallbacks {
   clusterPhaseOf(cluster: number): RecoveryPhase;
 }
 
-export class RequirementCache {
+export class ServiceRequirementCache {
   private readonly parts: ComponentNumbering;
   private readonly reasons: DownReasonRecords;
   private readonly explainer: DownReasonCallbacks;
-  private readonly ofService: readonly (readonly RequirementState[])[];
-  private readonly ofCluster: readonly RequirementState[];
+  private readonly ofService: readonly (readonly ServiceRequirementState[])[];
+  private readonly ofCluster: readonly ServiceRequirementState[];
   private readonly members: DownMemberTracker[] = [];
   /**
    * For each tracker in `members`, 1 if the tracker is updated on every change, or 0 if it is stale and will
@@ -98,7 +98,7 @@ export class RequirementCache {
     this.explainer = explainer;
     const occurrences = Array.from({ length: parts.count }, (): number[] => []);
     const indices = new Map<string, number>();
-    const termOf = (need: number, memberParts: Int32Array): RequirementState => {
+    const termOf = (need: number, memberParts: Int32Array): ServiceRequirementState => {
       const key = memberParts.join();
       const index = indices.get(key) ?? this.members.length;
       if (index === this.members.length) {
@@ -150,7 +150,7 @@ export class RequirementCache {
   }
 
   /** Returns the state of a service's k-of-n requirements as of the latest `update`. */
-  of(service: number): readonly RequirementState[] {
+  of(service: number): readonly ServiceRequirementState[] {
     const terms = this.ofService[service];
     for (let i = 0; i < terms.length; i++)
       if (this.isCurrent[terms[i].index] === 0) this.explainAll(terms[i].index);

@@ -3,7 +3,7 @@
 import type { Mechanisms } from "../mechanisms/all.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
-import { TARGET_HOST_LOST } from "../mechanisms/migration/outcomes.ts";
+import { MIGRATION_TARGET_LOST } from "../mechanisms/migration/outcomes.ts";
 import { capacityChangeNotifiers } from "./shared.ts";
 
 export function instanceEventHandlers(context: MechanismContext, mechanisms: Mechanisms): EventHandlers {
@@ -74,7 +74,7 @@ export function instanceEventHandlers(context: MechanismContext, mechanisms: Mec
     },
 
     migrationEnded(instance, _source, target, _reason, outcome) {
-      if (outcome === TARGET_HOST_LOST) lostTargets.migrationFailed(instance, target);
+      if (outcome === MIGRATION_TARGET_LOST) lostTargets.migrationFailed(instance, target);
     },
 
     targetPodRemoved: (instance) => maintenance.instanceUnblocked(instance),

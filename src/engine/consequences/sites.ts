@@ -8,7 +8,7 @@ import type { Mechanisms } from "../mechanisms/all.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 import type { PrimaryRoleDispatcher } from "../mechanisms/failover/data-services.ts";
-import type { Partitions } from "../mechanisms/sites/partitions.ts";
+import type { PartitionResolver } from "../mechanisms/sites/partitions.ts";
 
 export function siteEventHandlers(
   context: MechanismContext,
@@ -20,7 +20,7 @@ export function siteEventHandlers(
   ];
 }
 
-function partitionConsequences({ parts }: MechanismContext, partitions: Partitions): EventHandlers {
+function partitionConsequences({ parts }: MechanismContext, partitions: PartitionResolver): EventHandlers {
   const wake = (): void => partitions.wake();
   const wakeIfPartitioned = (): void => {
     if (partitions.map.isPartitioned) partitions.wake();
@@ -57,7 +57,7 @@ function partitionConsequences({ parts }: MechanismContext, partitions: Partitio
 function dataConsequences(
   { model, parts }: MechanismContext,
   data: PrimaryRoleDispatcher,
-  partitions?: Partitions,
+  partitions?: PartitionResolver,
 ): EventHandlers {
   const { sharedDisks } = data;
   const replicasChanged = (): void => data.volumes.replicasChanged();

@@ -81,7 +81,7 @@ export function withAmpleHosts(model: Model, placement: SampledPlacement): Model
  * A failure for a peak load test: hosts and domains that fail together, and scripted events that run at the
  * same time.
  */
-export interface TestedFailure {
+export interface PeakLoadFailure {
   /** The hosts and domains to fail. */
   readonly points: readonly { readonly kind: "host" | "domain"; readonly index: number }[];
   /** The events to run, as indexes into `Model.script`. */
@@ -149,7 +149,7 @@ export class PeakLoadTest {
    * Applies `failure` to the healthy site and never repairs it. Returns the final condition of each of
    * `services`.
    */
-  run({ points, events }: TestedFailure, services: readonly number[]): PeakLoadServiceStatus[] {
+  run({ points, events }: PeakLoadFailure, services: readonly number[]): PeakLoadServiceStatus[] {
     const simulation = this.#simulation;
     const all = [
       ...points.flatMap(({ kind, index }) => this.#eventOf.get(`${kind} ${index}`) ?? []),

@@ -48,7 +48,7 @@ import { BmcPower } from "./recovery/bmc-power.ts";
 import { HostFailureDetection } from "./recovery/detection.ts";
 import { DisabledHosts } from "./recovery/disabled-hosts.ts";
 import { HostEviction } from "./recovery/host-eviction.ts";
-import { HealthyHostGate } from "./recovery/host-health.ts";
+import { MinHealthyHostsCheck } from "./recovery/host-health.ts";
 import { HostIsolationResponse } from "./recovery/isolation.ts";
 import { LockTakeover } from "./recovery/lock-takeover.ts";
 import { SelfRemediationPeerCheck } from "./recovery/peer-check.ts";
@@ -60,7 +60,7 @@ import { StoppedVmEvacuation } from "./recovery/stopped-vms.ts";
 import { StorageLossResponse } from "./recovery/storage-loss.ts";
 import { Responders } from "./responders/responders.ts";
 import { ServiceEvaluator } from "./services.ts";
-import { Partitions } from "./sites/partitions.ts";
+import { PartitionResolver } from "./sites/partitions.ts";
 import { HangingGuests } from "./storage/hanging-guests.ts";
 import { Volumes } from "./storage/volumes.ts";
 
@@ -83,7 +83,7 @@ export function createMechanisms(context: MechanismContext) {
   const instances = new InstanceLifecycle(context);
   const placement = new HostSelector(context);
   const admission = new AdmissionControl(context);
-  const health = new HealthyHostGate(context);
+  const health = new MinHealthyHostsCheck(context);
   const power = new BmcPower(context, dependencies);
   const races = new AntiAffinityRaces(context, placement);
   const preemptions = new VmPreemptionPlanner(context, placement);
@@ -172,7 +172,7 @@ export function createMechanisms(context: MechanismContext) {
     restart,
   });
   const partitions = hasSiteLinksOrVoters(context.model)
-    ? new Partitions(context, {
+    ? new PartitionResolver(context, {
         dependencies,
         impairments,
         quorums,

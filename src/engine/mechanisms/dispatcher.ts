@@ -17,18 +17,18 @@ export abstract class Listener extends Events {}
 export type EventHandlers = Partial<Events> & { readonly [key: symbol]: never };
 
 /** Anything that `connectListeners` can deliver events to. */
-export type Subscriber = Listener | EventHandlers;
+export type EventSubscriber = Listener | EventHandlers;
 
 /** Whether `new Function` may be used. Outside Node, a content security policy commonly forbids it. */
 const CAN_GENERATE_CODE = "process" in globalThis;
 
 /** Returns whether `subscriber` has a handler for the event `name`, other than the inherited empty method. */
-export function hasHandlerFor(subscriber: Subscriber, name: EventName): boolean {
+export function hasHandlerFor(subscriber: EventSubscriber, name: EventName): boolean {
   return subscriber[name] !== undefined && subscriber[name] !== Events.prototype[name];
 }
 
 /** Makes each method of `events` call, in order, the `listeners` that handle that event. */
-export function connectListeners(events: Events, listeners: readonly Subscriber[]): void {
+export function connectListeners(events: Events, listeners: readonly EventSubscriber[]): void {
   for (const name of EVENT_NAMES) {
     const subscribers = listeners.filter((listener) => hasHandlerFor(listener, name));
     const value = (CAN_GENERATE_CODE ? generatedDispatcher : loopingDispatcher)(name, subscribers);
@@ -38,7 +38,7 @@ export function connectListeners(events: Events, listeners: readonly Subscriber[
   }
 }
 
-type DispatcherFactory = (...subscribers: Subscriber[]) => unknown;
+type DispatcherFactory = (...subscribers: EventSubscriber[]) => unknown;
 
 /**
  * Caches the generated factories by source text. Simulations that share a factory also share its optimized
@@ -50,7 +50,7 @@ const factories = new Map<string, DispatcherFactory>();
  * Generates a dispatcher for the event `name` with one call site per listener, which the JavaScript engine
  * can inline. Without this, the machine-repair benchmark is a fifth slower.
  */
-function generatedDispatcher(name: EventName, subscribers: readonly Subscriber[]): unknown {
+function generatedDispatcher(name: EventName, subscribers: readonly EventSubscriber[]): unknown {
   const details = Array.from({ length: Events.prototype[name].length }, (_, index) => `detail${index}`).join(
     ", ",
   );
@@ -66,7 +66,7 @@ function generatedDispatcher(name: EventName, subscribers: readonly Subscriber[]
  * Returns a dispatcher for the event `name` that loops over the listeners, for use where code cannot be
  * generated.
  */
-function loopingDispatcher(name: EventName, subscribers: readonly Subscriber[]): unknown {
+function loopingDispatcher(name: EventName, subscribers: readonly EventSubscriber[]): unknown {
   const methods = subscribers.map((listener) => listener[name] as (...details: unknown[]) => void);
   return (...details: unknown[]) => {
     for (let i = 0; i < methods.length; i++) methods[i].apply(subscribers[i], details);

@@ -29,7 +29,7 @@ export class Events extends SiteEvents {
   incidentOpened(_cause: number, _part: number): void {}
   /**
    * Records an event that appears in the timeline, but to which no mechanism reacts. `_subject` is the index
-   * of the component concerned, and `_at` is an optional second component (see `EventPhrase.on`).
+   * of the component concerned, and `_at` is an optional second component (see `TimelineEventDefinition.on`).
    */
   noted(_event: TimelineEvent, _subject: number, _at?: number): void {}
 

@@ -8,7 +8,7 @@ import type { JournaledTimes } from "../../kernel/times.ts";
 import type { Model } from "../../model/model.ts";
 import { sum } from "../../statistics/sum.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { ACTIVITY } from "../../tables/tables.ts";
+import { ACTIVITY_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import {
@@ -20,12 +20,12 @@ import {
 import { Stopwatches } from "./stopwatches.ts";
 
 type Counter = Exclude<
-  Extract<(typeof ACTIVITY.columns)[number], { readonly type: "uint32" }>["name"],
+  Extract<(typeof ACTIVITY_TABLE.columns)[number], { readonly type: "uint32" }>["name"],
   "replication" | "incidents"
 >;
 
 /** The names of the activity table's counter columns, in table order. */
-export const ACTIVITY_COUNTERS = ACTIVITY.columns
+export const ACTIVITY_COUNTERS = ACTIVITY_TABLE.columns
   .filter(({ name, type }) => type === "uint32" && name !== "replication" && name !== "incidents")
   .map(({ name }) => name as Counter);
 
@@ -39,7 +39,7 @@ const COUNTER = Object.fromEntries(ACTIVITY_COUNTERS.map((name, index) => [name,
 const NOT_STRANDED = -1;
 
 export class ActivityObserver extends Listener {
-  readonly rows = new TableRowCollector(ACTIVITY);
+  readonly rows = new TableRowCollector(ACTIVITY_TABLE);
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly counts: Float64Array;

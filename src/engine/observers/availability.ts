@@ -12,7 +12,7 @@ import { scriptedCauses } from "../../model/causes/planned-work.ts";
 import type { Model } from "../../model/model.ts";
 import { builtInCauseIndex } from "../../model/parts.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import { OUTAGES_TABLE, REPLICATIONS_TABLE } from "../../tables/tables.ts";
 import type { OutageAttribution } from "../attribution/outage-attribution.ts";
 import { RECOVERY_PHASES } from "../attribution/phases.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
@@ -35,12 +35,12 @@ export const STATISTICS_PER_SERVICE = 4;
 
 /** For each recovery phase, the position of its column in the outages table. */
 const PHASE_COLUMNS = RECOVERY_PHASES.map((phase) =>
-  OUTAGES.columns.findIndex(({ name }) => name === `${phase}_s`),
+  OUTAGES_TABLE.columns.findIndex(({ name }) => name === `${phase}_s`),
 );
 
 export class AvailabilityObserver extends Listener {
-  readonly outages = new TableRowCollector(OUTAGES);
-  readonly totals = new TableRowCollector(REPLICATIONS);
+  readonly outages = new TableRowCollector(OUTAGES_TABLE);
+  readonly totals = new TableRowCollector(REPLICATIONS_TABLE);
   /** The weighted degraded time of each service in this replication, which `DegradedTimeObserver` adds to. */
   readonly degraded: Float64Array;
   readonly recovery: RecoveryTotalsAccumulator;

@@ -5,7 +5,7 @@
 
 import { LOSSY_RECOVERIES, type LossyRecovery } from "../../model/service-data.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { LOSSES } from "../../tables/tables.ts";
+import { DATA_LOSSES_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { IncidentObserver } from "./incidents.ts";
@@ -13,7 +13,7 @@ import type { RecoveryTotalsAccumulator } from "./recovery-totals.ts";
 import type { NominalPathOutageRecorder } from "./unforced-rows.ts";
 
 export class DataLossObserver extends Listener {
-  readonly rows = new TableRowCollector(LOSSES);
+  readonly rows = new TableRowCollector(DATA_LOSSES_TABLE);
   private readonly context: MechanismContext;
   private readonly incidents: IncidentObserver;
   private readonly totals: RecoveryTotalsAccumulator;

@@ -9,7 +9,7 @@ import type { Model } from "../../model/model.ts";
 import { OVERLOAD_RESOURCES } from "../../model/overload.ts";
 import { causeNames } from "../../model/parts.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { DEGRADED } from "../../tables/tables.ts";
+import { DEGRADED_TIME_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import { incidentOfShortage, resourceOfShortage } from "../mechanisms/overload/shortage.ts";
@@ -17,7 +17,7 @@ import type { CurrentSamplePath } from "../state/path.ts";
 import type { IncidentObserver } from "./incidents.ts";
 
 export class DegradedTimeObserver extends Listener {
-  readonly rows = new TableRowCollector(DEGRADED);
+  readonly rows = new TableRowCollector(DEGRADED_TIME_TABLE);
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly path: CurrentSamplePath;

@@ -11,7 +11,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { JournaledTimes } from "../../kernel/times.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { INCIDENTS } from "../../tables/tables.ts";
+import { INCIDENTS_TABLE } from "../../tables/tables.ts";
 import type { ComponentFailedTimeTracker } from "../attribution/part-times.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -19,7 +19,7 @@ import type { CurrentSamplePath } from "../state/path.ts";
 import { RowUndoLog } from "./row-undo-log.ts";
 
 export class IncidentObserver extends Listener {
-  readonly rows = new TableRowCollector(INCIDENTS);
+  readonly rows = new TableRowCollector(INCIDENTS_TABLE);
   private readonly engine: Engine;
   private readonly partTimes: ComponentFailedTimeTracker;
   private readonly parts: ComponentNumbering;

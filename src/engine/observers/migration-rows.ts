@@ -1,13 +1,13 @@
 /** Records one table row for each live migration that started, whether or not it succeeded. */
 import type { Engine } from "../../kernel/engine.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { MIGRATIONS } from "../../tables/tables.ts";
+import { LIVE_MIGRATIONS_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { MigrationOutcome, MigrationReason } from "../mechanisms/migration/outcomes.ts";
 
 export class MigrationObserver extends Listener {
-  readonly rows = new TableRowCollector(MIGRATIONS);
+  readonly rows = new TableRowCollector(LIVE_MIGRATIONS_TABLE);
   private readonly engine: Engine;
 
   constructor({ engine }: MechanismContext) {

@@ -11,7 +11,7 @@ import { ComponentFailedTimeTracker } from "../attribution/part-times.ts";
 import { DownReasonRecorder } from "../attribution/reason-recorder.ts";
 import { DownReasonRecords, type VolumeHolderLookup } from "../attribution/reasons.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
-import { type EventHandlers, hasHandlerFor, type Subscriber } from "../mechanisms/dispatcher.ts";
+import { type EventHandlers, type EventSubscriber, hasHandlerFor } from "../mechanisms/dispatcher.ts";
 import { EVENT_NAMES } from "../mechanisms/events.ts";
 import { ActivityObserver } from "./activity.ts";
 import { AvailabilityObserver } from "./availability.ts";
@@ -28,7 +28,7 @@ export interface ObserversSnapshot {
 
 export class Observers {
   /** The observers' event listeners, in the order in which they must be notified. */
-  readonly listeners: readonly Subscriber[];
+  readonly listeners: readonly EventSubscriber[];
   readonly reasons: DownReasonRecords;
   private readonly partTimes: ComponentFailedTimeTracker;
   readonly incidents: IncidentObserver;

@@ -8,7 +8,7 @@ import type { Engine } from "../../kernel/engine.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { VIOLATIONS } from "../../tables/tables.ts";
+import { RULE_VIOLATIONS_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { PlacementRuleTracker } from "../state/rules.ts";
@@ -17,7 +17,7 @@ import type { IncidentObserver } from "./incidents.ts";
 const NEVER = -1;
 
 export class RuleViolationObserver extends Listener {
-  readonly rows = new TableRowCollector(VIOLATIONS);
+  readonly rows = new TableRowCollector(RULE_VIOLATIONS_TABLE);
   private readonly model: Model;
   private readonly engine: Engine;
   private readonly incidents: IncidentObserver;

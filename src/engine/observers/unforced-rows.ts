@@ -4,11 +4,11 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { UNFORCED } from "../../tables/tables.ts";
+import { UNFORCED_OUTAGES_TABLE } from "../../tables/tables.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 
 export class NominalPathOutageRecorder {
-  readonly rows = new TableRowCollector(UNFORCED);
+  readonly rows = new TableRowCollector(UNFORCED_OUTAGES_TABLE);
   private readonly path: CurrentSamplePath;
 
   constructor(path: CurrentSamplePath) {

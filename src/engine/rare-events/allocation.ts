@@ -9,7 +9,7 @@
  * The code uses plain loops for speed, because the workers wait for it and a model can have thousands of
  * statistics.
  */
-import { REWEIGHTING_ROUNDS } from "./tuning.ts";
+import { BRANCH_ALLOCATION_ITERATIONS } from "./tuning.ts";
 
 /**
  * Returns the number of branches for each cell that minimizes the largest relative variance of any statistic,
@@ -25,7 +25,7 @@ export function minimaxBranchAllocation(
   const varying = values.filter((meanSquares) => cells.some((cell) => meanSquares[cell] !== 0));
   const weights = new Float64Array(varying.length).fill(1);
   const branches = new Float64Array(expected.length);
-  for (let round = 0; round < REWEIGHTING_ROUNDS; round++) {
+  for (let round = 0; round < BRANCH_ALLOCATION_ITERATIONS; round++) {
     const squares = new Float64Array(expected.length);
     for (let statistic = 0; statistic < varying.length; statistic++)
       addWeighted(squares, varying[statistic], weights[statistic], cells);

@@ -8,7 +8,7 @@ import { sectorsByFailureSource, sectorsOf } from "./sectors.ts";
 import type { FailureClass } from "./source-classes.ts";
 
 /** The failures of one class that one clock forces. Each forced failure starts a branch. */
-export interface ForcedFailureStream extends Pick<FailureClass, "name" | "members" | "rates" | "rate"> {
+export interface BranchStream extends Pick<FailureClass, "name" | "members" | "rates" | "rate"> {
   /**
    * The index of the clock that forces these failures. A sector's clock has the sector's index, and the
    * shared clock comes after the last sector.
@@ -20,9 +20,9 @@ export interface ForcedFailureStream extends Pick<FailureClass, "name" | "member
 }
 
 /** Returns the branch streams of the `classes` of `model`, ordered by clock. */
-export function branchStreamsOf(model: Model, classes: readonly FailureClass[]): ForcedFailureStream[] {
+export function branchStreamsOf(model: Model, classes: readonly FailureClass[]): BranchStream[] {
   const { count, names } = sectorsOf(model);
-  const whole = (clock: number): ForcedFailureStream[] =>
+  const whole = (clock: number): BranchStream[] =>
     classes.map(({ name, members, rates, rate }, sourceClass) => ({
       name,
       members,
@@ -59,7 +59,7 @@ export function branchStreamsOf(model: Model, classes: readonly FailureClass[]):
 
 /** Picks a member of a branch stream in proportion to its mean rate. `uniform` is a draw from [0, 1). */
 export function pickMemberByRate(
-  { members, rates, rate }: Pick<ForcedFailureStream, "members" | "rates" | "rate">,
+  { members, rates, rate }: Pick<BranchStream, "members" | "rates" | "rate">,
   uniform: number,
 ): number {
   let left = uniform * rate;

@@ -4,8 +4,12 @@
  * own random numbers, so model variants are compared under the same failures (common random numbers).
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
-import { type LowDiscrepancySequence, SEQUENCE_DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
-import { BRANCHES_PER_HALVING } from "./tuning.ts";
+import {
+  BRANCH_CHOICE_DIMENSIONS,
+  type LowDiscrepancySequence,
+  weylElement,
+} from "./low-discrepancy-sequence.ts";
+import { SUB_BRANCHES_PER_RATE_HALVING } from "./tuning.ts";
 
 export class BranchCountdowns {
   /**
@@ -15,7 +19,7 @@ export class BranchCountdowns {
   readonly counts: Int32Array;
   /**
    * For each branch stream, the factor on its planned branching rate. It starts at 1 and halves repeatedly
-   * during a long branch (see `BRANCHES_PER_HALVING`).
+   * during a long branch (see `SUB_BRANCHES_PER_RATE_HALVING`).
    */
   readonly scales: Float64Array;
   /**
@@ -51,11 +55,11 @@ export class BranchCountdowns {
    * already be seeded for that path.
    */
   restart(stream: number, isBranch: boolean): void {
-    this.untilNext[stream] = this.sequence.draw(stream, SEQUENCE_DIMENSIONS.timing);
-    this.memberOffsets[stream] = this.sequence.draw(stream, SEQUENCE_DIMENSIONS.member);
-    this.repairOffsets[stream] = this.sequence.draw(stream, SEQUENCE_DIMENSIONS.repair);
+    this.untilNext[stream] = this.sequence.draw(stream, BRANCH_CHOICE_DIMENSIONS.timing);
+    this.memberOffsets[stream] = this.sequence.draw(stream, BRANCH_CHOICE_DIMENSIONS.member);
+    this.repairOffsets[stream] = this.sequence.draw(stream, BRANCH_CHOICE_DIMENSIONS.repair);
     this.counts[stream] = 0;
-    this.untilHalved[stream] = isBranch ? BRANCHES_PER_HALVING : Infinity;
+    this.untilHalved[stream] = isBranch ? SUB_BRANCHES_PER_RATE_HALVING : Infinity;
     this.scales[stream] = 1;
   }
 
@@ -95,17 +99,17 @@ export class BranchCountdowns {
 
   /** Returns the number in [0, 1) that picks the failing member in the branch that is due. */
   memberDraw(stream: number): number {
-    return weylElement(this.memberOffsets[stream], this.counts[stream], SEQUENCE_DIMENSIONS.member);
+    return weylElement(this.memberOffsets[stream], this.counts[stream], BRANCH_CHOICE_DIMENSIONS.member);
   }
 
   /** Counts the branch that is due as started, and returns the number in [0, 1) for its repair time. */
   take(stream: number): number {
     this.untilNext[stream]++;
-    return weylElement(this.repairOffsets[stream], this.counts[stream]++, SEQUENCE_DIMENSIONS.repair);
+    return weylElement(this.repairOffsets[stream], this.counts[stream]++, BRANCH_CHOICE_DIMENSIONS.repair);
   }
 
   private halve(stream: number): void {
     this.scales[stream] /= 2;
-    this.untilHalved[stream] = BRANCHES_PER_HALVING;
+    this.untilHalved[stream] = SUB_BRANCHES_PER_RATE_HALVING;
   }
 }

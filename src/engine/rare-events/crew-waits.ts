@@ -21,7 +21,7 @@ interface RepairWork {
  * Finds the crews whose rare repairs cause a noticeable wait. Returns, for each such crew, the indexes of the
  * failure processes that it repairs.
  */
-export function congestedCrewQueues(model: Model): number[][] {
+export function processesOfCongestedCrews(model: Model): number[][] {
   return model.crews.flatMap(({ size }, crew) => {
     const queue = model.processes.flatMap((process, index) =>
       process.crew === crew && process.owner !== "service" && !isNever(process.repair) ? index : [],

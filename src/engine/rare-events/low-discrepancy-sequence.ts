@@ -8,7 +8,7 @@
 import { StateArrays } from "../../kernel/arrays.ts";
 import { RandomStreams } from "../../kernel/streams.ts";
 import type { BranchPoint } from "./branch-path.ts";
-import type { ForcedFailureStream } from "./branch-streams.ts";
+import type { BranchStream } from "./branch-streams.ts";
 
 /**
  * The indices of the three choices that importance sampling makes when it injects a failure. Each is one
@@ -17,10 +17,10 @@ import type { ForcedFailureStream } from "./branch-streams.ts";
  * - `member`: the component that fails, such as one of several identical hosts.
  * - `repair`: the repair time.
  */
-export const SEQUENCE_DIMENSIONS = { timing: 0, member: 1, repair: 2 };
+export const BRANCH_CHOICE_DIMENSIONS = { timing: 0, member: 1, repair: 2 };
 
 /**
- * The step sizes of the quasi-random (Weyl) sequences, one per entry of `SEQUENCE_DIMENSIONS` (timing,
+ * The step sizes of the quasi-random (Weyl) sequences, one per entry of `BRANCH_CHOICE_DIMENSIONS` (timing,
  * failing member and repair time). The nth injected failure of a class uses the number (start + n * step) mod
  * 1. Square roots of distinct primes are rationally independent, which keeps the sequences uncorrelated.
  */
@@ -44,7 +44,7 @@ export class LowDiscrepancySequence {
   private outerIndex = 0;
   private depth = 0;
 
-  constructor(branchStreams: readonly ForcedFailureStream[]) {
+  constructor(branchStreams: readonly BranchStream[]) {
     this.streams = new RandomStreams(
       new StateArrays(),
       branchStreams.map(({ name }) => name),
@@ -67,8 +67,8 @@ export class LowDiscrepancySequence {
 
   /**
    * Draws the starting value, in [0, 1), of one quasi-random sequence for `branchStream`. `dimension` says
-   * what the sequence chooses for injected failures (see `SEQUENCE_DIMENSIONS`). Each call consumes a random
-   * number, so always call it in the same order: timing, member, repair.
+   * what the sequence chooses for injected failures (see `BRANCH_CHOICE_DIMENSIONS`). Each call consumes a
+   * random number, so always call it in the same order: timing, member, repair.
    */
   draw(branchStream: number, dimension: number): number {
     const step =

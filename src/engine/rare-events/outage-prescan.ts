@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import { UNIFORM_FAILURE_RATE } from "../../model/structure/structure.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
-import { OUTAGES } from "../../tables/tables.ts";
+import { OUTAGES_TABLE } from "../../tables/tables.ts";
 import type { BranchPoint } from "./branch-path.ts";
 import {
   type BranchPlan,
@@ -200,7 +200,7 @@ class Prescan {
     simulation.onBranch = (points) => paths.push([...points]);
     this.spent += simulation.run(SEED, this.replications++, { ...plan, probe });
     this.spent += replicationOverheadInEvents(this.structure);
-    const { rows, columns } = taskRowsForTable(simulation.take(), OUTAGES);
+    const { rows, columns } = taskRowsForTable(simulation.take(), OUTAGES_TABLE);
     const outages: PrescannedOutage[] = [];
     for (let row = 0; row < rows; row++) {
       if (columns.branch[row] === NONE) continue;

@@ -25,7 +25,7 @@ import {
   isFailureUsuallyInProgress,
   type PilotStatistics,
 } from "./pilot-statistics.ts";
-import { BranchPlanForecaster, type PlanGoal } from "./plan-forecast.ts";
+import { BranchPlanForecaster, type PlanPrecisionOptions } from "./plan-forecast.ts";
 import { pilotFocusedOn, similarServiceGroups, withServiceGroupMeans } from "./similar-services.ts";
 import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import {
@@ -72,7 +72,7 @@ export class PilotPlanner {
   private readonly statistics: PilotStatistics;
   private readonly unlucky: UnluckySample[] = [];
   private readonly focus: readonly number[] | undefined;
-  private readonly goal: PlanGoal;
+  private readonly goal: PlanPrecisionOptions;
   private readonly hasPrior: boolean;
   private explorationsLeft = DEEP_EXPLORATION_ROUNDS.rounds;
   private extensionsLeft = EXTRA_PILOT_ROUND_SETTINGS.rounds;
@@ -98,7 +98,7 @@ export class PilotPlanner {
    * failures into `model`. Given `prior`, the tuning result for a similar model, it starts from that result
    * and skips the early rounds. With `focus`, the plan serves only those services.
    */
-  constructor(model: Model, prior?: PriorPilot, focus?: readonly number[], goal: PlanGoal = {}) {
+  constructor(model: Model, prior?: PriorPilot, focus?: readonly number[], goal: PlanPrecisionOptions = {}) {
     this.focus = focus;
     this.goal = goal;
     this.model = model;
@@ -364,7 +364,7 @@ export function bestBranchFraction(
   known: readonly (number | undefined)[] = [],
 ): number {
   const remaining = observed.map((variance, statistic) =>
-    Math.max(known[statistic] ?? 0, relativeVariance(round, statistic) - variance),
+    Math.max(known[statistic] ?? 0, relativeVarianceInRound(round, statistic) - variance),
   );
   const effort = (fraction: number) =>
     (nominalEvents + branchEvents * fraction) *
@@ -374,7 +374,7 @@ export function bestBranchFraction(
 }
 
 /** Returns the variance of `statistic` between the replications of `round`, divided by its squared mean. */
-export function relativeVariance(round: readonly PilotStatistics[], statistic: number): number {
+export function relativeVarianceInRound(round: readonly PilotStatistics[], statistic: number): number {
   const values = momentsOf(round.map((pilot) => pilot.totals[statistic]));
   return values.mean > 0 ? variance(values) / values.mean ** 2 : 0;
 }

@@ -8,7 +8,7 @@ import type { Model } from "../../model/model.ts";
 import { ComponentNumbering } from "../../model/parts.ts";
 import type { ComponentRef } from "../../model/services.ts";
 import {
-  requirementsOfRunningInstances,
+  requirementsToKeepServing,
   serviceOrQuorumRequirements,
   singlePointsOfFailureOf,
 } from "../../model/structure/terms.ts";
@@ -80,7 +80,7 @@ export class PlacementExposureScorer {
     const isPhysical = kind === "host" || kind === "domain";
     const nestedIn = kind === "host" ? hosts[index].nestedIn : undefined;
     const terms = isPhysical
-      ? requirementsOfRunningInstances((kind === "host" ? hosts : domains)[index].requirements)
+      ? requirementsToKeepServing((kind === "host" ? hosts : domains)[index].requirements)
       : serviceOrQuorumRequirements(this.model, part);
     const own = isPhysical ? [number, ...(this.commonCauses.get(number) ?? [])] : [];
     const outer = nestedIn === undefined ? [] : this.pointsOf({ kind: "instance", index: nestedIn });

@@ -33,7 +33,7 @@ import {
  * Options that relax the precision for which a plan is sized. Without them, the target is ±5 % for every
  * service.
  */
-export interface PlanGoal {
+export interface PlanPrecisionOptions {
   /**
    * Whether to relax the target for a service whose downtime is below its floor (`negligibleDowntimeForSlo`).
    * The allowed error is then relative to the floor instead of to the downtime.
@@ -67,7 +67,7 @@ export class BranchPlanForecaster {
   constructor(
     model: Model,
     pilot: PilotStatistics,
-    { hasFloors, isCoarse = false }: PlanGoal = {},
+    { hasFloors, isCoarse = false }: PlanPrecisionOptions = {},
     isWary = true,
   ) {
     this.isCoarse = isCoarse;

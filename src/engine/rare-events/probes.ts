@@ -9,16 +9,16 @@ import { momentsOf, variance } from "../../statistics/moments.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { pickMemberByRate } from "./branch-streams.ts";
 import type { LastingEffect } from "./lasting-effects.ts";
-import { SEQUENCE_DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
+import { BRANCH_CHOICE_DIMENSIONS, weylElement } from "./low-discrepancy-sequence.ts";
 import { sectorsByFailureSource, sectorsOf } from "./sectors.ts";
 import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import {
-  BASELINE_REPLICATIONS_MIN,
   NEGLIGIBLE_EFFECT_FRACTION,
+  PROBE_BASELINES_MIN,
   PROBE_INJECTION_TIME_SHARE,
   PROBE_SEQUENCE_START,
+  PROBE_SIGNAL_TO_NOISE_MIN,
   RARE_FAILURES_PER_REPLICATION,
-  SIGNAL_TO_NOISE_MIN,
 } from "./tuning.ts";
 import type { ExpectedOnDemandFailures, OnDemandFailureBoost } from "./unforced-draws.ts";
 
@@ -79,13 +79,13 @@ export function probedFailure(
   return {
     source: pickMemberByRate(
       sourceClass,
-      weylElement(PROBE_SEQUENCE_START, index, SEQUENCE_DIMENSIONS.member),
+      weylElement(PROBE_SEQUENCE_START, index, BRANCH_CHOICE_DIMENSIONS.member),
     ),
     time:
       warmUp +
       PROBE_INJECTION_TIME_SHARE *
         (horizon - warmUp) *
-        weylElement(PROBE_SEQUENCE_START, index, SEQUENCE_DIMENSIONS.repair),
+        weylElement(PROBE_SEQUENCE_START, index, BRANCH_CHOICE_DIMENSIONS.repair),
   };
 }
 
@@ -113,7 +113,7 @@ export function lastingEffectsFromProbes(
     probed.flatMap((each) => {
       const { name } = each.sourceClass;
       const choices = [withoutFailuresOf([name, ...suspects]), withoutFailuresOf([name])];
-      const pairs = choices.find(({ length }) => length >= BASELINE_REPLICATIONS_MIN) ?? all;
+      const pairs = choices.find(({ length }) => length >= PROBE_BASELINES_MIN) ?? all;
       return effectsOfClass(model, each, baselines, pairs, downtimes);
     });
   return judge(judge([]).map(({ className }) => className));
@@ -146,7 +146,7 @@ function effectsOfClass(
       const meanSquare = momentsOf(squares).mean;
       const isLarge =
         failures * Math.abs(mean) > NEGLIGIBLE_EFFECT_FRACTION * Math.max(usual.mean, downtimes[service]);
-      if (!(isLarge && meanSquare > SIGNAL_TO_NOISE_MIN * variance(usual))) return [];
+      if (!(isLarge && meanSquare > PROBE_SIGNAL_TO_NOISE_MIN * variance(usual))) return [];
       const { source } = probedFailure(model, sourceClass, pairs[squares.indexOf(Math.max(...squares))]);
       const sectors = sectorsOf(model).ofPart[firstService + service];
       return {

@@ -11,7 +11,7 @@ import { DAY } from "../../text/units.ts";
  * The number of iterations used to divide the importance-sampling budget. Each iteration shifts injected
  * failures toward those that improve the least precise estimates.
  */
-export const REWEIGHTING_ROUNDS = 30;
+export const BRANCH_ALLOCATION_ITERATIONS = 30;
 
 // branch-clocks.ts
 /**
@@ -116,7 +116,7 @@ export const REPLICATION_EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
  * long branch does not start too many. Expected rather than actual branches are counted, because halving the
  * frequency right after an actual branch would bias the estimate.
  */
-export const BRANCHES_PER_HALVING = 8;
+export const SUB_BRANCHES_PER_RATE_HALVING = 8;
 
 // crew-waits.ts
 /**
@@ -150,7 +150,7 @@ export const POLL_DELAY_EPISODE_FRACTION = 0.1;
  * The minimum wait before checking again whether an episode's background work is done (`isSettled`), in
  * seconds.
  */
-export const MIN_POLL_SECONDS = 60;
+export const EPISODE_POLL_SECONDS_MIN = 60;
 
 // exploration.ts
 /**
@@ -351,9 +351,9 @@ export const PROBE_SEQUENCE_START = 0.25;
  * A probe's effect counts as real if its mean square exceeds the variance between the baseline replications
  * by this factor.
  */
-export const SIGNAL_TO_NOISE_MIN = 100;
+export const PROBE_SIGNAL_TO_NOISE_MIN = 100;
 /** The minimum number of baselines from which the variance between baselines is estimated. */
-export const BASELINE_REPLICATIONS_MIN = 3;
+export const PROBE_BASELINES_MIN = 3;
 
 // regular-causes.ts
 
@@ -395,7 +395,7 @@ export const SEPARATE_CLASS_HOST_FRACTION = 1 / 6;
  * value. The yearly statistics treat injected failures as a Poisson process. That turns a probability p into
  * 1 - exp(-p), which is accurate only for small p.
  */
-export const MAX_FORCED_PROBABILITY = 0.1;
+export const FORCED_ROLLOUT_FAILURE_CHANCE_MAX = 0.1;
 
 // strata.ts
 /**
@@ -460,4 +460,4 @@ export const ASSUMED_CRITICAL_COMPONENTS = 2.5;
  * `ASSUMED_CRITICAL_COMPONENTS`) to rule out a hidden long outage in that cell. A cell pairs a stratum with a
  * failure class.
  */
-export const HARMLESS_FAILURES_TO_RULE_OUT = 4;
+export const CRITICAL_HITS_TO_RULE_OUT_OUTAGE = 4;

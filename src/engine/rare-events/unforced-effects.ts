@@ -25,7 +25,7 @@ type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversamplin
  * A kind of failure on demand that a short run may not see. `raised` holds the factor by which a probe
  * multiplies its probability to make it occur.
  */
-export interface RareFailureOnDemand {
+export interface BoostedOnDemandFailureKind {
   readonly source: UnforcedSource;
   readonly raised: OnDemandFailureBoost;
 }
@@ -49,7 +49,7 @@ export function meanOnDemandFailureCount(
 export function rareFailuresOnDemand(
   baselines: readonly ProbeOutcome[],
   share: number,
-): RareFailureOnDemand[] {
+): BoostedOnDemandFailureKind[] {
   const kinds = new Map(baselines.flatMap(({ draws = [] }) => [...draws]));
   return [...kinds].flatMap(([kind, { name }]) => {
     const [nominal, branched, failures] = (["nominal", "branched", "weighted"] as const).map((figure) =>

@@ -13,7 +13,11 @@ import {
   MAINTENANCE_STRATUM,
   UNDISTURBED_STRATUM,
 } from "./strata.ts";
-import { ASSUMED_CRITICAL_COMPONENTS, HARMLESS_FAILURES_TO_RULE_OUT, UNSEEN_OUTAGE_PRIOR } from "./tuning.ts";
+import {
+  ASSUMED_CRITICAL_COMPONENTS,
+  CRITICAL_HITS_TO_RULE_OUT_OUTAGE,
+  UNSEEN_OUTAGE_PRIOR,
+} from "./tuning.ts";
 
 /**
  * Returns, for each cell, the mean square of the downtime per failure that the pilot may have missed, in
@@ -42,7 +46,7 @@ export function missedDowntimeMeanSquares(
     const earlier = stratum === UNDISTURBED_STRATUM ? 0 : isSecond || stratum === MAINTENANCE_STRATUM ? 1 : 2;
     let chance = criticalShare(last) / 2;
     for (let failure = 0; failure < earlier; failure++) chance *= criticalShare(first);
-    if (branches * chance > HARMLESS_FAILURES_TO_RULE_OUT) return 0;
+    if (branches * chance > CRITICAL_HITS_TO_RULE_OUT_OUTAGE) return 0;
     const seconds = Math.min(episodeSeconds[cell] || Infinity, lengthOf(first), lengthOf(last));
     if (seconds === Infinity) return 0;
     return (

@@ -97,7 +97,7 @@ export class CapacityIndex {
  * Search trees for finding a host with enough free CPU and memory, one per set of hosts. The sets may
  * overlap, so a change to a host updates every tree that contains it.
  */
-export class CapacityIndexes {
+export class CapacityIndexRegistry {
   private readonly arrays: StateArrays;
   private readonly known = new Map<string, CapacityIndex>();
   /**

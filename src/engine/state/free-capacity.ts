@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { QueueSet } from "../../kernel/queue-set.ts";
 import type { Model } from "../../model/model.ts";
 import type { PlacementRule } from "../../model/rules.ts";
-import { type CapacityIndex, CapacityIndexes } from "./capacity-index.ts";
+import { type CapacityIndex, CapacityIndexRegistry } from "./capacity-index.ts";
 import { clusterHostsOfRule, LINEAR_SCAN_HOSTS_MAX, type PlacementRuleTracker } from "./rules.ts";
 
 /**
@@ -21,7 +21,7 @@ export type DisjointCapacityIndexes = readonly CapacityIndex[];
 /**
  * A predicate that selects which placement rules must be satisfied when searching for a host for an instance.
  */
-export type RuleFilter = (rule: PlacementRule) => boolean;
+export type PlacementRuleFilter = (rule: PlacementRule) => boolean;
 
 /**
  * The threshold for searching only the hosts or failure domains that a placement rule allows, as a fraction
@@ -31,7 +31,7 @@ export type RuleFilter = (rule: PlacementRule) => boolean;
 const MAX_PLACE_SHARE = 1 / 8;
 
 export class FreeCapacityIndexes {
-  readonly indexes: CapacityIndexes;
+  readonly indexes: CapacityIndexRegistry;
   /**
    * For each cluster, the capacity index over all its hosts. The index is wrapped in a one-element list to
    * match the type of the indexes that placement rules split by failure domain.
@@ -50,7 +50,7 @@ export class FreeCapacityIndexes {
   constructor(model: Model, arrays: StateArrays, rules: PlacementRuleTracker) {
     this.model = model;
     this.rules = rules;
-    this.indexes = new CapacityIndexes(arrays, model.hosts.length);
+    this.indexes = new CapacityIndexRegistry(arrays, model.hosts.length);
     const indexOf = (hosts: readonly number[]) => this.indexes.of(hosts);
     this.whole = model.clusters.map(({ hosts }) => [indexOf(hosts)]);
     // Thousands of placement rules may group the hosts in the same way, such as by rack. They share one set
@@ -74,7 +74,11 @@ export class FreeCapacityIndexes {
    * that allows too many hosts is ignored. So is an anti-affinity or spread rule that allows more than `most`
    * hosts or failure domains.
    */
-  confining(instance: number, isEnforced: RuleFilter, most = Infinity): DisjointCapacityIndexes | undefined {
+  confining(
+    instance: number,
+    isEnforced: PlacementRuleFilter,
+    most = Infinity,
+  ): DisjointCapacityIndexes | undefined {
     const { start, items } = this.rules.ofInstance;
     let fewest: DisjointCapacityIndexes | undefined;
     for (let position = start[instance]; position < start[instance + 1]; position++) {

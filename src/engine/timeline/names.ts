@@ -6,12 +6,12 @@ import type { Model } from "../../model/model.ts";
 import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { PLACEMENT_REFUSALS } from "../../model/placement-refusals.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { TIMELINE } from "../../tables/tables.ts";
+import type { TIMELINE_TABLE } from "../../tables/tables.ts";
 import { MAINTENANCE_OBSTACLES } from "../mechanisms/changes/obstacles.ts";
 import { MIGRATION_OUTCOMES, MIGRATION_REASONS } from "../mechanisms/migration/outcomes.ts";
 import { TIMELINE_EVENTS } from "./table.ts";
 
-export type TimelineColumns = ColumnsOf<typeof TIMELINE>;
+export type TimelineColumns = ColumnsOf<typeof TIMELINE_TABLE>;
 
 /**
  * The reasons why a running instance can be unavailable: its host is unreachable, its host has lost storage,

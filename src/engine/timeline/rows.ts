@@ -8,7 +8,7 @@ import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
-import { TIMELINE } from "../../tables/tables.ts";
+import { TIMELINE_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { hasHandlerFor, Listener } from "../mechanisms/dispatcher.ts";
 import type { EventName } from "../mechanisms/events.ts";
@@ -19,7 +19,7 @@ import { TIMELINE_EVENT_TABLE, TIMELINE_EVENTS, type TimelineEvent } from "./tab
 const CODES = new Map(TIMELINE_EVENTS.map((name, code) => [name, code]));
 
 /** The placeholder timestamp for something that has not begun. */
-export const NOT_STARTED = -1;
+export const NOT_STARTED_TIME = -1;
 
 /** Tracks the start time and incident of conditions that begin and end, such as a host being down. */
 export class ConditionSpanTracker {
@@ -29,7 +29,7 @@ export class ConditionSpanTracker {
 
   constructor(engine: Engine, count: number) {
     this.engine = engine;
-    this.since = engine.arrays.float64(count).fill(NOT_STARTED);
+    this.since = engine.arrays.float64(count).fill(NOT_STARTED_TIME);
     this.incident = engine.arrays.int32(count).fill(NONE);
   }
 
@@ -39,7 +39,7 @@ export class ConditionSpanTracker {
   }
 
   isOpen(index: number): boolean {
-    return this.since[index] !== NOT_STARTED;
+    return this.since[index] !== NOT_STARTED_TIME;
   }
 
   /**
@@ -59,12 +59,12 @@ export class ConditionSpanTracker {
   }
 
   end(index: number): void {
-    this.since[index] = NOT_STARTED;
+    this.since[index] = NOT_STARTED_TIME;
   }
 }
 
 export abstract class TimelineRows extends Listener {
-  protected readonly rows = new TableRowCollector(TIMELINE);
+  protected readonly rows = new TableRowCollector(TIMELINE_TABLE);
   protected readonly model: Model;
   protected readonly engine: Engine;
   protected readonly state: ClusterState;

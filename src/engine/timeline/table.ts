@@ -9,7 +9,7 @@ import type { ComponentRef } from "../../model/services.ts";
 export type EventTone = "bad" | "warning" | "good" | "plain";
 
 /** The wording of one kind of event, and the rules for merging such events into a line. */
-export interface EventPhrase {
+export interface TimelineEventDefinition {
   /** The sort order among simultaneous events, with causes before effects. */
   readonly layer: number;
   readonly tone?: EventTone;
@@ -58,15 +58,15 @@ const VOLUME = 4;
 const INSTANCE = 5;
 const QUORUM = 6;
 /** The `layer` of service events, which sort last among simultaneous events. */
-export const SERVICE_LAYER = 7;
+export const SERVICE_EVENT_LAYER = 7;
 
 /**
  * Returns a factory for phrases that share the fields of `common`. In a phrase's text, braces hold the
  * singular and plural forms, as in "{fails|fail}".
  */
 function phrasesAbout(
-  common: Omit<EventPhrase, "singular" | "plural">,
-): (words: string, overrides?: Partial<EventPhrase>) => EventPhrase {
+  common: Omit<TimelineEventDefinition, "singular" | "plural">,
+): (words: string, overrides?: Partial<TimelineEventDefinition>) => TimelineEventDefinition {
   return (words, overrides) => {
     const [singular, plural] = ["$1", "$2"].map((form) => words.replace(/\{(.*?)\|(.*?)\}/g, form));
     return { ...common, singular, plural, ...overrides };
@@ -84,16 +84,16 @@ const datastores = phrasesAbout({ subject: "datastore", layer: VOLUME, noun: "da
 const instances = phrasesAbout({ subject: "instance", layer: INSTANCE, noun: "instances" });
 const restarts = phrasesAbout({ subject: "instance", layer: INSTANCE, noun: "instances", isQuiet: true });
 const quorums = phrasesAbout({ subject: "quorum", layer: QUORUM, noun: "quorum groups", tone: "warning" });
-const services = phrasesAbout({ subject: "service", layer: SERVICE_LAYER, noun: "services" });
+const services = phrasesAbout({ subject: "service", layer: SERVICE_EVENT_LAYER, noun: "services" });
 const serviceStates = phrasesAbout({
   subject: "service",
-  layer: SERVICE_LAYER,
+  layer: SERVICE_EVENT_LAYER,
   noun: "services",
   isServiceState: true,
 });
 const dataLosses = phrasesAbout({
   subject: "service",
-  layer: SERVICE_LAYER,
+  layer: SERVICE_EVENT_LAYER,
   noun: "services",
   isDataLoss: true,
 });
@@ -387,6 +387,6 @@ export const TIMELINE_PHRASES = {
 };
 
 type Phrases = typeof TIMELINE_PHRASES;
-export type PhraseKey = {
+export type TimelinePhraseKey = {
   [Key in keyof Phrases]: Phrases[Key] extends undefined ? never : Key;
 }[keyof Phrases];

@@ -26,7 +26,7 @@ import {
 } from "../mechanisms/migration/outcomes.ts";
 import { HOST_UP, INSTANCE_RUNNING } from "../state/phases.ts";
 import type { InstanceLossReason, QUORUM_TIMELINE_DETAILS, UnavailableReason } from "./names.ts";
-import { ConditionSpanTracker, NOT_STARTED, TimelineRows } from "./rows.ts";
+import { ConditionSpanTracker, NOT_STARTED_TIME, TimelineRows } from "./rows.ts";
 import type { TimelineEvent } from "./table.ts";
 
 const DETAIL_OF_WAIT = {
@@ -76,7 +76,7 @@ export class TimelineRecorder extends TimelineRows {
     this.unavailable = new ConditionSpanTracker(engine, model.instances.length);
     this.effects = new ConditionSpanTracker(engine, FAILURE_EFFECTS.length * model.hosts.length);
     this.isStranded = engine.arrays.uint8(model.instances.length);
-    this.ranAt = engine.arrays.float64(model.instances.length).fill(NOT_STARTED);
+    this.ranAt = engine.arrays.float64(model.instances.length).fill(NOT_STARTED_TIME);
   }
 
   override processFailed(process: number): void {

@@ -5,9 +5,9 @@
 import { type CsvRow, csvCellTextAt, parseCsv, walkCsv } from "../../text/csv.ts";
 import { UsageError } from "../../usage-error.ts";
 import { formatFilePosition } from "./documents.ts";
-import { type InputRow, type InputTable, type IsHeader, normalizeCell } from "./table.ts";
+import { type HeaderRowPredicate, type InputRow, type InputTable, normalizeCell } from "./table.ts";
 
-export function csvTable(file: string, text: string, isHeader: IsHeader): InputTable {
+export function csvTable(file: string, text: string, isHeader: HeaderRowPredicate): InputTable {
   const top: (readonly string[])[] = [];
   // Read only the first few lines. The parser offers each of them to this callback as a possible header.
   // Returning false for all of them makes the parser stop without reading the rest of the file.

@@ -4,13 +4,13 @@
  */
 import { isNode, parseDocument } from "yaml";
 import { lineAndColumnAt } from "../../text/csv.ts";
-import { type InputDocument, jsonDocumentsFromText } from "../../text/json/documents.ts";
+import { jsonDocumentsFromText, type ParsedDocument } from "../../text/json/documents.ts";
 import { UsageError } from "../../usage-error.ts";
 
-export type { InputDocument };
+export type { ParsedDocument };
 
 /** Returns the JSON documents in `text`. Throws a UsageError with the position of the first syntax error. */
-export function parseJsonDocuments(file: string, text: string): InputDocument[] {
+export function parseJsonDocuments(file: string, text: string): ParsedDocument[] {
   const advice = "save the complete output of the command, without other text";
   return jsonDocumentsFromText(
     text,
@@ -37,7 +37,7 @@ const SEARCHED_MAX = 2e6;
  */
 export function offsetOfPath(
   text: string,
-  { start, end }: InputDocument,
+  { start, end }: ParsedDocument,
   path: readonly (string | number)[],
 ): number {
   if (end - start > SEARCHED_MAX) return start;

@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
 import { isPagingKey } from "../../text/json/paging.ts";
 import { UsageError } from "../../usage-error.ts";
-import { formatFilePosition, type InputDocument, offsetOfPath } from "./documents.ts";
+import { formatFilePosition, offsetOfPath, type ParsedDocument } from "./documents.ts";
 import type { ListingPage } from "./pages.ts";
 import { sanitizeForDisplay } from "./table.ts";
 
@@ -33,7 +33,7 @@ const LOCATORS = new WeakMap<RawMap, Locate>();
 const SCHEMAS = new WeakMap<RawMap, z.ZodType[]>();
 
 /** Combines the `documents` that were parsed from the file's `text` into one list of objects. */
-export function listingOf(file: string, text: string, documents: readonly InputDocument[]): ObjectListing {
+export function listingOf(file: string, text: string, documents: readonly ParsedDocument[]): ObjectListing {
   const pages = documents.map((document) => {
     const page = pageOf(file, document.value);
     const locate: Locate = (item, inner) => {

@@ -31,7 +31,7 @@ export interface InputRow {
 }
 
 /** A predicate that distinguishes the header row from any title rows above it. */
-export type IsHeader = (cells: readonly string[]) => boolean;
+export type HeaderRowPredicate = (cells: readonly string[]) => boolean;
 
 /**
  * The maximum number of characters that are read from a cell, which is also Excel's limit. It leaves room for

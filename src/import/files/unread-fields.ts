@@ -9,7 +9,7 @@ type Schema = z.core.$ZodType;
  * declares the field, and otherwise into `paths.unread`. The fields nested in an unread field are not
  * recorded. Paths look like `spec.taints`, without list indexes.
  */
-export function addUnreadFields(
+export function recordReadAndUnreadFields(
   value: unknown,
   schemas: readonly Schema[],
   paths: { readonly read: Set<string>; readonly unread: Set<string> },
@@ -25,13 +25,13 @@ export function addUnreadFields(
   if (Array.isArray(seen)) {
     const elements = definitions.flatMap((each) => (each.type === "array" ? [each.element] : []));
     if (elements.length < definitions.length) return;
-    for (const element of seen) addUnreadFields(element, elements, paths, prefix);
+    for (const element of seen) recordReadAndUnreadFields(element, elements, paths, prefix);
   } else if (isMap(seen) && definitions.every(({ type }) => type === "object" || type === "record"))
     for (const [key, inner] of Object.entries(seen)) {
       if (isEmpty(inner)) continue;
       const declared = definitions.flatMap((definition) => fieldOf(definition, key) ?? []);
       paths[declared.length === 0 ? "unread" : "read"].add(prefix + key);
-      addUnreadFields(inner, declared, paths, `${prefix}${key}.`);
+      recordReadAndUnreadFields(inner, declared, paths, `${prefix}${key}.`);
     }
 }
 

@@ -10,9 +10,9 @@ import { Parser } from "saxen";
 import { type Entry, fromBufferPromise, type ZipFile } from "yauzl";
 import { UsageError } from "../../usage-error.ts";
 import {
+  type HeaderRowPredicate,
   type InputCell,
   type InputTable,
-  type IsHeader,
   normalizeCell,
   normalizeHeading,
   sanitizeForDisplay,
@@ -46,7 +46,7 @@ export async function readWorkbook(
   file: string,
   bytes: Buffer,
   choose: (names: readonly string[]) => readonly SheetChoice[],
-  isHeader: IsHeader,
+  isHeader: HeaderRowPredicate,
 ): Promise<InputTable[]> {
   try {
     const newReader = await openArchive(bytes);
@@ -249,7 +249,12 @@ const TITLES_MAX = 20;
 /** The number of columns that Excel supports, up to column XFD. */
 const COLUMNS_MAX = 16_384;
 
-function tableOf(file: string, sheet: string, rows: readonly SheetRow[], isHeader: IsHeader): InputTable {
+function tableOf(
+  file: string,
+  sheet: string,
+  rows: readonly SheetRow[],
+  isHeader: HeaderRowPredicate,
+): InputTable {
   const headers = rows.slice(0, TITLES_MAX).map(({ cells }) => {
     const length = [...cells.keys()].reduce((last, column) => Math.max(last, column + 1), 0);
     return Array.from({ length: Math.min(length, COLUMNS_MAX) }, (_, column) =>

@@ -1,7 +1,7 @@
 /** Parses a file with one YAML document or several, in time and memory proportional to its size. */
 import { Composer, isAlias, isMap, isPair, isScalar, Lexer, type Pair, type ParsedNode, Parser } from "yaml";
 import { UsageError } from "../../usage-error.ts";
-import { formatFilePosition, type InputDocument } from "./documents.ts";
+import { formatFilePosition, type ParsedDocument } from "./documents.ts";
 
 /** The maximum length of a YAML file in characters. YAML takes far more time and memory than JSON. */
 const YAML_MAX = 10e6;
@@ -12,7 +12,7 @@ const DEPTH_MAX = 200;
 const TOKENS_MAX = 2.5e6;
 
 /** Returns the non-empty documents in `text`. Throws a UsageError with the position of the first error. */
-export function yamlDocuments(file: string, text: string): InputDocument[] {
+export function yamlDocuments(file: string, text: string): ParsedDocument[] {
   if (text.length > YAML_MAX)
     throw new UsageError(
       `${file}: a YAML file may have at most ${YAML_MAX / 1e6} MB; export it as JSON, for example with kubectl -o json`,
@@ -20,7 +20,7 @@ export function yamlDocuments(file: string, text: string): InputDocument[] {
   const errorAt = (offset: number, problem: string) =>
     new UsageError(`${formatFilePosition(file, text, offset)} ${problem}`);
   const converter = new Converter(errorAt);
-  const documents: InputDocument[] = [];
+  const documents: ParsedDocument[] = [];
   // The library's check for duplicate keys takes quadratic time, so the converter does that check.
   const composer = new Composer({ uniqueKeys: false, prettyErrors: false });
   // Support bundles redact values with `***HIDDEN***`, which YAML would parse as an alias, or which could

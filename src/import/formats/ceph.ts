@@ -6,7 +6,7 @@
 import { basename } from "node:path";
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import {
   type CephState,
@@ -143,7 +143,9 @@ function addMonitors(name: string, map: z.infer<typeof MONITOR_MAP>, inventory: 
   });
   // A Ceph monitor is normally named after its host, so its location is also that host's location. Rook names
   // monitors differently, but its Kubernetes nodes already have their zones.
-  const spellings = hostFinder(inventory.clusters.flatMap(({ hosts }) => hosts.map((host) => host.name)));
+  const spellings = hostNameMatcher(
+    inventory.clusters.flatMap(({ hosts }) => hosts.map((host) => host.name)),
+  );
   for (const { name: host, place } of monitors)
     if (spellings(host).length > 0) inventory.places.push({ host, place });
   const sitesOf = (isTiebreaker: boolean): string[] =>

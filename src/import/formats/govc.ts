@@ -21,10 +21,10 @@ import { knownValueOf, noteUnknownValues } from "./enumerations.ts";
 import type { ImportFormat } from "./format.ts";
 import {
   applyClusterConfig,
-  type ClusterConfig,
   manualDrsMode,
   recordDrsOutageWithoutVcls,
-  restartSettings,
+  restartPrioritySettings,
+  type VsphereClusterConfig,
 } from "./vsphere.ts";
 import { VSPHERE_ENUMERATIONS } from "./vsphere-enumerations.ts";
 
@@ -179,14 +179,15 @@ function addConfig(config: Config, cluster: InventoryCluster): void {
   if (config.systemVMsConfig?.deploymentMode === "ABSENT")
     recordDrsOutageWithoutVcls(cluster, "it is in retreat mode");
   const priorities = new Map(config.dasVmConfig.map((override) => [override.key, priorityOf(override)]));
-  const usual = restartSettings(config.dasConfig.defaultVmSettings?.restartPriority);
+  const usual = restartPrioritySettings(config.dasConfig.defaultVmSettings?.restartPriority);
   for (const { ids, settings } of cluster.vms) {
     const own = priorities.get(ids[0]) ?? INHERITED;
     // A VM's own override in govc's output wins. Otherwise the cluster's default applies, unless RVTools has
     // already reported a priority for the VM.
     if (own === INHERITED) {
       if (!settings.priority && !settings.recovery) Object.assign(settings, usual);
-    } else Object.assign(settings, { priority: undefined, recovery: undefined }, restartSettings(own));
+    } else
+      Object.assign(settings, { priority: undefined, recovery: undefined }, restartPrioritySettings(own));
   }
   for (const { hostSystem, faultDomainInfo } of config.vsanHostConfig) {
     const host = cluster.hosts.find(({ id }) => id !== undefined && id === hostSystem);
@@ -333,7 +334,7 @@ function clusterOf(
 function clusterConfigOf(
   { dasConfig: das, drsConfig: drs }: Config,
   cluster: InventoryCluster,
-): ClusterConfig {
+): VsphereClusterConfig {
   const { isolationResponse, vmComponentProtectionSettings: protection } = das.defaultVmSettings ?? {};
   const keepApart = knownValueOf(VSPHERE_ENUMERATIONS.keepApart, das.option.find(isKeepApart)?.value ?? "");
   return {

@@ -13,10 +13,10 @@ import { addNote } from "../notes/add.ts";
 import { clusterNameOfFile, clusterNameOfFolder, folderOf } from "./file-names.ts";
 import type { ImportFormat } from "./format.ts";
 import {
-  IRRELEVANT_FIELDS,
+  IRRELEVANT_KUBERNETES_FIELDS,
   isKubevirtObject,
+  KUBERNETES_METADATA,
   kubernetesKindPredicate,
-  METADATA,
   OPTIONAL_NONZERO_QUANTITY,
   optionalList,
 } from "./kubernetes.ts";
@@ -32,7 +32,7 @@ const RESOURCES = z
   .catchall(OPTIONAL_NONZERO_QUANTITY.catch(undefined));
 
 const NODE = z.object({
-  metadata: METADATA,
+  metadata: KUBERNETES_METADATA,
   spec: z
     .object({
       providerID: text,
@@ -88,7 +88,7 @@ export const kubernetesNodes: ImportFormat = {
   knowsListing: (listing) =>
     listing.items.some((item) => isNode(item, listing)) &&
     !listing.items.some((item) => isKubevirtObject(item, listing)),
-  irrelevant: IRRELEVANT_FIELDS,
+  irrelevant: IRRELEVANT_KUBERNETES_FIELDS,
   read({ listings }, inventory) {
     const read = withoutRepeats(listings);
     const nodesIn = (some: readonly ObjectListing[]) => some.flatMap((listing) => read.get(listing) ?? []);

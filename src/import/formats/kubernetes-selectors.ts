@@ -1,6 +1,6 @@
 /** Parses and evaluates label and node selectors as the Kubernetes scheduler does. */
 import { z } from "zod";
-import { LENIENT_LABELS, optionalList } from "./kubernetes.ts";
+import { LENIENT_KUBERNETES_LABELS, optionalList } from "./kubernetes.ts";
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -11,7 +11,7 @@ const REQUIREMENT = z.object({
 });
 
 export const LABEL_SELECTOR = z.object({
-  matchLabels: LENIENT_LABELS,
+  matchLabels: LENIENT_KUBERNETES_LABELS,
   matchExpressions: optionalList(REQUIREMENT),
 });
 
@@ -50,7 +50,7 @@ export function meetsLabelRequirements(requirements: readonly LabelRequirement[]
  * Returns true if a node matches at least one of `terms`. An empty term matches no node, and the only field
  * that a term can select is `metadata.name` (nodeaffinity.go in component-helpers).
  */
-export function matchesAnyTerm(
+export function matchesAnyNodeSelectorTerm(
   terms: readonly z.infer<typeof NODE_SELECTOR_TERM>[],
   name: string,
   labels: Labels,

@@ -5,13 +5,13 @@ import type { ObjectListing } from "../files/listing.ts";
 import type { IgnorableInput } from "./format.ts";
 
 /** The schema of the labels of a Kubernetes object. */
-export const LABELS = z
+export const KUBERNETES_LABELS = z
   .record(z.string(), z.string())
   .nullish()
   .transform((labels) => labels ?? {});
 
 /** The schema of labels in a manifest, in which a template may have left a value unquoted or empty. */
-export const LENIENT_LABELS = z
+export const LENIENT_KUBERNETES_LABELS = z
   .record(
     z.string(),
     z.union([z.string(), z.number(), z.boolean(), z.null()]).transform((value) => String(value ?? "")),
@@ -27,12 +27,12 @@ export function optionalList<T>(item: z.ZodType<T>): z.ZodType<T[]> {
     .transform((items) => items ?? []);
 }
 
-export const METADATA = z.object({
+export const KUBERNETES_METADATA = z.object({
   name: z.string(),
   namespace: z.string().default("default"),
   uid: z.string().optional(),
-  labels: LABELS,
-  annotations: LABELS,
+  labels: KUBERNETES_LABELS,
+  annotations: KUBERNETES_LABELS,
   ownerReferences: optionalList(z.object({ name: z.string() })),
 });
 
@@ -60,7 +60,7 @@ export const OPTIONAL_NONZERO_QUANTITY = RESOURCE_QUANTITY.transform(
 ).optional();
 
 /** The fields of nodes and other Kubernetes objects that cannot change a result. */
-export const IRRELEVANT_FIELDS: readonly IgnorableInput[] = [
+export const IRRELEVANT_KUBERNETES_FIELDS: readonly IgnorableInput[] = [
   {
     reason: "The API server's bookkeeping does not affect placement or recovery.",
     fields: [

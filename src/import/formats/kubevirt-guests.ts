@@ -6,9 +6,9 @@ import { type ObjectListing, parseMatchingItems } from "../files/listing.ts";
 import type { Inventory, Vm } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import {
+  KUBERNETES_LABELS,
+  KUBERNETES_METADATA,
   kubernetesKindPredicate,
-  LABELS,
-  METADATA,
   OPTIONAL_NONZERO_QUANTITY,
   optionalList,
 } from "./kubernetes.ts";
@@ -89,7 +89,7 @@ const SPEC = z.object({
       dataVolume: z.object({ name: text }).nullish(),
     }),
   ),
-  nodeSelector: LABELS,
+  nodeSelector: KUBERNETES_LABELS,
   topologySpreadConstraints: optionalList(POD_TERM),
   affinity: orEmpty(
     z.object({
@@ -117,29 +117,29 @@ const STATUS = orEmpty(
   }),
 );
 
-const INSTANCE = z.object({ metadata: METADATA, spec: SPEC, status: STATUS });
+const INSTANCE = z.object({ metadata: KUBERNETES_METADATA, spec: SPEC, status: STATUS });
 
 const MACHINE_SPEC = z.object({
   running: z.boolean().optional(),
   runStrategy: text,
   instancetype: z.object({ name: text, kind: text }).optional(),
-  template: z.object({ metadata: orEmpty(z.object({ labels: LABELS })), spec: SPEC }),
+  template: z.object({ metadata: orEmpty(z.object({ labels: KUBERNETES_LABELS })), spec: SPEC }),
 });
-const MACHINE = z.object({ metadata: METADATA, spec: MACHINE_SPEC, status: STATUS });
+const MACHINE = z.object({ metadata: KUBERNETES_METADATA, spec: MACHINE_SPEC, status: STATUS });
 
 const replicas = z.number().int().min(0).max(REPLICAS_MAX).default(1);
 const POOL = z.object({
-  metadata: METADATA,
+  metadata: KUBERNETES_METADATA,
   spec: z.object({ replicas, virtualMachineTemplate: z.object({ spec: MACHINE_SPEC }) }),
 });
-const REPLICA_SET = z.object({ metadata: METADATA, spec: MACHINE_SPEC.extend({ replicas }) });
+const REPLICA_SET = z.object({ metadata: KUBERNETES_METADATA, spec: MACHINE_SPEC.extend({ replicas }) });
 
 const TYPE = z.object({
-  metadata: METADATA,
+  metadata: KUBERNETES_METADATA,
   spec: z.object({
     cpu: z.object({ guest: z.number() }),
     memory: z.object({ guest: OPTIONAL_NONZERO_QUANTITY }),
-    nodeSelector: LABELS,
+    nodeSelector: KUBERNETES_LABELS,
   }),
 });
 

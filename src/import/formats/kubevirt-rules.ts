@@ -11,7 +11,7 @@ import {
   HOSTNAME_LABEL,
   type LabelRequirement,
   labelRequirementsOf,
-  matchesAnyTerm,
+  matchesAnyNodeSelectorTerm,
   meetsLabelRequirements,
 } from "./kubernetes-selectors.ts";
 import { requiredCpuNodeLabels } from "./kubevirt-checks.ts";
@@ -338,7 +338,7 @@ function nodeRules({ running, nodes, cluster, leaveOut }: RuleSource): Inventory
       const labels = { [HOSTNAME_LABEL]: name, ...labelsOf.get(name) };
       return (
         meetsLabelRequirements(selector, labels) &&
-        (terms === undefined || matchesAnyTerm(terms, name, labels))
+        (terms === undefined || matchesAnyNodeSelectorTerm(terms, name, labels))
       );
     });
     if (hosts.length === 0) {

@@ -20,7 +20,7 @@ import { type EnumeratedField, noteUnknownValues } from "./enumerations.ts";
 import { clusterNameOfFolder } from "./file-names.ts";
 import type { ImportFormat } from "./format.ts";
 import { recordHarvesterDrainBehavior } from "./harvester-checks.ts";
-import { IRRELEVANT_FIELDS, isKubevirtObject } from "./kubernetes.ts";
+import { IRRELEVANT_KUBERNETES_FIELDS, isKubevirtObject } from "./kubernetes.ts";
 import { noteUnavailableNodes } from "./kubernetes-nodes.ts";
 import { checkVirtHandlers, recordKubevirtVmRestrictions } from "./kubevirt-checks.ts";
 import { extractKubevirtClusters, type HostingCluster } from "./kubevirt-clusters.ts";
@@ -32,7 +32,7 @@ export const kubevirt: ImportFormat = {
   unusedNote: "not-used-kubevirt",
   knowsListing: (listing) => listing.items.some((item) => isKubevirtObject(item, listing)),
   irrelevant: [
-    ...IRRELEVANT_FIELDS,
+    ...IRRELEVANT_KUBERNETES_FIELDS,
     {
       reason: "A guest's emulated hardware and login settings do not determine where it can run.",
       fields: [

@@ -6,7 +6,7 @@
 import { z } from "zod";
 import type { RawMap } from "../../scenario/paths.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
 import { parseMatchingItems } from "../files/listing.ts";
 import type { Inventory } from "../inventory.ts";
@@ -165,7 +165,7 @@ function distinctNames(
  */
 function hostTest({ clusters, kubernetes }: Inventory): (device: Device) => boolean {
   const machines = [...clusters.flatMap(({ hosts }) => hosts), ...kubernetes.flatMap(({ nodes }) => nodes)];
-  const spellings = hostFinder(machines.map(({ name }) => name));
+  const spellings = hostNameMatcher(machines.map(({ name }) => name));
   return ({ name }) => Boolean(name) && spellings(name ?? "").length > 0;
 }
 

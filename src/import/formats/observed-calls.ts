@@ -7,7 +7,7 @@ import { UsageError } from "../../usage-error.ts";
 import type { CallEndpoint, ObservedCall } from "../applications.ts";
 import { parseMatchingItems } from "../files/listing.ts";
 import { findColumnIndex, type InputTable, rowReadersOf } from "../files/table.ts";
-import { INVENTORY_LEVELS, type Inventory } from "../inventory.ts";
+import { type Inventory, NESTED_LOCATION_LEVELS } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ImportFormat } from "./format.ts";
 
@@ -70,7 +70,7 @@ export const observedCalls: ImportFormat = {
   knowsTable: ({ header }) =>
     findColumnIndex(header, FIELDS.caller) >= 0 &&
     findColumnIndex(header, FIELDS.callee) >= 0 &&
-    findColumnIndex(header, [...INVENTORY_LEVELS, "zone"]) < 0,
+    findColumnIndex(header, [...NESTED_LOCATION_LEVELS, "zone"]) < 0,
   knowsListing: ({ items }) => items.some((item) => isQueryResult(item) || isDependency(item)),
   irrelevant: [
     {

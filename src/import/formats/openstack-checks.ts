@@ -9,14 +9,14 @@ import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { type InventoryCluster, type InventoryHost, type InventoryRule, MIB, type Vm } from "../inventory.ts";
 import { addVmRestriction, restrictVmHosts } from "../restrictions.ts";
 import type { ComputeNodeInventory } from "./openstack-inventories.ts";
-import type { Flavor, Hypervisor, Server } from "./openstack-lists.ts";
+import type { Flavor, Hypervisor, OpenStackServer } from "./openstack-lists.ts";
 
 /**
  * A server in the export. `host` is the host on which its resources are allocated, even while the server is
  * stopped.
  */
 export interface ListedServer {
-  readonly server: Server;
+  readonly server: OpenStackServer;
   readonly flavor: Flavor | undefined;
   readonly vm: Vm;
   readonly host: InventoryHost | undefined;
@@ -32,7 +32,7 @@ const MIGRATABLE = /^(ACTIVE|PAUSED)$/;
  * Matches the states in which a server is certainly not running. A server in the state ERROR or UNKNOWN may
  * still be running.
  */
-export const STOPPED_STATES = /^(SHUTOFF|SUSPENDED|SHELVED(_OFFLOADED)?|(SOFT_)?DELETED)$/;
+export const STOPPED_SERVER_STATUS = /^(SHUTOFF|SUSPENDED|SHELVED(_OFFLOADED)?|(SOFT_)?DELETED)$/;
 
 /**
  * Records what an OpenStack server's state and flavor mean for its live migration: whether they prevent it,
@@ -44,7 +44,7 @@ export function recordServerMigrationObstacles(
 ): void {
   const { Status: status, "Task State": task } = server;
   if (!runs) {
-    if (host !== undefined && !STOPPED_STATES.test(status))
+    if (host !== undefined && !STOPPED_SERVER_STATUS.test(status))
       facts.doubts.push({
         check: "vm-state",
         text: `${vm.name} is in the state ${status}, in which it may run but cannot be live-migrated.`,
@@ -156,7 +156,7 @@ export function recordImmovableServers({ facts }: InventoryCluster, servers: rea
         messageSuffix: `has a compute service that is down, so Nova cannot live-migrate ${namesOf(running)}`,
       });
     facts.hasStoppedServers ||= running.length < own.length;
-    const stopped = own.filter(({ server }) => STOPPED_STATES.test(server.Status));
+    const stopped = own.filter(({ server }) => STOPPED_SERVER_STATUS.test(server.Status));
     if (stopped.length > 0)
       facts.doubts.push({
         check: "vm-state",

@@ -122,5 +122,5 @@ export const OPENSTACK_ENUMERATIONS = {
 } satisfies Record<string, EnumeratedField>;
 
 export type Hypervisor = ReturnType<typeof HYPERVISORS.in>[number];
-export type Server = ReturnType<typeof SERVERS.in>[number];
+export type OpenStackServer = ReturnType<typeof SERVERS.in>[number];
 export type Flavor = ReturnType<typeof FLAVORS.in>[number];

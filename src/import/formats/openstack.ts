@@ -6,7 +6,7 @@
 import { basename } from "node:path";
 import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
 import type { ObjectListing } from "../files/listing.ts";
 import {
@@ -37,7 +37,7 @@ import {
   recordServerMigrationObstacles,
   restrictHostsByAggregates,
   restrictHostsByHypervisorType,
-  STOPPED_STATES,
+  STOPPED_SERVER_STATUS,
 } from "./openstack-checks.ts";
 import { restrictHostsByDiskSpace } from "./openstack-disks.ts";
 import { applyPlacementInventories, isPlacementInventoryRow } from "./openstack-inventories.ts";
@@ -49,9 +49,9 @@ import {
   HYPERVISORS,
   type Hypervisor,
   OPENSTACK_ENUMERATIONS,
+  type OpenStackServer,
   SERVER_GROUPS,
   SERVERS,
-  type Server,
 } from "./openstack-lists.ts";
 
 const RUNNING = /^(ACTIVE|MIGRATING|(HARD_)?REBOOT|(VERIFY_|REVERT_)?RESIZE|REBUILD|RESCUE|PASSWORD)$/;
@@ -114,7 +114,7 @@ export const openstack: ImportFormat = {
     });
     const hypervisors = addHosts(listings, cluster, inventory);
     const byName = new Map(cluster.hosts.map((host) => [host.name, host]));
-    const spellings = hostFinder(byName.keys());
+    const spellings = hostNameMatcher(byName.keys());
     const ambiguous = new Set<string>();
     const listed = (name: string) => {
       const matches = spellings(name);
@@ -349,7 +349,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
     all.push(entry);
     addVm(inventory, cluster, vm, runs ? undefined : "powered off");
     recordServerMigrationObstacles(cluster, entry);
-    if (!runs && !STOPPED_STATES.test(server.Status)) unsettled.push(vm);
+    if (!runs && !STOPPED_SERVER_STATUS.test(server.Status)) unsettled.push(vm);
     if (runs && flavor?.Properties?.some(([key, value]) => isUnmodeled(key) && value !== "shared"))
       restricted.push(vm);
   }
@@ -364,7 +364,7 @@ function addServers({ listings, cluster, inventory, listed }: Cloud): ListedServ
  * Returns the bytes of the disks that Nova creates for a server that was booted from an image. The size of a
  * boot volume is not in the exports.
  */
-function imageDiskOf(server: Server, flavor: Flavor | undefined): number | undefined {
+function imageDiskOf(server: OpenStackServer, flavor: Flavor | undefined): number | undefined {
   const image = server["Image ID"] ?? server["Image Name"] ?? server.Image;
   // For a server that was booted from a volume, the client prints "N/A (booted from volume)" as the image.
   // Older clients print nothing.

@@ -15,9 +15,9 @@ import {
 import {
   type HostLocationAndSupplies,
   type HostSupplyKind,
-  INVENTORY_LEVELS,
   type Inventory,
   type LocationLevel,
+  NESTED_LOCATION_LEVELS,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import type { ImportFormat } from "./format.ts";
@@ -81,7 +81,7 @@ function supplyHeading(stem: string): RegExp {
 /** Matches the values of a column "Power" that holds a power state or a power draw instead of a feed. */
 const NOT_A_FEED = /^((powered ?)?(on|off)|[\d.,]+ ?k?(w|va|watts?)|\d{3,})$/i;
 
-const PLACES = [...INVENTORY_LEVELS, "zone"] as const;
+const PLACES = [...NESTED_LOCATION_LEVELS, "zone"] as const;
 
 export const locationTableFormat: ImportFormat = {
   title: "a location table",

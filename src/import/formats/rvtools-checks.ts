@@ -11,7 +11,7 @@ import {
   type HostReference,
   isCellSet,
   RVTOOLS_SHEETS,
-  type Sheet,
+  type RvtoolsSheet,
   type SheetRowReader,
   type VmColumn,
 } from "./rvtools-sheets.ts";
@@ -23,13 +23,15 @@ export interface RvtoolsCheckContext {
   readonly vms: readonly RvtoolsVm[];
   readonly details: VmDetailsReader;
   readonly hostRows: HostRows;
-  readonly rowsOf: <K extends string>(sheet: Sheet<K>) => RowReader<K>[];
-  readonly rowsOfVm: <K extends string>(sheet: Sheet<K | VmColumn>) => VmRowsLookup<RowReader<K | VmColumn>>;
+  readonly rowsOf: <K extends string>(sheet: RvtoolsSheet<K>) => RowReader<K>[];
+  readonly rowsOfVm: <K extends string>(
+    sheet: RvtoolsSheet<K | VmColumn>,
+  ) => VmRowsLookup<RowReader<K | VmColumn>>;
   /**
    * Returns whether the export has `sheet` with all `columns`. A sheet that is present but entirely empty
    * also passes.
    */
-  readonly has: <K extends string>(sheet: Sheet<K>, ...columns: NoInfer<K>[]) => boolean;
+  readonly has: <K extends string>(sheet: RvtoolsSheet<K>, ...columns: NoInfer<K>[]) => boolean;
   readonly hostIn: (row: HostReference) => InventoryHost | undefined;
 }
 

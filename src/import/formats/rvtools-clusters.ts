@@ -7,14 +7,14 @@ import { checkVclsVms } from "./rvtools-recovery.ts";
 import { isCellSet, type SheetRowReader } from "./rvtools-sheets.ts";
 import { isPoweredOn } from "./rvtools-vms.ts";
 
-export interface ClusterRows {
+export interface RvtoolsClusterRows {
   readonly hostRows: HostRows;
   /** The rows in vInfo of the VMs on each host, including those that do not run. */
   readonly vmRows: ReadonlyMap<InventoryHost | undefined, readonly SheetRowReader<"vInfo">[]>;
   readonly clusterRow: SheetRowReader<"vCluster"> | undefined;
 }
 
-export function checkHostStatesAndCounts(cluster: InventoryCluster, rows: ClusterRows): void {
+export function checkHostStatesAndCounts(cluster: InventoryCluster, rows: RvtoolsClusterRows): void {
   for (const host of cluster.hosts) checkHost(cluster, host, rows);
   const { clusterRow, vmRows } = rows;
   checkVclsVms(
@@ -27,7 +27,11 @@ export function checkHostStatesAndCounts(cluster: InventoryCluster, rows: Cluste
   if (clusterRow !== undefined) checkHostCounts(cluster, clusterRow);
 }
 
-function checkHost(cluster: InventoryCluster, host: InventoryHost, { hostRows, vmRows }: ClusterRows): void {
+function checkHost(
+  cluster: InventoryCluster,
+  host: InventoryHost,
+  { hostRows, vmRows }: RvtoolsClusterRows,
+): void {
   const row = hostRows.get(host);
   const vms = vmRows.get(host) ?? [];
   if (isCellSet(row?.text("maintenance"))) host.state = "in maintenance";

@@ -2,7 +2,7 @@
 import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import type { InventoryCluster, InventoryDatastore, Vm } from "../inventory.ts";
 import {
   addVmRestriction,
@@ -104,7 +104,7 @@ export class DatastoreChecks {
   }
 
   #finderOf(datastore: DatastoreRow): (host: string) => readonly string[] {
-    const finder = this.#finders.get(datastore) ?? hostFinder(this.#details.hostsOf(datastore));
+    const finder = this.#finders.get(datastore) ?? hostNameMatcher(this.#details.hostsOf(datastore));
     this.#finders.set(datastore, finder);
     return finder;
   }

@@ -2,12 +2,12 @@
 
 import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import type { InventoryHost } from "../inventory.ts";
 import { addVmRestriction, recordMissingCheckInputs, restrictVmHosts } from "../restrictions.ts";
 import { narrowCandidates } from "./narrowed.ts";
 import { isCellSet, type SheetRowReader } from "./rvtools-sheets.ts";
-import { LIST_SEPARATOR, type RvtoolsVm } from "./rvtools-vms.ts";
+import { RVTOOLS_LIST_SEPARATOR, type RvtoolsVm } from "./rvtools-vms.ts";
 
 export interface NetworkSheets {
   readonly portGroups: ReadonlyMap<InventoryHost | undefined, readonly SheetRowReader<"vPort">[]>;
@@ -63,7 +63,8 @@ export class NetworkChecks {
   #checkDistributed({ row, vm, cluster }: RvtoolsVm, name: string): boolean {
     const hasHost = (candidate: SheetRowReader<"dvSwitch">, host?: InventoryHost): boolean => {
       const finder =
-        this.#members.get(candidate) ?? hostFinder(candidate.text("hostNames")?.split(LIST_SEPARATOR) ?? []);
+        this.#members.get(candidate) ??
+        hostNameMatcher(candidate.text("hostNames")?.split(RVTOOLS_LIST_SEPARATOR) ?? []);
       this.#members.set(candidate, finder);
       return host !== undefined && finder(host.name).length > 0;
     };

@@ -230,28 +230,28 @@ export const RVTOOLS_SHEETS = {
   ),
 };
 
-export type Sheet<K extends string = string> = ReturnType<typeof sheet<K>>;
+export type RvtoolsSheet<K extends string = string> = ReturnType<typeof sheet<K>>;
 
 export type SheetRowReader<S extends keyof typeof RVTOOLS_SHEETS> =
-  (typeof RVTOOLS_SHEETS)[S] extends Sheet<infer K> ? RowReader<K> : never;
+  (typeof RVTOOLS_SHEETS)[S] extends RvtoolsSheet<infer K> ? RowReader<K> : never;
 
 /** A row that names a host. */
 export type HostReference = Pick<RowReader<"host" | keyof typeof SCOPE>, "text">;
 
-const ALL: readonly Sheet[] = Object.values(RVTOOLS_SHEETS);
+const ALL: readonly RvtoolsSheet[] = Object.values(RVTOOLS_SHEETS);
 
 /**
  * Returns the sheet that a sheet name or file name denotes. RVTools 3 uses sheet names such as tabvInfo, and
  * all versions use file names such as RVTools_tabvInfo.csv.
  */
-function sheetCalled(name: string): Sheet | undefined {
+function sheetCalled(name: string): RvtoolsSheet | undefined {
   return ALL.find(
     (known) => normalizeHeading(name).replace(/^(.*tab)?(.*?)(csv)?$/, "$2") === normalizeHeading(known.name),
   );
 }
 
 /** Returns the sheets of a workbook that the import reads, or undefined if it is not an RVTools workbook. */
-export function neededSheets(names: readonly string[]): SheetChoice[] | undefined {
+export function neededRvtoolsSheets(names: readonly string[]): SheetChoice[] | undefined {
   const needed = names.flatMap((name): SheetChoice | [] => {
     const known = sheetCalled(name);
     if (known === undefined) return [];
@@ -266,7 +266,7 @@ type Head = Pick<InputTable, "file" | "sheet" | "header">;
  * Returns the RVTools sheet that a table represents. A CSV file that lacks the identifying columns is
  * recognized by its file name, so that an error can name the missing columns.
  */
-export function sheetOf({ file, sheet, header }: Head): Sheet | undefined {
+export function sheetOf({ file, sheet, header }: Head): RvtoolsSheet | undefined {
   const byColumns = ALL.find(({ marks }) =>
     marks.every((headings) => findColumnIndex(header, headings) >= 0),
   );

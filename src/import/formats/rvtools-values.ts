@@ -4,7 +4,7 @@ import type { Inventory, InventoryCluster } from "../inventory.ts";
 import { type EnumeratedField, knownValueOf, noteUnknownValues } from "./enumerations.ts";
 import type { RvtoolsCheckContext } from "./rvtools-checks.ts";
 import { RVTOOLS_SHEETS, type SheetRowReader } from "./rvtools-sheets.ts";
-import { LIST_SEPARATOR } from "./rvtools-vms.ts";
+import { RVTOOLS_LIST_SEPARATOR } from "./rvtools-vms.ts";
 import { VSPHERE_ENUMERATIONS } from "./vsphere-enumerations.ts";
 
 type EnumeratedKey = keyof typeof VSPHERE_ENUMERATIONS;
@@ -33,7 +33,7 @@ export function noteUnknownRvtoolsValues(
 ): void {
   const disksOf = rowsOfVm(RVTOOLS_SHEETS.vDisk);
   for (const { row, vm } of vms) {
-    const ruleKinds = row.text("ruleKinds")?.split(LIST_SEPARATOR) ?? [];
+    const ruleKinds = row.text("ruleKinds")?.split(RVTOOLS_LIST_SEPARATOR) ?? [];
     const [datastore] = details.datastoreRows(row);
     const buses = new Set(disksOf(row).map((disk) => disk.text("sharedBus")));
     noteUnknownValues(inventory, "VM", vm.name, [

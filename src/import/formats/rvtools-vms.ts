@@ -2,21 +2,21 @@
 
 import { VMWARE_APPLIANCE_MARKERS } from "../../catalog/appliances.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { normalizeHeading, type RowReader } from "../files/table.ts";
 import {
-  type ExclusionReason,
   type InventoryCluster,
   type InventoryHost,
   MIB,
   type Vm,
+  type VmExclusionReason,
 } from "../inventory.ts";
 import { narrowCandidates } from "./narrowed.ts";
 import type { VmRowsLookup } from "./rvtools-joins.ts";
 import { RVTOOLS_SHEETS, type SheetRowReader } from "./rvtools-sheets.ts";
-import { restartSettings } from "./vsphere.ts";
+import { restartPrioritySettings } from "./vsphere.ts";
 
-export const LIST_SEPARATOR = /\s*[,;\n]\s*/;
+export const RVTOOLS_LIST_SEPARATOR = /\s*[,;\n]\s*/;
 
 /** A running VM with its row in the vInfo sheet. */
 export interface RvtoolsVm {
@@ -76,8 +76,9 @@ export class VmDetailsReader {
       reserved: { cpu: cores("reserved") ?? 0, memory: mebibytesToBytes(reserved) ?? 0 },
       disk: disk && disk * MIB,
       datastore: this.#datastoreOf(row),
-      settings: { ...restartSettings(row.text("priority")), storage: this.storageKinds(row).at(0) },
-      isVcenter: server !== undefined && hostFinder([name, row.text("dnsName") ?? name])(server).length > 0,
+      settings: { ...restartPrioritySettings(row.text("priority")), storage: this.storageKinds(row).at(0) },
+      isVcenter:
+        server !== undefined && hostNameMatcher([name, row.text("dnsName") ?? name])(server).length > 0,
     };
   }
 
@@ -115,13 +116,14 @@ export class VmDetailsReader {
   ): readonly SheetRowReader<"vDatastore">[] {
     return narrowCandidates(this.#datastores.get(name) ?? [], [
       (candidate) => candidate.text("server") === row.text("server"),
-      (candidate) => hostFinder(this.hostsOf(candidate))(row.text("host") ?? "").length > 0,
+      (candidate) => hostNameMatcher(this.hostsOf(candidate))(row.text("host") ?? "").length > 0,
     ]);
   }
 
   /** Returns the hosts that mount a datastore. The list is cached, because thousands of VMs can share it. */
   hostsOf(datastore: SheetRowReader<"vDatastore">): readonly string[] {
-    const hosts = this.#mounts.get(datastore) ?? datastore.text("hostNames")?.split(LIST_SEPARATOR) ?? [];
+    const hosts =
+      this.#mounts.get(datastore) ?? datastore.text("hostNames")?.split(RVTOOLS_LIST_SEPARATOR) ?? [];
     this.#mounts.set(datastore, hosts);
     return hosts;
   }
@@ -161,7 +163,9 @@ function tagsOf(row: Pick<RowReader<"annotation" | "datacenter">, "between" | "t
     .between("annotation", "datacenter")
     .filter(([category]) => !isKnownHeading(category))
     .flatMap(([category, cell]) => {
-      const own = cell.split(LIST_SEPARATOR).map((tag) => `${category.replace(/^v\w+?_tags_/, "")}=${tag}`);
+      const own = cell
+        .split(RVTOOLS_LIST_SEPARATOR)
+        .map((tag) => `${category.replace(/^v\w+?_tags_/, "")}=${tag}`);
       return own.some((tag) => NOT_A_TAG.test(tag)) ? [] : own;
     });
   return VMWARE_APPLIANCE_MARKERS.annotation.test(row.text("annotation") ?? "")
@@ -185,7 +189,7 @@ function kindOf(datastore: SheetRowReader<"vDatastore">): string {
   return datastore.number("hosts") === 1 && !/nfs/i.test(type ?? "") ? "local" : "shared";
 }
 
-export function namedItemOfRow(row: SheetRowReader<"vInfo">): { name: string } {
+export function vmNoteItemOf(row: SheetRowReader<"vInfo">): { name: string } {
   return { name: row.text("name") ?? "" };
 }
 
@@ -206,7 +210,7 @@ export function isPoweredOn(row: Pick<RowReader<"power">, "text">): boolean {
  * Returns why the VM in `row` is left out of the import, or undefined if it is included. Throws a UsageError
  * for an invalid power state.
  */
-export function exclusionReasonOf(row: SheetRowReader<"vInfo">): ExclusionReason | undefined {
+export function exclusionReasonOf(row: SheetRowReader<"vInfo">): VmExclusionReason | undefined {
   if (row.flag("template")) return "template";
   if (row.flag("placeholder")) return "placeholder";
   const power = row.text("power") ?? "on";
@@ -223,9 +227,9 @@ export function exclusionReasonOf(row: SheetRowReader<"vInfo">): ExclusionReason
 export function affinityRulesOfVmRow(
   row: SheetRowReader<"vInfo">,
 ): { name: string; kind: "apart" | "together" }[] {
-  const kinds = row.text("ruleKinds")?.split(LIST_SEPARATOR) ?? [];
+  const kinds = row.text("ruleKinds")?.split(RVTOOLS_LIST_SEPARATOR) ?? [];
   const nameCell = row.text("ruleNames");
-  const names = (kinds.length > 1 ? nameCell?.split(LIST_SEPARATOR) : nameCell && [nameCell]) || [];
+  const names = (kinds.length > 1 ? nameCell?.split(RVTOOLS_LIST_SEPARATOR) : nameCell && [nameCell]) || [];
   return names.map((name, i) => ({
     name,
     kind: /anti/i.test(kinds[i] ?? kinds[0] ?? "") ? "apart" : "together",
@@ -234,6 +238,6 @@ export function affinityRulesOfVmRow(
 
 /** Returns true if a VM's rule names cannot be paired with their kinds, as when a name contains a comma. */
 export function hasUnpairedRules(row: SheetRowReader<"vInfo">): boolean {
-  const kinds = row.text("ruleKinds")?.split(LIST_SEPARATOR) ?? [];
+  const kinds = row.text("ruleKinds")?.split(RVTOOLS_LIST_SEPARATOR) ?? [];
   return row.text("ruleNames") !== undefined && kinds.length !== affinityRulesOfVmRow(row).length;
 }

@@ -3,7 +3,7 @@
 import { dirname } from "node:path";
 import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { UsageError } from "../../usage-error.ts";
 import {
   findColumnIndex,
@@ -35,7 +35,7 @@ import {
   isIgnoredRvtoolsSheet,
   isTotalsRow,
   RVTOOLS_SHEETS,
-  type Sheet,
+  type RvtoolsSheet,
   type SheetRowReader,
   sheetOf,
 } from "./rvtools-sheets.ts";
@@ -47,11 +47,16 @@ import {
   exclusionReasonOf,
   hasUnpairedRules,
   mebibytesToBytes,
-  namedItemOfRow,
   type RvtoolsVm,
   VmDetailsReader,
+  vmNoteItemOf,
 } from "./rvtools-vms.ts";
-import { applyClusterConfig, type ClusterConfig, clusterSettings, restartSettings } from "./vsphere.ts";
+import {
+  applyClusterConfig,
+  restartPrioritySettings,
+  type VsphereClusterConfig,
+  vsphereClusterScenarioKeys,
+} from "./vsphere.ts";
 
 export const rvtools: ImportFormat = {
   title: "RVTools",
@@ -148,7 +153,7 @@ class RvtoolsExport {
       byIdentity.flatMap(([, same]) => same.slice(1).map(hostOf)),
     );
     this.#named = new Map(groupByKey(this.#hosts, ({ host }) => host.name));
-    this.#spellings = hostFinder(this.#named.keys());
+    this.#spellings = hostNameMatcher(this.#named.keys());
   }
 
   read(): void {
@@ -164,7 +169,7 @@ class RvtoolsExport {
         ? keyOf(row, "name", "id", "server", "uuid")
         : keyOf(row, "name", "id", "host", ...CLUSTER_KEY),
     ).map(([, rows]) => rows);
-    const duplicates = rowsByVm.flatMap((rows) => rows.slice(1).map(namedItemOfRow));
+    const duplicates = rowsByVm.flatMap((rows) => rows.slice(1).map(vmNoteItemOf));
     addNote(this.#inventory, "duplicate-vinfo-rows", duplicates);
     const rows = rowsByVm.map(([row]) => row).filter((row) => !isTotalsRow(row, "power", "host", "cluster"));
     this.#addHosts(rows);
@@ -179,7 +184,7 @@ class RvtoolsExport {
     this.#addSettings(clusterRows);
     for (const { row, vm, cluster } of vms)
       if (/^(clusterRestartPriority)?$/i.test(row.text("priority") ?? ""))
-        Object.assign(vm.settings, restartSettings(clusterRows.get(cluster)?.text("priority")));
+        Object.assign(vm.settings, restartPrioritySettings(clusterRows.get(cluster)?.text("priority")));
     noteUnmodeledVsphereSettings(this.#inventory, {
       vms,
       details,
@@ -217,7 +222,7 @@ class RvtoolsExport {
   #noteGaps(rows: readonly SheetRowReader<"vInfo">[]): void {
     const running = rows.filter((row) => exclusionReasonOf(row) === undefined);
     const vmsWhere = (applies: (row: SheetRowReader<"vInfo">) => boolean): { name: string }[] =>
-      running.filter(applies).map(namedItemOfRow);
+      running.filter(applies).map(vmNoteItemOf);
     addNote(
       this.#inventory,
       "missing-power-states",
@@ -248,7 +253,8 @@ class RvtoolsExport {
     for (const [, same] of groupByKey(rows, (row) =>
       keyOf(row, "name", "datacenter", "server").toLowerCase(),
     )) {
-      const differ = new Set(same.map((row) => JSON.stringify(clusterSettings(configOf(row))))).size > 1;
+      const differ =
+        new Set(same.map((row) => JSON.stringify(vsphereClusterScenarioKeys(configOf(row))))).size > 1;
       for (const row of same) {
         const clusters = narrowCandidates(
           like(row).filter((cluster) => !rowOf.has(cluster)),
@@ -281,7 +287,7 @@ class RvtoolsExport {
       });
   }
 
-  #rows<K extends string>(sheet: Sheet<K>, ...needed: NoInfer<K>[]): RowReader<K>[] {
+  #rows<K extends string>(sheet: RvtoolsSheet<K>, ...needed: NoInfer<K>[]): RowReader<K>[] {
     const sheetTables = this.#tables.filter((table) => sheetOf(table) === sheet && table.header.length > 0);
     if (sheet.isDetail)
       for (const { header, markRead } of sheetTables) for (const column of header.keys()) markRead?.(column);
@@ -292,7 +298,7 @@ class RvtoolsExport {
    * Returns whether the export has `sheet` with all `columns`. A sheet without a header row is treated as
    * empty, and passes.
    */
-  #has<K extends string>(sheet: Sheet<K>, columns: readonly K[]): boolean {
+  #has<K extends string>(sheet: RvtoolsSheet<K>, columns: readonly K[]): boolean {
     const hasColumns = ({ header }: InputTable): boolean =>
       header.length === 0 || columns.every((key) => findColumnIndex(header, sheet.columns[key]) >= 0);
     return this.#tables.some((table) => sheetOf(table) === sheet && hasColumns(table));
@@ -438,7 +444,7 @@ function hostOf(row: SheetRowReader<"vHost">): InventoryHost {
   };
 }
 
-function configOf(row: SheetRowReader<"vCluster">): ClusterConfig {
+function configOf(row: SheetRowReader<"vCluster">): VsphereClusterConfig {
   return {
     ha: row.flag("ha"),
     hostMonitoring: row.text("hostMonitoring"),

@@ -7,7 +7,7 @@ import type { InventoryCluster, Vm } from "../inventory.ts";
 import { parseEsxiRelease } from "./vsphere-compatibility.ts";
 
 /** The HA and DRS settings of a vSphere cluster, with the values of the vSphere API. */
-export interface ClusterConfig {
+export interface VsphereClusterConfig {
   readonly ha?: boolean;
   readonly hostMonitoring?: string;
   readonly isolation?: string;
@@ -29,9 +29,9 @@ const ISOLATION = new Map([
 ]);
 
 /** Gives `cluster` its settings, and the facts that `whatif` reports about HA and DRS. */
-export function applyClusterConfig(cluster: InventoryCluster, config: ClusterConfig): void {
+export function applyClusterConfig(cluster: InventoryCluster, config: VsphereClusterConfig): void {
   const { ha, admission, spare = 1 } = config;
-  cluster.settings = clusterSettings(config);
+  cluster.settings = vsphereClusterScenarioKeys(config);
   cluster.keepsApartOnRestart = config.keepApart;
   const mode = manualDrsMode(config);
   cluster.whyManual = mode && `DRS is ${mode} in ${cluster.name}`;
@@ -72,7 +72,7 @@ function applyDrsOutage(cluster: InventoryCluster): void {
 export function manualDrsMode({
   drs,
   behavior = "",
-}: Pick<ClusterConfig, "drs" | "behavior">): string | undefined {
+}: Pick<VsphereClusterConfig, "drs" | "behavior">): string | undefined {
   if (drs === false) return "off";
   if (/manual/i.test(behavior)) return "manual";
   return /partially/i.test(behavior) ? "only partially automated" : undefined;
@@ -82,7 +82,7 @@ export function manualDrsMode({
  * Returns the scenario keys for a cluster's HA and DRS settings, omitting unknown values and platform
  * defaults.
  */
-export function clusterSettings(config: ClusterConfig): RawMap {
+export function vsphereClusterScenarioKeys(config: VsphereClusterConfig): RawMap {
   const { ha, hostMonitoring, vmMonitoring = "", storageLoss = "", admission, spare, rate = 3 } = config;
   const isolation = ISOLATION.get(config.isolation?.toLowerCase() ?? "");
   const tuned = {
@@ -106,7 +106,7 @@ export function clusterSettings(config: ClusterConfig): RawMap {
  * Converts a VM's vSphere HA restart priority to scenario settings. The priority "disabled" means that
  * responders must restart the VM.
  */
-export function restartSettings(priority: string | undefined): Vm["settings"] {
+export function restartPrioritySettings(priority: string | undefined): Vm["settings"] {
   const word = priority?.toLowerCase() ?? "";
   if (word === "disabled") return { recovery: "people" };
   return /^(high|low)(est)?$/.test(word) ? { priority: word } : {};

@@ -1,7 +1,7 @@
 /** Finds the hypervisors that also run Ceph, and records how many of them may be down before Ceph stops. */
 import { majoritySize } from "../../model/structure/terms.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import type { CephState, Inventory, InventoryCluster, InventoryHost } from "../inventory.ts";
 import { recordMissingCheckInputs } from "../restrictions.ts";
 
@@ -9,7 +9,7 @@ import { recordMissingCheckInputs } from "../restrictions.ts";
 const [COPIES, COPIES_MIN] = [3, 2];
 const NAMES_MAX = 3;
 
-export function joinCeph({ clusters, ceph }: Inventory): void {
+export function recordCephHostLossLimits({ clusters, ceph }: Inventory): void {
   for (const cluster of clusters) {
     if (cluster.platform === "vsphere" || cluster.platform === "nutanix") continue;
     const hasTree = ceph.some(({ osdHosts }) => osdHosts !== undefined);
@@ -22,7 +22,7 @@ export function joinCeph({ clusters, ceph }: Inventory): void {
     // A stretched cluster is skipped, because Ceph's availability then depends on the sites, which the
     // imported scenario already models.
     if (ceph.length === 0 || cluster.stretched !== undefined || cluster.vms.length === 0) continue;
-    const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
+    const spellings = hostNameMatcher(cluster.hosts.map(({ name }) => name));
     const byName = new Map(cluster.hosts.map((host) => [host.name, host]));
     const hostsNamed = (names: readonly string[]): InventoryHost[] =>
       names.flatMap((name) => byName.get(spellings(name)[0]) ?? []);

@@ -6,11 +6,11 @@
 import { groupByKey } from "../../text/format/grouped.ts";
 import {
   datacenterKey,
-  INVENTORY_LEVELS,
   type Inventory,
   type InventoryCluster,
   type InventoryHost,
   type LocationLevel,
+  NESTED_LOCATION_LEVELS,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 import { fillSharedLocations } from "./places.ts";
@@ -145,7 +145,7 @@ function enclose(
   if (level === undefined) return undefined;
   // A host of another cluster also joins the new location if it shares a rack, row or room with exactly one
   // fault domain.
-  const inner = INVENTORY_LEVELS.slice(INVENTORY_LEVELS.indexOf(level) + 1);
+  const inner = NESTED_LOCATION_LEVELS.slice(NESTED_LOCATION_LEVELS.indexOf(level) + 1);
   const pathsOf = (host: InventoryHost) =>
     inner.flatMap((kind) => (host.place[kind] ? pathOf(host, kind) : []));
   const paths = domains.map(({ hosts }) => new Set(hosts.flatMap(pathsOf)));
@@ -173,7 +173,8 @@ function matches(domains: readonly VsanFaultDomain[], level: LocationLevel): boo
 
 /** Returns a key that identifies the location of a host at `level`, including the enclosing locations. */
 function pathOf({ place }: InventoryHost, level: LocationLevel): string {
-  const levels = level === "zone" ? [level] : INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level) + 1);
+  const levels =
+    level === "zone" ? [level] : NESTED_LOCATION_LEVELS.slice(0, NESTED_LOCATION_LEVELS.indexOf(level) + 1);
   return JSON.stringify(levels.map((kind) => place[kind]?.toLowerCase()));
 }
 

@@ -1,7 +1,7 @@
 /** Matches Kubernetes nodes to the VMs of the inventory. A node without a VM becomes a bare-metal host. */
 
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { isListedCluster, noteUnavailableNodes } from "../formats/kubernetes-nodes.ts";
 import {
   addCluster,
@@ -16,12 +16,12 @@ import { addGeneralNote, addNote } from "../notes/add.ts";
 /**
  * Copies each Kubernetes node's role and zone to its VM, and derives the zones of the hosts from their VMs.
  */
-export function joinNodes(inventory: Inventory): void {
+export function joinKubernetesNodes(inventory: Inventory): void {
   const running = new Set(inventory.clusters.flatMap(({ vms }) => vms));
   const vms = [...running, ...inventory.leftOut.map(({ vm }) => vm)];
   const byId = vmFinder(vms, ({ ids }) => ids.map(normalizeId), running);
   const byName = vmFinder(vms, ({ name }) => [name], running);
-  const spellings = hostFinder(vms.map(({ name }) => name));
+  const spellings = hostNameMatcher(vms.map(({ name }) => name));
   for (const kubernetes of inventory.kubernetes) {
     if (kubernetes.hypervisors !== undefined) {
       addMachines(inventory, kubernetes, kubernetes.nodes);

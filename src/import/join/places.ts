@@ -5,14 +5,14 @@
 
 import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import {
   HOST_SUPPLY_KINDS,
   type HostLocationAndSupplies,
-  INVENTORY_LEVELS,
   type Inventory,
   type InventoryHost,
   type LocationLevel,
+  NESTED_LOCATION_LEVELS,
 } from "../inventory.ts";
 import { addNote } from "../notes/add.ts";
 
@@ -23,7 +23,7 @@ export function assignHostLocations(inventory: Inventory): InventoryHost[] {
   const hosts = clusters.flatMap((cluster) => cluster.hosts);
   const witnessHosts = clusters.flatMap(({ witness }) => witness?.hosts ?? []);
   const named = new Map(groupByKey([...new Set([...hosts, ...witnessHosts])], ({ name }) => name));
-  const spellings = hostFinder(named.keys());
+  const spellings = hostNameMatcher(named.keys());
   const scopeOf = new Map(
     clusters.flatMap(({ hosts, scope }) => hosts.map((host) => [host, scope] as const)),
   );
@@ -45,12 +45,15 @@ export function assignHostLocations(inventory: Inventory): InventoryHost[] {
     for (const host of matches) placeByHost.set(host, mergePlaces(placeByHost.get(host) ?? {}, place));
   }
   for (const [host, place] of placeByHost) host.place = mergePlaces(host.place, place);
-  for (const level of INVENTORY_LEVELS.toReversed())
+  for (const level of NESTED_LOCATION_LEVELS.toReversed())
     for (const [name, same] of groupByKey([...placeByHost.keys()], ({ place }) =>
       place[level]?.toLowerCase(),
     ))
       if (name !== undefined)
-        fillSharedLocations(same, [...INVENTORY_LEVELS.slice(0, INVENTORY_LEVELS.indexOf(level)), "zone"]);
+        fillSharedLocations(same, [
+          ...NESTED_LOCATION_LEVELS.slice(0, NESTED_LOCATION_LEVELS.indexOf(level)),
+          "zone",
+        ]);
   addNote(inventory, "ambiguous-location-hosts", ambiguous);
   const omitted = hosts.filter((host) => !placeByHost.has(host));
   addNote(inventory, "hosts-without-locations", omitted, {
@@ -74,7 +77,7 @@ export function noteIncompleteHostLocations(
   const skipped = new Set(omitted);
   // Missing zones are reported only if there are several, because a single zone is not modeled.
   const hasZones = new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size > 1;
-  const levels = [...(hasZones ? ["zone" as const] : []), ...INVENTORY_LEVELS].filter(
+  const levels = [...(hasZones ? ["zone" as const] : []), ...NESTED_LOCATION_LEVELS].filter(
     (level) => !inferred.has(level),
   );
   const gaps = [...levels, ...HOST_SUPPLY_KINDS].flatMap((kind) => {

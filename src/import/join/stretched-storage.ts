@@ -4,7 +4,7 @@
  */
 
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import {
   type CephStretchMode,
   type Inventory,
@@ -42,7 +42,7 @@ function joinMetroArrays(inventory: Inventory, cluster: InventoryCluster): void 
       addNote(inventory, "possible-metro-cluster", [cluster]);
     return;
   }
-  const spellings = hostFinder(cluster.hosts.map(({ name }) => name));
+  const spellings = hostNameMatcher(cluster.hosts.map(({ name }) => name));
   const spanning = groupByKey(shared, ({ datastore }) => datastore?.name).flatMap(([name, vms]) => {
     const mounts = new Set([
       ...(vms[0].datastore?.mountedBy ?? []).flatMap(spellings),
@@ -84,7 +84,7 @@ function joinStretchMode(inventory: Inventory, mode: CephStretchMode): void {
   const isIn = ({ place }: InventoryHost, site?: string): boolean =>
     site !== undefined && STRETCH_LEVELS.some((level) => place[level]?.toLowerCase() === site.toLowerCase());
   const hostsCalled = ({ hosts }: InventoryCluster, names: readonly string[]): InventoryHost[] => {
-    const found = new Set(names.flatMap(hostFinder(hosts.map(({ name }) => name))));
+    const found = new Set(names.flatMap(hostNameMatcher(hosts.map(({ name }) => name))));
     return hosts.filter(({ name }) => found.has(name));
   };
   const clusters = inventory.clusters.filter(

@@ -4,7 +4,7 @@
  */
 
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { normalizeHeading } from "../files/table.ts";
 import {
   GIB,
@@ -106,7 +106,7 @@ function candidatesIn(
 /** Returns a function that finds the host that runs a witness appliance, which is a VM of the same name. */
 function applianceFinder(vms: readonly Vm[]): (witness: InventoryHost) => InventoryHost[] {
   const named = new Map(groupByKey(vms, ({ name }) => name));
-  const spellings = hostFinder(named.keys());
+  const spellings = hostNameMatcher(named.keys());
   return ({ name }) => {
     const matches = spellings(name).flatMap((spelling) => named.get(spelling) ?? []);
     return matches.length === 1 && matches[0].host ? [matches[0].host] : [];
@@ -119,7 +119,7 @@ function removeWitnessHosts(
   clusters: readonly InventoryCluster[],
   witnesses: readonly InventoryHost[],
 ): void {
-  const spellings = hostFinder(witnesses.map(({ name }) => name));
+  const spellings = hostNameMatcher(witnesses.map(({ name }) => name));
   const isAppliance = ({ name, node }: Vm) =>
     !node && (spellings(name).length > 0 || WITNESS_NAME.test(name));
   const carriers = clusters.filter(

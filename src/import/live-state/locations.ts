@@ -3,13 +3,13 @@
  * the exports omit.
  */
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { mostSimilarName } from "../../text/nearest.ts";
 import {
   type HostLocationAndSupplies,
-  INVENTORY_LEVELS,
   type Inventory,
   type InventoryHost,
+  NESTED_LOCATION_LEVELS,
 } from "../inventory.ts";
 import type { EstateLayout } from "../write/estate.ts";
 import type { LiveSiteDraft } from "./draft.ts";
@@ -61,14 +61,14 @@ function mayBeIn(
   member: HostLocationAndSupplies = {},
 ): boolean {
   if (place[kind as keyof HostLocationAndSupplies]?.length) return false;
-  const differs = (level: (typeof INVENTORY_LEVELS)[number]): boolean =>
+  const differs = (level: (typeof NESTED_LOCATION_LEVELS)[number]): boolean =>
     Boolean(place[level] && member[level] && place[level].toLowerCase() !== member[level].toLowerCase());
-  const depth = INVENTORY_LEVELS.indexOf(kind as (typeof INVENTORY_LEVELS)[number]);
-  return !INVENTORY_LEVELS.slice(0, Math.max(0, depth)).some(differs);
+  const depth = NESTED_LOCATION_LEVELS.indexOf(kind as (typeof NESTED_LOCATION_LEVELS)[number]);
+  return !NESTED_LOCATION_LEVELS.slice(0, Math.max(0, depth)).some(differs);
 }
 
 function unmatchedRows({ places }: Inventory, hosts: readonly InventoryHost[]): string[] {
-  const spellings = hostFinder(hosts.map(({ name }) => name));
+  const spellings = hostNameMatcher(hosts.map(({ name }) => name));
   return [...new Set(places.map(({ host }) => host))].filter((name) => spellings(name).length === 0);
 }
 

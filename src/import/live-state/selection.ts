@@ -3,7 +3,7 @@
  * label selector.
  */
 import type { LiveSite, QuestionTarget } from "../../analysis/whatif/site.ts";
-import { NODE_PREFIX, targetNamed, targetsMatchingName } from "../../analysis/whatif/targets.ts";
+import { KUBECTL_NODE_PREFIX, targetNamed, targetsMatchingName } from "../../analysis/whatif/targets.ts";
 import { matchesWildcard } from "../../text/wildcard.ts";
 import { UsageError } from "../../usage-error.ts";
 import { type LabelRequirement, meetsLabelRequirements } from "../formats/kubernetes-selectors.ts";
@@ -43,8 +43,8 @@ function isMachine({ domain, datastore }: QuestionTarget): boolean {
 
 function named(site: LiveSite, machines: readonly QuestionTarget[], word: string): QuestionTarget[] {
   if (word.includes("*")) {
-    const pattern = word.replace(NODE_PREFIX, "").toLowerCase();
-    const among = machines.filter(({ labels }) => labels !== undefined || !NODE_PREFIX.test(word));
+    const pattern = word.replace(KUBECTL_NODE_PREFIX, "").toLowerCase();
+    const among = machines.filter(({ labels }) => labels !== undefined || !KUBECTL_NODE_PREFIX.test(word));
     // An alias counts only if no real name matches, because a node's alias is the name of its VM, which can
     // resemble the names of the hypervisors.
     const byName = among.filter(({ name }) => matchesWildcard(pattern, name));

@@ -9,9 +9,9 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import {
   HOST_SUPPLY_KINDS,
   type HostSupplyKind,
-  INVENTORY_LEVELS,
   type InventoryHost,
   type LocationLevel,
+  NESTED_LOCATION_LEVELS,
 } from "../inventory.ts";
 import { kOfNText, scalarOrList } from "./lines.ts";
 import { type EstateNameAllocator, sortByName, toNameRanges } from "./names.ts";
@@ -242,14 +242,14 @@ function keyOf({ place }: InventoryHost, levels: readonly LocationLevel[]): stri
  */
 function levelsOf(hosts: readonly InventoryHost[]): LocationLevel[] {
   if (new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size < 2)
-    return [...INVENTORY_LEVELS];
+    return [...NESTED_LOCATION_LEVELS];
   const isCut = (level: LocationLevel, i: number) =>
     groupByKey(
       hosts.filter(({ place }) => place[level] !== undefined),
-      (host) => keyOf(host, INVENTORY_LEVELS.slice(0, i + 1)),
+      (host) => keyOf(host, NESTED_LOCATION_LEVELS.slice(0, i + 1)),
     ).some(([, same]) => new Set(same.map((host) => keyOf(host, ["zone"]))).size > 1);
-  return (INVENTORY_LEVELS as readonly LocationLevel[]).toSpliced(
-    INVENTORY_LEVELS.findLastIndex(isCut) + 1,
+  return (NESTED_LOCATION_LEVELS as readonly LocationLevel[]).toSpliced(
+    NESTED_LOCATION_LEVELS.findLastIndex(isCut) + 1,
     0,
     "zone",
   );

@@ -25,7 +25,7 @@ import { exportedTotalsYamlLines } from "./exported.ts";
 import { importGapYamlLines } from "./gaps.ts";
 import { yamlCommentLines, yamlEntryLines } from "./lines.ts";
 import { type MissingDomains, missingDomainsIn, notesOnMissingDomains } from "./missing.ts";
-import { EstateNameAllocator, groupNameOf, sortByName } from "./names.ts";
+import { EstateNameAllocator, impliedGroupNameOf, sortByName } from "./names.ts";
 import type { WrittenService } from "./pod-services.ts";
 import { realObjectsByEstateName } from "./real-names.ts";
 import { type ProposedService, proposedServices } from "./services.ts";
@@ -217,7 +217,7 @@ function nameMachines(
   const nodeVms = clusters.flatMap(({ vms }) => sortByName(vms.filter(runsPods), ({ name }) => name));
   for (const vm of nodeVms) names.keep(vm, "node", vm.node?.object.name ?? vm.name);
   return new Set(
-    [...hosts.filter(runsPods), ...nodeVms].flatMap((node) => groupNameOf(names.of(node)) ?? []),
+    [...hosts.filter(runsPods), ...nodeVms].flatMap((node) => impliedGroupNameOf(names.of(node)) ?? []),
   );
 }
 

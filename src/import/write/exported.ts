@@ -2,16 +2,16 @@
 
 import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { isMap, type RawMap } from "../../scenario/paths.ts";
-import type { ExportedVmKind } from "../../scenario/schema/exported.ts";
+import type { ExportedVmTotalKind } from "../../scenario/schema/exported.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { sanitizeForDisplay } from "../files/table.ts";
-import { type ExclusionReason, type Inventory, MIB, type Vm } from "../inventory.ts";
+import { type Inventory, MIB, type Vm, type VmExclusionReason } from "../inventory.ts";
 import type { WrittenCluster } from "./cluster.ts";
 import { roundToThreeDigits, yamlEntryLines } from "./lines.ts";
 import { type EstateNameAllocator, sortByName } from "./names.ts";
 
-const KINDS: Readonly<Record<ExclusionReason, ExportedVmKind>> = {
+const KINDS: Readonly<Record<VmExclusionReason, ExportedVmTotalKind>> = {
   "powered off": "stopped",
   template: "templates",
   placeholder: "placeholders",
@@ -56,12 +56,12 @@ export function exportedTotalsYamlLines(
         const lost = whole - size[kind] * vms.length;
         return lost > ROUNDING * whole ? lost : 0;
       });
-    const totals: [ExportedVmKind, RawMap][] = [
+    const totals: [ExportedVmTotalKind, RawMap][] = [
       ["running", { ...totalOf(source.vms, cluster), onArrays: undefined }],
       ...sortByName(
         groupByKey(idle, ({ why }) => KINDS[why]),
         ([kind]) => kind,
-      ).map(([kind, same]): [ExportedVmKind, RawMap] => [
+      ).map(([kind, same]): [ExportedVmTotalKind, RawMap] => [
         kind,
         totalOf(
           same.map(({ vm }) => vm),
@@ -92,7 +92,10 @@ function copiesOf(vms: readonly Vm[]): RawMap {
   return { disk: inMib(copies), factor };
 }
 
-function largestOf(vms: readonly Vm[], { isAnonymous }: EstateNameAllocator): [ExportedVmKind, RawMap][] {
+function largestOf(
+  vms: readonly Vm[],
+  { isAnonymous }: EstateNameAllocator,
+): [ExportedVmTotalKind, RawMap][] {
   if (vms.length === 0) return [];
   const byName = sortByName(vms, ({ name }) => name);
   const [largest, widest] = (["memory", "cpu"] as const).map((kind) =>

@@ -122,7 +122,7 @@ export class EstateNameAllocator {
  * Returns the group name that `name` implies if it ends in a number, such as `web` for `web-2`. Returns
  * undefined for other names.
  */
-export function groupNameOf(name: string): string | undefined {
+export function impliedGroupNameOf(name: string): string | undefined {
   return /^(.+)-\d+$/.exec(name)?.[1];
 }
 

@@ -53,7 +53,7 @@ export function nodeGroupsOf(
           nodes,
           size,
           hosts,
-          written: { ...written, ...sizeYamlOf(size), reserved: undefined },
+          written: { ...written, ...cpuAndMemoryKeysOf(size), reserved: undefined },
         };
       }),
     ...cluster.instances
@@ -66,7 +66,7 @@ export function nodeGroupsOf(
         const size = allocatableOf(context, nodes, vmSize, true);
         const written = {
           instances: `${cluster.name}/${name}`,
-          ...sizeYamlOf(size),
+          ...cpuAndMemoryKeysOf(size),
           in: { [UNKNOWN_LOCATION]: [...nodes.values()] },
         };
         return { name: groupNames.reserve(`${name.replace(/-vm$/, "")}-nodes`), nodes, size, written };
@@ -111,7 +111,7 @@ export function formatExactBytes(bytes: number): string {
   return `${bytes / factor}${unit}`;
 }
 
-export function sizeYamlOf({ cpu, memory }: CpuMemorySize): RawMap {
+export function cpuAndMemoryKeysOf({ cpu, memory }: CpuMemorySize): RawMap {
   return { cpu, memory: formatExactBytes(memory) };
 }
 
@@ -119,7 +119,7 @@ export function sizeYamlOf({ cpu, memory }: CpuMemorySize): RawMap {
  * Names the node labels that workloads and the Kubernetes node controller use, and generates each node
  * group's label values for estate.yaml.
  */
-export class TopologyLabels {
+export class EstateNodeLabeler {
   /**
    * The value of the cluster's `zone` key, which names the label that defines the node controller's zones. It
    * is set only if the same zone name occurs in several regions, so that the zone label alone is ambiguous.

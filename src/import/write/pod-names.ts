@@ -4,10 +4,10 @@
  */
 
 import { normalizeName } from "../../scenario/compile/names.ts";
-import { sharedTagName } from "../../scenario/load/imported-names.ts";
+import { sharedWorkloadTagName } from "../../scenario/load/imported-names.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryWorkload } from "../applications.ts";
-import { type EstateNameAllocator, groupNameOf } from "./names.ts";
+import { type EstateNameAllocator, impliedGroupNameOf } from "./names.ts";
 import type { NodeGroup } from "./nodes.ts";
 
 export class WorkloadNameAllocator {
@@ -21,7 +21,7 @@ export class WorkloadNameAllocator {
   constructor(names: EstateNameAllocator, groups: readonly NodeGroup[]) {
     this.#names = names;
     const nodes = groups.flatMap((group) => [...group.nodes.values()]);
-    const stems = nodes.flatMap((name) => groupNameOf(name) ?? []);
+    const stems = nodes.flatMap((name) => impliedGroupNameOf(name) ?? []);
     this.#taken = new Set(
       ["none", "constructor", ...groups.map(({ name }) => name), ...nodes, ...stems].map(normalizeName),
     );
@@ -53,7 +53,7 @@ export class WorkloadNameAllocator {
     // read `redis-1` as the first replica of `redis`.
     const all = new Set(chosen.values());
     for (const [id, name] of chosen) {
-      const stem = groupNameOf(name) ?? "";
+      const stem = impliedGroupNameOf(name) ?? "";
       taken.add(stem);
       if (all.has(stem)) chosen.set(id, name.replace(/-(\d+)$/, "_$1"));
     }
@@ -91,7 +91,9 @@ export class WorkloadNameAllocator {
     const [first, ...others] = ids.map((id) => String(this.#ofWorkload.get(id)).split("-"));
     const shared = first.findIndex((word, i) => others.some((words) => words[i] !== word));
     const tag = this.#take(
-      sharedTagName((shared > 0 && !this.#names.isAnonymous ? first.slice(0, shared) : first).join("-")),
+      sharedWorkloadTagName(
+        (shared > 0 && !this.#names.isAnonymous ? first.slice(0, shared) : first).join("-"),
+      ),
     );
     this.#ofSet.set(String(ids), tag);
     for (const id of ids) this.#tags.set(id, [...this.tagsOf(id), tag]);

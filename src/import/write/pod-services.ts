@@ -14,7 +14,7 @@ import { sanitizeForDisplay } from "../files/table.ts";
 import { addNote } from "../notes/add.ts";
 import type { KubernetesWriteContext } from "./context.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
-import { groupNameOf, sortByName } from "./names.ts";
+import { impliedGroupNameOf, sortByName } from "./names.ts";
 import type { WorkloadNameAllocator } from "./pod-names.ts";
 
 export interface WrittenService {
@@ -65,7 +65,7 @@ export class WorkloadServiceWriter {
     for (const { id, name } of first) {
       // The service takes its workload's original name, such as `worker`, even if the workload itself had to
       // be renamed because of nodes such as `worker-1`.
-      const isOwn = !names.isAnonymous && !groupNameOf(name) && namesakes.get(name)?.length === 1;
+      const isOwn = !names.isAnonymous && !impliedGroupNameOf(name) && namesakes.get(name)?.length === 1;
       const wanted = prefix + (isOwn ? names.verbatim("workload", name) : pods.of([id]));
       this.#names.set(
         ofWorkload.get(id) as InventoryService,

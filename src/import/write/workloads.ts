@@ -14,7 +14,13 @@ import type { KubernetesWriteContext } from "./context.ts";
 import { CountedResourceWriter } from "./counted-resources.ts";
 import { scalarOrList, yamlEntryLines } from "./lines.ts";
 import { mostCommon, sortByName } from "./names.ts";
-import { formatExactBytes, type NodeGroup, nodeGroupsOf, sizeYamlOf, TopologyLabels } from "./nodes.ts";
+import {
+  cpuAndMemoryKeysOf,
+  EstateNodeLabeler,
+  formatExactBytes,
+  type NodeGroup,
+  nodeGroupsOf,
+} from "./nodes.ts";
 import { fitWorkloadsToNodes } from "./pod-capacity.ts";
 import { WorkloadNameAllocator } from "./pod-names.ts";
 import { WorkloadServiceWriter, type WrittenService } from "./pod-services.ts";
@@ -59,7 +65,7 @@ export function generateKubernetesCluster(
   if (groups.length === 0) return undefined;
   const metal = clusters.find(({ hosts }) => hosts.some(({ node }) => node?.of === kubernetes));
   const name = metal?.name ?? names.reserve(`${prefix}kubernetes`);
-  const labels = new TopologyLabels(context, groups, workloads);
+  const labels = new EstateNodeLabeler(context, groups, workloads);
   const resources = new CountedResourceWriter(workloads, groups, names.isAnonymous);
   const pods = new WorkloadNameAllocator(names, groups);
   const first = workloads.filter(({ namesFirst }) => namesFirst);
@@ -227,7 +233,7 @@ function settingsOf(
     labels,
     pods,
     groups,
-  }: { labels: TopologyLabels; pods: WorkloadNameAllocator; groups: readonly NodeGroup[] },
+  }: { labels: EstateNodeLabeler; pods: WorkloadNameAllocator; groups: readonly NodeGroup[] },
   storage: unknown,
 ): RawMap {
   const { id, kind, count, priority, preempts, volume, budget } = workload;
@@ -255,7 +261,7 @@ function settingsOf(
   return {
     kind: kind === "Deployment" ? undefined : kind,
     count: kind === "DaemonSet" ? undefined : count,
-    ...sizeYamlOf(workload),
+    ...cpuAndMemoryKeysOf(workload),
     priority: priority || undefined,
     preemptionPolicy: preempts ? undefined : "Never",
     apart: keysOf(workload.apart),

@@ -20,7 +20,7 @@ import type {
 } from "../../statistics/uncertainty/plausible-range.ts";
 import type { TableRows } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { CHAINS, INCIDENTS, OUTAGES } from "../../tables/tables.ts";
+import type { CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE, OUTAGES_TABLE } from "../../tables/tables.ts";
 
 /**
  * The minimum length, in seconds, at which a wait for storage or the management plane counts as a wait for a
@@ -154,12 +154,12 @@ export class AssumptionDowntimeAccumulator {
    * `incidents` holds the incidents of the same replications.
    */
   addOutage(
-    outages: ColumnsOf<typeof OUTAGES>,
+    outages: ColumnsOf<typeof OUTAGES_TABLE>,
     row: number,
-    chains: ColumnsOf<typeof CHAINS>,
+    chains: ColumnsOf<typeof CAUSAL_CHAINS_TABLE>,
     from: number,
     to: number,
-    incidents: TableRows<typeof INCIDENTS>,
+    incidents: TableRows<typeof INCIDENTS_TABLE>,
   ): void {
     const frequencies: AssumptionScalingIndex[] = [];
     const earlier: TracedIncident[] = [];
@@ -187,7 +187,7 @@ export class AssumptionDowntimeAccumulator {
    * replication and incident.
    */
   #failureIn(
-    { rows, columns }: TableRows<typeof INCIDENTS>,
+    { rows, columns }: TableRows<typeof INCIDENTS_TABLE>,
     replication: number,
     incident: number,
   ): FailureScalings {
@@ -215,7 +215,7 @@ export class AssumptionDowntimeAccumulator {
     frequency: Product,
     { failure, recovery, restore, isOfHost, data }: TracedIncident,
     earlier: readonly TracedIncident[],
-    outages: ColumnsOf<typeof OUTAGES>,
+    outages: ColumnsOf<typeof OUTAGES_TABLE>,
     row: number,
   ): void {
     let remaining = outages.duration_s[row];
@@ -271,7 +271,7 @@ export class AssumptionDowntimeAccumulator {
    * Derives an incident's scalings from its causal chain, which leads from the incident to the service and
    * occupies rows `first` to `end` (exclusive).
    */
-  #trace({ cause, part }: ColumnsOf<typeof CHAINS>, first: number, end: number): TracedIncident {
+  #trace({ cause, part }: ColumnsOf<typeof CAUSAL_CHAINS_TABLE>, first: number, end: number): TracedIncident {
     const { firstInstance, recoveryOf, recoveries, firstQuorum, restores } = this.#assumptions;
     const origin = this.#failureOf(cause[first], part[first]);
     const cascade = end > first + 1 ? this.#cascades.get(part[first + 1]) : undefined;
@@ -307,7 +307,7 @@ export class AssumptionDowntimeAccumulator {
 }
 
 /** Returns the seconds for which the outage in `row` waited for a repair. */
-export function repairWaitSeconds(outages: ColumnsOf<typeof OUTAGES>, row: number): number {
+export function repairWaitSeconds(outages: ColumnsOf<typeof OUTAGES_TABLE>, row: number): number {
   return (
     outages.repair_s[row] +
     outages.capacity_s[row] +

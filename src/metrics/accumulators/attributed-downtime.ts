@@ -4,9 +4,9 @@
  */
 
 import { RECOVERY_PHASES } from "../../engine/attribution/phases.ts";
-import type { Levels } from "../../model/structure/levels.ts";
+import type { ComponentLevels } from "../../model/structure/levels.ts";
 import { rowRangesByReplication, type TableRows } from "../../tables/batch-rows.ts";
-import type { OUTAGES, REPLICATIONS } from "../../tables/tables.ts";
+import type { OUTAGES_TABLE, REPLICATIONS_TABLE } from "../../tables/tables.ts";
 import { CategoryTotalsAccumulator } from "./breakdown.ts";
 import { DegradedTimeAccumulator } from "./degraded-causes.ts";
 import { DURATION_RELATIVE_TOLERANCE } from "./exceedances.ts";
@@ -95,9 +95,9 @@ export class DowntimeAttributionAccumulator {
  */
 export function addAttributedDowntime(
   attributed: readonly DowntimeAttributionAccumulator[],
-  levels: Levels,
-  totals: TableRows<typeof REPLICATIONS>,
-  { rows, columns }: TableRows<typeof OUTAGES>,
+  levels: ComponentLevels,
+  totals: TableRows<typeof REPLICATIONS_TABLE>,
+  { rows, columns }: TableRows<typeof OUTAGES_TABLE>,
 ): void {
   const { downtime_s, outages } = totals.columns;
   const { service, duration_s, cause, part, weight } = columns;

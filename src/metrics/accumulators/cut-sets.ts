@@ -3,7 +3,7 @@
  * For example, if A alone has caused an outage, an outage caused by A and B together is counted under A.
  */
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { CHAINS } from "../../tables/tables.ts";
+import type { CAUSAL_CHAINS_TABLE } from "../../tables/tables.ts";
 
 /**
  * The maximum number of distinct cut sets (combinations of failures that caused an outage) stored per
@@ -54,7 +54,13 @@ export class CutSetAccumulator {
    * Adds an outage of `duration` seconds with the likelihood ratio `weight`. Rows `from` to `to` (exclusive)
    * of the table `chains` trace the outage back to the failures that caused it.
    */
-  addOutage(duration: number, chains: ColumnsOf<typeof CHAINS>, from: number, to: number, weight = 1): void {
+  addOutage(
+    duration: number,
+    chains: ColumnsOf<typeof CAUSAL_CHAINS_TABLE>,
+    from: number,
+    to: number,
+    weight = 1,
+  ): void {
     const failures: CutSetFailure[] = [];
     for (let row = from; row < to; row++) {
       if (chains.step[row] === 0)

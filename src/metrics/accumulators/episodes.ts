@@ -3,7 +3,7 @@
  * simulation, and the outages that follow on one path form an episode, even if further failures are injected.
  */
 import { NONE } from "../../kernel/none.ts";
-import { withDeadTimeCorrection } from "../../statistics/blocking.ts";
+import { withBlockingCorrection } from "../../statistics/blocking.ts";
 import type { ImportanceSampledEpisodes } from "../../statistics/periods.ts";
 import { DURATION_RELATIVE_TOLERANCE } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
@@ -158,7 +158,7 @@ export function episodeTotalsOfBranches(
     weights: weights.values(),
     replicationOf: replicationOf.values(),
   };
-  return withDeadTimeCorrection(
+  return withBlockingCorrection(
     episodes,
     lengths.values().map((length) => length / span),
     tail / span,

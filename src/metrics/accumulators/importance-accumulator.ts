@@ -2,7 +2,7 @@
 
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../statistics/uncertainty/parameter-samples.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { PARTS } from "../../tables/tables.ts";
+import type { FAILED_COMPONENTS_TABLE } from "../../tables/tables.ts";
 
 /**
  * The sums over replications for one component and one service, with the squares and products needed for
@@ -69,7 +69,12 @@ export class ImportanceAccumulator {
    * Adds one replication. `downtimes` holds each service's downtime in seconds. The replication's
    * per-component results are rows `from` to `to` (exclusive) of `columns`.
    */
-  addReplication(downtimes: Float64Array, columns: ColumnsOf<typeof PARTS>, from: number, to: number): void {
+  addReplication(
+    downtimes: Float64Array,
+    columns: ColumnsOf<typeof FAILED_COMPONENTS_TABLE>,
+    from: number,
+    to: number,
+  ): void {
     downtimes.forEach((down, service) => {
       const sums = this.services[service];
       if (down > 0) sums.count++;

@@ -3,7 +3,7 @@
  * losses.
  */
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { LOSSES } from "../../tables/tables.ts";
+import type { DATA_LOSSES_TABLE } from "../../tables/tables.ts";
 import { CategoryTotalsAccumulator } from "./breakdown.ts";
 import { ExceedanceAccumulator } from "./exceedances.ts";
 import { NumberList } from "./number-list.ts";
@@ -59,7 +59,7 @@ export class DataLossAccumulator {
   }
 
   /** Adds one row of losses.arrow to the latest replication. */
-  add(columns: ColumnsOf<typeof LOSSES>, row: number): void {
+  add(columns: ColumnsOf<typeof DATA_LOSSES_TABLE>, row: number): void {
     const [seconds, weight] = [columns.lost_s[row], columns.weight[row]];
     const replication = this.counts.length - 1;
     this.counts.addToLast(weight);

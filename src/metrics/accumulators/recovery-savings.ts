@@ -10,7 +10,7 @@ import { ComponentNumbering } from "../../model/parts.ts";
 import { transitiveDependencies } from "../../model/structure/terms.ts";
 import type { AssumedRecovery } from "../../model/uncertainty/assumptions.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { OUTAGES } from "../../tables/tables.ts";
+import type { OUTAGES_TABLE } from "../../tables/tables.ts";
 
 /** An assumed recovery that one service depends on, with the weighted seconds that it has saved so far. */
 interface RecoverySaving {
@@ -41,7 +41,7 @@ export class RecoverySavingsAccumulator {
    * Adds the outage in `row`. `chain` lists the components through which the failure propagated to the
    * service.
    */
-  addOutage(outages: ColumnsOf<typeof OUTAGES>, row: number, chain: ArrayLike<number>): void {
+  addOutage(outages: ColumnsOf<typeof OUTAGES_TABLE>, row: number, chain: ArrayLike<number>): void {
     const repair = this.#repairs.get(outages.cause[row]);
     const hasRestore = outages.restore_s[row] > 0;
     const hasRestart = outages.operator_s[row] > 0 && repair !== undefined;

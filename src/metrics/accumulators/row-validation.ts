@@ -10,7 +10,13 @@ import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { LOSSY_RECOVERIES } from "../../model/service-data.ts";
 import { replicationColumn } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, ColumnDefinition, TableDefinition } from "../../tables/table.ts";
-import { ACTIVITY, LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
+import {
+  ACTIVITY_TABLE,
+  DATA_LOSSES_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  UNFORCED_OUTAGES_TABLE,
+} from "../../tables/tables.ts";
 
 const DICTIONARIES = new WeakMap<Model, Record<string, readonly string[]>>();
 
@@ -59,7 +65,7 @@ export function findRowProblem(
 ): string | undefined {
   const replications = replicationColumn(batch, table);
   const rowsPerReplication =
-    table === ACTIVITY ? 1 : table === REPLICATIONS ? limits.names.services.length : undefined;
+    table === ACTIVITY_TABLE ? 1 : table === REPLICATIONS_TABLE ? limits.names.services.length : undefined;
   const isInOrder =
     rowsPerReplication === undefined
       ? replications.every(
@@ -89,8 +95,10 @@ function boundsOf(
   { horizon, names }: StoredRowConstraints,
 ): [number, number] {
   if (dictionary !== undefined) return [nullable ? -1 : 0, (names[dictionary]?.length ?? Infinity) - 1];
-  const isTimed = (table === OUTAGES || table === UNFORCED) && (name === "start_s" || name === "duration_s");
-  if (isTimed || (table === LOSSES && name === "time_s")) return [0, horizon];
+  const isTimed =
+    (table === OUTAGES_TABLE || table === UNFORCED_OUTAGES_TABLE) &&
+    (name === "start_s" || name === "duration_s");
+  if (isTimed || (table === DATA_LOSSES_TABLE && name === "time_s")) return [0, horizon];
   const isAmount = name === "weight" || name === "degraded_s" || name === "lost_s";
-  return [table === REPLICATIONS || isAmount ? 0 : -LARGEST, LARGEST];
+  return [table === REPLICATIONS_TABLE || isAmount ? 0 : -LARGEST, LARGEST];
 }

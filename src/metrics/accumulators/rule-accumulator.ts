@@ -3,7 +3,7 @@
  * replication.
  */
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { VIOLATIONS } from "../../tables/tables.ts";
+import type { RULE_VIOLATIONS_TABLE } from "../../tables/tables.ts";
 import { NumberList } from "./number-list.ts";
 
 /**
@@ -18,7 +18,7 @@ export class RuleViolationAccumulator {
 /** Adds one replication, whose violations are the rows `first` to `end` (exclusive) of `columns`. */
 export function addRuleViolations(
   rules: readonly RuleViolationAccumulator[],
-  columns: ColumnsOf<typeof VIOLATIONS>,
+  columns: ColumnsOf<typeof RULE_VIOLATIONS_TABLE>,
   first: number,
   end: number,
 ): void {

@@ -19,24 +19,24 @@ import type { Model } from "../../model/model.ts";
 import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { isDeschedulerStrategy } from "../../model/policies/rebalancing.ts";
 import type { Service, ServiceObjectives } from "../../model/services.ts";
-import { type Levels, levelsOf } from "../../model/structure/levels.ts";
+import { type ComponentLevels, componentLevelsOf } from "../../model/structure/levels.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import {
-  NO_UNCERTAINTY,
+  NO_PARAMETER_UNCERTAINTY,
   type ParameterUncertaintyEstimator,
 } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { DowntimeFormula, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
 import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import {
-  ACTIVITY,
-  CHAINS,
-  DEGRADED,
-  INCIDENTS,
-  OUTAGES,
-  PARTS,
-  REPLICATIONS,
-  VIOLATIONS,
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  DEGRADED_TIME_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  INCIDENTS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  RULE_VIOLATIONS_TABLE,
 } from "../../tables/tables.ts";
 import { AssumptionDowntimeAccumulator } from "./assumed-downtime.ts";
 import { addAttributedDowntime, DowntimeAttributionAccumulator } from "./attributed-downtime.ts";
@@ -103,7 +103,7 @@ export interface ModelSummary {
   /** The business hours of the first repair crew in the scenario. */
   readonly hours?: WeeklySchedule;
   readonly parts: readonly string[];
-  readonly levels: Levels;
+  readonly levels: ComponentLevels;
   readonly instances: number;
   /** The numbers of hosts and of planned changes. Both are absent if the model has no planned work. */
   readonly plannedWork?: { readonly hosts: number; readonly changes: number };
@@ -163,7 +163,7 @@ export function summarizeModel(
     regularChances: nonPoissonFailureChances(model),
     hours: model.crews[0]?.hours,
     parts: allComponentNames(model),
-    levels: levelsOf(model),
+    levels: componentLevelsOf(model),
     instances: model.instances.length,
     ...((model.changes.length > 0 || model.script.some(({ maintenance }) => maintenance.length > 0)) && {
       plannedWork: { hosts: model.hosts.length, changes: model.changes.length },
@@ -215,7 +215,7 @@ export class RunAccumulator {
   #replications = 0;
   #events = 0;
 
-  constructor(model: ModelSummary, uncertainty = NO_UNCERTAINTY) {
+  constructor(model: ModelSummary, uncertainty = NO_PARAMETER_UNCERTAINTY) {
     this.uncertainty = uncertainty;
     this.model = model;
     this.#serviceAccumulators = new ServiceAccumulators(model);
@@ -260,20 +260,27 @@ export class RunAccumulator {
 
   /** Adds the rows of complete replications, which must be the next ones in order. */
   add(batches: readonly ColumnBatch[]): void {
-    const activity = taskRowsForTable(batches, ACTIVITY);
-    const totals = taskRowsForTable(batches, REPLICATIONS);
-    const outages = taskRowsForTable(batches, OUTAGES);
-    this.#addDegraded(activity, taskRowsForTable(batches, DEGRADED));
+    const activity = taskRowsForTable(batches, ACTIVITY_TABLE);
+    const totals = taskRowsForTable(batches, REPLICATIONS_TABLE);
+    const outages = taskRowsForTable(batches, OUTAGES_TABLE);
+    this.#addDegraded(activity, taskRowsForTable(batches, DEGRADED_TIME_TABLE));
     this.#addActivity(activity);
     this.#serviceAccumulators.add(batches);
     addAttributedDowntime(this.attributed, this.model.levels, totals, outages);
-    if (this.rules.length > 0) this.#addRules(activity, taskRowsForTable(batches, VIOLATIONS));
+    if (this.rules.length > 0) this.#addRules(activity, taskRowsForTable(batches, RULE_VIOLATIONS_TABLE));
     if (this.model.isMetricsOnly) return;
-    this.#addCutSets(outages, taskRowsForTable(batches, CHAINS), taskRowsForTable(batches, INCIDENTS));
-    this.#addImportance(totals, taskRowsForTable(batches, PARTS));
+    this.#addCutSets(
+      outages,
+      taskRowsForTable(batches, CAUSAL_CHAINS_TABLE),
+      taskRowsForTable(batches, INCIDENTS_TABLE),
+    );
+    this.#addImportance(totals, taskRowsForTable(batches, FAILED_COMPONENTS_TABLE));
   }
 
-  #addDegraded({ columns }: TableRows<typeof ACTIVITY>, degraded: TableRows<typeof DEGRADED>): void {
+  #addDegraded(
+    { columns }: TableRows<typeof ACTIVITY_TABLE>,
+    degraded: TableRows<typeof DEGRADED_TIME_TABLE>,
+  ): void {
     if (degraded.rows === 0) return;
     let replication = this.#replications;
     for (const { first, end } of rowRangesByReplication(columns.replication, degraded)) {
@@ -283,7 +290,7 @@ export class RunAccumulator {
     }
   }
 
-  #addActivity({ rows, columns }: TableRows<typeof ACTIVITY>): void {
+  #addActivity({ rows, columns }: TableRows<typeof ACTIVITY_TABLE>): void {
     for (const name of ACTIVITY_COLUMNS) this.activity[name].pushAll(columns[name]);
     for (let row = 0; row < rows; row++) this.#events += columns.events[row];
     this.#replications += rows;
@@ -291,9 +298,9 @@ export class RunAccumulator {
 
   /** Adds each outage's cut set, the failures that together caused it. */
   #addCutSets(
-    outages: TableRows<typeof OUTAGES>,
-    chains: TableRows<typeof CHAINS>,
-    incidents: TableRows<typeof INCIDENTS>,
+    outages: TableRows<typeof OUTAGES_TABLE>,
+    chains: TableRows<typeof CAUSAL_CHAINS_TABLE>,
+    incidents: TableRows<typeof INCIDENTS_TABLE>,
   ): void {
     const { service, duration_s, weight } = outages.columns;
     forEachOutageWithChainRows(outages, chains, (outage, first, end) => {
@@ -303,7 +310,10 @@ export class RunAccumulator {
     });
   }
 
-  #addImportance(totals: TableRows<typeof REPLICATIONS>, parts: TableRows<typeof PARTS>): void {
+  #addImportance(
+    totals: TableRows<typeof REPLICATIONS_TABLE>,
+    parts: TableRows<typeof FAILED_COMPONENTS_TABLE>,
+  ): void {
     const services = this.services.length;
     let row = 0;
     for (const { first, end } of rowRangesByReplication(
@@ -317,7 +327,10 @@ export class RunAccumulator {
   }
 
   /** Adds the rule violations of each replication. A replication without rows in `violations` had none. */
-  #addRules({ columns }: TableRows<typeof ACTIVITY>, violations: TableRows<typeof VIOLATIONS>): void {
+  #addRules(
+    { columns }: TableRows<typeof ACTIVITY_TABLE>,
+    violations: TableRows<typeof RULE_VIOLATIONS_TABLE>,
+  ): void {
     for (const { first, end } of rowRangesByReplication(columns.replication, violations)) {
       addRuleViolations(this.rules, violations.columns, first, end);
     }
@@ -329,8 +342,8 @@ export class RunAccumulator {
  * tables must list outages in the same order.
  */
 export function forEachOutageWithChainRows(
-  outages: TableRows<typeof OUTAGES>,
-  chains: TableRows<typeof CHAINS>,
+  outages: TableRows<typeof OUTAGES_TABLE>,
+  chains: TableRows<typeof CAUSAL_CHAINS_TABLE>,
   visit: (outage: number, first: number, end: number) => void,
 ): void {
   let chain = 0;
@@ -343,9 +356,9 @@ export function forEachOutageWithChainRows(
 
 /** Returns whether row `chain` of `chains` belongs to the outage in row `outage` of `outages`. */
 export function isChainRowOfOutage(
-  chains: ColumnsOf<typeof CHAINS>,
+  chains: ColumnsOf<typeof CAUSAL_CHAINS_TABLE>,
   chain: number,
-  outages: ColumnsOf<typeof OUTAGES>,
+  outages: ColumnsOf<typeof OUTAGES_TABLE>,
   outage: number,
 ): boolean {
   return (

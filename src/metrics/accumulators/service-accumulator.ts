@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
 import { shareOfTimeBlockedByEpisodes } from "../../statistics/blocking.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import type { LOSSES, UNFORCED } from "../../tables/tables.ts";
+import type { DATA_LOSSES_TABLE, UNFORCED_OUTAGES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import { SloDowntimeAccumulator } from "./counted-downtime.ts";
 import { episodeTotalsOfBranches, type OutageReducer, reducerForOutageLimits } from "./episodes.ts";
@@ -249,7 +249,7 @@ export class ServiceAccumulator {
   }
 
   /** Adds one row of unforced.arrow to the latest replication. */
-  addUnforced(columns: ColumnsOf<typeof UNFORCED>, row: number): void {
+  addUnforced(columns: ColumnsOf<typeof UNFORCED_OUTAGES_TABLE>, row: number): void {
     const { unforced } = this;
     const [start, duration, lost] = [columns.start_s[row], columns.duration_s[row], columns.lost_s[row]];
     const planned = { total: columns.planned_s[row], atStart: columns.planned_at_start_s[row] };
@@ -260,7 +260,7 @@ export class ServiceAccumulator {
   }
 
   /** Adds one row of losses.arrow to the latest replication. */
-  addLoss(columns: ColumnsOf<typeof LOSSES>, row: number): void {
+  addLoss(columns: ColumnsOf<typeof DATA_LOSSES_TABLE>, row: number): void {
     const { time_s, lost_s, weight, branch } = columns;
     this.losses?.add(columns, row);
     for (const { slo, breaches } of this.recovery)

@@ -6,7 +6,12 @@ import { downtimeOverestimateBound, type FailureClass } from "../../engine/rare-
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
 import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, TableDefinition } from "../../tables/table.ts";
-import { LOSSES, OUTAGES, REPLICATIONS, UNFORCED } from "../../tables/tables.ts";
+import {
+  DATA_LOSSES_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  UNFORCED_OUTAGES_TABLE,
+} from "../../tables/tables.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { NO_PLANNED_DOWNTIME } from "./outage-log.ts";
 import { type ServiceAccumulationSettings, ServiceAccumulator } from "./service-accumulator.ts";
@@ -40,7 +45,7 @@ const FULL_EFFORT_SLOS = 8;
 
 /** Returns the tables from which `ServiceAccumulators` reads the rows of `model`. */
 export function serviceTablesOf({ services }: Pick<ModelForServiceEstimates, "services">): TableDefinition[] {
-  return [REPLICATIONS, OUTAGES, ...(simulatesDataLoss(services) ? [LOSSES] : [])];
+  return [REPLICATIONS_TABLE, OUTAGES_TABLE, ...(simulatesDataLoss(services) ? [DATA_LOSSES_TABLE] : [])];
 }
 
 export class ServiceAccumulators {
@@ -98,12 +103,12 @@ export class ServiceAccumulators {
 
   /** Adds the rows of complete replications, which must be the next ones in order. */
   add(batches: readonly ColumnBatch[]): void {
-    const totals = taskRowsForTable(batches, REPLICATIONS);
-    const outages = taskRowsForTable(batches, OUTAGES);
-    const losses = this.#hasLosses ? taskRowsForTable(batches, LOSSES) : undefined;
+    const totals = taskRowsForTable(batches, REPLICATIONS_TABLE);
+    const outages = taskRowsForTable(batches, OUTAGES_TABLE);
+    const losses = this.#hasLosses ? taskRowsForTable(batches, DATA_LOSSES_TABLE) : undefined;
     let loss = 0;
-    const unforced = batches.some(({ table }) => table === UNFORCED.name)
-      ? taskRowsForTable(batches, UNFORCED)
+    const unforced = batches.some(({ table }) => table === UNFORCED_OUTAGES_TABLE.name)
+      ? taskRowsForTable(batches, UNFORCED_OUTAGES_TABLE)
       : undefined;
     let natural = 0;
     const { downtime_s, degraded_s, outages: counts } = totals.columns;
@@ -153,7 +158,7 @@ export class ServiceAccumulators {
  * replication.
  */
 export function distinctReplicationNumbers(
-  { columns }: TableRows<typeof REPLICATIONS>,
+  { columns }: TableRows<typeof REPLICATIONS_TABLE>,
   services: number,
 ): Uint32Array {
   return columns.replication.filter((_, row) => row % services === 0);

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import type { Model } from "../../model/model.ts";
 import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
-import { type LoadedTable, readInBatches } from "../../storage/read-table.ts";
+import { type LoadedTable, readTableInBatches } from "../../storage/read-table.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
 import { replicationColumn, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
 import {
@@ -79,7 +79,7 @@ class Cursor {
     this.#path = path;
     this.#table = table;
     this.#limits = limits;
-    this.#batches = readInBatches(path, table);
+    this.#batches = readTableInBatches(path, table);
     this.#rows = {
       table: table.name,
       rows: 0,

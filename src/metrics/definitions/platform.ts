@@ -4,7 +4,7 @@
  */
 
 import { scaleInterval } from "../../statistics/interval.ts";
-import { ACTIVITY } from "../../tables/tables.ts";
+import { ACTIVITY_TABLE } from "../../tables/tables.ts";
 import {
   formatDurationInterval,
   formatNumberInterval,
@@ -115,7 +115,7 @@ function counterRate(
   label?: string,
   detail?: "alone",
 ): MetricDefinition<PlatformSource> {
-  const { description = "" } = ACTIVITY.columns.find(({ name }) => name === column) ?? {};
+  const { description = "" } = ACTIVITY_TABLE.columns.find(({ name }) => name === column) ?? {};
   return {
     unit: "1/year",
     description,

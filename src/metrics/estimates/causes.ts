@@ -3,7 +3,7 @@ import { scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { CAUSES } from "../../tables/tables.ts";
+import { CAUSES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { DowntimeAttributionAccumulator } from "../accumulators/attributed-downtime.ts";
 import type { CategoryTotalsAccumulator } from "../accumulators/breakdown.ts";
@@ -15,7 +15,7 @@ import {
 } from "../definitions/estimators.ts";
 
 /** A row of causes.arrow. */
-export type ServiceRootCauseRow = RowOf<typeof CAUSES>;
+export type ServiceRootCauseRow = RowOf<typeof CAUSES_TABLE>;
 
 /**
  * Returns one row per root cause of the service with the index `service`, sorted by downtime, highest first.
@@ -33,7 +33,7 @@ export function rootCauseRowsOf(
     const shares = attributed.of(attributed.byCause, cause).map((seconds) => seconds / observed);
     const downtime = scaleInterval(estimateShareOfTime(shares, options), YEAR);
     const rate = estimateRatePerYear(attributed.of(attributed.outages, cause), observed, options);
-    return normalizeRow(CAUSES, {
+    return normalizeRow(CAUSES_TABLE, {
       variant: model.name,
       service: model.services[service].name,
       cause: model.causes[cause] ?? "unknown",

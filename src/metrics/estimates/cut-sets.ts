@@ -1,10 +1,10 @@
 /** Converts the observed minimal cut sets of a service into rows of cut_sets.arrow. */
 import type { RowOf } from "../../tables/table.ts";
-import type { CUT_SETS } from "../../tables/tables.ts";
+import type { CUT_SETS_TABLE } from "../../tables/tables.ts";
 import type { CutSetFailure } from "../accumulators/cut-sets.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
-export type CutSet = RowOf<typeof CUT_SETS>;
+export type CutSet = RowOf<typeof CUT_SETS_TABLE>;
 
 /** The separator between the failures of a cut set, and between their causes. */
 const AND = " + ";

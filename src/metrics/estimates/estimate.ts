@@ -4,7 +4,7 @@ import { attachRawData } from "../../compat/api/records.ts";
 import { pickSloFields, type ServiceObjectives } from "../../model/services.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
-import { NO_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { ModelSummary, RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
@@ -73,7 +73,7 @@ export function estimateService(
   unavailability: Interval,
   confidence: number,
   {
-    uncertainty = NO_UNCERTAINTY,
+    uncertainty = NO_PARAMETER_UNCERTAINTY,
     causes,
     ...extras
   }: Partial<

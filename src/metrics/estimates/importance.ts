@@ -29,14 +29,14 @@ import { type PartAndWholeSums, shareIntervalFromSums } from "../../statistics/p
 import { sampleHalfMeansFromSums } from "../../statistics/uncertainty/parameter-samples.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { IMPORTANCE } from "../../tables/tables.ts";
+import { IMPORTANCE_TABLE } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
 import type { ComponentImportanceSums, DowntimeSums } from "../accumulators/importance-accumulator.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 
 /** The importance of one component for one service: a row of importance.arrow. */
-export type ComponentImportanceRow = RowOf<typeof IMPORTANCE>;
+export type ComponentImportanceRow = RowOf<typeof IMPORTANCE_TABLE>;
 
 /**
  * Returns the importance of each component that contributed to a service's downtime, sorted by the downtime
@@ -81,7 +81,7 @@ export function componentImportanceRows(
       confidence,
       replications,
     };
-    rows.push(normalizeRow(IMPORTANCE, row));
+    rows.push(normalizeRow(IMPORTANCE_TABLE, row));
   }
   return rows.sort(
     (a, b) => b.saved_s_per_year - a.saved_s_per_year || ((a.part as string) < (b.part as string) ? -1 : 1),

@@ -4,13 +4,13 @@ import { quantileLevelsOf } from "../../model/uncertainty/uncertain-parameters.t
 import { readScenario } from "../../scenario/load/load.ts";
 import { formatKeyPath } from "../../scenario/paths.ts";
 import type { RowOf } from "../../tables/table.ts";
-import type { INPUTS } from "../../tables/tables.ts";
+import type { PARAMETER_SAMPLES_TABLE } from "../../tables/tables.ts";
 
 /** Returns the rows of inputs.arrow, or an empty list if the model has no uncertain parameters. */
 export function uncertainParameterRows(
   { name: variant, unknowns }: Model,
   seed: string,
-): RowOf<typeof INPUTS>[] {
+): RowOf<typeof PARAMETER_SAMPLES_TABLE>[] {
   if (unknowns === undefined) return [];
   return readScenario(unknowns.written).ranges.flatMap(({ input, path, unit, at }) =>
     Array.from(quantileLevelsOf(seed, input), (level, sample) => ({

@@ -3,7 +3,7 @@ import { parseStoredIntervalMethod } from "../../compat/storage/stored-phrases.t
 import type { CostModel } from "../../model/cost.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import type { RowOf } from "../../tables/table.ts";
-import type { METRICS } from "../../tables/tables.ts";
+import type { METRICS_TABLE } from "../../tables/tables.ts";
 import {
   COST_ITEM_METRIC_FAMILIES,
   COST_TOTAL_METRICS,
@@ -19,7 +19,7 @@ import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
 import type { RunEstimates, ServiceEstimates, ServiceResult } from "./result.ts";
 
 /** A row of metrics.arrow. Missing numbers are non-finite here, and null in the file and in JSON. */
-export type MetricRow = RowOf<typeof METRICS>;
+export type MetricRow = RowOf<typeof METRICS_TABLE>;
 
 /** The estimates of a run, or the subset of them that a sweep computes for each design. */
 type MetricSources = Partial<Pick<RunEstimates, "sets" | "platform" | "rules" | "cost">> & {

@@ -30,7 +30,7 @@ const STORED_RUN = RUN_MANIFEST_SCHEMA.extend({
  * The contents of a results folder: a run, a comparison, a batch, or several runs in subfolders without a
  * common run.json. `folders` are relative to the results folder.
  */
-export type Manifest =
+export type ResultsFolderContents =
   | { readonly kind: "run"; readonly run: RunManifest }
   | { readonly kind: "comparison"; readonly comparison: ComparisonManifest }
   | { readonly kind: "batch"; readonly batch: BatchManifest; readonly folders: readonly string[] }
@@ -40,7 +40,7 @@ export type Manifest =
  * Reads the run.json of `folder`. Throws a ResultsError if the folder contains no results, the results of
  * another command, or a newer format than this build supports.
  */
-export function readManifest(folder: string): Manifest {
+export function readManifest(folder: string): ResultsFolderContents {
   const folders = runSubfolders(folder);
   if (folders !== undefined) return { kind: "side by side", folders };
   const file = verifiedResultFilePath(folder, RUN_MANIFEST_FILE);

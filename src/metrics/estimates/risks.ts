@@ -8,13 +8,13 @@ import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { normalizeRow } from "../../tables/row.ts";
 import type { RowOf } from "../../tables/table.ts";
-import { RISKS } from "../../tables/tables.ts";
+import { RISKS_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 import { estimateRatePerYear, estimateShareOfTime } from "../definitions/estimators.ts";
 
 /** A row of risks.arrow. */
-export type RootCauseRiskRow = RowOf<typeof RISKS>;
+export type RootCauseRiskRow = RowOf<typeof RISKS_TABLE>;
 
 /**
  * A service is listed as affected by a root cause if its downtime from that cause is at least this fraction
@@ -56,7 +56,7 @@ function riskOf(cause: number, accumulator: RunAccumulator, confidence: number):
     impacts.reduce((sum, impact) => sum + (impact.perSecond / price) * impact.seconds[i], 0),
   );
   const cost: Partial<Interval> = price === 0 ? {} : scaleInterval(perYear(weighted), price);
-  return normalizeRow(RISKS, {
+  return normalizeRow(RISKS_TABLE, {
     variant: model.name,
     cause: model.causes[cause] ?? "unknown",
     service: worst.name,

@@ -6,7 +6,10 @@ import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { YEAR } from "../../text/units.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
-import { roundUpToTwoDigits, type UnseenFailureFigures } from "../../warnings/wording/precision-catalog.ts";
+import {
+  roundUpToTwoSignificantDigits,
+  type UnseenFailureFigures,
+} from "../../warnings/wording/precision-catalog.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import {
   isWidenedForUnseenFailures,
@@ -56,7 +59,7 @@ export function describeWorstUnseenFailure(
     other_causes: others.length,
     interval_s: accumulator.observed / worst.outages,
     downtime_per_year_s: YEAR * share,
-    needed: roundUpToTwoDigits(Math.max(...[worst, ...others].map(replicationsToSampleFailure))),
+    needed: roundUpToTwoSignificantDigits(Math.max(...[worst, ...others].map(replicationsToSampleFailure))),
   };
 }
 

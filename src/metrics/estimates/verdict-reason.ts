@@ -2,7 +2,7 @@
 
 import { hasQualifier } from "../../statistics/qualifiers.ts";
 import { formatCount } from "../../text/format/format.ts";
-import { isWidenedForLastingEffects } from "../definitions/service/lasting-margins.ts";
+import { isWidenedForUnsampledHarm } from "../definitions/service/lasting-margins.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../definitions/service/objective.ts";
 import { isFromUnforcedYears } from "../definitions/service/pooling.ts";
 import type { SloWithVerdict } from "../definitions/service/thresholds.ts";
@@ -34,21 +34,21 @@ export function verdictReason(service: ServiceEstimates, threshold: SloWithVerdi
   const { observations } = reached ?? service.metrics.availability;
   if (observations < REPLICATIONS_TO_DECIDE_MIN) {
     const clause = `the simulation has too few replications (${observations}); use --replications ${REPLICATIONS_TO_DECIDE_MIN} or more`;
-    return { label: undecidedLabel(observations), clause };
+    return { label: undecidedVerdictLabel(observations), clause };
   }
   if (reached === undefined)
     return { label: "too little data", clause: "the run has too little data on single years or windows" };
   if (
     threshold.recovery !== undefined &&
     hasQualifier(reached, "rule of three") &&
-    !isWidenedForLastingEffects(reached)
+    !isWidenedForUnsampledHarm(reached)
   ) {
     const needed = (BOUND_MARGIN * observations * Math.log(reached.lower)) / Math.log(1 - threshold.limit);
     const seen = reached.estimate === 1 ? "no breach was seen, but" : "few breaches were seen, and";
     const clause = `${seen} ${formatCount(observations)} replications cannot confirm the target; ${adviceFor(needed)}`;
     return { label: "too few replications", clause };
   }
-  if (isWidenedForLastingEffects(reached)) {
+  if (isWidenedForUnsampledHarm(reached)) {
     const clause = `the ${interval} allows for the harm of a rare failure that the run may have missed`;
     return { label: "too few replications", clause };
   }
@@ -63,7 +63,7 @@ export function verdictReason(service: ServiceEstimates, threshold: SloWithVerdi
   const isLongRun = measure === "downtime" && (budget === undefined || budget.setsObjective);
   const needed = isLongRun ? service.metrics.replications_to_decide?.estimate : neededForBound(threshold);
   const clause = `the ${interval} includes the target; ${adviceFor(needed)}`;
-  return { label: undecidedLabel(observations), clause };
+  return { label: undecidedVerdictLabel(observations), clause };
 }
 
 function adviceFor(needed: number | undefined): string {
@@ -89,7 +89,7 @@ function neededForBound({ reached, limit }: SloWithVerdict): number | undefined 
  * Returns a short label that says why the verdict on an SLO is undecided, based only on the number of
  * replications.
  */
-export function undecidedLabel(replications: number): string {
+export function undecidedVerdictLabel(replications: number): string {
   return replications < REPLICATIONS_TO_DECIDE_MIN ? "too few replications" : "CI includes the SLO";
 }
 

@@ -3,7 +3,7 @@
  * rate.
  */
 
-import { type LastingEffect, replicationsToSample } from "../../engine/rare-events/lasting-effects.ts";
+import { type LastingEffect, replicationsToSampleEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { DefaultFailureRate } from "../../scenario/index.ts";
 import { fewestReplicationsCoveringShare, kishEffectiveSize } from "../../statistics/concentration.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
@@ -11,7 +11,7 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import type { WarningFinding } from "../../warnings/catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
-import { roundUpToTwoDigits } from "../../warnings/wording/precision-catalog.ts";
+import { roundUpToTwoSignificantDigits } from "../../warnings/wording/precision-catalog.ts";
 import { weightedOutageDowntimes } from "../accumulators/episodes.ts";
 import type { ModelSummary } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
@@ -87,7 +87,7 @@ export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warnin
     unforced === undefined ? measure : measure === "overlaps",
   ).map(([, group]) => {
     const [{ measure }] = group;
-    const needed = group.reduce((most, effect) => Math.max(most, replicationsToSample(effect)), 0);
+    const needed = group.reduce((most, effect) => Math.max(most, replicationsToSampleEffect(effect)), 0);
     const parts = [...new Set(group.map(({ service }) => service))];
     const sources = [...new Set(group.flatMap(({ unforced }) => unforced ?? []))];
     const figures = {
@@ -96,14 +96,14 @@ export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warnin
         2,
         " and ",
       ),
-      needed: roundUpToTwoDigits(needed),
+      needed: roundUpToTwoSignificantDigits(needed),
     };
     if (measure === "overlaps") return toWarning({ code: "unsampled-overlaps", parts, figures });
     if (sources.length > 0) return toWarning({ code: "unforced-failure", parts, figures });
     return toWarning({
       code: "lasting-effect",
       parts,
-      figures: { measure, needed: roundUpToTwoDigits(needed) },
+      figures: { measure, needed: roundUpToTwoSignificantDigits(needed) },
     });
   });
 }

@@ -1,14 +1,14 @@
 /** Builds the distribution of each service's downtime in a single year, as the rows of years.arrow. */
 import { explicitLongRunTarget, type ServiceObjectives } from "../../model/services.ts";
 import type { RowOf } from "../../tables/table.ts";
-import type { YEARS } from "../../tables/tables.ts";
+import type { YEARLY_DOWNTIME_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { annualDowntimeEstimators, type PeriodDowntimeEstimators } from "../definitions/service/periods.ts";
 import { compliantYearShare } from "../definitions/service/years.ts";
 
-type YearRow = RowOf<typeof YEARS>;
+type YearRow = RowOf<typeof YEARLY_DOWNTIME_TABLE>;
 type YearPoint = Pick<YearRow, "quantile" | "downtime_s" | "mark">;
 
 const PERCENTILES = Array.from({ length: 99 }, (_, i) => (i + 1) / 100);

@@ -6,7 +6,7 @@ import type { Model } from "../model.ts";
 import { ComponentNumbering } from "../parts.ts";
 import { locksNeededByPrimary } from "../service-data.ts";
 import { hostsOnUndescribedStorage } from "../structure/undescribed-storage.ts";
-import { dependenciesOf } from "./software.ts";
+import { criticalityByDependency } from "./software.ts";
 
 export const COMMON_OUTAGE_CAUSES = ["software", "changes", "site", "uplink", "storage"] as const;
 export type CommonOutageCause = (typeof COMMON_OUTAGE_CAUSES)[number];
@@ -54,14 +54,14 @@ export function omittedCauses(model: Model): OmittedCauses[] {
   for (const hit of new Set([...badChanges, ...operatorErrors].map((change) => change.processes)))
     for (const process of hit) owners.get("changes")?.add(parts.ownerOf(processes[process]));
   return services.flatMap(({ name: service }, index) => {
-    const direct = dependenciesOf(model, parts, { kind: "service", index });
+    const direct = criticalityByDependency(model, parts, { kind: "service", index });
     // A failover's locks count as dependencies, because a primary steps down when it cannot renew its lease.
     const locks = (model.data ?? []).flatMap(({ service, failover }) =>
       direct.has(parts.firstService + service) ? locksNeededByPrimary(failover) : [],
     );
-    const needed = [direct, ...locks.map((lock) => dependenciesOf(model, parts, lock))].flatMap((each) => [
-      ...each.keys(),
-    ]);
+    const needed = [direct, ...locks.map((lock) => criticalityByDependency(model, parts, lock))].flatMap(
+      (each) => [...each.keys()],
+    );
     const causes = [...owners].flatMap(([cause, failing]) =>
       needed.some((part) => failing.has(part)) ? [] : cause,
     );

@@ -55,7 +55,7 @@ export function withoutServiceSoftwareFaults(model: Model, names: readonly strin
 /**
  * Returns the numbers (see `FailureSourceNumbers`) of the named services' software faults and bad releases.
  */
-export function serviceFailureSourceNumbers(model: Model, names: readonly string[]): Set<number> {
+export function softwareFaultSourceNumbers(model: Model, names: readonly string[]): Set<number> {
   const isOwn = ownProcessTest(model, names);
   const { firstBadChange } = new FailureSourceNumbers(model);
   const releases = model.badChanges.flatMap(({ processes }, i) =>

@@ -41,7 +41,7 @@ export function softwareExposureFinder(model: Model): (service: number) => Softw
   return (index) => {
     const critical: string[] = [];
     const redundant = new Map<string, SoftwareFault>();
-    for (const [part, isCritical] of dependenciesOf(model, parts, { kind: "service", index })) {
+    for (const [part, isCritical] of criticalityByDependency(model, parts, { kind: "service", index })) {
       for (const fault of faults.get(part) ?? []) {
         if (isCritical) critical.push(fault.description);
         else redundant.set(keyOf(fault), fault);
@@ -111,7 +111,7 @@ function faultsByPart(model: Model, parts: ComponentNumbering): Map<number, Soft
  * Returns a map whose keys are the component numbers of `root` and everything that it depends on. A value is
  * true if the loss of that component alone takes `root` down.
  */
-export function dependenciesOf(
+export function criticalityByDependency(
   model: Model,
   parts: ComponentNumbering,
   root: ComponentRef,

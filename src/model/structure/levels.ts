@@ -4,7 +4,7 @@
  */
 import type { Model } from "../model.ts";
 
-export interface Levels {
+export interface ComponentLevels {
   readonly names: readonly string[];
   /**
    * For each component index, the position in `names` of that component's category, such as "host", "rack" or
@@ -17,7 +17,7 @@ export interface Levels {
  * Returns a category label (its level) for every component. For a failure domain, this is its type, such as
  * "rack" or "feed". For any other component it is host, instance, quorum, service, common cause or cluster.
  */
-export function levelsOf(model: Model): Levels {
+export function componentLevelsOf(model: Model): ComponentLevels {
   const kinds: readonly string[] = [
     ...model.hosts.map(() => "host"),
     ...model.instances.map(() => "instance"),

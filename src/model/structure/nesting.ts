@@ -20,7 +20,7 @@ export function nestedHostByInstance({ hosts, instances }: Model): Int32Array {
  * Returns the indices of all clusters, sorted by nesting depth so that each follows the clusters that its
  * hosts run in. Clusters of equal depth keep the model's order.
  */
-export function outermostFirst({ clusters, hosts, instances, groups }: Model): number[] {
+export function clustersOutermostFirst({ clusters, hosts, instances, groups }: Model): number[] {
   const depths = new Array<number>(clusters.length).fill(NONE);
   const depthOf = (cluster: number): number => {
     if (depths[cluster] !== NONE) return depths[cluster];

@@ -62,9 +62,7 @@ export function componentUpPredicate(
  * Returns those `requirements` of a host or domain that must be met for running instances to keep serving,
  * converted to `ServiceRequirement`s.
  */
-export function requirementsOfRunningInstances(
-  requirements: readonly DomainRequirement[],
-): ServiceRequirement[] {
+export function requirementsToKeepServing(requirements: readonly DomainRequirement[]): ServiceRequirement[] {
   return requirements
     .filter(({ effect }) => !["isolate", "slow", "unmanage", "stop-handler"].includes(effect))
     .map(({ need, domains }) => ({ need, parts: domains.map((index) => ({ kind: "domain", index })) }));

@@ -51,7 +51,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
  * Moves the focus to the nearest button in the direction of an arrow key. This is needed because the topology
  * diagram is a single tab stop.
  */
-export function moveFocus(event: KeyboardEvent): void {
+export function moveFocusByArrowKey(event: KeyboardEvent): void {
   if (!Object.hasOwn(DIRECTIONS, event.key)) return;
   event.preventDefault();
   const [x, y] = DIRECTIONS[event.key];

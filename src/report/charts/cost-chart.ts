@@ -5,7 +5,7 @@ import { AXIS_HEIGHT, drawXAxis, drawYAxis, type XAxis, yAxisWidth } from "./axi
 import type { ChartAccessibleText } from "./chart.ts";
 import {
   type ChartCanvas,
-  type Drawing,
+  type ChartDrawing,
   HEADING_FONT,
   horizontalLine,
   REFERENCE_LINE_STYLE,
@@ -69,7 +69,7 @@ export function drawDowntimeVersusCost(chart: CostChart): string | undefined {
 function drawOn(
   canvas: ChartCanvas,
   { points, axis: label, format, categories, hasNames, limit }: CostChart,
-): Drawing {
+): ChartDrawing {
   const bottom = PLOT.top + PLOT.height;
   const downtimes = points.flatMap(({ downtime, range = [] }) => [downtime, ...range]);
   // Extending the y axis to a limit far above the points would squeeze them together. Such a limit gets a

@@ -4,7 +4,13 @@
  */
 import { xmlElement } from "../svg/xml.ts";
 import type { ChartAccessibleText } from "./chart.ts";
-import { type ChartCanvas, type Drawing, HEADING_FONT, responsiveChartHtml, TEXT_FONT } from "./drawing.ts";
+import {
+  type ChartCanvas,
+  type ChartDrawing,
+  HEADING_FONT,
+  responsiveChartHtml,
+  TEXT_FONT,
+} from "./drawing.ts";
 import { drawLabel, SECONDARY_TEXT_STYLE } from "./labels.ts";
 import { SERIES_COLOR_COUNT } from "./theme.ts";
 
@@ -27,7 +33,7 @@ const BAR_WIDTH = 170;
 const RADIUS = 4;
 
 /** Draws `rows`, which should list callers first. `heading` names the column of downtimes. */
-export function drawDependencies(
+export function drawDependencyChart(
   text: ChartAccessibleText,
   heading: string,
   rows: readonly DependencyRow[],
@@ -35,7 +41,11 @@ export function drawDependencies(
   return responsiveChartHtml(text, (canvas) => drawOn(canvas, heading, rows));
 }
 
-function drawOn({ width, isNarrow }: ChartCanvas, heading: string, rows: readonly DependencyRow[]): Drawing {
+function drawOn(
+  { width, isNarrow }: ChartCanvas,
+  heading: string,
+  rows: readonly DependencyRow[],
+): ChartDrawing {
   const callers = [...rows.keys()].filter((row) => rows[row].calls.length > 0);
   const step = Math.min(LANE_WIDTH_MAX, width / 3 / (callers.length + 1));
   const x = (row: number): number =>

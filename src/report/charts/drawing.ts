@@ -9,7 +9,7 @@ export interface ChartCanvas {
   readonly isNarrow: boolean;
 }
 
-export interface Drawing {
+export interface ChartDrawing {
   readonly height: number;
   /** The SVG elements in painting order. */
   readonly marks: readonly string[];
@@ -26,7 +26,7 @@ export const SMALL_FONT: Font = { size: 12 };
 /** Returns the HTML of a chart with its wide and narrow drawings. Throws if the chart's id is invalid. */
 export function responsiveChartHtml(
   text: ChartAccessibleText,
-  draw: (canvas: ChartCanvas) => Drawing,
+  draw: (canvas: ChartCanvas) => ChartDrawing,
 ): string {
   if (!/^[A-Za-z][\w-]*$/.test(text.id)) throw new Error(`not an id of a chart: ${text.id}`);
   const drawings = [WIDE, NARROW].map((canvas) => toSvg(text, canvas, draw(canvas)));
@@ -36,7 +36,7 @@ export function responsiveChartHtml(
 function toSvg(
   { id, title, description }: ChartAccessibleText,
   canvas: ChartCanvas,
-  { height, marks }: Drawing,
+  { height, marks }: ChartDrawing,
 ): string {
   const { width, isNarrow } = canvas;
   const size = isNarrow ? "narrow" : "wide";

@@ -6,7 +6,7 @@ import { AXIS_HEIGHT, type AxisScale, drawXAxis, type XAxis } from "./axis.ts";
 import type { ChartAccessibleText, ChartInterval } from "./chart.ts";
 import {
   type ChartCanvas,
-  type Drawing,
+  type ChartDrawing,
   horizontalLine,
   REFERENCE_LINE_STYLE,
   responsiveChartHtml,
@@ -38,7 +38,7 @@ export interface IntervalChart extends ChartAccessibleText {
 }
 
 /** Draws the rows whose estimate is not NaN. Returns undefined if there are none. */
-export function drawIntervals(chart: IntervalChart): string | undefined {
+export function drawIntervalChart(chart: IntervalChart): string | undefined {
   const rows = chart.rows.filter(({ estimate }) => !Number.isNaN(estimate));
   if (rows.length === 0) return undefined;
   return responsiveChartHtml(chart, (canvas) => drawOn(canvas, { ...chart, rows }));
@@ -47,7 +47,7 @@ export function drawIntervals(chart: IntervalChart): string | undefined {
 /** The height above the rows that is reserved for the label of the reference lines, in pixels. */
 const REFERENCE_HEIGHT = 28;
 
-function drawOn(canvas: ChartCanvas, chart: IntervalChart): Drawing {
+function drawOn(canvas: ChartCanvas, chart: IntervalChart): ChartDrawing {
   const { rows } = chart;
   const top = rows.some(({ reference }) => reference !== undefined) ? REFERENCE_HEIGHT : 4;
   const { left, right, bottom, middles, labels } = layOutRows(rows, canvas, top);

@@ -3,7 +3,7 @@ import { ellipsizeMiddle, type Font, textWidthUpperBound } from "../svg/text.ts"
 import { escapeXml, xmlElement } from "../svg/xml.ts";
 import { SMALL_FONT, TEXT_FONT } from "./drawing.ts";
 
-export interface Label {
+export interface ChartLabel {
   readonly text: string;
   /** The position of the start, middle or end of the text, depending on `anchor`. */
   readonly x: number;
@@ -20,7 +20,7 @@ export interface Label {
 export const SECONDARY_TEXT_STYLE = { font: SMALL_FONT, color: "var(--quiet)" };
 
 /** Returns an SVG text element, or an empty string if the label is empty or no character fits. */
-export function drawLabel(label: Label): string {
+export function drawLabel(label: ChartLabel): string {
   const { x, y, anchor, font = TEXT_FONT, color = "var(--ink)", maxWidth = Number.POSITIVE_INFINITY } = label;
   const line = collapseWhitespace(label.text);
   if (line === "" || maxWidth < font.size) return "";
@@ -40,7 +40,10 @@ export function drawLabel(label: Label): string {
 }
 
 /** Draws a small label centered on its `x`, shifted as needed to stay within a canvas of `width`. */
-export function drawCenteredLabel(label: Omit<Label, "anchor" | "font" | "maxWidth">, width: number): string {
+export function drawCenteredLabel(
+  label: Omit<ChartLabel, "anchor" | "font" | "maxWidth">,
+  width: number,
+): string {
   const half = Math.min(textWidthUpperBound(collapseWhitespace(label.text), SMALL_FONT), width) / 2;
   const x = Math.max(half, Math.min(label.x, width - half));
   return drawLabel({ ...label, x, anchor: "middle", font: SMALL_FONT, maxWidth: width });

@@ -5,7 +5,7 @@ import { AXIS_HEIGHT, drawXAxis, type XAxis } from "./axis.ts";
 import type { ChartAccessibleText, ChartInterval } from "./chart.ts";
 import {
   type ChartCanvas,
-  type Drawing,
+  type ChartDrawing,
   horizontalLine,
   responsiveChartHtml,
   verticalLine,
@@ -32,7 +32,7 @@ export function drawShareBars(chart: SharesChart): string | undefined {
 const BAR_HEIGHT = 14;
 const CAP = 4;
 
-function drawOn(canvas: ChartCanvas, { rows, axis: label }: SharesChart): Drawing {
+function drawOn(canvas: ChartCanvas, { rows, axis: label }: SharesChart): ChartDrawing {
   const top = 4;
   const { left, right, bottom, middles, labels } = layOutRows(rows, canvas, top);
   const most = Math.max(...rows.flatMap(({ estimate, upper }) => [estimate, clamped(upper, 1)]));

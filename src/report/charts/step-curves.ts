@@ -6,7 +6,7 @@ import { AXIS_HEIGHT, type AxisScale, drawXAxis, drawYAxis, yAxisWidth } from ".
 import type { ChartAccessibleText, SurvivalChartCurve, SurvivalChartPoint } from "./chart.ts";
 import {
   type ChartCanvas,
-  type Drawing,
+  type ChartDrawing,
   horizontalLine,
   REFERENCE_LINE_STYLE,
   responsiveChartHtml,
@@ -58,7 +58,7 @@ function drawOn(
   canvas: ChartCanvas,
   { curves, axis: label, shares, mark }: SurvivalChart,
   span: readonly [number, number],
-): Drawing {
+): ChartDrawing {
   const { width, isNarrow } = canvas;
   const legend = drawLegend(
     curves.map((curve, i) => ({ ...curve, sample: curves.length > 1 ? sampleOf(i) : undefined })),

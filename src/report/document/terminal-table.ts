@@ -36,12 +36,12 @@ export function colorizerFor(tone: Tone | undefined, colors: Colors): (text: str
   return tone === undefined ? (text) => text : byTone[tone];
 }
 
-export function tableLines(table: TableBlock, style: TerminalAppearance): string[] {
+export function terminalTableLines(table: TableBlock, style: TerminalAppearance): string[] {
   const allColumns = measuredColumns(table);
   const isFitting = total(allColumns, "wrappedHeadings") <= style.width;
   const columns = isFitting ? allColumns : allColumns.filter(({ isOptional }) => !isOptional);
   const regrouped = total(columns, "wrappedHeadings") > style.width && groupedByColumn(table);
-  if (regrouped) return tableLines(regrouped, style);
+  if (regrouped) return terminalTableLines(regrouped, style);
   return split(columns, style.width).flatMap((part, i) => [
     ...(i === 0 ? [] : [""]),
     ...partLines(part, table, style),

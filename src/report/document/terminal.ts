@@ -10,7 +10,7 @@ import {
   type TextLine,
   withNoBreakSpaces,
 } from "./document.ts";
-import { colorizerFor, tableLines } from "./terminal-table.ts";
+import { colorizerFor, terminalTableLines } from "./terminal-table.ts";
 
 /** The indentation of a section's content and of a line's continuation. */
 const INDENT = "  ";
@@ -51,7 +51,10 @@ function linesOf(block: Block, style: TerminalAppearance): string[] {
     case "list":
       return block.items.flatMap((item) => marked("-", item, style));
     case "table":
-      return [...(block.hasTitle ? wrapText(block.caption, style.width) : []), ...tableLines(block, style)];
+      return [
+        ...(block.hasTitle ? wrapText(block.caption, style.width) : []),
+        ...terminalTableLines(block, style),
+      ];
     case "figure":
       return blockLines(block.data, style);
     default:

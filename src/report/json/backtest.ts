@@ -1,8 +1,8 @@
 /** The output of `quorate backtest --json`. Times are in seconds; unknown or infinite values are null. */
 import {
+  BACKTEST_FALSE_ALARM_RATE,
   type BacktestResult,
   EXPECTED_RANGE_COVERAGE,
-  FALSE_ALARM_RATE,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
 import type { BacktestStatistic } from "../../scenario/logs/statistics.ts";
@@ -30,7 +30,7 @@ export function backtestJson(scenario: string, log: string, seed: string, backte
     planned: withPlanned,
     alarm: isAlarm,
     chance,
-    false_alarms: FALSE_ALARM_RATE,
+    false_alarms: BACKTEST_FALSE_ALARM_RATE,
     expected_share: EXPECTED_RANGE_COVERAGE,
     subjects: subjects.map((subject) => subjectJson(subject, histories)),
     notes,

@@ -5,7 +5,7 @@
 import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
 import { sweepRows } from "../../analysis/sweep/tables.ts";
 import { type SweepReportData, sweepReportDataOf } from "../read/sweep.ts";
-import { hasSlo, sweepAnswerOf } from "../views/sweep/answer.ts";
+import { designHasSlo, sweepAnswerOf } from "../views/sweep/answer.ts";
 import { parameterFindingSentences } from "../views/sweep/finding.ts";
 
 export function sweepJson(outcome: SweepOutcome): Record<string, unknown> {
@@ -43,7 +43,7 @@ export interface SweepConclusionJson {
  */
 export function sweepConclusionJson(data: SweepReportData): SweepConclusionJson | null {
   const { selection } = data.run;
-  if (selection === undefined && !data.designs.some(hasSlo)) return null;
+  if (selection === undefined && !data.designs.some(designHasSlo)) return null;
   const { design, goal, sentences } = sweepAnswerOf(data);
   const cheapest = goal === "cheapest" ? design?.number : undefined;
   return {

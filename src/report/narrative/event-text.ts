@@ -6,13 +6,13 @@
 
 import type { InstanceLossReason, UnavailableReason } from "../../engine/timeline/names.ts";
 import {
-  type EventPhrase,
   type EventTone,
-  type PhraseKey,
-  SERVICE_LAYER,
+  SERVICE_EVENT_LAYER,
   TIMELINE_EVENT_TABLE,
   TIMELINE_PHRASES,
   type TimelineEvent,
+  type TimelineEventDefinition,
+  type TimelinePhraseKey,
 } from "../../engine/timeline/table.ts";
 import type { FailureEffect } from "../../model/effects.ts";
 import { INJECTED_CAUSE } from "../../model/injection/injection-points.ts";
@@ -35,9 +35,9 @@ export interface EventLine {
 
 /** An event together with the phrase that describes it. */
 interface PhrasedEvent {
-  readonly phrase: EventPhrase;
+  readonly phrase: TimelineEventDefinition;
   /** The key that selects the phrase. Events with the same `kind` and `note` share a line. */
-  readonly kind: PhraseKey;
+  readonly kind: TimelinePhraseKey;
   readonly note: string;
   readonly event: ReplayedEvent;
 }
@@ -65,7 +65,7 @@ const REPEATED_NAMES_MAX = 4;
  * The kinds of event that are the first to mention an instance in an incident. Their lines therefore list the
  * instances' names.
  */
-const FIRST_MENTIONS: readonly PhraseKey[] = [
+const FIRST_MENTIONS: readonly TimelinePhraseKey[] = [
   "instance lost with its host",
   "instance lost stopped",
   "instance lost no room",
@@ -210,7 +210,7 @@ function withPhrase(event: ReplayedEvent, now: Instant): PhrasedEvent {
   return { phrase: TIMELINE_PHRASES[kind], kind, note: noteOf(event, now), event };
 }
 
-function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): PhraseKey {
+function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): TimelinePhraseKey {
   switch (event) {
     case "effect began":
     case "effect ended":
@@ -228,9 +228,9 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ph
     case "quorum down":
       return now.has("majority lost", part)
         ? "quorum without majority"
-        : ((detail as PhraseKey | undefined) ?? event);
+        : ((detail as TimelinePhraseKey | undefined) ?? event);
     case "quorum up":
-      return detail === "resumed" ? "quorum resumed" : ((detail as PhraseKey | undefined) ?? event);
+      return detail === "resumed" ? "quorum resumed" : ((detail as TimelinePhraseKey | undefined) ?? event);
     case "incident opened":
       throw new Error("the opening of an incident has a heading instead of a line");
     default:
@@ -292,7 +292,7 @@ function singularSentence({ phrase, note, event }: PhrasedEvent, start: number):
   const where = placeOf(event, at, target);
   const length = duration === undefined || isLoss(event.event) ? "" : formatDuration(duration);
   // Omit the duration if it equals the time since the incident began, which the line already shows.
-  const isRedundant = phrase.layer !== SERVICE_LAYER && length === formatDuration(event.time - start);
+  const isRedundant = phrase.layer !== SERVICE_EVENT_LAYER && length === formatDuration(event.time - start);
   const isPause = ["instance stunned", "disk stalled", "defragmentation"].includes(event.event);
   const after = length === "" || isRedundant ? "" : ` ${isPause ? "for" : "after"} ${length}`;
   return `${part} ${phrase.singular}${where}${after}${note === "" ? "" : `: ${note}`}`;

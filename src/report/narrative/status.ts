@@ -5,7 +5,7 @@ import {
   COMPONENT_CONDITIONS,
   type ComponentCondition,
   isComponentServing,
-  type Moment,
+  type SiteMoment,
 } from "../../model/moment.ts";
 import { causeDisplayName } from "../../text/format/cause-name.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
@@ -45,7 +45,7 @@ export interface StatusLine {
 /**
  * Returns the names of the services that are down at `moment` as one string, which is empty if all are up.
  */
-export function servicesDownText({ model, parts }: TopologyLayout, moment: Moment): string {
+export function servicesDownText({ model, parts }: TopologyLayout, moment: SiteMoment): string {
   const down = model.services.filter(
     (_, service) => !isComponentServing(moment, parts.firstService + service),
   );
@@ -56,7 +56,7 @@ export function servicesDownText({ model, parts }: TopologyLayout, moment: Momen
 }
 
 /** Returns one line for each unhealthy condition of domains, hosts or instances at a moment. */
-export function statusLines({ parts, names }: TopologyLayout, { conditions }: Moment): StatusLine[] {
+export function statusLines({ parts, names }: TopologyLayout, { conditions }: SiteMoment): StatusLine[] {
   const unhealthy: number[] = [];
   for (let part = 0; part < parts.firstQuorum; part++)
     if (COMPONENT_CONDITIONS[conditions[part]] !== "up") unhealthy.push(part);

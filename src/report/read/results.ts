@@ -6,7 +6,7 @@ import { readManifest } from "../../metrics/estimates/read-manifest.ts";
 import { verifiedResultFilePath, verifiedVariantFolder } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { ResultsError } from "../../storage/results-error.ts";
-import { DIFFERENCES } from "../../tables/tables.ts";
+import { DIFFERENCES_TABLE } from "../../tables/tables.ts";
 import { readRunReportData } from "./run.ts";
 import type { RunReportData } from "./run-data.ts";
 
@@ -33,7 +33,7 @@ export async function readResultsForReport(folder: string): Promise<ReportableRe
   for (const runFolder of folders) runs.push(await readRunReportData(runFolder, readRunManifest(runFolder)));
   const differences =
     found.kind === "comparison"
-      ? await readRows(verifiedResultFilePath(folder, DIFFERENCES.file), DIFFERENCES)
+      ? await readRows(verifiedResultFilePath(folder, DIFFERENCES_TABLE.file), DIFFERENCES_TABLE)
       : undefined;
   return { kind: "several", runs, differences };
 }

@@ -16,7 +16,7 @@ import {
   weightedPercentiles,
 } from "../../statistics/weighted-quantile.ts";
 import type { SurvivalChartPoint } from "../charts/index.ts";
-import { leadingServices } from "../views/services.ts";
+import { servicesInDisplayOrder } from "../views/services.ts";
 import type { RunReportData, ServiceWithChartData } from "./run-data.ts";
 import { downsampleSurvivalCurve } from "./thin.ts";
 
@@ -33,7 +33,7 @@ export async function readRunReportData(folder: string, run: RunManifest): Promi
 
 /** Reads the outage durations and yearly downtimes of the services that are shown in detail. */
 async function readShown({ folder, result }: StoredResult): Promise<ServiceWithChartData[]> {
-  const services = leadingServices(result, SHOWN_MAX);
+  const services = servicesInDisplayOrder(result, SHOWN_MAX);
   if (services.length === 0 || result.run.metrics_only) return [];
   const numbers = services.map((service) => result.services.indexOf(service));
   const { horizon_s: horizon, warm_up_s: warmUp, seed, unknowns = [] } = result.run;

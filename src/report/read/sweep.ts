@@ -1,10 +1,10 @@
 /** The data that the views of a sweep show, read from a results folder or built from a finished sweep. */
 
-import { SWEEP_MANIFEST, type SweepManifest, sweepManifest } from "../../analysis/sweep/manifest.ts";
+import { SWEEP_MANIFEST_SCHEMA, type SweepManifest, sweepManifest } from "../../analysis/sweep/manifest.ts";
 import type { SweepOutcome } from "../../analysis/sweep/outcome.ts";
-import type { Sensitivity } from "../../analysis/sweep/sensitivity.ts";
+import type { SensitivityRow } from "../../analysis/sweep/sensitivity.ts";
 import { sloColumnName } from "../../analysis/sweep/slo-columns.ts";
-import { causeRows, designVariantName } from "../../analysis/sweep/study-rows.ts";
+import { designVariantName, sweepCauseRows } from "../../analysis/sweep/study-rows.ts";
 import { asWrittenColumnName, sweepRows } from "../../analysis/sweep/tables.ts";
 import { sweepWarnings } from "../../analysis/sweep/warnings.ts";
 import { kindOfStoredSlo, type StoredSloKind } from "../../compat/storage/stored-phrases.ts";
@@ -22,14 +22,14 @@ import { RUN_MANIFEST_FILE, SWEEP_FILE } from "../../storage/run-folder.ts";
 import { openTable } from "../../storage/table-migrations.ts";
 import type { CellValue } from "../../storage/write-rows.ts";
 import type { ColumnDefinition, ColumnType } from "../../tables/table.ts";
-import { CAUSES, SENSITIVITY } from "../../tables/tables.ts";
+import { CAUSES_TABLE, SENSITIVITY_TABLE } from "../../tables/tables.ts";
 import type { Estimate } from "../../text/format/format.ts";
 
 export interface SweepReportData {
   readonly run: SweepManifest;
   /** The designs that have at least one replication, in order of their numbers. */
   readonly designs: readonly DesignResult[];
-  readonly sensitivities: readonly Sensitivity[];
+  readonly sensitivities: readonly SensitivityRow[];
   /** The currency of the costs; empty if there are none. */
   readonly currency: string;
 }
@@ -124,7 +124,7 @@ export function sweepReportDataOf(outcome: SweepOutcome): SweepReportData {
   const designs = designsOf(
     run,
     sweepRows(outcome.sweep.parameters, outcome.points),
-    causeRows(outcome.points),
+    sweepCauseRows(outcome.points),
   );
   return { run, designs, sensitivities: outcome.sensitivities, currency: run.cost?.currency ?? "" };
 }
@@ -133,11 +133,13 @@ export function sweepReportDataOf(outcome: SweepOutcome): SweepReportData {
 export async function readSweep(folder: string): Promise<StoredSweep> {
   const runFile = verifiedResultFilePath(folder, RUN_MANIFEST_FILE);
   requireSupportedProvenance(readJson(runFile, PROVENANCE_SCHEMA), runFile);
-  const run = readJson(runFile, SWEEP_MANIFEST);
+  const run = readJson(runFile, SWEEP_MANIFEST_SCHEMA);
   const path = verifiedResultFilePath(folder, SWEEP_FILE);
   const { rows, currency } = await readDesignRows(path, run);
   const causes =
-    CAUSES.file in run.tables ? await readRows(verifiedResultFilePath(folder, CAUSES.file), CAUSES) : [];
+    CAUSES_TABLE.file in run.tables
+      ? await readRows(verifiedResultFilePath(folder, CAUSES_TABLE.file), CAUSES_TABLE)
+      : [];
   const designs = designsOf(run, rows, causes);
   const isComplete = ({ services }: DesignResult): boolean =>
     run.services.every((name, i) => services[i]?.name === name);
@@ -147,7 +149,7 @@ export async function readSweep(folder: string): Promise<StoredSweep> {
   return {
     run: { ...run, diagnostics: run.diagnostics ?? sweepWarnings(run, designs, []) },
     designs,
-    sensitivities: await readRows(verifiedResultFilePath(folder, SENSITIVITY.file), SENSITIVITY),
+    sensitivities: await readRows(verifiedResultFilePath(folder, SENSITIVITY_TABLE.file), SENSITIVITY_TABLE),
     currency,
     scenario: readStoredScenario(folder, run.scenario.sha256),
     request: readEarlierResult(folder)?.request,

@@ -2,8 +2,8 @@
 import { Component } from "preact";
 import { conditionOf, isComponentServing } from "../../model/moment.ts";
 import { unqualifiedComponentName } from "./names.ts";
-import { CONDITION_TEXT, ComponentView, type TopologyViewState } from "./part.tsx";
-import { isPrimary } from "./plan.ts";
+import { COMPONENT_CONDITION_TEXT, ComponentView, type TopologyViewState } from "./part.tsx";
+import { isPrimaryWithStandbys } from "./plan.ts";
 import type { TopologySnapshot } from "./snapshot.ts";
 
 /** For each host, the component indexes of the instances that run on that host. */
@@ -66,7 +66,8 @@ function hasChanged(before: HostProps, now: HostProps, host: number): boolean {
   const { parts, hostIn } = now.view.plan;
   const differs = (part: number) =>
     before.view.moment.conditions[part] !== now.view.moment.conditions[part] ||
-    isPrimary(now.view.plan, before.view.moment, part) !== isPrimary(now.view.plan, now.view.moment, part);
+    isPrimaryWithStandbys(now.view.plan, before.view.moment, part) !==
+      isPrimaryWithStandbys(now.view.plan, now.view.moment, part);
   const [were, are] = [before.guests[host], now.guests[host]];
   if (differs(host) || were.length !== are.length || dedicatedParts(now.view, host).some(differs))
     return true;
@@ -86,7 +87,8 @@ function cell(view: TopologyViewState, guests: InstancesByHost, part: number) {
   const { groups, instances, clusters, hosts } = plan.model;
   const isPod = groups[instances[part - plan.parts.firstInstance].group].workload !== undefined;
   const isNode = inner >= 0 && clusters[hosts[inner].cluster].kubernetes !== undefined;
-  const primary = (isPrimary(plan, moment, part) || isPrimary(plan, moment, inner)) && "primary";
+  const primary =
+    (isPrimaryWithStandbys(plan, moment, part) || isPrimaryWithStandbys(plan, moment, inner)) && "primary";
   const classes = [
     "cell",
     condition,
@@ -98,7 +100,9 @@ function cell(view: TopologyViewState, guests: InstancesByHost, part: number) {
   ];
   const label = inner >= 0 ? unqualifiedComponentName(plan.names[part]) : plan.labels.get(part);
   const name = isNode ? `${plan.names[part]} (${plan.names[inner]})` : plan.names[part];
-  const title = [primary ? `${name} (primary)` : name, CONDITION_TEXT[condition]].filter(Boolean).join(": ");
+  const title = [primary ? `${name} (primary)` : name, COMPONENT_CONDITION_TEXT[condition]]
+    .filter(Boolean)
+    .join(": ");
   return (
     <i key={part} class={classes.filter(Boolean).join(" ")} data-part={live && part} title={title}>
       {plan.scale === "rows" && label}

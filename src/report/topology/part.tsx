@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { type ComponentCondition, conditionOf } from "../../model/moment.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import type { TopologyBox } from "./boxes.ts";
-import { isPrimary } from "./plan.ts";
+import { isPrimaryWithStandbys } from "./plan.ts";
 import type { TopologySnapshot } from "./snapshot.ts";
 
 export interface TopologyViewState extends TopologySnapshot {
@@ -20,7 +20,7 @@ export interface TopologyViewState extends TopologySnapshot {
 }
 
 /** The text label of each component state, so that the picture never relies on color alone. */
-export const CONDITION_TEXT: Readonly<Record<ComponentCondition, string>> = {
+export const COMPONENT_CONDITION_TEXT: Readonly<Record<ComponentCondition, string>> = {
   up: "",
   slow: "slow",
   isolated: "unmanaged",
@@ -59,7 +59,7 @@ export function ComponentView({ view, part, kind, children }: PartProps) {
     kind,
     condition,
     plan.roles.get(part),
-    isPrimary(plan, moment, part) && "primary",
+    isPrimaryWithStandbys(plan, moment, part) && "primary",
     live?.needed?.has(part) && "needed",
   ];
   const attributes = { class: classes.filter(Boolean).join(" "), title: plan.names[part] };
@@ -74,7 +74,7 @@ export function ComponentView({ view, part, kind, children }: PartProps) {
       <b>{plan.names[part]}</b> {kind === "host" && role}
       {children}
       {kind !== "host" && role}
-      {condition !== "up" && <span class="condition">{CONDITION_TEXT[condition]}</span>}
+      {condition !== "up" && <span class="condition">{COMPONENT_CONDITION_TEXT[condition]}</span>}
       <Letters view={view} part={part} />
     </>
   );

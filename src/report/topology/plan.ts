@@ -1,7 +1,7 @@
 /** The static layout of the topology picture: how components nest, and how they are labeled. */
 
 import type { Model } from "../../model/model.ts";
-import type { Moment } from "../../model/moment.ts";
+import type { SiteMoment } from "../../model/moment.ts";
 import { allComponentNames, ComponentNumbering } from "../../model/parts.ts";
 import type { ServiceData } from "../../model/service-data.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
@@ -128,12 +128,12 @@ export function abbreviationExamples({ labels, names }: TopologyLayout): { label
 /**
  * Returns the component that holds or last held the primary role of `service`, or -1 if it has no primary.
  */
-export function primaryOf({ parts }: TopologyLayout, { hosts }: Moment, service: number): number {
+export function primaryOf({ parts }: TopologyLayout, { hosts }: SiteMoment, service: number): number {
   return hosts[parts.firstService + service];
 }
 
 /** Returns whether `part` is the primary of a service that has standbys. */
-export function isPrimary(plan: TopologyLayout, moment: Moment, part: number): boolean {
+export function isPrimaryWithStandbys(plan: TopologyLayout, moment: SiteMoment, part: number): boolean {
   const holds = ({ service, members }: ServiceData): boolean =>
     members.length > 1 && primaryOf(plan, moment, service) === part;
   return plan.roles.has(part) && (plan.model.data ?? []).some(holds);

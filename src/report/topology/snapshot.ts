@@ -2,7 +2,7 @@
 import { PlaybackRecorder } from "../../analysis/interactive/recorder.ts";
 import { isInitialPlacementRandom } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
-import type { Moment } from "../../model/moment.ts";
+import type { SiteMoment } from "../../model/moment.ts";
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import {
@@ -15,7 +15,7 @@ import { layOutTopology, type TopologyLayout, visibleDomainsAndHosts } from "./p
 
 export interface TopologySnapshot {
   readonly plan: TopologyLayout;
-  readonly moment: Moment;
+  readonly moment: SiteMoment;
   readonly blastRadii: BlastRadii;
   /**
    * The number of the replication that is shown. It is set only if the initial placement differs between

@@ -1,12 +1,12 @@
 /** The output of `quorate backtest`: the verdict, observed and predicted statistics, and advice. */
 import {
+  BACKTEST_FALSE_ALARM_RATE,
   type BacktestResult,
   EXPECTED_RANGE_COVERAGE,
-  FALSE_ALARM_RATE,
   type TestedStatistic,
   type TestedSubject,
 } from "../../analysis/backtest/backtest.ts";
-import { LIFETIME_MAX, scenarioDurationText } from "../../analysis/fit/fragment.ts";
+import { PLAUSIBLE_LIFETIME_MAX, scenarioDurationText } from "../../analysis/fit/fragment.ts";
 import { quoteForTerminal } from "../../scenario/logs/problems.ts";
 import type { BacktestStatistic } from "../../scenario/logs/statistics.ts";
 import { UNCERTAIN_RANGE_COVERAGE } from "../../scenario/uncertainty/range.ts";
@@ -81,7 +81,7 @@ export function backtestView(
         ...notes.map(warningToneLine),
         hidden > 0 && `${hidden} more ${hidden === 1 ? "group is" : "groups are"} not shown (use --full).`,
         `${formatCount(histories)} replications. Excludes ${excluded}.`,
-        `A correct model raises an alarm (!) for at most ${formatExactPercent(FALSE_ALARM_RATE)} of logs.`,
+        `A correct model raises an alarm (!) for at most ${formatExactPercent(BACKTEST_FALSE_ALARM_RATE)} of logs.`,
       ),
     ],
   };
@@ -162,7 +162,7 @@ function mtbfAdvice(subject: TestedSubject): string {
  * Returns undefined if the log gives no plausible bounds.
  */
 export function mtbfRangeYaml({ mtbf: { lower, upper } }: TestedSubject): string | undefined {
-  if (!(lower > 0 && upper <= LIFETIME_MAX)) return undefined;
+  if (!(lower > 0 && upper <= PLAUSIBLE_LIFETIME_MAX)) return undefined;
   return `{unknown: ${scenarioDurationText(lower, 3)}..${scenarioDurationText(upper, 3)}}`;
 }
 

@@ -16,13 +16,13 @@ const EXPORT: ShellCommand = {
 export function commandsForRun(run: RunReportData): ShellCommand[] {
   return [
     ...repeatCommand("Repeat the run", `quorate run ${SCENARIO_FILE}${variantOption(run)}`, [run]),
-    ...commandsForVariant(run, run.folder),
+    ...replayAndExplainCommands(run, run.folder),
     EXPORT,
   ];
 }
 
 /** Returns `quorate replay` and `quorate explain` commands for `run`, with paths relative to `folder`. */
-export function commandsForVariant(run: RunReportData, folder: string): ShellCommand[] {
+export function replayAndExplainCommands(run: RunReportData, folder: string): ShellCommand[] {
   const path = relative(folder, run.folder);
   const [service] = run.inputs.services;
   const replay = service && {

@@ -4,8 +4,8 @@ import type { ContingencyOutcome } from "../../analysis/contingency/contingency.
 import type { FailureSetPattern } from "../../analysis/contingency/groups.ts";
 import type { FailureSetImpact, ServiceContingencies } from "../../analysis/contingency/record.ts";
 import type { ContingencyCandidate, ContingencyCandidateKind } from "../../model/injection/contingency.ts";
-import { RECOVERIES } from "../../tables/schemas/recoveries.ts";
-import { CONTINGENCIES } from "../../tables/tables.ts";
+import { DISASTER_RECOVERIES_TABLE } from "../../tables/schemas/recoveries.ts";
+import { CONTINGENCIES_TABLE } from "../../tables/tables.ts";
 import {
   formatCount,
   formatCountWithNoun,
@@ -91,8 +91,8 @@ export function contingencyView(
       quietLine(
         `Simulated ${formatCountWithNoun(finished, "set")} in ${formatProgressTime(timing.wall)} on ${formatCountWithNoun(timing.workers, "thread")}.`,
       ),
-      quietLine(`All sets that cause an outage: ${folder}/${CONTINGENCIES.file}`),
-      recoveries && quietLine(`Disaster-recovery table: ${folder}/${RECOVERIES.file}`),
+      quietLine(`All sets that cause an outage: ${folder}/${CONTINGENCIES_TABLE.file}`),
+      recoveries && quietLine(`Disaster-recovery table: ${folder}/${DISASTER_RECOVERIES_TABLE.file}`),
     ),
   ];
   return { title: scenario.title, blocks };

@@ -23,7 +23,7 @@ const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - ANNUAL_DOWNTIME_FLOOR / YEAR)) / 
  * Applies the floor to a downtime per year, or to a change in it. Returns a bound such as `< 1 s` if the
  * value is below the floor and `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
  */
-export function flooredDowntime(
+export function downtimeCellOrUnderOneSecond(
   { estimate, lower, upper }: Estimate,
   exact: Cell,
   keepsDigits = false,
@@ -41,12 +41,12 @@ export function flooredDowntime(
 
 /** Formats a downtime per year with its interval. */
 export function yearlyDowntimeCell(downtime: Estimate, keepsDigits: boolean): Cell {
-  return flooredDowntime(downtime, formatDurationInterval(downtime), keepsDigits);
+  return downtimeCellOrUnderOneSecond(downtime, formatDurationInterval(downtime), keepsDigits);
 }
 
 /** Formats a downtime per year without its interval. */
 export function briefYearlyDowntime(downtime: Estimate, keepsDigits = false): Cell {
-  return flooredDowntime(
+  return downtimeCellOrUnderOneSecond(
     downtime,
     { estimate: formatRoughEstimate(downtime, DURATION_UNIT_SCALE), interval: "" },
     keepsDigits,
@@ -105,7 +105,7 @@ export function isBelowDowntimeFloor(availability: number | undefined): boolean 
 }
 
 /** Restores the digits that the downtime floor hides, if the user passed `--full` or `--precision`. */
-export function withRequestedDigits(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
+export function withExactCellsIfRequested(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
   return isFull || runs.some(({ run }) => hasExplicitPrecision(run)) ? withExactCells(blocks) : blocks;
 }
 

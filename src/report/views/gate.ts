@@ -22,17 +22,21 @@ import {
 import { baselineDifferenceCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/variant-pairs.ts";
-import { flooredDowntime, hasSloBelowDowntimeFloor, withRequestedDigits } from "./floor.ts";
+import {
+  downtimeCellOrUnderOneSecond,
+  hasSloBelowDowntimeFloor,
+  withExactCellsIfRequested,
+} from "./floor.ts";
 import { truncateWithCount } from "./import.ts";
 import { importGapsLine, importGapsSection } from "./import-gaps.ts";
 import {
   briefDowntimeCell,
-  leadingServices,
   omittedServicesLine,
   serviceNameCell,
+  servicesInDisplayOrder,
   withConfidenceLevel,
 } from "./services.ts";
-import { verdictCell } from "./verdict.ts";
+import { serviceSloVerdictCell } from "./verdict.ts";
 
 interface GateResult extends ComparedRuns {
   readonly match: ServiceMatch;
@@ -63,7 +67,7 @@ export function regressionGateView(
   const edits = section({ title: "What changed" }, list(truncateWithCount(changes, most, "changes")));
   if (runs.length === 0) return { title, blocks: [reasons ?? text("The scenario has not changed."), edits] };
   const [after, before] = runs.toReversed();
-  const rows = leadingServices(after)
+  const rows = servicesInDisplayOrder(after)
     .map((service) => {
       const pairs = differencesInMetric(expected, service.name, leadingMetric(expected, service.name));
       const size =
@@ -82,12 +86,16 @@ export function regressionGateView(
         const cell = baselineDifferenceCell(pairs, after.run.scenario.name, DURATION_UNIT_SCALE);
         return (
           cell &&
-          flooredDowntime(pairs[0], cell, hasSloBelowDowntimeFloor(service) || pairs[0].verdict === "alike")
+          downtimeCellOrUnderOneSecond(
+            pairs[0],
+            cell,
+            hasSloBelowDowntimeFloor(service) || pairs[0].verdict === "alike",
+          )
         );
       },
     ],
-    ["SLO before", ({ old }) => old && verdictCell(old)],
-    ["SLO after", ({ service }) => verdictCell(service)],
+    ["SLO before", ({ old }) => old && serviceSloVerdictCell(old)],
+    ["SLO after", ({ service }) => serviceSloVerdictCell(service)],
   ]);
   const hasSameCosts =
     new Set(runs.map(({ run: { cost } }) => `${cost?.currency} ${cost?.period_s}`)).size === 1;
@@ -100,7 +108,7 @@ export function regressionGateView(
   );
   return {
     title,
-    blocks: withRequestedDigits(
+    blocks: withExactCellsIfRequested(
       [
         reasons,
         remarks(request, result, most),

@@ -4,7 +4,12 @@ import { SERVICE_METRICS } from "../../metrics/definitions/service/index.ts";
 import type { ServiceEstimates } from "../../metrics/estimates/result.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { type Cell, numericColumn, type TableColumn } from "../document/document.ts";
-import { flooredAvailability, flooredDowntime, flooredNines, hasSloBelowDowntimeFloor } from "./floor.ts";
+import {
+  downtimeCellOrUnderOneSecond,
+  flooredAvailability,
+  flooredNines,
+  hasSloBelowDowntimeFloor,
+} from "./floor.ts";
 
 export interface LabeledCell {
   readonly label: string;
@@ -29,7 +34,7 @@ function floored(name: string, value: Interval, exact: Cell, { thresholds = [] }
       return flooredAvailability(value, false, exact);
     case "downtime_per_year":
     case "mean_downtime_per_year":
-      return flooredDowntime(value, exact);
+      return downtimeCellOrUnderOneSecond(value, exact);
     case "nines":
       return flooredNines(value, exact);
     default:

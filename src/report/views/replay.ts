@@ -1,6 +1,10 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
 
-import { EVENTS_MAX, type IncidentEvents, type ReplaySelection } from "../../analysis/replay/selection.ts";
+import {
+  type IncidentEvents,
+  REPLAY_EVENTS_MAX,
+  type ReplaySelection,
+} from "../../analysis/replay/selection.ts";
 import type { Model } from "../../model/model.ts";
 import { FAILED_EVACUATION_REASONS } from "../../runner/replay/failed-evacuations.ts";
 import type { ReplayedIncident, ReplayedOutage, ReplayOverview } from "../../runner/replay/replay.ts";
@@ -153,7 +157,7 @@ function omissions({ omittedIncidents, omittedDelays, cutAt }: ReplaySelection):
     omittedDelays > 0 &&
       `Use --all to see ${formatCount(omittedDelays)} more of the blocked drains and paused rollouts.`,
     cutAt !== undefined &&
-      `The output is limited to ${formatCount(EVENTS_MAX)} events and stops at ${formatSimTimeToTenthSecond(cutAt)}. Select a period with --from and --to, or write every event with --arrow FILE.`,
+      `The output is limited to ${formatCount(REPLAY_EVENTS_MAX)} events and stops at ${formatSimTimeToTenthSecond(cutAt)}. Select a period with --from and --to, or write every event with --arrow FILE.`,
   ].filter((note) => note !== false);
 }
 

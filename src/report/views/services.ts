@@ -22,12 +22,12 @@ import {
   joinEstimateAndInterval,
 } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
-import { drawIntervals } from "../charts/index.ts";
+import { drawIntervalChart } from "../charts/index.ts";
 import { type Cell, type Figure, figure, quietLine, type TextLine } from "../document/document.ts";
 import {
   briefYearlyDowntime,
+  downtimeCellOrUnderOneSecond,
   flooredAvailability,
-  flooredDowntime,
   hasSloBelowDowntimeFloor,
   isBelowDowntimeFloor,
 } from "./floor.ts";
@@ -48,7 +48,7 @@ export const SERVICES_ON_SCREEN = 4;
  * downtime if no service has an SLO and there are too many for one screen. A set of identical services is
  * represented by its worst member.
  */
-export function leadingServices({ services, sets, run }: Result, most = Infinity): ServiceResult[] {
+export function servicesInDisplayOrder({ services, sets, run }: Result, most = Infinity): ServiceResult[] {
   const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));
   const worstFirst = (a: ServiceResult, b: ServiceResult): number =>
     urgency(a) - urgency(b) || a.metrics.availability.estimate - b.metrics.availability.estimate;
@@ -102,7 +102,7 @@ export function downtimeCell(
     downtime.estimate === 0
       ? { estimate: `< ${formatRoughValue(downtime.upper, DURATION_UNIT_SCALE)}`, interval: "" }
       : formatRoughInterval(downtime, DURATION_UNIT_SCALE);
-  return flooredDowntime(downtime, exact, hasSloBelowDowntimeFloor(service));
+  return downtimeCellOrUnderOneSecond(downtime, exact, hasSloBelowDowntimeFloor(service));
 }
 
 /** Formats a service's downtime per year like `downtimeCell`, but without an interval. */
@@ -207,7 +207,7 @@ export function availabilityFigure(
   const axes = { scale: "availability", axis: "availability", reference: "SLO" } as const;
   return (
     rows.length <= CHART_ROWS_MAX &&
-    figure(title, () => drawIntervals({ id, title, description, rows: marks, ...axes }))
+    figure(title, () => drawIntervalChart({ id, title, description, rows: marks, ...axes }))
   );
 }
 

@@ -7,7 +7,7 @@ import { formatCount, formatProgressTime } from "../../text/format/format.ts";
 import { quoteForShell } from "../../text/shell-word.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
 import type { Warning } from "../../warnings/warning.ts";
-import { imprecisionText, roundUpToTwoDigits } from "../../warnings/wording/precision-catalog.ts";
+import { imprecisionText, roundUpToTwoSignificantDigits } from "../../warnings/wording/precision-catalog.ts";
 import { type TextLine, warningToneLine } from "../document/document.ts";
 
 /** The results folder to pass to `quorate resume` to continue one or more runs. */
@@ -92,9 +92,11 @@ export function precisionShortfallOf(
   };
   const needed = largest(found, "needed");
   if (needed === undefined) return summary;
-  const replications = roundUpToTwoDigits(needed);
+  const replications = roundUpToTwoSignificantDigits(needed);
   const added = runs.map(({ run }, i) => {
-    const size = target?.isBatch ? roundUpToTwoDigits(largest(byRun[i], "needed") ?? 0) : replications;
+    const size = target?.isBatch
+      ? roundUpToTwoSignificantDigits(largest(byRun[i], "needed") ?? 0)
+      : replications;
     return Math.max(0, size - run.replications.finished);
   });
   const seconds = sum(runs.map(({ run }, i) => (added[i] > 0 ? added[i] * secondsPerReplication(run) : 0)));

@@ -19,7 +19,7 @@ import { groupSimilarWarnings, mergedWarning } from "./merged-warnings.ts";
 /** The capacity of a cluster. `without` describes the effect of losing its largest host. */
 type ClusterCapacity = ClusterCapacityAndDemand & { readonly without?: HostLossImpact };
 
-export interface ValidScenario {
+export interface ValidScenarioSummary {
   readonly file: string;
   readonly domains: number;
   readonly hosts: number;
@@ -37,7 +37,7 @@ export interface ValidScenario {
 }
 
 /** Builds the output for several files. Warnings that files share are printed once, after the last file. */
-export function validationOutput(valid: readonly ValidScenario[]): Document[] {
+export function validationOutput(valid: readonly ValidScenarioSummary[]): Document[] {
   const scenarios = valid.map(({ file, diagnostics }) => ({
     name: file,
     diagnostics: diagnostics.filter((warning) => !isImportGapWarning(warning)),
@@ -67,7 +67,7 @@ export function validationOutput(valid: readonly ValidScenario[]): Document[] {
  * Returns the names of the clusters that, according to a warning, are too small to lose a host under the real
  * load. The warning counts even if a fresh placement would fit on the remaining hosts.
  */
-function shortClusters({ diagnostics }: ValidScenario): string[] {
+function shortClusters({ diagnostics }: ValidScenarioSummary): string[] {
   return diagnostics.flatMap(({ code, parts, figures }) => {
     const isOneHost = figures.basis !== "domain" && Number(figures.lost_hosts) <= 1;
     const isShort =
@@ -80,7 +80,7 @@ function shortClusters({ diagnostics }: ValidScenario): string[] {
 }
 
 function validateView(
-  scenario: ValidScenario,
+  scenario: ValidScenarioSummary,
   overruled: readonly string[] = shortClusters(scenario),
 ): Document {
   const { file, variants, clusters, defaults, notes, diagnostics, nested_hosts: nested = 0 } = scenario;

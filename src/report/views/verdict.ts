@@ -68,7 +68,7 @@ export function shortSloTargetText({
 }
 
 /** Returns the combined verdict on a service's SLOs, with the target and, if undecided, the reason. */
-export function verdictCell(service: ServiceEstimates): Cell | undefined {
+export function serviceSloVerdictCell(service: ServiceEstimates): Cell | undefined {
   const { thresholds } = service;
   const decisive = thresholds.find(({ verdict }) => verdict === overallVerdict(thresholds));
   if (decisive === undefined) return undefined;
@@ -88,7 +88,7 @@ export function verdictCell(service: ServiceEstimates): Cell | undefined {
  * values could reverse it.
  */
 export function qualifiedVerdictCell(service: ServiceEstimates): Cell | undefined {
-  const cell = verdictCell(service);
+  const cell = serviceSloVerdictCell(service);
   if (cell === undefined || !hasReversibleVerdict(service)) return cell;
   return { ...cell, interval: overallVerdict(service.thresholds) === "met" ? "may miss" : "may meet" };
 }

@@ -89,7 +89,7 @@ export function assumedRecoveryLines(runs: readonly Result[], shown?: readonly s
   });
 }
 
-export function diagnosticsOf(runs: readonly Result[]): Warning[] {
+export function warningsOfRuns(runs: readonly Result[]): Warning[] {
   return runs.flatMap(({ run }) => run.diagnostics);
 }
 
@@ -175,7 +175,7 @@ export function warningsSection(
   const fold = length > WARNINGS_MAX ? "screen" : undefined;
   return [
     section({ id: `${prefix}warnings`, title: `Warnings (${length})`, fold }, text(...lines)),
-    importGapsSection(diagnosticsOf(runs), prefix),
+    importGapsSection(warningsOfRuns(runs), prefix),
   ];
 }
 

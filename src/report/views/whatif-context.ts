@@ -28,7 +28,7 @@ const NOTABLE_SPREAD = 1.2;
  */
 const FLAGS_WIDTH = 78;
 
-export function findingLine({
+export function whatifFindingLine({
   text,
   step,
   sometimes,

@@ -11,7 +11,7 @@ import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts
 import { joined } from "../../text/format/joined.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { type Blocks, list, section, text } from "../document/document.ts";
-import { findingLine } from "./whatif-context.ts";
+import { whatifFindingLine } from "./whatif-context.ts";
 
 const NAMES_MAX = 3;
 
@@ -63,7 +63,10 @@ function stepLine(
   const harms = UNSAFE_FINDING_KINDS.flatMap((kind) =>
     findings.filter((each) => each.kind === kind && isUnsafeFinding(each)),
   );
-  const [first, ...others] = [...harms.map((harm) => findingLine({ ...harm, step: undefined })), ...unknowns];
+  const [first, ...others] = [
+    ...harms.map((harm) => whatifFindingLine({ ...harm, step: undefined })),
+    ...unknowns,
+  ];
   const more = others.length > 0 ? ` (${others.length} more ${isWhole ? "below" : "in --markdown"})` : "";
   return `Step ${number} (${formatAbridgedNameList(names, NAMES_MAX)}) is ${verdict}. ${first}${more}`;
 }

@@ -13,9 +13,9 @@ import { joined } from "../../text/format/joined.ts";
 import { type Blocks, type Document, list, quietLine, section, table, text } from "../document/document.ts";
 import { whatifChecksView } from "./whatif-checks.ts";
 import {
-  findingLine,
   type WhatIfViewOptions,
   whatifCaveatsView,
+  whatifFindingLine,
   whatifNextStepsView,
 } from "./whatif-context.ts";
 import { rollingRebootSentences, rollingRebootTitle, stepsNotSafeView } from "./whatif-roll.ts";
@@ -95,9 +95,12 @@ function listsOf({ findings, unknowns, already }: WhatIfAnswer): TitledList[] {
   const open = findings.filter(({ accepted }) => !accepted);
   return [
     ...Object.entries(HEADINGS).map(
-      ([kind, heading]): TitledList => [heading, open.filter((each) => each.kind === kind).map(findingLine)],
+      ([kind, heading]): TitledList => [
+        heading,
+        open.filter((each) => each.kind === kind).map(whatifFindingLine),
+      ],
     ),
-    ["Accepted", findings.filter(({ accepted }) => accepted).map(findingLine)],
+    ["Accepted", findings.filter(({ accepted }) => accepted).map(whatifFindingLine)],
     ["Unknown", unknowns],
     ["Already broken or out of service", already],
   ];
@@ -109,7 +112,9 @@ function listsOf({ findings, unknowns, already }: WhatIfAnswer): TitledList[] {
  */
 function briefRollLists({ findings, already }: WhatIfAnswer): TitledList[] {
   const once = (some: readonly WhatIfFinding[]): string[] =>
-    groupByKey(some, ({ subject, workload = subject }) => workload).map(([, same]) => findingLine(same[0]));
+    groupByKey(some, ({ subject, workload = subject }) => workload).map(([, same]) =>
+      whatifFindingLine(same[0]),
+    );
   // Lasting exposures come before temporary ones. Within each group, exposures of a control plane's quorum
   // come first.
   const rankOf = ({ lasts, checks }: WhatIfFinding): number =>

@@ -9,8 +9,8 @@ import {
   type CheckpointBlock,
   encodeCheckpoint,
   readConcatenatedBlocks,
+  resultTableNamed,
   type StoredCheckpointBlock,
-  tableNamed,
 } from "../../storage/folder/checkpoint-file.ts";
 import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { ResultsError } from "../../storage/results-error.ts";
@@ -67,7 +67,7 @@ function* evenBlocks({ blocks, replications }: DesignCheckpointBlocks): Generato
     const end = Math.min(replications, from - (from % REPLICATIONS_PER_BLOCK) + REPLICATIONS_PER_BLOCK);
     const to = Math.min(end, open.block.to);
     const batches = open.batches.map((batch) =>
-      rowsOfReplicationRange(batch, tableNamed(batch.table), from, to),
+      rowsOfReplicationRange(batch, resultTableNamed(batch.table), from, to),
     );
     pieces.push({ design: open.block.design, from, to, events: 0, batches });
     from = to;

@@ -67,7 +67,7 @@ const REQUESTED_SCENARIO = MANIFEST_SCENARIO_SCHEMA.extend({
   files: z.record(z.string(), z.string()),
 });
 
-export const REQUEST_SCHEMA = PROVENANCE_SCHEMA.extend({
+export const STORED_REQUEST_SCHEMA = PROVENANCE_SCHEMA.extend({
   command: z.enum(["run", "compare", "sweep", "advise", "size"]),
   scenarios: z.array(REQUESTED_SCENARIO).min(1),
   sweep: SWEEP.optional(),
@@ -86,7 +86,7 @@ export const REQUEST_SCHEMA = PROVENANCE_SCHEMA.extend({
   replications: z.union([COUNT, z.object({ precision: z.number().positive(), maximum: COUNT })]).optional(),
 });
 
-export type StoredRequest = z.infer<typeof REQUEST_SCHEMA>;
+export type StoredRequest = z.infer<typeof STORED_REQUEST_SCHEMA>;
 export type RegressionGateRequest = z.infer<typeof GATE>;
 export type StoredSweepRequest = z.infer<typeof SWEEP>;
 
@@ -195,7 +195,7 @@ export function readRequestInFolder(folder: string): StoredRequest {
 export function readUnfinishedRunRequest(folder: string): StoredRequest | undefined {
   const path = join(folder, UNFINISHED_FOLDER, REQUEST_FILE);
   if (!isFolder(join(folder, UNFINISHED_FOLDER)) || !entryExists(path)) return undefined;
-  const request = readChecksummedRequest(path, REQUEST_SCHEMA);
+  const request = readChecksummedRequest(path, STORED_REQUEST_SCHEMA);
   requireSupportedProvenance(request, path);
   return request;
 }
@@ -203,7 +203,7 @@ export function readUnfinishedRunRequest(folder: string): StoredRequest | undefi
 function finishedRequest(folder: string): StoredRequest | undefined {
   if (!entryExists(join(folder, REQUEST_FILE))) return undefined;
   const path = verifiedResultFilePath(folder, REQUEST_FILE);
-  const request = readJson(path, REQUEST_SCHEMA);
+  const request = readJson(path, STORED_REQUEST_SCHEMA);
   requireSupportedProvenance(request, path);
   return request;
 }

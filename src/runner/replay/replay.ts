@@ -19,7 +19,13 @@ import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
-import { CHAINS, INCIDENTS, OUTAGES, REPLICATIONS, TIMELINE } from "../../tables/tables.ts";
+import {
+  CAUSAL_CHAINS_TABLE,
+  INCIDENTS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  TIMELINE_TABLE,
+} from "../../tables/tables.ts";
 import { type MaintenanceDelay, MaintenanceDelayFinder } from "./maintenance-delays.ts";
 
 export interface ReplayedOutage {
@@ -106,7 +112,7 @@ export function simulateReplayOverview(
   const ends: number[] = [];
   const delays = new MaintenanceDelayFinder();
   const { events, batches } = simulate(model, samplePath, (batch) => {
-    const { columns } = taskRowsForTable([batch], TIMELINE);
+    const { columns } = taskRowsForTable([batch], TIMELINE_TABLE);
     for (let row = 0; row < batch.rows; row++) {
       if (columns.incident[row] !== NONE) ends[columns.incident[row]] = columns.time_s[row];
       delays.add(columns, row);
@@ -139,7 +145,7 @@ export function replayEvents(
   const events: ReplayedEvent[] = [];
   let cutAt: number | undefined;
   simulate(model, samplePath, (batch) => {
-    const { columns } = taskRowsForTable([batch], TIMELINE);
+    const { columns } = taskRowsForTable([batch], TIMELINE_TABLE);
     for (let row = 0; row < batch.rows; row++) {
       if (!isKept(columns, row)) continue;
       if (events.length === limit) {
@@ -192,7 +198,7 @@ export function decodeTimelineEvent(
 }
 
 function services(model: Model, batches: readonly ColumnBatch[]): ReplayOverview["services"] {
-  const { rows, columns } = taskRowsForTable(batches, REPLICATIONS);
+  const { rows, columns } = taskRowsForTable(batches, REPLICATIONS_TABLE);
   return Array.from({ length: rows }, (_, row) => ({
     name: model.services[columns.service[row]].name,
     downtime: columns.downtime_s[row],
@@ -201,7 +207,7 @@ function services(model: Model, batches: readonly ColumnBatch[]): ReplayOverview
 }
 
 function outages(model: Model, batches: readonly ColumnBatch[]): ReplayedOutage[] {
-  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
   const parts = allComponentNames(model);
   const chains = chainsByOutage(batches);
   return Array.from({ length: rows }, (_, row): ReplayedOutage => {
@@ -221,7 +227,7 @@ function outages(model: Model, batches: readonly ColumnBatch[]): ReplayedOutage[
 
 /** Returns the causal chains as lists of component numbers, keyed by outage and then by incident. */
 function chainsByOutage(batches: readonly ColumnBatch[]): ReadonlyMap<number, Map<number, number[]>> {
-  const { rows, columns } = taskRowsForTable(batches, CHAINS);
+  const { rows, columns } = taskRowsForTable(batches, CAUSAL_CHAINS_TABLE);
   const chains = new Map<number, Map<number, number[]>>();
   for (let row = 0; row < rows; row++) {
     const byIncident = chains.get(columns.outage[row]) ?? new Map<number, number[]>();
@@ -238,7 +244,7 @@ function incidents(
   batches: readonly ColumnBatch[],
   ends: readonly number[],
 ): ReplayedIncident[] {
-  const { rows, columns } = taskRowsForTable(batches, INCIDENTS);
+  const { rows, columns } = taskRowsForTable(batches, INCIDENTS_TABLE);
   const parts = allComponentNames(model);
   const causes = causeNames(model);
   return Array.from({ length: rows }, (_, row) => ({

@@ -12,7 +12,7 @@ import {
 import { planForParameterSample } from "../../engine/rare-events/branch-plan.ts";
 import type { Simulation, SimulationOptions } from "../../engine/simulation.ts";
 import type { Model } from "../../model/model.ts";
-import { sampledLifetimes } from "../../scenario/uncertainty/rate-samples.ts";
+import { sampledLifetimeDistributions } from "../../scenario/uncertainty/rate-samples.ts";
 import { sampledModel } from "../../scenario/uncertainty/sampled-model.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
 
@@ -30,7 +30,7 @@ export function samplePathRequest(
   branch?: number,
 ): SamplePathRequest {
   const sampled = sampledModel(model, seed, replication);
-  if (branch !== undefined && sampledLifetimes(model, seed, replication) !== undefined)
+  if (branch !== undefined && sampledLifetimeDistributions(model, seed, replication) !== undefined)
     return { model: sampled, seed, replication, branch, plan, reweighted: model };
   const sampledPlan = branch === undefined ? undefined : plan && planForParameterSample(plan, model, sampled);
   return { model: sampled, seed, replication, branch, plan: sampledPlan };

@@ -10,7 +10,7 @@ import { NONE } from "../../kernel/none.ts";
 import { readStoredRowBatches, type StoredRunSource } from "../../metrics/accumulators/stored-rows.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch } from "../../tables/table.ts";
-import { OUTAGES } from "../../tables/tables.ts";
+import { OUTAGES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { StoredRun } from "../stored/stored-run.ts";
 
@@ -98,9 +98,9 @@ async function outagesOf(run: RunWithOutages, service: string) {
   const outages: (Omit<WorstOutage, "apart"> & { readonly weight: number })[] = [];
   let replications = 0;
   const source =
-    "folder" in run && !run.lacksOutages ? readStoredRowBatches(run, [OUTAGES]) : repeatedRows(run);
+    "folder" in run && !run.lacksOutages ? readStoredRowBatches(run, [OUTAGES_TABLE]) : repeatedRows(run);
   for await (const { to, batches } of source) {
-    const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+    const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
     for (let row = 0; row < rows; row++) {
       if (columns.service[row] !== code) continue;
       outages.push({

@@ -4,7 +4,7 @@ import { readStoredRowBatches, type StoredRunSource } from "../../metrics/accumu
 import type { Model } from "../../model/model.ts";
 import { taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
-import { REPLICATIONS } from "../../tables/tables.ts";
+import { REPLICATIONS_TABLE } from "../../tables/tables.ts";
 import { type Progress, secondsSince } from "../pool/progress.ts";
 import { deliverReplicationsInOrder } from "../pool/replicate.ts";
 import { ReplicationPool } from "../pool/replication-pool.ts";
@@ -32,8 +32,8 @@ export async function worstStoredReplication(
   service: string,
 ): Promise<WorstReplication> {
   const search = new Search(run.model.services.findIndex(({ name }) => name === service));
-  for await (const { batches } of readStoredRowBatches(run, [REPLICATIONS])) {
-    const { columns, rows } = taskRowsForTable(batches, REPLICATIONS);
+  for await (const { batches } of readStoredRowBatches(run, [REPLICATIONS_TABLE])) {
+    const { columns, rows } = taskRowsForTable(batches, REPLICATIONS_TABLE);
     search.add(columns, rows);
   }
   return search.worst;
@@ -53,7 +53,7 @@ export async function worstSimulatedReplication(
   const pool = new ReplicationPool({ models: [model], migrations: false }, { workers });
   try {
     await deliverReplicationsInOrder(pool.runner(), { seed, first: 0, count }, ({ batches }) => {
-      const { columns, rows } = taskRowsForTable(batches, REPLICATIONS);
+      const { columns, rows } = taskRowsForTable(batches, REPLICATIONS_TABLE);
       search.add(columns, rows);
       const elapsed = secondsSince(started);
       onProgress({ phase: "run", done: search.worst.of, of: count, elapsed });
@@ -74,7 +74,7 @@ class Search {
     this.#service = service;
   }
 
-  add(columns: ColumnsOf<typeof REPLICATIONS>, rows: number): void {
+  add(columns: ColumnsOf<typeof REPLICATIONS_TABLE>, rows: number): void {
     for (let row = 0; row < rows; row++) {
       if (columns.service[row] !== this.#service) continue;
       const downtime = columns.downtime_s[row];

@@ -19,7 +19,13 @@ import { verifiedResultFilePath } from "../../storage/folder/checksums.ts";
 import { readRows } from "../../storage/read-rows.ts";
 import { damagedFileError } from "../../storage/results-error.ts";
 import type { TableDefinition } from "../../tables/table.ts";
-import { CAUSES, CUT_SETS, IMPORTANCE, METRICS, RISKS } from "../../tables/tables.ts";
+import {
+  CAUSES_TABLE,
+  CUT_SETS_TABLE,
+  IMPORTANCE_TABLE,
+  METRICS_TABLE,
+  RISKS_TABLE,
+} from "../../tables/tables.ts";
 import { readStoredScenario, type StoredScenario } from "./stored-run.ts";
 
 /** A stored result, with the inputs from which it was computed. */
@@ -38,16 +44,19 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
   const scenario = readStoredScenario(folder, run.scenario.sha256);
   const read = <T extends TableDefinition>(table: T) =>
     readRows(verifiedResultFilePath(folder, table.file), table);
-  const rows = await read(METRICS);
+  const rows = await read(METRICS_TABLE);
   const inputs = run.format < 3 ? reconstructResolvedInputs(run, rows) : readResolvedInputs(folder);
   const metrics = new MetricLookup(rows);
-  const importance = byService(run.metrics_only ? [] : await read(IMPORTANCE));
-  const cutSets = byService(run.metrics_only ? [] : await read(CUT_SETS));
+  const importance = byService(run.metrics_only ? [] : await read(IMPORTANCE_TABLE));
+  const cutSets = byService(run.metrics_only ? [] : await read(CUT_SETS_TABLE));
   const services = inputs.services.map((service): ServiceResult => {
     const { name, objective } = service;
     const values = collectMetricValues(SERVICE_METRICS, (metric) => metrics.find(name, metric));
     if (values.availability === undefined) {
-      throw damagedFileError(join(folder, METRICS.file), `it has no availability for the service ${name}`);
+      throw damagedFileError(
+        join(folder, METRICS_TABLE.file),
+        `it has no availability for the service ${name}`,
+      );
     }
     const each = collectMetricFamilyValues(SERVICE_METRIC_FAMILIES, (family) => metrics.each(name, family));
     return {
@@ -74,8 +83,8 @@ export async function readResult(folder: string, run: RunManifest): Promise<Stor
       services: members.map((member) => services[member]),
       metrics: collectMetricValues(SERVICE_SET_METRICS, (metric) => metrics.find(name, metric)),
     })),
-    risks: RISKS.file in run.tables ? await read(RISKS) : [],
-    causes: CAUSES.file in run.tables ? await read(CAUSES) : [],
+    risks: RISKS_TABLE.file in run.tables ? await read(RISKS_TABLE) : [],
+    causes: CAUSES_TABLE.file in run.tables ? await read(CAUSES_TABLE) : [],
     platform: collectMetricValues(PLATFORM_METRICS, ofScenario),
     rules: inputs.rules.map(({ name, must = false }) => ({
       name,

@@ -115,7 +115,7 @@ export function compileRemoteArray(
  * sides and a witness. `holders` are the hosts that store its replicas, which are kept in different domains
  * of the kind `apart`.
  */
-export function arbitrationOf(
+export function datastoreArbitrationOf(
   compilation: Compilation,
   holders: readonly number[],
   {

@@ -15,7 +15,7 @@ import type { AffinityGroup, PlacementRule } from "../../model/rules.ts";
 import type { ServiceData } from "../../model/service-data.ts";
 import type { Service } from "../../model/services.ts";
 import { formatKeyPath, type KeyPath } from "../paths.ts";
-import { type Diagnostic, SUGGESTIONS_MAX } from "../schema/config-node.ts";
+import { type Diagnostic, ERRORS_WITH_SUGGESTIONS_MAX } from "../schema/config-node.ts";
 import type { DomainSpec } from "../schema/domains.ts";
 import type { FailureModeSpec } from "../schema/failures.ts";
 import type { NameAtPath } from "../schema/reference.ts";
@@ -23,7 +23,11 @@ import type { Scenario } from "../schema/scenario.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
 import { backingGroupsByName } from "./groups.ts";
 import type { ModelSizeLimiter } from "./limits.ts";
-import { candidatesWithKeywords, type NameCandidates, suggestName } from "./name-suggestions.ts";
+import {
+  candidatesWithKeywords,
+  type NameSuggestionCandidates,
+  unknownNameAdvice,
+} from "./name-suggestions.ts";
 import { ScenarioNameTable } from "./names.ts";
 
 /**
@@ -176,7 +180,7 @@ export class Compilation {
     path: KeyPath,
     kind: string,
     name: string,
-    known: readonly string[] | (() => NameCandidates),
+    known: readonly string[] | (() => NameSuggestionCandidates),
     written = name,
   ): void {
     const message = `there is no ${kind} ${JSON.stringify(name)}`;
@@ -184,13 +188,13 @@ export class Compilation {
     // hosts can refer to the same unknown name.
     const key = `${formatKeyPath(path)}: ${message}`;
     if (this.#reported.has(key)) return;
-    if (this.diagnostics.length >= SUGGESTIONS_MAX) {
+    if (this.diagnostics.length >= ERRORS_WITH_SUGGESTIONS_MAX) {
       this.report(path, message);
       return;
     }
     this.#reported.add(key);
     const candidates = typeof known === "function" ? known() : candidatesWithKeywords(known);
-    this.report(path, `${message}; ${suggestName(name, written, path, candidates)}`);
+    this.report(path, `${message}; ${unknownNameAdvice(name, written, path, candidates)}`);
   }
 
   /**

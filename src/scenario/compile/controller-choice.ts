@@ -27,7 +27,7 @@ interface ControllerCandidate {
  * chosen. Ties go to the host with the fewest assigned instances, then the least memory and fewest cores,
  * then the lowest failure rate, and then the most hosts in its domains.
  */
-export function chooseControllers(
+export function chooseDefaultControllerHosts(
   compilation: Compilation,
   cluster: string,
   spec: ClusterSpec,

@@ -1,7 +1,7 @@
 /** Chooses the hosts that run a platform's control plane, and decides whether they also run instances. */
 import type { ClusterSpec } from "../schema/clusters.ts";
 import type { Compilation } from "./compilation.ts";
-import { chooseControllers } from "./controller-choice.ts";
+import { chooseDefaultControllerHosts } from "./controller-choice.ts";
 import type { ScenarioNameTable } from "./names.ts";
 
 /** The number of controller hosts in a cluster that names no controller group. */
@@ -36,7 +36,7 @@ export function selectControllerHosts(
     compilation.names.indicesOf(`${cluster}/${group}`, ["host"]),
   );
   if (named.length > 0) return named;
-  return chooseControllers(compilation, cluster, spec, hosts, Math.min(CONTROLLERS, hosts.length));
+  return chooseDefaultControllerHosts(compilation, cluster, spec, hosts, Math.min(CONTROLLERS, hosts.length));
 }
 
 /**

@@ -43,7 +43,7 @@ export function instanceGroupsOf(scenario: Scenario, cluster: string): ExpandedI
 }
 
 /** An instance group that can serve as the hosts of a nested cluster. */
-export interface BackingGroup {
+export interface BackingInstanceGroup {
   readonly cluster: string;
   readonly name: string;
   readonly spec: InstanceGroupSpec;
@@ -55,8 +55,10 @@ export interface BackingGroup {
  * Returns all instance groups, keyed both by `cluster/group` and by `group`. An ambiguous short name maps to
  * undefined. Instances are numbered across all clusters in scenario order.
  */
-export function backingGroupsByName(scenario: Scenario): ReadonlyMap<string, BackingGroup | undefined> {
-  const known = new Map<string, BackingGroup | undefined>();
+export function backingGroupsByName(
+  scenario: Scenario,
+): ReadonlyMap<string, BackingInstanceGroup | undefined> {
+  const known = new Map<string, BackingInstanceGroup | undefined>();
   let next = 0;
   for (const cluster of Object.keys(scenario.clusters)) {
     for (const { name, spec } of instanceGroupsOf(scenario, cluster)) {

@@ -16,7 +16,7 @@ import {
 } from "../schema/reference.ts";
 
 /** The names that can be suggested at one key of a scenario. */
-export interface NameCandidates {
+export interface NameSuggestionCandidates {
   /**
    * The names of all components and groups whose kind is allowed at this scenario key. Numbered members of a
    * group, such as `rack-1`, are omitted.
@@ -40,7 +40,7 @@ export interface NameCandidates {
   canVote(name: string): boolean;
 }
 
-const NONE: NameCandidates = {
+const NONE: NameSuggestionCandidates = {
   all: [],
   names: [],
   membersOf: () => [],
@@ -54,8 +54,8 @@ const NONE: NameCandidates = {
  */
 export function candidatesWithKeywords(
   words: readonly string[],
-  others: NameCandidates = NONE,
-): NameCandidates {
+  others: NameSuggestionCandidates = NONE,
+): NameSuggestionCandidates {
   return {
     all: [...words, ...others.all],
     names: [...words, ...others.names],
@@ -78,11 +78,11 @@ const MEMBERS_MAX = 5;
  * Returns advice for an error message about the unknown `name` at the scenario key `path`. `written` is the
  * whole value that contains the name, such as `1 of rack`.
  */
-export function suggestName(
+export function unknownNameAdvice(
   name: string,
   written: string,
   path: KeyPath,
-  candidates: NameCandidates,
+  candidates: NameSuggestionCandidates,
 ): string {
   const phrase = parseMultiWordReference(name) && parseMultiWordReference(written);
   if (phrase === undefined) return nearName(name, candidates);
@@ -95,7 +95,7 @@ export function suggestName(
  */
 export function correctedPhraseNames(
   { names }: MultiWordReference,
-  candidates: NameCandidates,
+  candidates: NameSuggestionCandidates,
 ): string[] | undefined {
   const known = names.flatMap((name) =>
     candidates.membersOf(name).length > 0 ? name : (corrected(name, candidates) ?? []),
@@ -103,7 +103,7 @@ export function correctedPhraseNames(
   return known.length === names.length ? [...new Set(known)] : undefined;
 }
 
-function nearName(name: string, candidates: NameCandidates): string {
+function nearName(name: string, candidates: NameSuggestionCandidates): string {
   const near = corrected(name, candidates);
   if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
   // For an unknown name such as `rack-9`, list the individual racks. Suggesting the group `rack` would mean
@@ -120,7 +120,7 @@ const NUMBERED = /[\s-]\d+$/;
  * Returns the valid name that the misspelled `name` probably means, keeping its cluster prefix and trailing
  * number.
  */
-function corrected(name: string, candidates: NameCandidates): string | undefined {
+function corrected(name: string, candidates: NameSuggestionCandidates): string | undefined {
   const { names } = candidates;
   // Try the synonyms of domain kinds first: `az` means `zone`.
   const kind = /^[a-z]+$/i.test(name) ? domainKindImpliedBy(name) : undefined;
@@ -147,7 +147,7 @@ function corrected(name: string, candidates: NameCandidates): string | undefined
 function rephrased(
   phrase: MultiWordReference,
   path: KeyPath,
-  candidates: NameCandidates,
+  candidates: NameSuggestionCandidates,
 ): string | undefined {
   const names = correctedPhraseNames(phrase, candidates);
   if (names === undefined) return undefined;

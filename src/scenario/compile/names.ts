@@ -8,7 +8,7 @@ import type { KeyPath } from "../paths.ts";
 import type { ComponentReference, NameAtPath } from "../schema/reference.ts";
 import { isPlainVmSelector, type ListedVm, vmSelector } from "../schema/vms.ts";
 import type { ModelSizeLimiter } from "./limits.ts";
-import type { NameCandidates } from "./name-suggestions.ts";
+import type { NameSuggestionCandidates } from "./name-suggestions.ts";
 
 export type ComponentKind = ComponentRef["kind"];
 
@@ -55,7 +55,7 @@ interface LookupReporter {
     path: KeyPath,
     kind: string,
     name: string,
-    known: () => NameCandidates,
+    known: () => NameSuggestionCandidates,
     written?: string,
   ): void;
   recordResolution(path: KeyPath, names: () => readonly string[]): void;
@@ -198,7 +198,7 @@ export class ScenarioNameTable {
   candidates(
     kinds: readonly ComponentKind[],
     { referrer, reference, suits = () => true }: LookupOptions = {},
-  ): NameCandidates {
+  ): NameSuggestionCandidates {
     const hasAmount = reference?.amount !== undefined;
     const resolved = (name: string, withAmount: boolean): NameMatch[] => {
       const meanings = this.#meanings(name, kinds, referrer, withAmount);

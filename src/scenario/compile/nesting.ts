@@ -2,7 +2,7 @@
 import type { Distribution } from "../../kernel/distributions.ts";
 import type { ComponentReference } from "../schema/reference.ts";
 import type { Compilation } from "./compilation.ts";
-import type { BackingGroup } from "./groups.ts";
+import type { BackingInstanceGroup } from "./groups.ts";
 import { reachableFrom } from "./reach.ts";
 
 /** The instance that a nested host runs on. */
@@ -38,7 +38,7 @@ export function backingInstancesOf(
  */
 export function checkClusterNesting(compilation: Compilation): void {
   const { nestGroups, scenario } = compilation;
-  const users = new Map<BackingGroup, string>();
+  const users = new Map<BackingInstanceGroup, string>();
   for (const [cluster, { hosts }] of Object.entries(scenario.clusters))
     for (const { names, path } of Object.values(hosts).flatMap(({ instances = [] }) => instances)) {
       const group = nestGroups.get(names[0]);

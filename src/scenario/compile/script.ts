@@ -19,8 +19,8 @@ import {
 import type { NameAtPath } from "../schema/reference.ts";
 import type { ScriptEvent } from "../schema/script.ts";
 import type { Compilation } from "./compilation.ts";
-import { type DomainEffects, scriptedDomainEffects } from "./domains/domain-effects.ts";
-import { compileKubectlEvent, KUBECTL_KEYS, type KubectlKey } from "./kubernetes/kubectl.ts";
+import { type ScriptedDomainEffects, scriptedDomainEffects } from "./domains/domain-effects.ts";
+import { compileKubectlEvent, KUBECTL_ACTION_KEYS, type KubectlActionKey } from "./kubernetes/kubectl.ts";
 import type { ComponentKind, NameMatch } from "./names.ts";
 
 /**
@@ -48,7 +48,9 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     const path = ["script", i];
     const { at, fail, maintain, effect } = line;
     const targets = fail ?? maintain;
-    const actions = (["fail", "maintain", ...KUBECTL_KEYS] as const).filter((key) => line[key] !== undefined);
+    const actions = (["fail", "maintain", ...KUBECTL_ACTION_KEYS] as const).filter(
+      (key) => line[key] !== undefined,
+    );
     if (actions.length !== 1) {
       const choices = actions.length > 1 ? actions : ["fail", "maintain"];
       compilation.report(path, `specify exactly one of ${choices.map((key) => `"${key}"`).join(" and ")}`);
@@ -62,7 +64,7 @@ export function compileScript(compilation: Compilation): ScriptedEvent[] {
     if (targets === undefined) {
       const causeOfTargets = (named: readonly NameAtPath[]): number => causeOf(compilation, named);
       return [
-        compileKubectlEvent(compilation, line, i, actions[0] as KubectlKey, causeOfTargets) ?? [],
+        compileKubectlEvent(compilation, line, i, actions[0] as KubectlActionKey, causeOfTargets) ?? [],
       ].flat();
     }
     const isFailure = fail !== undefined;
@@ -179,7 +181,7 @@ function processesOfMode(
  * the room, such as a storage array. Those hosts stall, as if the array had failed.
  */
 function pathsOf(
-  { inside, outside }: DomainEffects,
+  { inside, outside }: ScriptedDomainEffects,
   effectSpec: FailureEffectSpec | undefined,
   namedHosts: readonly number[],
   addProcess: AddProcess,

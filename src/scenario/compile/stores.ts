@@ -11,9 +11,13 @@ import type { ClusterSpec } from "../schema/clusters.ts";
 import { domainKindImpliedBy } from "../schema/kinds.ts";
 import { isRequiredAmountText, type NameAtPath, parseMultiWordReference } from "../schema/reference.ts";
 import type { StorageSpec } from "../schema/storage.ts";
-import { arbitrationOf, compileMirroredArrays, compileRemoteArray } from "./arbitration.ts";
+import { compileMirroredArrays, compileRemoteArray, datastoreArbitrationOf } from "./arbitration.ts";
 import type { Compilation } from "./compilation.ts";
-import { candidatesWithKeywords, correctedPhraseNames, type NameCandidates } from "./name-suggestions.ts";
+import {
+  candidatesWithKeywords,
+  correctedPhraseNames,
+  type NameSuggestionCandidates,
+} from "./name-suggestions.ts";
 import type { ScenarioNameTable } from "./names.ts";
 import { domainOrdinalsByHost, type PlacementRuleScope, resolveHostsAndDomains } from "./rules.ts";
 
@@ -76,7 +80,7 @@ export function reportUnknownStorage(
  */
 function redundantArrays(
   written: string,
-  arrays: () => NameCandidates,
+  arrays: () => NameSuggestionCandidates,
 ): { amount: string; names: readonly string[] } | undefined {
   const phrase = parseMultiWordReference(written);
   if (phrase?.amount === undefined || !isRequiredAmountText(phrase.amount) || phrase.amount === "all")
@@ -176,7 +180,7 @@ export function compileDatastore(
     compilation.report(path, 'no host can hold data; raise "disk" above 0B');
   const { placeOfHost, places } = domainOrdinalsByHost(compilation, holders, apart, path);
   const { replicas, witnesses, need } = policy;
-  const arbitration = arbitrationOf(compilation, holders, store, witnessAt, path);
+  const arbitration = datastoreArbitrationOf(compilation, holders, store, witnessAt, path);
   const sharesPlaces =
     policy.layout === "spread" && voting.hasMonitors && hasExplicitCopies && apart !== "host";
   const copiesPerPlace = sharesPlaces ? copiesInEach(placeOfHost, places, replicas) : 1;

@@ -6,7 +6,7 @@
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
 import { z } from "zod";
-import { REFERENCED_FILES_FILE } from "../../storage/run-folder.ts";
+import { REFERENCED_FILES_BUNDLE } from "../../storage/run-folder.ts";
 import { decodeText } from "../../text/decode.ts";
 import { readScenarioText, TABLE_FILE_BYTES_MAX } from "../input-files.ts";
 import type { KeyPath, RawMap } from "../paths.ts";
@@ -75,7 +75,7 @@ export function readReferencedText(
     const stored =
       readJsonBesideStoredScenario(
         source.fileName,
-        REFERENCED_FILES_FILE,
+        REFERENCED_FILES_BUNDLE,
         z.record(z.string(), z.string()),
       ) ?? {};
     if (Object.hasOwn(stored, name)) return stored[name];

@@ -16,14 +16,14 @@ export function isPodServiceName(name: string): boolean {
 }
 
 /** Returns the name of the tag for the workloads that one Kubernetes Service selects together. */
-export function sharedTagName(stem: string): string {
+export function sharedWorkloadTagName(stem: string): string {
   return `${stem}-pods`;
 }
 
 /**
- * Returns whether `name` has the form that `sharedTagName` produces. It may end in a suffix such as `_2`,
- * which is added if a name is already taken.
+ * Returns whether `name` has the form that `sharedWorkloadTagName` produces. It may end in a suffix such as
+ * `_2`, which is added if a name is already taken.
  */
-export function isSharedTagName(name: string): boolean {
+export function isSharedWorkloadTagName(name: string): boolean {
   return /.-pods(_\d+)?$/.test(name);
 }

@@ -34,7 +34,7 @@ import {
 import { withoutRemovedServices } from "./removed-services.ts";
 import { withHostListsMatchingCounts } from "./resized-hosts.ts";
 import { defaultResponseTimeRows } from "./task-response.ts";
-import { unresolvedNamesIn } from "./unresolved-names.ts";
+import { unresolvedNameDiagnostics } from "./unresolved-names.ts";
 import { type BaselineAndVariants, splitOffVariants, variantPathMapper } from "./variants.ts";
 import { checkYamlSizeAndFeatures, parseYaml } from "./yaml.ts";
 
@@ -199,7 +199,7 @@ export function readScenario(
   const scenario = root.read(scenarioType);
   const diagnostics = [...variantErrors, ...context.diagnostics];
   if (diagnostics.length > 0)
-    throw validationError(source, [...diagnostics, ...unresolvedNamesIn(context, current)]);
+    throw validationError(source, [...diagnostics, ...unresolvedNameDiagnostics(context, current)]);
   const recorded = scenario.script?.record;
   if (recorded && !Object.hasOwn(files, recorded.file))
     files[recorded.file] = readFileViaIncludeFolders(

@@ -1,7 +1,7 @@
 /** Applies changes to a scenario by path, for variants, sweeps and command-line options. */
 import { FORBIDDEN_KEYS, isMap, parseKeyPath, type RawMap } from "../paths.ts";
 import { otherSpellingOfRenamedKey } from "../renamed-keys.ts";
-import { SCALAR_LENGTH_MAX, YAML_DEPTH_MAX } from "./yaml.ts";
+import { YAML_DEPTH_MAX, YAML_SCALAR_LENGTH_MAX } from "./yaml.ts";
 
 /**
  * Returns a copy of `written` with each override set at its dotted path, creating maps as needed. A null
@@ -37,7 +37,7 @@ function check(path: readonly string[], value: unknown): void {
   const forbidden = path.find((step) => FORBIDDEN_KEYS.includes(step));
   if (forbidden !== undefined) throw new SyntaxError(`"${forbidden}" cannot be overridden`);
   if (path.length > YAML_DEPTH_MAX) throw new SyntaxError("nested too deeply");
-  if ([...path, value].some((part) => typeof part === "string" && part.length > SCALAR_LENGTH_MAX))
+  if ([...path, value].some((part) => typeof part === "string" && part.length > YAML_SCALAR_LENGTH_MAX))
     throw new SyntaxError("a key or value is too long");
   if (typeof value === "object")
     for (const [key, inner] of Object.entries(value ?? {})) check([...path, key], inner);

@@ -79,7 +79,7 @@ let allowedFolders: readonly string[] = [];
 /**
  * Sets the folders, besides a scenario's own, from which scenarios may read files. Replaces any earlier list.
  */
-export function setReadableFolders(folders: readonly string[]): void {
+export function setAllowedFolders(folders: readonly string[]): void {
   allowedFolders = folders.flatMap((folder) => [resolve(folder), realpathSync(folder)]);
 }
 

@@ -2,7 +2,7 @@
 
 import { trimmedTextOrEmpty } from "../../text/json/values.ts";
 import { asMap, isMap, type RawMap, transformNestedMaps, valueAt } from "../paths.ts";
-import { isPodServiceName, isSharedTagName } from "./imported-names.ts";
+import { isPodServiceName, isSharedWorkloadTagName } from "./imported-names.ts";
 
 /**
  * Returns `written` without its calls and start dependencies on removed services. A service is removed if it
@@ -24,7 +24,7 @@ export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
     if (isPodServiceName(name) && others.length === 0 && removed.has(whole)) return true;
     const [, cluster, tag] =
       /^\d+ of (\S+)\/(\S+)$/.exec(trimmedTextOrEmpty(asMap(services[name]).needs)) ?? [];
-    if (tag === undefined || !isSharedTagName(tag)) return false;
+    if (tag === undefined || !isSharedWorkloadTagName(tag)) return false;
     const groups = Object.entries(asMap(valueAt(written, ["clusters", cluster, "instances"])));
     return (
       groups.some(([, group]) => group === "none") &&

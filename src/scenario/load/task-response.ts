@@ -15,7 +15,7 @@ const RESPONSE = { ...RESPONDER_TIMES.operator, source: "a responder is paged fo
  * Returns the path under which `quorate explain` lists the default response time for failovers and restores
  * in `cluster`.
  */
-export function responseTimePath(cluster: string): string[] {
+export function taskResponseTimePath(cluster: string): string[] {
   return ["clusters", cluster, "policies", "recovery", "response"];
 }
 
@@ -38,6 +38,6 @@ export function defaultResponseTimeRows({
   const context = new ReadContext();
   for (const [name, cluster] of Object.entries(clusters))
     if (isRestartResponseTimeStated(cluster) || isNever(cluster.policies.recovery.operator))
-      new ConfigNode(context, responseTimePath(name), undefined, RESPONSE).read(durationDistribution);
+      new ConfigNode(context, taskResponseTimePath(name), undefined, RESPONSE).read(durationDistribution);
   return context.values;
 }

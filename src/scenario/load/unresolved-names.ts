@@ -5,7 +5,7 @@
  */
 import { mostSimilarName } from "../../text/nearest.ts";
 import { isMap, type RawMap } from "../paths.ts";
-import { type Diagnostic, type ReadContext, SUGGESTIONS_MAX } from "../schema/config-node.ts";
+import { type Diagnostic, ERRORS_WITH_SUGGESTIONS_MAX, type ReadContext } from "../schema/config-node.ts";
 import { domainKindImpliedBy } from "../schema/kinds.ts";
 
 /** The words that are valid in place of a name at some keys. */
@@ -16,14 +16,16 @@ const BUILT_IN_NAMES = ["nobody", "controllers", "automatic", "people", "none", 
  * data as the user wrote it. A name that appears in `written` as a key, at any depth, is not reported,
  * because the user might have defined it in the wrong place.
  */
-export function unresolvedNamesIn({ names, raw }: ReadContext, written: RawMap): Diagnostic[] {
+export function unresolvedNameDiagnostics({ names, raw }: ReadContext, written: RawMap): Diagnostic[] {
   // Skip the check if the scenario has `vms`, because any text could then be a selector for real VMs.
   if (written.vms !== undefined) return [];
   const defined = definedNames(raw);
   const anywhere = keysIn(written);
   const known = new Set([...defined, ...anywhere]);
   const baseNameOf = (name: string) => stem(name.slice(name.lastIndexOf("/") + 1));
-  const unresolved = names.filter(({ name }) => !known.has(baseNameOf(name))).slice(0, SUGGESTIONS_MAX);
+  const unresolved = names
+    .filter(({ name }) => !known.has(baseNameOf(name)))
+    .slice(0, ERRORS_WITH_SUGGESTIONS_MAX);
   return unresolved.flatMap(({ name, path }): Diagnostic[] => {
     const baseName = baseNameOf(name);
     if (mostSimilarName(baseName, defined) === undefined && mostSimilarName(baseName, anywhere) !== undefined)

@@ -41,7 +41,7 @@ export const YAML_DEPTH_MAX = 40;
  * The maximum length of a key or value, in characters. Some patterns that are matched against them take
  * superlinear time.
  */
-export const SCALAR_LENGTH_MAX = 1000;
+export const YAML_SCALAR_LENGTH_MAX = 1000;
 
 const TOO_DEEP = "nested too deeply";
 
@@ -130,10 +130,10 @@ export function checkYamlSizeAndFeatures(source: ScenarioSource): void {
       throw errorFor(node, "this YAML tag (!!) is not supported; remove it");
     if (!isCollection(node)) {
       const { length } = String(node.value);
-      if (length > SCALAR_LENGTH_MAX)
+      if (length > YAML_SCALAR_LENGTH_MAX)
         throw errorFor(
           node,
-          `this value is too long; the maximum is ${SCALAR_LENGTH_MAX.toLocaleString("en-US")} characters`,
+          `this value is too long; the maximum is ${YAML_SCALAR_LENGTH_MAX.toLocaleString("en-US")} characters`,
         );
       return { values: 1 + Math.floor(length / CHARACTERS_PER_VALUE), depth: 0 };
     }

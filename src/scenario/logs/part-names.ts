@@ -1,5 +1,5 @@
 /** Matches the names in a log to the components of a scenario. */
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 
 /**
  * Returns a function that finds the index of a name in `names`, whose entries may have a cluster prefix
@@ -14,7 +14,7 @@ export function componentIndexFinder(names: readonly string[]): (name: string) =
       for (const spelling of new Set([name, name.slice(name.indexOf("/") + 1)].map(normalize)))
         if (indices.get(spelling)?.push(index) === undefined) indices.set(spelling, [index]);
     }
-    const find = hostFinder(indices.keys());
+    const find = hostNameMatcher(indices.keys());
     return (name: string) =>
       find(normalize(name))
         .slice(0, 2)
@@ -38,7 +38,7 @@ function looseSpelling(name: string): string {
  * names, so case and an omitted DNS domain do not matter. Other names are returned unchanged.
  */
 export function outageLogNameTranslator(names: Readonly<Record<string, string>>): (name: string) => string {
-  const find = hostFinder(Object.keys(names));
+  const find = hostNameMatcher(Object.keys(names));
   return (name) => {
     const found = find(name);
     return found.length === 1 ? names[found[0]] : name;

@@ -3,7 +3,7 @@
  * describes.
  */
 import { groupByKey } from "../../text/format/grouped.ts";
-import { hostFinder } from "../../text/host-names.ts";
+import { hostNameMatcher } from "../../text/host-names.ts";
 import { trimmedTextOrEmpty } from "../../text/json/values.ts";
 import type { OutageLogOptions } from "./log.ts";
 import {
@@ -144,7 +144,7 @@ export function assignSeriesToComponents(
  */
 function hostsByAddress(all: readonly ComponentSeries[]): (series: PrometheusSeries) => string {
   const named = all.filter(({ part }) => part !== "");
-  const findHost = hostFinder(named.map(({ part }) => part));
+  const findHost = hostNameMatcher(named.map(({ part }) => part));
   const addressOf = (series: PrometheusSeries) => withoutAddress(seriesLabelValue(series, "instance"));
   const hostsAt = new Map(
     groupByKey(named, addressOf).map(([address, series]) => [

@@ -12,7 +12,7 @@ import { map, mapOfNamedEntries } from "./maps.ts";
 import { duration, meanIntervalOrNeverType, percentage } from "./quantities.ts";
 import { nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
-import { count, optional, required, setting, type ValueOf, word } from "./type.ts";
+import { count, optional, required, type SchemaValueOf, setting, word } from "./type.ts";
 
 const badChangeKeys = map({
   chance: setting(percentage, "change failure rate: probability that a rollout is bad"),
@@ -101,4 +101,4 @@ export const recurringChangeType = map({
   ),
 });
 
-export type ChangeSpec = ValueOf<typeof recurringChangeType>;
+export type ChangeSpec = SchemaValueOf<typeof recurringChangeType>;

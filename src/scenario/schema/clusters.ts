@@ -33,10 +33,10 @@ import {
   optional,
   required,
   type SchemaType,
+  type SchemaValueOf,
   setting,
   text,
   toFlowYaml,
-  type ValueOf,
   value,
   word,
 } from "./type.ts";
@@ -261,7 +261,7 @@ export function clusterSchemaTypeFor(platform: Platform): ReturnType<typeof clus
   return type;
 }
 
-export interface ClusterSpec extends ValueOf<ReturnType<typeof clusterOn>> {
+export interface ClusterSpec extends SchemaValueOf<ReturnType<typeof clusterOn>> {
   /** The catalog entry of the cluster's platform. */
   readonly on: Platform;
   readonly policies: ClusterPolicies;

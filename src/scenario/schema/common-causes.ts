@@ -6,7 +6,7 @@ import { isMap, type RawMap } from "../paths.ts";
 import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { meanIntervalType, parseQuantity, percentage } from "./quantities.ts";
-import { list, optional, required, type SchemaType, text, type ValueOf } from "./type.ts";
+import { list, optional, required, type SchemaType, type SchemaValueOf, text } from "./type.ts";
 
 /** The tolerance for the sum of alpha factors, since published factors are rounded. */
 const ROUNDING = 0.001;
@@ -35,7 +35,7 @@ const models = map({
   ),
 });
 
-export interface CommonCauseModelSpec extends Omit<ValueOf<typeof models>, "among"> {
+export interface CommonCauseModelSpec extends Omit<SchemaValueOf<typeof models>, "among"> {
   /**
    * Which components can fail together. A kind or name of failure domain, such as `rack`, groups the
    * components by domain. "all" puts them in a single group.

@@ -114,7 +114,7 @@ export class ReadContext {
  * The maximum number of scenario errors for which a suggested fix is computed, because each suggestion can
  * require a scan of all names. Only ten errors are printed.
  */
-export const SUGGESTIONS_MAX = 100;
+export const ERRORS_WITH_SUGGESTIONS_MAX = 100;
 
 const EXPANDED_NAMES_MAX = 250_000;
 
@@ -180,7 +180,7 @@ export class ConfigNode {
 
   /** True if an error reported now could be shown to the user, which makes a suggestion worth computing. */
   get wantsSuggestion(): boolean {
-    return !this.isDryRun && this.#context.diagnostics.length < SUGGESTIONS_MAX;
+    return !this.isDryRun && this.#context.diagnostics.length < ERRORS_WITH_SUGGESTIONS_MAX;
   }
 
   get isDryRun(): boolean {

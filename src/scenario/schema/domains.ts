@@ -6,7 +6,7 @@ import { type DefaultTree, sourced } from "../../catalog/sourced-default.ts";
 import { SITE_LINK_DOMAIN_KIND } from "../../model/sites.ts";
 import { isMap, mapValues } from "../paths.ts";
 import { type ConfigNode, InvalidValueError } from "./config-node.ts";
-import { componentAgeType, type FailureModeSpec, failureModesTypeFor } from "./failures.ts";
+import { componentAgeSetting, type FailureModeSpec, failureModesTypeFor } from "./failures.ts";
 import { DOMAIN_KINDS, defaultRechargeFactor, domainKindImpliedBy } from "./kinds.ts";
 import { map } from "./maps.ts";
 import { moneyTypeFor } from "./money.ts";
@@ -20,8 +20,8 @@ import {
   number,
   optional,
   type SchemaType,
+  type SchemaValueOf,
   setting,
-  type ValueOf,
   word,
 } from "./type.ts";
 
@@ -87,14 +87,14 @@ const domainOf = (kind: string) =>
       "startup time after power returns; for a generator, after the primary supply fails",
       sourced("0s", "no startup delay"),
     ),
-    age: componentAgeType,
+    age: componentAgeSetting,
     failures: setting(failureModesTypeFor(kind), "failure modes"),
     cost: optional(moneyTypeFor(), "cost per domain"),
   });
 
 const types = mapValues(DOMAIN_KINDS, (_, kind) => domainOf(kind));
 
-export interface DomainSpec extends Omit<ValueOf<ReturnType<typeof domainOf>>, "failures"> {
+export interface DomainSpec extends Omit<SchemaValueOf<ReturnType<typeof domainOf>>, "failures"> {
   readonly failures: Readonly<Record<string, FailureModeSpec>>;
 }
 

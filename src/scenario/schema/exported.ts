@@ -32,7 +32,7 @@ const KINDS = [
   "widest",
   "limited",
 ] as const;
-export type ExportedVmKind = (typeof KINDS)[number];
+export type ExportedVmTotalKind = (typeof KINDS)[number];
 
 /** The count and total resources of one kind of exported VM. Sizes are in bytes. */
 export interface ExportedVmTotal {
@@ -57,7 +57,7 @@ export interface ExportedVmTotal {
   readonly keep?: boolean;
 }
 
-export type ExportedVmTotalsByKind = Readonly<Partial<Record<ExportedVmKind, ExportedVmTotal>>>;
+export type ExportedVmTotalsByKind = Readonly<Partial<Record<ExportedVmTotalKind, ExportedVmTotal>>>;
 
 const SIZES = ["memory", "disk", "onArrays"];
 const FIELDS = ["count", "cpu", ...SIZES, "unknownDisks", "name", "factor", "groups", "keep"];

@@ -50,9 +50,9 @@ import {
   number,
   optional,
   type SchemaType,
+  type SchemaValueOf,
   setting,
   text,
-  type ValueOf,
   word,
 } from "./type.ts";
 
@@ -296,7 +296,7 @@ function failureOf(kind: string): SchemaType<FailureModeSpec> {
  */
 function pauseFrom(
   node: ConfigNode,
-  values: ValueOf<typeof failureMap>,
+  values: SchemaValueOf<typeof failureMap>,
   pause: FailureEffectSpec,
 ): FailureModeSpec {
   const problem = instanceEffectProblem(pause);
@@ -345,7 +345,7 @@ function checkExactlyOne(node: ConfigNode, values: object, keys: readonly string
   );
 }
 
-function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): FailureModeSpec {
+function failureFrom(node: ConfigNode, values: SchemaValueOf<typeof failureMap>): FailureModeSpec {
   const { effect = { diskLoss: 0 }, repair, mttr, by, hits, warning, chance, when, after } = values;
   const { lifetime, renewed, noticed, tested } = values;
   if (chance === undefined && (when !== undefined || (after !== undefined && lifetime === undefined)))
@@ -384,7 +384,7 @@ function failureFrom(node: ConfigNode, values: ValueOf<typeof failureMap>): Fail
  */
 function lifetimeOf(
   node: ConfigNode,
-  { mtbf, afr, fit, lifetime, count: parts = 1 }: ValueOf<typeof failureMap>,
+  { mtbf, afr, fit, lifetime, count: parts = 1 }: SchemaValueOf<typeof failureMap>,
 ): Pick<FailureModeSpec, "lifetime" | "isAgeing"> {
   if (lifetime !== undefined && parts > 1)
     node.report('"count" requires a constant failure rate; specify "mtbf", "afr" or "fit"', ["count"], true);
@@ -405,7 +405,7 @@ function lifetimeOf(
  * The scenario key `age`: a component's age at the start of the simulation, which matters if `afr` is listed
  * by year of age.
  */
-export const componentAgeType = setting(
+export const componentAgeSetting = setting(
   duration,
   "initial age, for `afr` by year of age",
   sourced("0s", "new at the start of the simulation"),

@@ -8,14 +8,14 @@ import {
 } from "../../catalog/sourced-default.ts";
 import { isMap } from "../paths.ts";
 import { ConfigNode, InvalidValueError, ReadContext } from "./config-node.ts";
-import { componentAgeType, failureModesTypeFor } from "./failures.ts";
+import { componentAgeSetting, failureModesTypeFor } from "./failures.ts";
 import { map, mapOfNamedEntries } from "./maps.ts";
 import { moneyTypeFor } from "./money.ts";
 import { locationsType, rejectBothPerAndInKeys } from "./places.ts";
 import { bandwidth, byteSizeType, positiveDuration, quantity, resourceReservation } from "./quantities.ts";
 import { componentReferenceListType, nameAtPathType } from "./reference.ts";
 import { durationDistribution } from "./time.ts";
-import { count, either, number, optional, type SchemaType, setting, type ValueOf } from "./type.ts";
+import { count, either, number, optional, type SchemaType, type SchemaValueOf, setting } from "./type.ts";
 
 const hostKeys = {
   count: optional(count(1, 1_000_000), "number of identical hosts, named esx-01, esx-02, ..."),
@@ -37,7 +37,7 @@ const hostKeys = {
   needs: optional(componentReferenceListType, "dependencies, in addition to those of the location"),
   start: optional(durationDistribution, "boot time after power returns or a reset"),
   joins: optional(positiveDuration, "time at which the hosts join the cluster; by default the start"),
-  age: componentAgeType,
+  age: componentAgeSetting,
   instances: optional(
     componentReferenceListType,
     "nested cluster: the instances (VMs) of another cluster that act as these hosts",
@@ -76,7 +76,7 @@ const nodeSettings = map({
   ),
 });
 
-export type HostGroupSpec = ValueOf<typeof hostSettings> & Partial<ValueOf<typeof nodeSettings>>;
+export type HostGroupSpec = SchemaValueOf<typeof hostSettings> & Partial<SchemaValueOf<typeof nodeSettings>>;
 
 /**
  * The defaults of a nested host, which runs inside an instance (VM) and takes its size and start time from

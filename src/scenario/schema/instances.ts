@@ -31,9 +31,9 @@ import {
   optional,
   required,
   type SchemaType,
+  type SchemaValueOf,
   setting,
   text,
-  type ValueOf,
   value,
   word,
 } from "./type.ts";
@@ -208,7 +208,7 @@ const settingsOn = (platform: Platform) =>
     ),
   });
 
-export type InstanceGroupSpec = ValueOf<ReturnType<typeof settingsOn>>;
+export type InstanceGroupSpec = SchemaValueOf<ReturnType<typeof settingsOn>>;
 
 /**
  * Returns the recovery options that an instance group can select: `none` and `people` (manual recovery). The

@@ -12,7 +12,7 @@ import { type ConfigNode, InvalidValueError } from "./config-node.ts";
 import { weeklyHoursType } from "./hours.ts";
 import { map } from "./maps.ts";
 import { parseQuantity, quantity } from "./quantities.ts";
-import { either, flag, list, optional, type SchemaType, type ValueOf, value, word } from "./type.ts";
+import { either, flag, list, optional, type SchemaType, type SchemaValueOf, value, word } from "./type.ts";
 
 /** One item of the key `objective`. It limits downtime, degraded time, recovery time or data loss. */
 export interface ObjectiveSpec {
@@ -69,7 +69,7 @@ const objectiveMap = map({
   degraded: optional(share, "maximum long-run percentage of time in which the service is degraded"),
 });
 
-type ObjectiveKeys = ValueOf<typeof objectiveMap>;
+type ObjectiveKeys = SchemaValueOf<typeof objectiveMap>;
 
 const singleObjective: SchemaType<ObjectiveSpec> = {
   ...objectiveMap,

@@ -4,7 +4,7 @@ import { InvalidValueError } from "./config-node.ts";
 import { map } from "./maps.ts";
 import { percentage, quantity } from "./quantities.ts";
 import { durationDistribution } from "./time.ts";
-import { type SchemaType, setting, type ValueOf, word } from "./type.ts";
+import { type SchemaType, type SchemaValueOf, setting, word } from "./type.ts";
 
 /** The schema type of `activeMemory`, the fraction of a guest's memory that is in active use. */
 export const activeMemoryType: SchemaType<number> = quantity("percentage", { isPositive: true, most: 1 });
@@ -40,7 +40,7 @@ const limits = map({
 
 const none = word("none");
 
-export const overloadThresholdsType: SchemaType<ValueOf<typeof limits> | "none"> = {
+export const overloadThresholdsType: SchemaType<SchemaValueOf<typeof limits> | "none"> = {
   ...limits,
   words: `${limits.words}; or none`,
   schema: { anyOf: [limits.schema, none.schema] },

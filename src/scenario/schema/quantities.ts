@@ -1,9 +1,9 @@
 /** Schema types for numbers with units. All values are converted to SI units when they are read. */
 import {
-  type Dimension,
   dimensionName,
   numberWithUnitPattern,
   parseNumberWithUnit,
+  type UnitDimension,
   unitExamples,
   YEAR,
 } from "../../text/units.ts";
@@ -50,7 +50,7 @@ export const UNCERTAIN_VALUE_SCHEMA: JsonSchema = {
 };
 
 /** Returns the schema type of a number with a unit of `dimension`. The parsed value is in SI units. */
-export function quantity(dimension: Dimension, options: QuantityOptions = {}): SchemaType<number> {
+export function quantity(dimension: UnitDimension, options: QuantityOptions = {}): SchemaType<number> {
   const { infinite } = options;
   const examples = [...unitExamples(dimension), ...(infinite === undefined ? [] : [infinite])];
   const pattern = `${numberWithUnitPattern(dimension)}${infinite === undefined ? "" : `|^${infinite}$`}`;
@@ -73,7 +73,11 @@ export function quantity(dimension: Dimension, options: QuantityOptions = {}): S
  * Parses a quantity and returns it in SI units. Throws an InvalidValueError with a suggestion if it is
  * invalid.
  */
-export function parseQuantity(written: unknown, dimension: Dimension, options: QuantityOptions = {}): number {
+export function parseQuantity(
+  written: unknown,
+  dimension: UnitDimension,
+  options: QuantityOptions = {},
+): number {
   if (typeof written !== "string" && typeof written !== "number") {
     throw new InvalidValueError(
       `expected ${dimensionName(dimension)}: ${unitExamples(dimension).join(", ")}`,
@@ -95,7 +99,7 @@ export function parseQuantity(written: unknown, dimension: Dimension, options: Q
   throw new InvalidValueError(parsed.problem);
 }
 
-function inRange(written: string, value: number, dimension: Dimension, options: QuantityOptions): number {
+function inRange(written: string, value: number, dimension: UnitDimension, options: QuantityOptions): number {
   if (value < 0) throw new InvalidValueError(`${written} must not be negative`);
   if (options.isPositive && value === 0) throw new InvalidValueError(`${written} must be greater than zero`);
   if (value > (options.most ?? Number.POSITIVE_INFINITY))
@@ -106,7 +110,7 @@ function inRange(written: string, value: number, dimension: Dimension, options: 
 }
 
 /** Returns whether the uncertain range `{unknown: text}` would be valid in place of a fixed quantity. */
-function canBeUnknown(text: string, dimension: Dimension, { isChosen }: QuantityOptions): boolean {
+function canBeUnknown(text: string, dimension: UnitDimension, { isChosen }: QuantityOptions): boolean {
   return (
     !isChosen && parsesWithoutError(() => parseQuantity(`1${parseUncertainRange(text, []).unit}`, dimension))
   );

@@ -27,9 +27,9 @@ const SCALERS: Readonly<Record<string, (value: DefaultValue, times: number) => D
 };
 
 /** The scenario keys that can specify a failure rate. */
-export const RATE_KEYS = Object.keys(SCALERS);
+export const FAILURE_RATE_KEYS = Object.keys(SCALERS);
 
-export function isRateKey(key: string): boolean {
+export function isFailureRateKey(key: string): boolean {
   return Object.hasOwn(SCALERS, key);
 }
 
@@ -38,7 +38,7 @@ export function isRateKey(key: string): boolean {
  */
 export function withScaledFailureRate(failure: DefaultTree, times: number): DefaultTree {
   return mapValues(failure, (entry, key) =>
-    isRateKey(key) && isSourcedDefault(entry)
+    isFailureRateKey(key) && isSourcedDefault(entry)
       ? {
           ...entry,
           value: SCALERS[key](entry.value, times),

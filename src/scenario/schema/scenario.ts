@@ -15,7 +15,7 @@ import { parseMultiplier } from "./rate-multiplier.ts";
 import { scriptType } from "./script.ts";
 import { serviceType } from "./services.ts";
 import { DURATION_JSON_SCHEMA } from "./time.ts";
-import { flag, optional, required, setting, text, type ValueOf, value, word } from "./type.ts";
+import { flag, optional, required, type SchemaValueOf, setting, text, value, word } from "./type.ts";
 import { vmsByGroupType } from "./vms.ts";
 
 /**
@@ -118,7 +118,7 @@ export const scenarioSchemaType = map({
 });
 
 /** A scenario that has been read, in SI units and with every default filled in. */
-export type Scenario = ValueOf<typeof scenarioSchemaType>;
+export type Scenario = SchemaValueOf<typeof scenarioSchemaType>;
 
 const CLUSTER_NEEDS = ["platform", "hosts"];
 

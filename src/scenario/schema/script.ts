@@ -17,8 +17,8 @@ import {
   optional,
   required,
   type SchemaType,
+  type SchemaValueOf,
   text,
-  type ValueOf,
   value,
   word,
 } from "./type.ts";
@@ -52,7 +52,7 @@ export const scriptEventType = map({
 });
 
 /** One scripted event that has been read, such as a failure or a drain at a fixed time. */
-export type ScriptEvent = ValueOf<typeof scriptEventType>;
+export type ScriptEvent = SchemaValueOf<typeof scriptEventType>;
 
 /**
  * Parses a timestamp or an offset. A timestamp without a zone uses the log's zone, and an offset such as
@@ -116,7 +116,7 @@ const record = map({
 });
 
 /** The settings with which a script reads and replays an outage log. */
-export type OutageLogSpec = ValueOf<typeof record>;
+export type OutageLogSpec = SchemaValueOf<typeof record>;
 
 export type ScriptSpec = { readonly lines: readonly ScriptEvent[]; readonly record?: OutageLogSpec };
 

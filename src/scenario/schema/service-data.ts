@@ -1,11 +1,11 @@
 /** The schema of a service's data: its primary and standbys, their replication and failover, and backups. */
 import {
-  AUTOMATIC_FAILOVER,
+  AUTOMATIC_FAILOVER_DEFAULTS,
   BACKUP_DEFAULTS,
   DATA_REPLICATION_DEFAULT,
   FAILOVER_MANAGER_DEFAULTS,
   FAILOVER_MANAGER_POLICIES,
-  MANUAL_FAILOVER,
+  MANUAL_FAILOVER_DEFAULTS,
 } from "../../catalog/failover.ts";
 import { FAILOVER_MANAGERS } from "../../model/service-data.ts";
 import { isMap, type RawMap, valueAt } from "../paths.ts";
@@ -15,7 +15,7 @@ import { durationOrNever, percentage, positiveDuration } from "./quantities.ts";
 import { nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { dataReplicationType } from "./replication.ts";
 import { durationDistribution } from "./time.ts";
-import { count, flag, optional, type SchemaType, setting, type ValueOf, word } from "./type.ts";
+import { count, flag, optional, type SchemaType, type SchemaValueOf, setting, word } from "./type.ts";
 
 const failoverKeys = map({
   manager: optional(
@@ -63,7 +63,7 @@ const failoverKeys = map({
   fencing: setting(flag, "whether a primary stops before a standby is promoted; otherwise both can write"),
 });
 
-const failover: SchemaType<ValueOf<typeof failoverKeys>> = {
+const failover: SchemaType<SchemaValueOf<typeof failoverKeys>> = {
   ...failoverKeys,
   read: (node) => {
     const by = ({ automatic: "automatic", people: "people", manual: "people" } as RawMap)[String(node.value)];
@@ -131,8 +131,8 @@ export function withServiceDataDefaults(node: ConfigNode): ConfigNode {
     replication: DATA_REPLICATION_DEFAULT,
     failover:
       by === "automatic"
-        ? { ...AUTOMATIC_FAILOVER, ...own }
-        : { ...MANUAL_FAILOVER, ...(synchronousStandbys && { synchronousStandbys }) },
+        ? { ...AUTOMATIC_FAILOVER_DEFAULTS, ...own }
+        : { ...MANUAL_FAILOVER_DEFAULTS, ...(synchronousStandbys && { synchronousStandbys }) },
     backup: BACKUP_DEFAULTS,
   });
 }

@@ -9,7 +9,7 @@ import { QUORUM_KEYS, type QuorumSpec, quorumMembersType, readServiceQuorums } f
 import { componentReferenceListType } from "./reference.ts";
 import { SERVICE_DATA_KEYS, withServiceDataDefaults } from "./service-data.ts";
 import { durationDistribution } from "./time.ts";
-import { count, flag, list, optional, type SchemaType, text, type ValueOf, word } from "./type.ts";
+import { count, flag, list, optional, type SchemaType, type SchemaValueOf, text, word } from "./type.ts";
 
 const keys = map({
   count: optional(
@@ -54,7 +54,7 @@ const keys = map({
   downtime: optional(moneyTypeFor("per time"), "cost of downtime: `downtime: 10 kEUR/h`"),
 });
 
-export interface ServiceSpec extends Omit<ValueOf<typeof keys>, "quorum"> {
+export interface ServiceSpec extends Omit<SchemaValueOf<typeof keys>, "quorum"> {
   readonly quorum: Readonly<Record<string, QuorumSpec>> | undefined;
 }
 

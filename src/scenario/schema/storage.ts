@@ -4,7 +4,10 @@ import type {
   PlatformDatastore,
   StretchedDatastoreVotingRules,
 } from "../../catalog/platforms/platform.ts";
-import { MIRRORED_ARRAYS, STRETCH_OWNER_DELAY_DESCRIPTION } from "../../catalog/platforms/stretched.ts";
+import {
+  MIRRORED_ARRAY_DEFAULTS,
+  STRETCH_OWNER_DELAY_DESCRIPTION,
+} from "../../catalog/platforms/stretched.ts";
 import {
   assumed,
   type DefaultTree,
@@ -32,11 +35,11 @@ import {
   flag,
   optional,
   type SchemaType,
+  type SchemaValueOf,
   type Settings,
   type SettingValues,
   setting,
   text,
-  type ValueOf,
   value,
 } from "./type.ts";
 
@@ -120,28 +123,32 @@ const mirroredArrays = map({
     "domain or host of the witness (mediator), or `none`; without one, the preferred side decides",
   ),
   preferred,
-  pause: setting(durationDistribution, "I/O stall when an array or the link is lost", MIRRORED_ARRAYS.pause),
+  pause: setting(
+    durationDistribution,
+    "I/O stall when an array or the link is lost",
+    MIRRORED_ARRAY_DEFAULTS.pause,
+  ),
   resync: setting(
     durationDistribution,
     "time that a returning array takes to catch up",
-    MIRRORED_ARRAYS.resync,
+    MIRRORED_ARRAY_DEFAULTS.resync,
   ),
   takeover: setting(
     durationDistribution,
     "time that responders take to force an array without a majority into service, or `never`",
-    MIRRORED_ARRAYS.takeover,
+    MIRRORED_ARRAY_DEFAULTS.takeover,
   ),
   restore: {
     ...setting(
       durationDistribution,
       "time to restore from backup after both arrays are lost",
-      MIRRORED_ARRAYS.restore,
+      MIRRORED_ARRAY_DEFAULTS.restore,
     ),
     formerly: DEPRECATED_KEY_SPELLINGS.restore,
   },
 });
 
-export type MirroredArraysSpec = ValueOf<typeof mirroredArrays>;
+export type MirroredArraysSpec = SchemaValueOf<typeof mirroredArrays>;
 
 /** The settings of a replicated datastore's quorum, such as its witness, preferred site and monitors. */
 export interface DatastoreVotingSpec {

@@ -61,7 +61,7 @@ export type SettingValues<S extends Settings> = {
   readonly [K in keyof S]: S[K] extends Setting<infer T> ? T : never;
 };
 
-export type ValueOf<T> = T extends ConfigNodeReader<infer V> ? V : never;
+export type SchemaValueOf<T> = T extends ConfigNodeReader<infer V> ? V : never;
 
 /** Defines a scenario key that the user must set. */
 export function required<T>(type: SchemaType<T>, meaning: string): Setting<T> {

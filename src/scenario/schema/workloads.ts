@@ -23,9 +23,9 @@ import {
   optional,
   required,
   type SchemaType,
+  type SchemaValueOf,
   setting,
   text,
-  type ValueOf,
   word,
 } from "./type.ts";
 
@@ -75,7 +75,7 @@ const ruleMap = map(RULE_KEYS);
 const OWN_PODS = { among: undefined, perRevision: undefined };
 
 /** The keys that anti-affinity and topology spread have in common. */
-export type PodRuleSpec = ValueOf<typeof ruleMap>;
+export type PodRuleSpec = SchemaValueOf<typeof ruleMap>;
 
 /** An anti-affinity rule: its topology key and, optionally, which pods the rule counts. */
 type AntiAffinitySpec = NameAtPath & Partial<PodRuleSpec>;
@@ -124,7 +124,7 @@ const spreadMap = map({
 const spread = either(
   {
     ...nameAtPathType,
-    read: (node): ValueOf<typeof spreadMap> => ({ ...DEFAULT_SPREAD, over: nameAtPathType.read(node) }),
+    read: (node): SchemaValueOf<typeof spreadMap> => ({ ...DEFAULT_SPREAD, over: nameAtPathType.read(node) }),
   },
   spreadMap,
   (written) => !isMap(written),
@@ -270,7 +270,7 @@ const settingsOn = ({ storage }: Platform) =>
   });
 
 /** The keys of a workload, as the scenario gives them. */
-export type WorkloadSpec = ValueOf<ReturnType<typeof settingsOn>>;
+export type WorkloadSpec = SchemaValueOf<ReturnType<typeof settingsOn>>;
 
 /** An instance group of any cluster. In a Kubernetes cluster, it also holds the keys of its workload. */
 export type AnyInstanceGroupSpec = InstanceGroupSpec & { readonly workload?: WorkloadSpec };

@@ -9,7 +9,7 @@ import { RandomStreams } from "../../kernel/streams.ts";
 import {
   type AssumptionErrorSampler,
   STRATA_PER_ASSUMPTION,
-  stratifiedSample,
+  stratifiedAssumptionSample,
 } from "../../statistics/uncertainty/plausible-range.ts";
 import { errorQuantileFunction } from "./range.ts";
 
@@ -31,7 +31,7 @@ export const sampleAssumptionErrors: AssumptionErrorSampler = ({ assumption, err
     });
     const streams = new RandomStreams(new StateArrays(), [`assumption|${assumption}`]);
     streams.reseed("", 0);
-    return stratifiedSample(strata, () => streams.uniform(0));
+    return stratifiedAssumptionSample(strata, () => streams.uniform(0));
   });
 };
 

@@ -6,7 +6,7 @@
 
 import { chiSquareQuantile, normalQuantile } from "../../statistics/distributions.ts";
 import { exp, expm1, log, log1p } from "../../statistics/numerics/elementary.ts";
-import { type Dimension, parseNumberWithUnit } from "../../text/units.ts";
+import { parseNumberWithUnit, type UnitDimension } from "../../text/units.ts";
 import type { KeyPath } from "../paths.ts";
 import { InvalidValueError } from "../schema/config-node.ts";
 
@@ -31,7 +31,13 @@ export interface UncertainRange {
  */
 export const UNCERTAIN_RANGE_RATIO_MAX = 1000;
 
-const DIMENSIONS: readonly Dimension[] = ["duration", "percentage", "eventRate", "bandwidth", "timePerSize"];
+const DIMENSIONS: readonly UnitDimension[] = [
+  "duration",
+  "percentage",
+  "eventRate",
+  "bandwidth",
+  "timePerSize",
+];
 const RANGE = /^\s*(\d.*?)\s*\.\.\s*(\d+(?:\.\d+)?(?:e[+-]?\d+)?)(.*?)\s*$/;
 
 /**
@@ -95,7 +101,7 @@ function endsOf(from: string, number: string, rest: string, path: KeyPath) {
 
 type QuantileFitter = (least: number, most: number) => (level: number) => number;
 
-function fitterFor(dimension: Dimension | undefined, path: KeyPath): QuantileFitter {
+function fitterFor(dimension: UnitDimension | undefined, path: KeyPath): QuantileFitter {
   const key = path.findLast((step) => typeof step === "string");
   if (key === "afr")
     return transformed(

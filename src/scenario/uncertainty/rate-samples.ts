@@ -33,7 +33,7 @@ const known = new WeakMap<ReloadableScenario, (LifetimeLaw | undefined)[] | unde
  * Returns undefined unless all uncertain parameters are constant failure rates that leave the rest of the
  * model unchanged.
  */
-export function sampledLifetimes(
+export function sampledLifetimeDistributions(
   { unknowns, processes }: Model,
   seed: string,
   replication: number,

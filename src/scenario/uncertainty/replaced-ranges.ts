@@ -1,7 +1,7 @@
 /** Lets an uncertain rate multiplier, such as `{unknown: 0.5x..2x}`, replace the range of a built-in rate. */
 import { parseKeyPath } from "../paths.ts";
 import type { ExplainedValue } from "../schema/config-node.ts";
-import { isRateKey } from "../schema/rate-multiplier.ts";
+import { isFailureRateKey } from "../schema/rate-multiplier.ts";
 import type { UncertainRangeAtPath } from "./ranges.ts";
 
 /**
@@ -20,7 +20,8 @@ export function withoutDoubleCountedRanges(
     if (range === undefined) return value;
     const keys = parseKeyPath(value.path);
     const isScaled =
-      isRateKey(keys[keys.length - 1]) && scaled.some((path) => path.every((key, i) => key === keys[i]));
+      isFailureRateKey(keys[keys.length - 1]) &&
+      scaled.some((path) => path.every((key, i) => key === keys[i]));
     return isScaled ? withoutRange : value;
   });
 }

@@ -4,7 +4,7 @@ import { quantileLevelsOf } from "../../model/uncertainty/uncertain-parameters.t
 import { parameterSampleIndexOf } from "../../statistics/uncertainty/parameter-samples.ts";
 import { compileAtChosenValues } from "../compile/compile.ts";
 import { readScenario } from "../load/load.ts";
-import { sampledLifetimes } from "./rate-samples.ts";
+import { sampledLifetimeDistributions } from "./rate-samples.ts";
 
 /**
  * Returns the model that `replication` simulates, with each uncertain parameter set to the value sampled for
@@ -12,7 +12,7 @@ import { sampledLifetimes } from "./rate-samples.ts";
  */
 export function sampledModel(model: Model, seed: string, replication: number): Model {
   if (model.unknowns === undefined) return model;
-  const lifetimes = sampledLifetimes(model, seed, replication);
+  const lifetimes = sampledLifetimeDistributions(model, seed, replication);
   if (lifetimes !== undefined)
     return {
       ...model,

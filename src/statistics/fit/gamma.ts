@@ -4,7 +4,7 @@ import { digamma, logGamma, trigamma } from "../numerics/special-functions.ts";
 import { sum } from "../sum.ts";
 import type { DistributionFamily, LogScaleParameters } from "./family.ts";
 import { type LifetimeSample, lifetimeCount, totalObservedLifetime } from "./lifetimes.ts";
-import { type Derivatives, maximizeNewton } from "./newton.ts";
+import { type BivariateDerivatives, maximizeNewton } from "./newton.ts";
 
 /** Newton's method stops when its next step would improve the log-likelihood by less than this. */
 const PRECISION = 1e-13;
@@ -78,7 +78,7 @@ function derivatives(
   sums: { readonly times: number; readonly logs: number },
   logShape: number,
   logMean: number,
-): Derivatives {
+): BivariateDerivatives {
   if (!(Math.abs(logShape) <= LOG_SHAPE_MAX)) return { value: -Infinity, x: 0, y: 0, xx: 0, xy: 0, yy: 0 };
   const n = ended.length;
   const k = Math.exp(logShape);

@@ -11,7 +11,7 @@
 
 import { sum } from "../sum.ts";
 import type { LifetimeSample } from "./lifetimes.ts";
-import { type Derivatives, maximizeNewton } from "./newton.ts";
+import { type BivariateDerivatives, maximizeNewton } from "./newton.ts";
 
 /** The value of a log density or log survival function, with its first and second derivatives. */
 export type ValueWithDerivatives = readonly [value: number, first: number, second: number];
@@ -64,7 +64,7 @@ function derivatives(
   center: number,
   a: number,
   b: number,
-): Derivatives {
+): BivariateDerivatives {
   if (!(b > 0)) return { value: -Infinity, x: 0, y: 0, xx: 0, xy: 0, yy: 0 };
   let value = logEnded.length * Math.log(b);
   let x = 0;

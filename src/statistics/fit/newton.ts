@@ -1,5 +1,5 @@
 /** The value, gradient and Hessian of a function of two variables, as needed by Newton's method. */
-export interface Derivatives {
+export interface BivariateDerivatives {
   readonly value: number;
   readonly x: number;
   readonly y: number;
@@ -23,7 +23,7 @@ const ROUNDING = 1e-12;
  * of the function's value. Returns undefined if it diverges or does not converge.
  */
 export function maximizeNewton(
-  derivatives: (x: number, y: number) => Derivatives,
+  derivatives: (x: number, y: number) => BivariateDerivatives,
   start: { x: number; y: number },
   precision: number,
 ): { x: number; y: number } | undefined {
@@ -54,7 +54,7 @@ export function maximizeNewton(
 }
 
 /** Returns the Newton step if the function is concave here, and otherwise a unit step along the gradient. */
-function ascent({ x, y, xx, xy, yy }: Derivatives): { x: number; y: number } {
+function ascent({ x, y, xx, xy, yy }: BivariateDerivatives): { x: number; y: number } {
   const determinant = xx * yy - xy * xy;
   if (xx < 0 && determinant > 0) {
     return { x: (xy * y - yy * x) / determinant, y: (xy * x - xx * y) / determinant };

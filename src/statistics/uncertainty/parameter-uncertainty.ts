@@ -175,7 +175,7 @@ export class ParameterUncertaintyEstimator {
   }
 }
 
-export const NO_UNCERTAINTY = new ParameterUncertaintyEstimator();
+export const NO_PARAMETER_UNCERTAINTY = new ParameterUncertaintyEstimator();
 
 /**
  * Returns two values of a statistic for each draw of the uncertain parameters: one from the draw's even

@@ -121,7 +121,7 @@ const SAMPLES = 20 * STRATA_PER_ASSUMPTION;
  * Returns one value per joint sample of the assumptions. Each value in `strata` occurs equally often, in a
  * random order that is drawn with `uniform`.
  */
-export function stratifiedSample(strata: Float64Array, uniform: () => number): Float64Array {
+export function stratifiedAssumptionSample(strata: Float64Array, uniform: () => number): Float64Array {
   return Float64Array.from(
     shuffledIndexes(SAMPLES, uniform),
     (sample) => strata[sample % STRATA_PER_ASSUMPTION],

@@ -1,6 +1,6 @@
 import type { Data, RecordBatch, Vector } from "apache-arrow";
 import { ResultsError } from "../results-error.ts";
-import type { OpenTableReader, StoredColumnDescription } from "../table-source.ts";
+import type { StoredColumnDescription, TableBatchReader } from "../table-source.ts";
 
 /**
  * Encodes single values for an export format. A method throws a RangeError if the format cannot represent a
@@ -20,7 +20,7 @@ export class ExportBatchConverter<T> {
   readonly #path: string;
   readonly #columns: readonly ColumnDecoder<T>[];
 
-  constructor({ path, columns }: Pick<OpenTableReader, "path" | "columns">, encoder: ValueEncoder<T>) {
+  constructor({ path, columns }: Pick<TableBatchReader, "path" | "columns">, encoder: ValueEncoder<T>) {
     this.#path = path;
     this.#columns = columns.map((column) => new ColumnDecoder(column, encoder));
   }

@@ -2,7 +2,7 @@
 import { makeData, RecordBatch, Schema, Struct } from "apache-arrow";
 import { openTable } from "../table-migrations.ts";
 import { arrowFieldOfColumn } from "../table-schema.ts";
-import type { OpenTableReader, StoredColumnDescription } from "../table-source.ts";
+import type { StoredColumnDescription, TableBatchReader } from "../table-source.ts";
 import type { ResultTableFile } from "./tables-of-run.ts";
 
 /**
@@ -10,7 +10,7 @@ import type { ResultTableFile } from "./tables-of-run.ts";
  * share. The parts differ in columns or metadata only if some runs used a scenario in the 0.1.0 format.
  * Rejects with a ResultsError if a part is damaged.
  */
-export async function openCombinedTable(parts: readonly ResultTableFile[]): Promise<OpenTableReader> {
+export async function openCombinedTable(parts: readonly ResultTableFile[]): Promise<TableBatchReader> {
   let columns: readonly StoredColumnDescription[] | undefined;
   let metadata: [string, string][] | undefined;
   for (const { path, run } of parts) {

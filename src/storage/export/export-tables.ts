@@ -5,7 +5,7 @@ import { resultReplacementGuard } from "../folder/checksums.ts";
 import { entryExists, isFolder, makeFolders, removeEmptyFolders } from "../folder/entries.ts";
 import { damagedFileError, ResultsError, withFileErrorContext } from "../results-error.ts";
 import { openTable } from "../table-migrations.ts";
-import type { OpenTableReader } from "../table-source.ts";
+import type { TableBatchReader } from "../table-source.ts";
 import { openCombinedTable } from "./combined-table.ts";
 import { CsvExportWriter } from "./csv.ts";
 import type { ExportFormat } from "./formats.ts";
@@ -15,7 +15,7 @@ import type { TableExportWriter } from "./table-export.ts";
 import type { ResultTableFile } from "./tables-of-run.ts";
 
 const EXPORTS: Readonly<
-  Record<ExportFormat, new (table: OpenTableReader, file: AtomicFileWriter) => TableExportWriter>
+  Record<ExportFormat, new (table: TableBatchReader, file: AtomicFileWriter) => TableExportWriter>
 > = {
   csv: CsvExportWriter,
   parquet: ParquetExportWriter,

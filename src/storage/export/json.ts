@@ -1,6 +1,6 @@
 import type { RecordBatch } from "apache-arrow";
 import type { AtomicFileWriter } from "../atomic-file.ts";
-import type { OpenTableReader } from "../table-source.ts";
+import type { TableBatchReader } from "../table-source.ts";
 import { ExportBatchConverter, type ValueEncoder } from "./batch-decoder.ts";
 import { formatRoundTripFloat } from "./float-text.ts";
 import type { TableExportWriter } from "./table-export.ts";
@@ -17,7 +17,7 @@ export class JsonExportWriter implements TableExportWriter {
   readonly #keys: readonly string[];
   #isFirst = true;
 
-  constructor(table: OpenTableReader, file: AtomicFileWriter) {
+  constructor(table: TableBatchReader, file: AtomicFileWriter) {
     this.#file = file;
     this.#decoder = new ExportBatchConverter(table, ENCODER);
     this.#keys = table.columns.map(({ name }) => `${JSON.stringify(name)}:`);

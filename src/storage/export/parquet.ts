@@ -2,7 +2,7 @@ import { Message, type RecordBatch, type Schema } from "apache-arrow";
 import { ByteWriter, ParquetWriter, type SchemaElement } from "hyparquet-writer";
 import type { ColumnType } from "../../tables/table.ts";
 import type { AtomicFileWriter } from "../atomic-file.ts";
-import type { OpenTableReader, StoredColumnDescription } from "../table-source.ts";
+import type { StoredColumnDescription, TableBatchReader } from "../table-source.ts";
 import { ExportBatchConverter, type ValueEncoder } from "./batch-decoder.ts";
 import type { TableExportWriter } from "./table-export.ts";
 
@@ -18,7 +18,7 @@ export class ParquetExportWriter implements TableExportWriter {
   readonly #decoder: ExportBatchConverter<ParquetValue>;
   readonly #writer: ParquetWriter;
 
-  constructor(table: OpenTableReader, file: AtomicFileWriter) {
+  constructor(table: TableBatchReader, file: AtomicFileWriter) {
     const { columns, schema } = table;
     this.#columns = columns;
     this.#decoder = new ExportBatchConverter(table, ENCODER);

@@ -4,15 +4,26 @@
  */
 import { readdirSync, renameSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { BATCH_METRICS, CAUSES, DESIGNS, VERDICTS } from "../../tables/tables.ts";
+import { BATCH_METRICS_TABLE, CAUSES_TABLE, DESIGNS_TABLE, SLO_VERDICTS_TABLE } from "../../tables/tables.ts";
 import { syncFolder } from "../atomic-file.ts";
 import { EXPORT_FORMATS } from "../export/formats.ts";
 import { withFileErrorContext } from "../results-error.ts";
-import { CHECKSUMS_FILE, REPORT_FILE, REQUEST_FILE, RUN_MANIFEST_FILE, TABLE_FILES } from "../run-folder.ts";
+import {
+  CHECKSUMS_FILE,
+  REPORT_FILE,
+  REQUEST_FILE,
+  RUN_MANIFEST_FILE,
+  TABLE_FILE_NAMES,
+} from "../run-folder.ts";
 import { entryExists, isFolder, removeEmptyFolders, textOfFile } from "./entries.ts";
 import { commandOfStoredResult, folderOccupiedMessage } from "./stored-command.ts";
 
-const COMBINED_TABLES = [BATCH_METRICS.file, VERDICTS.file, DESIGNS.file, CAUSES.file];
+const COMBINED_TABLES = [
+  BATCH_METRICS_TABLE.file,
+  SLO_VERDICTS_TABLE.file,
+  DESIGNS_TABLE.file,
+  CAUSES_TABLE.file,
+];
 
 /**
  * The files of a batch, in the order in which they are moved into place. run.json comes last, because its
@@ -40,8 +51,8 @@ export function whyFolderCannotHoldBatch(folder: string): string | undefined {
 function unlistedTables(folder: string): string[] {
   if (![RUN_MANIFEST_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];
   const listed = textOfFile(join(folder, CHECKSUMS_FILE));
-  if (!listed.includes(VERDICTS.file)) return [];
-  return [DESIGNS.file, CAUSES.file].filter((file) => !listed.includes(file));
+  if (!listed.includes(SLO_VERDICTS_TABLE.file)) return [];
+  return [DESIGNS_TABLE.file, CAUSES_TABLE.file].filter((file) => !listed.includes(file));
 }
 
 /**
@@ -77,11 +88,11 @@ function removeExports(folder: string): void {
     const remove = (from: string, tables: readonly string[]): void => {
       for (const table of tables) rmSync(join(from, table.replace(/arrow$/, format)), { force: true });
     };
-    remove(exported, TABLE_FILES);
+    remove(exported, TABLE_FILE_NAMES);
     for (const name of readdirSync(exported)) {
       const path = join(exported, name);
       if (!isFolder(path) || commandOfStoredResult(join(folder, name)) !== "run") continue;
-      remove(path, TABLE_FILES);
+      remove(path, TABLE_FILE_NAMES);
       removeEmptyFolders(path);
     }
   }

@@ -142,11 +142,11 @@ function checkpointAt(
   const blocks = parseHeader(line, path).map(({ tables, crc32: checksum, ...range }) => {
     const start = end;
     for (const [name, rows] of tables)
-      for (const { type } of tableNamed(name).columns)
+      for (const { type } of resultTableNamed(name).columns)
         end += rows * createColumnArray(type, 0).BYTES_PER_ELEMENT;
     const read = () => {
       const batches = tables.map(([table, rows]) => {
-        const columns = tableNamed(table).columns.map(({ type }) => createColumnArray(type, rows));
+        const columns = resultTableNamed(table).columns.map(({ type }) => createColumnArray(type, rows));
         return { table, rows, columns };
       });
       if (crc32(readAt(path, start, bytesOf(batches))) !== checksum) throw damagedCheckpointError(path);
@@ -180,7 +180,7 @@ function parseHeader(line: Buffer, path: string): z.infer<typeof HEADER> {
   }
 }
 
-export function tableNamed(name: string): TableDefinition {
+export function resultTableNamed(name: string): TableDefinition {
   return RESULT_TABLES.find((table) => table.name === name) as TableDefinition;
 }
 

@@ -10,7 +10,7 @@ import {
   REQUEST_FILE,
   RUN_MANIFEST_FILE,
   SCENARIO_PATHS_FILE,
-  TABLE_FILES,
+  TABLE_FILE_NAMES,
   UNFINISHED_FOLDER,
 } from "../run-folder.ts";
 import { replaceBatchFiles, whyFolderCannotHoldBatch } from "./batch-files.ts";
@@ -160,7 +160,7 @@ function checkReplaceable(folder: string, variants: readonly string[]): void {
   // Leftovers are the files that an unfinished run may have written. scenario.yaml does not count as a
   // leftover, because it may be the user's own file.
   const isLeftover = (entry: string) =>
-    [...TABLE_FILES, SCENARIO_PATHS_FILE, ...subfolders].includes(finalNameOfTemporary(entry));
+    [...TABLE_FILE_NAMES, SCENARIO_PATHS_FILE, ...subfolders].includes(finalNameOfTemporary(entry));
   if (
     !entries.includes(RUN_MANIFEST_FILE) &&
     !entries.every(isLeftover) &&

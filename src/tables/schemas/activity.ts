@@ -47,7 +47,7 @@ export const REBALANCING_EVICTIONS_COLUMN = {
   description: "Instances that a rebalancer evicted and restarted instead of migrating them live.",
 } as const satisfies ColumnDefinition;
 
-export const ACTIVITY = defineTable({
+export const ACTIVITY_TABLE = defineTable({
   name: "activity",
   file: "activity.arrow",
   description: "Event counts of one replication, including its warm-up.",

@@ -20,7 +20,7 @@ export const DESIGN_CHANGE_STATUSES = [
   "harmful",
 ] as const;
 
-export const ADVICE = defineTable({
+export const ADVICE_TABLE = defineTable({
   name: "advice",
   file: "advice.arrow",
   description: "One change that `quorate advise` tried. Never add the savings of rows up.",

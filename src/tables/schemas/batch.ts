@@ -1,7 +1,7 @@
 /** Defines the tables of a batch, which combine the results of its scenarios. */
 import { defineTable } from "../table.ts";
 import { intervalBoundColumns, METHOD_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
-import { METRICS } from "./metrics.ts";
+import { METRICS_TABLE } from "./metrics.ts";
 
 const SCENARIO = {
   name: "scenario",
@@ -12,9 +12,12 @@ const SCENARIO = {
 
 const OPTIONAL_NUMBER = { type: "float64", nullable: true } as const;
 
-export const BATCH_METRICS = defineTable({ ...METRICS, columns: [SCENARIO, ...METRICS.columns] });
+export const BATCH_METRICS_TABLE = defineTable({
+  ...METRICS_TABLE,
+  columns: [SCENARIO, ...METRICS_TABLE.columns],
+});
 
-export const VERDICTS = defineTable({
+export const SLO_VERDICTS_TABLE = defineTable({
   name: "verdicts",
   file: "verdicts.arrow",
   description: "The verdict on one SLO of one service in one scenario of a batch.",

@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { intervalBoundColumns, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const CAUSES = defineTable({
+export const CAUSES_TABLE = defineTable({
   name: "causes",
   file: "causes.arrow",
   description:

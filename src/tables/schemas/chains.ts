@@ -9,7 +9,7 @@ import {
   VARIANT_COLUMN,
 } from "./columns.ts";
 
-export const CHAINS = defineTable({
+export const CAUSAL_CHAINS_TABLE = defineTable({
   name: "chains",
   file: "chains.arrow",
   description:

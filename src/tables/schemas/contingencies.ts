@@ -5,7 +5,7 @@
 import { defineTable } from "../table.ts";
 import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const CONTINGENCIES = defineTable({
+export const CONTINGENCIES_TABLE = defineTable({
   name: "contingencies",
   file: "contingencies.arrow",
   description:

@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const CUT_SETS = defineTable({
+export const CUT_SETS_TABLE = defineTable({
   name: "cut_sets",
   file: "cut_sets.arrow",
   description:

@@ -3,7 +3,7 @@ import { defineTable } from "../table.ts";
 import { CAUSE_COLUMN, REPLICATION_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 import { DEGRADED_TIME_COLUMN } from "./replications.ts";
 
-export const DEGRADED = defineTable({
+export const DEGRADED_TIME_TABLE = defineTable({
   name: "degraded",
   file: "degraded.arrow",
   description: "The degraded time of one service in one replication, for one cause and resource.",

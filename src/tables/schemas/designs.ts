@@ -4,7 +4,7 @@
 import { defineTable } from "../table.ts";
 import { VARIANT_COLUMN } from "./columns.ts";
 
-export const DESIGNS = defineTable({
+export const DESIGNS_TABLE = defineTable({
   name: "designs",
   file: "designs.arrow",
   description: "One design of a batch, comparison or sweep, with the inputs that differ between the designs.",

@@ -8,7 +8,7 @@ import {
   VARIANT_COLUMN,
 } from "./columns.ts";
 
-export const ORDER_CHANCE_COLUMN = {
+export const RANKING_HOLDS_CHANCE_COLUMN = {
   name: "order_chance",
   type: "float64",
   nullable: true,
@@ -16,7 +16,7 @@ export const ORDER_CHANCE_COLUMN = {
     "Probability that a significant difference in downtime keeps its sign across the plausible range; null for other rows, below 1 s a year, or without assumed values.",
 } as const;
 
-export const DIFFERENCES = defineTable({
+export const DIFFERENCES_TABLE = defineTable({
   name: "differences",
   file: "differences.arrow",
   description:
@@ -103,6 +103,6 @@ export const DIFFERENCES = defineTable({
       description: "Approximate replications needed for a verdict; null if decided or not estimable.",
     },
     METHOD_COLUMN,
-    ORDER_CHANCE_COLUMN,
+    RANKING_HOLDS_CHANCE_COLUMN,
   ],
 });

@@ -10,7 +10,7 @@ function estimateColumns<const Name extends string>(name: Name, description: str
   ] as const;
 }
 
-export const IMPORTANCE = defineTable({
+export const IMPORTANCE_TABLE = defineTable({
   name: "importance",
   file: "importance.arrow",
   description: "The importance of one component for the availability of one service.",

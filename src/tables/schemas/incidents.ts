@@ -10,7 +10,7 @@ import {
   WEIGHT_COLUMN,
 } from "./columns.ts";
 
-export const INCIDENTS = defineTable({
+export const INCIDENTS_TABLE = defineTable({
   name: "incidents",
   file: "incidents.arrow",
   description:

@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { VARIANT_COLUMN } from "./columns.ts";
 
-export const INPUTS = defineTable({
+export const PARAMETER_SAMPLES_TABLE = defineTable({
   name: "inputs",
   file: "inputs.arrow",
   description:

@@ -10,7 +10,7 @@ import {
   WEIGHT_COLUMN,
 } from "./columns.ts";
 
-export const LOSSES = defineTable({
+export const DATA_LOSSES_TABLE = defineTable({
   name: "losses",
   file: "losses.arrow",
   description:

@@ -9,7 +9,7 @@ function useColumns(name: string, description: string): ColumnDefinition[] {
   ];
 }
 
-export const MATERIALS = defineTable({
+export const BILL_OF_MATERIALS_TABLE = defineTable({
   name: "materials",
   file: "materials.arrow",
   description:

@@ -5,7 +5,7 @@
 import { defineTable } from "../table.ts";
 import { intervalBoundColumns, METHOD_COLUMN, UNIT_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const METRICS = defineTable({
+export const METRICS_TABLE = defineTable({
   name: "metrics",
   file: "metrics.arrow",
   description: "One estimate with its confidence interval.",

@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const MIGRATIONS = defineTable({
+export const LIVE_MIGRATIONS_TABLE = defineTable({
   name: "migrations",
   file: "migrations.arrow",
   description: "One live migration. Written only with `--tables migrations`.",

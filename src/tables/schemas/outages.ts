@@ -95,7 +95,7 @@ export const PREVIOUS_OUTAGE_COLUMN = {
     "The service's previous `outage` in this branch or in the branches from which it descends; null if there is none.",
 } as const satisfies ColumnDefinition;
 
-export const OUTAGES = defineTable({
+export const OUTAGES_TABLE = defineTable({
   name: "outages",
   file: "outages.arrow",
   description: "One outage of a service, with the incident that caused it.",

@@ -5,7 +5,7 @@
 import { defineTable } from "../table.ts";
 import { COMPONENT_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const PARTS = defineTable({
+export const FAILED_COMPONENTS_TABLE = defineTable({
   name: "parts",
   file: "parts.arrow",
   description: "One component that failed in a replication, and the downtime attributed to it.",

@@ -17,7 +17,7 @@ function seconds<const Name extends string>(name: Name, description: string) {
   } as const satisfies ColumnDefinition;
 }
 
-export const RECOVERIES = defineTable({
+export const DISASTER_RECOVERIES_TABLE = defineTable({
   name: "recoveries",
   file: "recoveries.arrow",
   description:

@@ -9,7 +9,7 @@ export const DEGRADED_TIME_COLUMN = {
   description: "Weighted time in which the service is up but short of CPU or memory.",
 } as const satisfies ColumnDefinition;
 
-export const REPLICATIONS = defineTable({
+export const REPLICATIONS_TABLE = defineTable({
   name: "replications",
   file: "replications.arrow",
   description:

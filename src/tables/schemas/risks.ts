@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { intervalBoundColumns, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const RISKS = defineTable({
+export const RISKS_TABLE = defineTable({
   name: "risks",
   file: "risks.arrow",
   description: "The impact of one root cause. Rows are sorted by cost, then by downtime, highest first.",

@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { intervalBoundColumns, METHOD_COLUMN, SERVICE_COLUMN, UNIT_COLUMN } from "./columns.ts";
 
-export const SENSITIVITY = defineTable({
+export const SENSITIVITY_TABLE = defineTable({
   name: "sensitivity",
   file: "sensitivity.arrow",
   description: "One measure of how sensitive the downtime of a service is to a sweep parameter.",

@@ -6,7 +6,7 @@
 import { defineTable } from "../table.ts";
 import { intervalBoundColumns, nullableFloatColumn, textColumn } from "./columns.ts";
 
-export const SIZES = defineTable({
+export const SIZED_DESIGNS_TABLE = defineTable({
   name: "sizes",
   file: "sizes.arrow",
   description: "The scenario as it is, and the design that `quorate size` found for each platform.",

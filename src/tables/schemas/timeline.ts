@@ -4,7 +4,7 @@
 import { defineTable } from "../table.ts";
 import { CAUSE_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const TIMELINE = defineTable({
+export const TIMELINE_TABLE = defineTable({
   name: "timeline",
   file: "timeline.arrow",
   description: "One event of a replication. Written by `quorate replay --arrow`.",

@@ -5,7 +5,7 @@
 import { defineTable } from "../table.ts";
 import { REPLICATION_COLUMN, SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const UNFORCED = defineTable({
+export const UNFORCED_OUTAGES_TABLE = defineTable({
   name: "unforced",
   file: "unforced.arrow",
   description:

@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { CAUSE_COLUMN, COMPONENT_COLUMN, REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const VIOLATIONS = defineTable({
+export const RULE_VIOLATIONS_TABLE = defineTable({
   name: "violations",
   file: "violations.arrow",
   description: "One violation of a placement rule, with the incident that caused it.",

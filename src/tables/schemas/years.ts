@@ -2,7 +2,7 @@
 import { defineTable } from "../table.ts";
 import { SERVICE_COLUMN, VARIANT_COLUMN } from "./columns.ts";
 
-export const YEARS = defineTable({
+export const YEARLY_DOWNTIME_TABLE = defineTable({
   name: "years",
   file: "years.arrow",
   description:

@@ -77,7 +77,7 @@ function formatSloScope({ hoursText, excludesMaintenance }: ErrorBudgetSlo): str
  * per rolling 28-day window excluding maintenance`. The text is stored in the names of the `slo_` metrics, so
  * it must not change.
  */
-export function formatSloWithOwnBudget(slo: ErrorBudgetSlo): string {
+export function formatErrorBudgetSlo(slo: ErrorBudgetSlo): string {
   const { window, windows, years } = slo;
   const ofYears = years === undefined ? "" : ` in ${formatExactPercent(years)} of years`;
   const period =

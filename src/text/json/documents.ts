@@ -1,6 +1,6 @@
 /** Parses a file with one JSON document or several, as in JSON Lines or the output of `cat page-*.json`. */
 
-export interface InputDocument {
+export interface ParsedDocument {
   readonly value: unknown;
   /** The character offsets at which the document starts and ends in the file's text. */
   readonly start: number;
@@ -22,7 +22,7 @@ export function jsonDocumentsFromText(
   text: string,
   errorAt: JsonErrorAt,
   objectsMax = Infinity,
-): InputDocument[] {
+): ParsedDocument[] {
   const starts = documentStarts(text, errorAt, objectsMax);
   const first = text.search(/\S/);
   if (first >= 0 && first !== starts[0]) throw errorAt(first, "invalid");

@@ -17,7 +17,7 @@ import {
 import { SinglePointFinder } from "../single-points/single-points.ts";
 import type { ScenarioFinding } from "../warning.ts";
 import { type ClusterWithWorkloads, type PodGroup, workloadKeysOf } from "./pod-clusters.ts";
-import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
+import { VmMoveAnalyzer } from "./vm-moves.ts";
 
 /**
  * The maximum number of a workload's nodes that are assumed to end up on one hypervisor. It is rare for more
@@ -31,7 +31,7 @@ export function replicaColocationRiskWarnings(
   model: Model,
   { cluster, topologies, workloads }: ClusterWithWorkloads,
 ): ScenarioFinding[] {
-  const moves = new NodeVmMoveAnalyzer(model);
+  const moves = new VmMoveAnalyzer(model);
   const vmGroups = [...new Set(cluster.hosts.flatMap((node) => moves.groupOf(node) ?? []))];
   const movers = new Map(vmGroups.map((group) => [group, moves.moversOf(group)]));
   if (vmGroups.every((group) => movers.get(group) === undefined)) return [];
@@ -82,7 +82,7 @@ export function replicaColocationRiskWarnings(
  * group `of`. The moves must obey the hard placement rules, and at most `limit` nodes may end up together.
  */
 function canConverge(
-  moves: NodeVmMoveAnalyzer,
+  moves: VmMoveAnalyzer,
   of: RedundantGroup,
   placement: SampledPlacement,
   limit: number,

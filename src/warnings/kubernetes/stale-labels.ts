@@ -19,7 +19,7 @@ import {
   topologyDomainOfNode,
   workloadKeysOf,
 } from "./pod-clusters.ts";
-import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
+import { VmMoveAnalyzer } from "./vm-moves.ts";
 
 const NO_PLACEMENT: SampledPlacement = new Int32Array(0);
 
@@ -30,7 +30,7 @@ export function staleLabelWarnings(
 ): ScenarioFinding[] {
   const { cluster, topologies, workloads } = pods;
   if (cluster.hosts.every((node) => model.hosts[node].nestedIn === undefined)) return [];
-  const moves = new NodeVmMoveAnalyzer(model);
+  const moves = new VmMoveAnalyzer(model);
   const points = new SinglePointFinder(model);
   const spec = scenario.clusters[cluster.name];
   return topologies.flatMap((topology, index): ScenarioFinding[] => {

@@ -22,7 +22,7 @@ import {
   topologyDomainOfNode,
   workloadKeysOf,
 } from "./pod-clusters.ts";
-import { NodeVmMoveAnalyzer } from "./vm-moves.ts";
+import { VmMoveAnalyzer } from "./vm-moves.ts";
 
 /** Finds the disruption budgets that allow no eviction from nodes that the scenario drains. */
 export function blockingDisruptionBudgetWarnings(
@@ -52,7 +52,7 @@ export function blockingDisruptionBudgetWarnings(
  */
 function drainsIn(model: Model): [string, Set<number>][] {
   const { changes, script, hosts, groups, clusters } = model;
-  const moves = new NodeVmMoveAnalyzer(model);
+  const moves = new VmMoveAnalyzer(model);
   const nodesOf = (isStopped: (vm: number, group: number) => boolean): number[] =>
     hosts.flatMap(({ nestedIn }, node) =>
       nestedIn !== undefined && isStopped(nestedIn, model.instances[nestedIn].group) ? node : [],
@@ -141,7 +141,7 @@ export function noFreeTopologyDomainWarnings(
  * label, because anti-affinity does not limit the pods on such a node.
  */
 function mostDomains(model: Model, topology: TopologyLabel, nodes: readonly number[]): number {
-  const moves = new NodeVmMoveAnalyzer(model);
+  const moves = new VmMoveAnalyzer(model);
   if (topology.followsVm) {
     const below = nodes.flatMap((node) => {
       const group = moves.groupOf(node);

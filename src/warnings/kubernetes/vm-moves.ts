@@ -5,7 +5,7 @@ import type { PlacementRule } from "../../model/rules.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { restartsOnAnotherHost } from "../failover.ts";
 
-export class NodeVmMoveAnalyzer {
+export class VmMoveAnalyzer {
   readonly #model: Model;
   /** The hard placement rules of each instance group. */
   readonly #rules: PlacementRule[][];

@@ -7,7 +7,7 @@
  * - Each scripted fault, together with the earlier ones that are still in effect.
  */
 
-import type { TestedFailure } from "../../engine/failure-tests/peak-load-test.ts";
+import type { PeakLoadFailure } from "../../engine/failure-tests/peak-load-test.ts";
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
 import { mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
@@ -20,7 +20,7 @@ import { SinglePointFinder } from "../single-points/single-points.ts";
 import type { ReasonToSurvive } from "../wording/overload-catalog.ts";
 import type { NeededInstancesAndClusters } from "./needed-parts.ts";
 
-export interface FailureToSurvive extends TestedFailure {
+export interface FailureToSurvive extends PeakLoadFailure {
   readonly basis: ReasonToSurvive;
   /** The names of the lost components as one phrase, which is empty for normal operation. */
   readonly name: string;

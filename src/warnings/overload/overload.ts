@@ -18,7 +18,7 @@ import type { ScenarioFinding } from "../warning.ts";
 import type { OverloadFigures } from "../wording/overload-catalog.ts";
 import { listFailuresToSurvive } from "./design-failures.ts";
 import { type NeededInstancesAndClusters, neededInstancesAndClusters } from "./needed-parts.ts";
-import { demandAndCapacityOf, explainCapacityShortage, peakUtilizationOf } from "./shortage.ts";
+import { bottleneckUtilizationOf, demandAndCapacityOf, explainCapacityShortage } from "./shortage.ts";
 
 /** A failure after which a design cannot carry its load. */
 export interface DesignOverload extends OverloadFigures {
@@ -145,7 +145,7 @@ function isComfortable(original: Model, needed: NeededInstancesAndClusters): boo
       const { needed_cores, needed_bytes } = demandAndCapacityOf(model, cluster, [], confined.instances);
       return failures.every((failure) => {
         const left = confined.hosts.filter((host) => !failure.hosts.has(host));
-        const ratio = peakUtilizationOf({
+        const ratio = bottleneckUtilizationOf({
           ...demandAndCapacityOf(model, cluster, left, []),
           needed_cores,
           needed_bytes,

@@ -81,7 +81,7 @@ export function explainCapacityShortage(
       const load = demandAndCapacityOf(model, cluster, [host], actual.instancesOn(host));
       return excessOf(model.clusters[cluster].name, load).map((excess) => ({ ...excess, host: name }));
     })
-    .sort((a, b) => peakUtilizationOf(b) - peakUtilizationOf(a));
+    .sort((a, b) => bottleneckUtilizationOf(b) - bottleneckUtilizationOf(a));
   return [...ofClusters, ...unplaced, ...ofHosts][0];
 }
 
@@ -100,7 +100,7 @@ function excessOf(cluster: string, load: ReturnType<typeof demandAndCapacityOf>)
  * Returns the utilization of CPU or of memory, whichever is higher. Utilization is the needed amount divided
  * by the available amount.
  */
-export function peakUtilizationOf({
+export function bottleneckUtilizationOf({
   needed_cores = 0,
   cores = 1,
   needed_bytes = 0,

@@ -62,15 +62,15 @@ interface PointTally {
   isDistinct: boolean;
 }
 
-export interface SinglePointFindings {
+export interface SinglePointsByCertainty {
   readonly certain: readonly CertainSinglePoint[];
   readonly possible: readonly PossibleSinglePoints[];
 }
 
-const LOSSES = new WeakMap<Model, SinglePointFindings>();
+const LOSSES = new WeakMap<Model, SinglePointsByCertainty>();
 
 /** Returns the single points of failure of `model`. They are cached, because several checks use them. */
-export function findSinglePoints(model: Model, points: SinglePointFinder): SinglePointFindings {
+export function findSinglePoints(model: Model, points: SinglePointFinder): SinglePointsByCertainty {
   const losses = LOSSES.get(model) ?? findLosses(model, points);
   LOSSES.set(model, losses);
   return losses;
@@ -90,7 +90,7 @@ function isMovable({ hosts }: Model, { kind, index }: ComponentRef): boolean {
   return kind === "instance" || (kind === "host" && hosts[index].nestedIn !== undefined);
 }
 
-function findLosses(model: Model, points: SinglePointFinder): SinglePointFindings {
+function findLosses(model: Model, points: SinglePointFinder): SinglePointsByCertainty {
   const redundant = [...redundantGroupsIn(model), ...monitorsIn(model)];
   const sample = sampledPlacements(model, examinedPlacementCount(model));
   const certain: CertainSinglePoint[] = [];

@@ -9,7 +9,7 @@ import type {
   CertainSinglePoint,
   PossibleSinglePoints,
   RedundantGroup,
-  SinglePointFindings,
+  SinglePointsByCertainty,
 } from "./fatal-losses.ts";
 import type { HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
@@ -52,8 +52,8 @@ export function failurePointNounForPods(
 export function summarizePodSinglePoints(
   model: Model,
   points: SinglePointFinder,
-  { certain, possible }: SinglePointFindings,
-): { described: SinglePointFindings; summaries: WarningFinding[] } {
+  { certain, possible }: SinglePointsByCertainty,
+): { described: SinglePointsByCertainty; summaries: WarningFinding[] } {
   const ofPods = [
     ...certain.map((loss) => ({ loss, point: loss.point, probability: 1, placements: undefined })),
     ...possible.map((loss) => ({ ...loss, loss, point: loss.points[0] })),

@@ -10,7 +10,7 @@ import type { Workload } from "../../model/kubernetes.ts";
 import type { Model } from "../../model/model.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import { allowedNodesFor } from "../kubernetes/pod-clusters.ts";
-import { NodeVmMoveAnalyzer } from "../kubernetes/vm-moves.ts";
+import { VmMoveAnalyzer } from "../kubernetes/vm-moves.ts";
 import { adviceToSetRules, type PlacementRuleAdvice } from "./rule-advice.ts";
 import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 
@@ -44,13 +44,13 @@ const UNTIL_MOVED = "which holds only until a VM moves";
 export class PodRuleAdvisor {
   readonly #model: Model;
   readonly #words: RuleAdviceHelpers;
-  readonly #moves: NodeVmMoveAnalyzer;
+  readonly #moves: VmMoveAnalyzer;
   readonly #points: SinglePointFinder;
 
   constructor(model: Model, words: RuleAdviceHelpers) {
     this.#model = model;
     this.#words = words;
-    this.#moves = new NodeVmMoveAnalyzer(model);
+    this.#moves = new VmMoveAnalyzer(model);
     this.#points = new SinglePointFinder(model);
   }
 

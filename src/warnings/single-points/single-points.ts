@@ -7,7 +7,7 @@ import type { SampledPlacement } from "../../engine/failure-tests/sampled-placem
 import type { DomainRequirement } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentRef } from "../../model/services.ts";
-import { requirementsOfRunningInstances, singlePointsOfFailureOf } from "../../model/structure/terms.ts";
+import { requirementsToKeepServing, singlePointsOfFailureOf } from "../../model/structure/terms.ts";
 import { DOMAIN_KINDS } from "../../scenario/schema/kinds.ts";
 
 /**
@@ -120,9 +120,7 @@ export class SinglePointFinder {
   }
 
   #unmetBy(requirements: readonly DomainRequirement[], disks: boolean): HostOrDomainId[] {
-    const terms = requirementsOfRunningInstances(
-      requirements.filter(({ effect }) => disks || effect !== "stall"),
-    );
+    const terms = requirementsToKeepServing(requirements.filter(({ effect }) => disks || effect !== "stall"));
     return singlePointsOfFailureOf(terms, ({ index }) => this.ofDomain(index));
   }
 }

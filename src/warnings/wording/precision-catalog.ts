@@ -63,7 +63,7 @@ export const PRECISION_WARNINGS = {
   },
   "unforced-failure": {
     description: "The run is too short for a rare failure that importance sampling cannot force.",
-    message: (services: readonly string[], { causes, needed }: UnforcedFailureFigures): string =>
+    message: (services: readonly string[], { causes, needed }: UnforceableFailureFigures): string =>
       `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
       `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
   },
@@ -75,14 +75,14 @@ export const PRECISION_WARNINGS = {
   "unsampled-overlaps": {
     description:
       "A failure that cannot be forced removes redundancy, and the run seldom sees a second one meanwhile.",
-    message: (services: readonly string[], { causes, needed }: UnforcedFailureFigures): string =>
+    message: (services: readonly string[], { causes, needed }: UnforceableFailureFigures): string =>
       `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: Importance sampling cannot force ${causes}, so overlaps ` +
       `with other failures are unsampled, and the downtime may be higher. Approximate the rate with mtbf, or ` +
       `use --method plain --replications ${BigInt(needed)}.`,
   },
 };
 
-export interface UnforcedFailureFigures {
+export interface UnforceableFailureFigures {
   /** The names of the failures that importance sampling cannot force, joined into one phrase. */
   readonly causes: string;
   /** The number of replications that it takes for these failures to occur ten times on average. */
@@ -169,7 +169,7 @@ export function formatPrecision(precision: number): string {
 }
 
 /** Rounds a count up to two significant digits. */
-export function roundUpToTwoDigits(count: number): number {
+export function roundUpToTwoSignificantDigits(count: number): number {
   const unit = 10 ** Math.max(0, BigInt(Math.ceil(count)).toString().length - 2);
   return unit * Math.ceil(count / unit);
 }

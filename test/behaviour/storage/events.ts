@@ -4,7 +4,7 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import { timelineDictionaries } from "../../../src/engine/timeline/names.ts";
 import type { TimelineEvent } from "../../../src/engine/timeline/table.ts";
 import type { ColumnsOf } from "../../../src/tables/table.ts";
-import { TIMELINE } from "../../../src/tables/tables.ts";
+import { TIMELINE_TABLE } from "../../../src/tables/tables.ts";
 import { modelFor, SEED, type TestSimulationOptions } from "../../support/simulate.ts";
 
 export interface StorageEvent {
@@ -30,8 +30,8 @@ export function eventsOf(
     simulation.run(SEED, replication);
     const batch = simulation.takeTimeline();
     const rows = Object.fromEntries(
-      TIMELINE.columns.map(({ name }, i) => [name, batch.columns[i]]),
-    ) as ColumnsOf<typeof TIMELINE>;
+      TIMELINE_TABLE.columns.map(({ name }, i) => [name, batch.columns[i]]),
+    ) as ColumnsOf<typeof TIMELINE_TABLE>;
     return Array.from(rows.event, (event, row) => ({
       replication,
       time: rows.time_s[row],

@@ -9,13 +9,13 @@ import type { Model } from "../../../src/model/model.ts";
 import { allComponentNames, causeNames } from "../../../src/model/parts.ts";
 import type { TableDefinition } from "../../../src/tables/table.ts";
 import {
-  ACTIVITY,
-  CHAINS,
-  INCIDENTS,
-  OUTAGES,
-  PARTS,
-  REPLICATIONS,
-  VIOLATIONS,
+  ACTIVITY_TABLE,
+  CAUSAL_CHAINS_TABLE,
+  FAILED_COMPONENTS_TABLE,
+  INCIDENTS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  RULE_VIOLATIONS_TABLE,
 } from "../../../src/tables/tables.ts";
 
 import { type Fragment, modelOf } from "./scenario-builders.ts";
@@ -103,13 +103,16 @@ export class TestTimeline {
       ) as Row<T>[];
     };
     return {
-      replications: rows(REPLICATIONS),
-      activity: rows(ACTIVITY)[0],
-      outages: rows(OUTAGES).map((row) => this.#named(row)),
-      chains: rows(CHAINS).map((row) => this.#named(row)),
-      parts: rows(PARTS).map((row) => ({ ...this.#named({ ...row, cause: -1 }), service: row.service })),
-      incidents: rows(INCIDENTS).map((row) => this.#named(row)),
-      violations: rows(VIOLATIONS).map((row) => this.#named(row)),
+      replications: rows(REPLICATIONS_TABLE),
+      activity: rows(ACTIVITY_TABLE)[0],
+      outages: rows(OUTAGES_TABLE).map((row) => this.#named(row)),
+      chains: rows(CAUSAL_CHAINS_TABLE).map((row) => this.#named(row)),
+      parts: rows(FAILED_COMPONENTS_TABLE).map((row) => ({
+        ...this.#named({ ...row, cause: -1 }),
+        service: row.service,
+      })),
+      incidents: rows(INCIDENTS_TABLE).map((row) => this.#named(row)),
+      violations: rows(RULE_VIOLATIONS_TABLE).map((row) => this.#named(row)),
     };
   }
 

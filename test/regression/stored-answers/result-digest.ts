@@ -14,7 +14,7 @@ import type { Model } from "../../../src/model/model.ts";
 import { sumBy } from "../../../src/statistics/sum.ts";
 import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import { type ColumnBatch, joinedBatches } from "../../../src/tables/table.ts";
-import { OUTAGES, RESULT_TABLES, TIMELINE } from "../../../src/tables/tables.ts";
+import { OUTAGES_TABLE, RESULT_TABLES, TIMELINE_TABLE } from "../../../src/tables/tables.ts";
 import { groupByKey } from "../../../src/text/format/grouped.ts";
 import { DAY } from "../../../src/text/units.ts";
 import { type Digest, hashOf } from "./answers.ts";
@@ -130,7 +130,7 @@ export function causeDigest(outages: readonly Row[]): Digest {
 
 function outageRows(batches: readonly ColumnBatch[], model: Model): Row[] {
   const names = nameDictionariesOf(model);
-  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
   const { service, cause, weight, duration_s } = columns;
   return Array.from({ length: rows }, (_, row) => ({
     service: model.services[service[row]].name,
@@ -146,7 +146,7 @@ export function rowHashes(rows: readonly Row[]): Record<string, string> {
 }
 
 function batchHashes(batch: ColumnBatch, names: Readonly<Record<string, readonly string[]>>) {
-  const { columns } = [...RESULT_TABLES, TIMELINE].find(({ name }) => name === batch.table)!;
+  const { columns } = [...RESULT_TABLES, TIMELINE_TABLE].find(({ name }) => name === batch.table)!;
   const hashes = columns.map(({ name, dictionary }, i) => {
     const values = Array.from(batch.columns[i]);
     return [

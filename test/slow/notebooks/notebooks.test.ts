@@ -11,9 +11,9 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readRows } from "../../../src/storage/read-rows.ts";
 import { type LoadedTable, readTable } from "../../../src/storage/read-table.ts";
-import { VERDICTS } from "../../../src/tables/schemas/batch.ts";
+import { SLO_VERDICTS_TABLE } from "../../../src/tables/schemas/batch.ts";
 import type { TableDefinition } from "../../../src/tables/table.ts";
-import { DIFFERENCES, METRICS } from "../../../src/tables/tables.ts";
+import { DIFFERENCES_TABLE, METRICS_TABLE } from "../../../src/tables/tables.ts";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
 import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
 import { execFileSync } from "../../support/processes.ts";
@@ -150,7 +150,10 @@ describe("the Python notebook", () => {
     });
 
     it("runs thirty scenarios whose results and verdicts agree with the exact solution", async () => {
-      const rows = await readRows(join(folder, "python", "results", "halls", VERDICTS.file), VERDICTS);
+      const rows = await readRows(
+        join(folder, "python", "results", "halls", SLO_VERDICTS_TABLE.file),
+        SLO_VERDICTS_TABLE,
+      );
       expect(rows.length).toBe(30);
       const judged = rows.map((row) => ({ ...row, exact: exactAvailability(row.scenario) }));
       // One or two of thirty 95 % intervals are expected to miss, and a shared seed makes misses cluster.
@@ -228,7 +231,7 @@ function rowWhere<T extends TableDefinition>(
 
 describe("the notebooks agree with the comparison's tables", () => {
   it("on the differences, their intervals and their verdicts", async () => {
-    const differences = await readTable(join(comparison, "differences.arrow"), DIFFERENCES);
+    const differences = await readTable(join(comparison, "differences.arrow"), DIFFERENCES_TABLE);
     const rows = rowsOf(markdownOf(shown.get("differences-table") ?? [])[0]);
     expect(rows.length).toBe(3);
     const conclusion = markdownOf(shown.get("conclusion") ?? [])[0];
@@ -253,7 +256,7 @@ describe("the notebooks agree with the comparison's tables", () => {
     const rows = rowsOf(markdownOf(shown.get("survival-table") ?? [])[0]);
     const conclusion = markdownOf(shown.get("conclusion") ?? [])[0];
     for (const [variant, , rate, median, longest] of rows) {
-      const metrics = await readTable(join(comparison, variant, "metrics.arrow"), METRICS);
+      const metrics = await readTable(join(comparison, variant, "metrics.arrow"), METRICS_TABLE);
       const estimateOf = (metric: string) =>
         metrics.columns.estimate[rowWhere(metrics, { subject: SERVICE, metric })];
       expectRounded(Number(rate), 1000 * estimateOf("outages_per_year"));

@@ -7,7 +7,7 @@ import {
 } from "../../../src/compat/storage/stored-phrases.ts";
 import { withZeroEventUpperBound } from "../../../src/metrics/definitions/service/exceedance-chance.ts";
 import {
-  isWidenedForLastingEffects,
+  isWidenedForUnsampledHarm,
   widenedByMargins,
 } from "../../../src/metrics/definitions/service/lasting-margins.ts";
 import {
@@ -68,7 +68,7 @@ test("decisions on a fresh estimate do not depend on the wording of its method",
     ...markedAsFromUnforcedYears(widenedByMargins(PLAIN, { below: 0, above: 0.1 })),
     method: "Other words",
   };
-  expect([isFromUnforcedYears(reworded), isWidenedForLastingEffects(reworded)]).toEqual([true, true]);
+  expect([isFromUnforcedYears(reworded), isWidenedForUnsampledHarm(reworded)]).toEqual([true, true]);
 });
 
 test.each([

@@ -1,10 +1,10 @@
 /** Tests how models with and without deep strata share their plans of importance sampling. */
 import { expect, test } from "vitest";
 import {
-  clampSharedPlanNearOwnRates,
   forcedFailureRate,
   initialBranchPlan,
   mergeBranchPlans,
+  withOutlyingSharedRatesReplaced,
 } from "../../../src/engine/rare-events/branch-plan.ts";
 import { forcibleFailureClasses } from "../../../src/engine/rare-events/source-classes.ts";
 import {
@@ -35,8 +35,8 @@ test("deep plans share the highest first frequency, and the geometric mean of la
   const second = stratumForFailureCount(2, 1, strata);
   expect(forcedFailureRate(shared, UNDISTURBED_STRATUM, 0)).toBe(100);
   expect(forcedFailureRate(shared, second, 0)).toBeCloseTo(10);
-  expect(forcedFailureRate(clampSharedPlanNearOwnRates(shared, planOf(1)), second, 0)).toBe(1);
-  expect(forcedFailureRate(clampSharedPlanNearOwnRates(shared, planOf(5)), second, 0)).toBeCloseTo(10);
+  expect(forcedFailureRate(withOutlyingSharedRatesReplaced(shared, planOf(1)), second, 0)).toBe(1);
+  expect(forcedFailureRate(withOutlyingSharedRatesReplaced(shared, planOf(5)), second, 0)).toBeCloseTo(10);
 });
 
 test("a model without an RTO takes only the strata of up to one failure from a deep plan", () => {

@@ -4,7 +4,11 @@ import { readManifest } from "../../../src/metrics/estimates/read-manifest.ts";
 import type { Result } from "../../../src/metrics/estimates/result.ts";
 import { shortParameterName } from "../../../src/report/views/run/parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "../../../src/report/views/run/plausible-range.ts";
-import { metSloLine, missedOrUndecidedSloLines, verdictCell } from "../../../src/report/views/verdict.ts";
+import {
+  metSloLine,
+  missedOrUndecidedSloLines,
+  serviceSloVerdictCell,
+} from "../../../src/report/views/verdict.ts";
 import { readResult } from "../../../src/runner/stored/read-result.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { runInto } from "./write-run.ts";
@@ -101,7 +105,7 @@ test.each([
   );
   expect([
     services[0].thresholds[0].verdict,
-    verdictCell(services[0]).tone,
+    serviceSloVerdictCell(services[0]).tone,
     metSloLine(services).tone,
   ]).toEqual(["met", tone, tone]);
 });

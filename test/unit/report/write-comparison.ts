@@ -6,7 +6,7 @@ import { compareVariants } from "../../../src/analysis/compare/comparison.ts";
 import type { FinishedRun } from "../../../src/runner/active-run.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
 import { writeRows } from "../../../src/storage/write-rows.ts";
-import { DIFFERENCES } from "../../../src/tables/tables.ts";
+import { DIFFERENCES_TABLE } from "../../../src/tables/tables.ts";
 import { runInto } from "./write-run.ts";
 
 /**
@@ -24,7 +24,7 @@ export async function compareInto(
     finished.map(({ accumulator }) => accumulator),
     0.95,
   );
-  await writeRows(join(folder, DIFFERENCES.file), DIFFERENCES, rows, {});
+  await writeRows(join(folder, DIFFERENCES_TABLE.file), DIFFERENCES_TABLE, rows, {});
   const variants = finished.map(({ result }, i) => ({ ...result.run.scenario, folder: `v${i}` }));
   writeManifestAndChecksums(folder, {
     version: 1,

@@ -3,7 +3,7 @@ import { builtInCauseIndex } from "../../../src/model/parts.ts";
 import { nonRoutineIncidentRows } from "../../../src/runner/routine-incidents.ts";
 import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import { TableRowCollector } from "../../../src/tables/column-log.ts";
-import { CHAINS, INCIDENTS, VIOLATIONS } from "../../../src/tables/tables.ts";
+import { CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE, RULE_VIOLATIONS_TABLE } from "../../../src/tables/tables.ts";
 import { tinyModel } from "../engine/mechanisms/tiny-model.ts";
 
 const CAUSES: Record<number, "warning" | "maintenance" | "rollout"> = {
@@ -15,9 +15,9 @@ const CAUSES: Record<number, "warning" | "maintenance" | "rollout"> = {
 test("keeps a routine incident only if it took something down, or if a causal chain or rule violation refers to it", () => {
   const model = tinyModel({ hosts: [], groups: [] });
   const [incidents, chains, violations] = [
-    new TableRowCollector(INCIDENTS),
-    new TableRowCollector(CHAINS),
-    new TableRowCollector(VIOLATIONS),
+    new TableRowCollector(INCIDENTS_TABLE),
+    new TableRowCollector(CAUSAL_CHAINS_TABLE),
+    new TableRowCollector(RULE_VIOLATIONS_TABLE),
   ];
   const add = (
     log: typeof incidents | typeof chains | typeof violations,
@@ -35,5 +35,5 @@ test("keeps a routine incident only if it took something down, or if a causal ch
   add(violations, 0, 4);
   add(chains, 1, 5);
   const kept = nonRoutineIncidentRows([incidents.take(), chains.take(), violations.take()], model);
-  expect([...taskRowsForTable([kept], INCIDENTS).columns.incident]).toEqual([1, 2, 3, 4, 6]);
+  expect([...taskRowsForTable([kept], INCIDENTS_TABLE).columns.incident]).toEqual([1, 2, 3, 4, 6]);
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { TableRowCollector } from "../../../src/tables/column-log.ts";
 import type { TableDefinition } from "../../../src/tables/table.ts";
-import { INCIDENTS } from "../../../src/tables/tables.ts";
+import { INCIDENTS_TABLE } from "../../../src/tables/tables.ts";
 
 const TIMES = {
   name: "times",
@@ -38,7 +38,7 @@ describe("TableRowCollector", () => {
   });
 
   test("starts each new row blank, even after growing or removing older rows", () => {
-    const log = new TableRowCollector(INCIDENTS, 2);
+    const log = new TableRowCollector(INCIDENTS_TABLE, 2);
     for (let pass = 0; pass < 3; pass++) {
       for (let i = 0; i < 5; i++) {
         const row = log.add();
@@ -57,12 +57,12 @@ describe("TableRowCollector", () => {
   });
 
   test("allows a row to be changed after later rows were added", () => {
-    const log = new TableRowCollector(INCIDENTS, 1);
+    const log = new TableRowCollector(INCIDENTS_TABLE, 1);
     const open = log.add();
     for (let i = 0; i < 10; i++) log.add();
     log.columns.hosts_lost[open] += 2;
     log.columns.hosts_lost[open] += 1;
-    const column = INCIDENTS.columns.findIndex(({ name }) => name === "hosts_lost");
+    const column = INCIDENTS_TABLE.columns.findIndex(({ name }) => name === "hosts_lost");
     expect([...log.take().columns[column]]).toEqual([3, ...Array(10).fill(0)]);
   });
 

@@ -24,7 +24,14 @@ import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.t
 import * as shared from "../../../src/tables/schemas/columns.ts";
 import { DOWNTIME_PER_YEAR_COLUMN } from "../../../src/tables/schemas/outages.ts";
 import type { ColumnDefinition, TableDefinition } from "../../../src/tables/table.ts";
-import { ACTIVITY, DESIGNS, OUTAGES, RESULT_TABLES, TIMELINE, VERDICTS } from "../../../src/tables/tables.ts";
+import {
+  ACTIVITY_TABLE,
+  DESIGNS_TABLE,
+  OUTAGES_TABLE,
+  RESULT_TABLES,
+  SLO_VERDICTS_TABLE,
+  TIMELINE_TABLE,
+} from "../../../src/tables/tables.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const FILE = "docs/reference/results.md";
@@ -36,7 +43,7 @@ const INPUT: ColumnDefinition = {
     "One column for [each input that differs](../guides/analyze.md#load-a-study), in SI units; null if the design lacks it. Counts are int32, flags are bool, and other values are names.",
 };
 
-const DOCUMENTED: readonly TableDefinition[] = [...RESULT_TABLES, VERDICTS, TIMELINE];
+const DOCUMENTED: readonly TableDefinition[] = [...RESULT_TABLES, SLO_VERDICTS_TABLE, TIMELINE_TABLE];
 
 /** The columns that are described once, under "Common columns". The section of each table only names them. */
 const COMMON: readonly ColumnDefinition[] = [
@@ -78,8 +85,8 @@ function tableSection(table: TableDefinition): string {
   ];
   const specific = [
     ...table.columns.filter((column) => !COMMON.includes(column)),
-    ...(table === OUTAGES ? [DOWNTIME_PER_YEAR_COLUMN] : []),
-    ...(table === DESIGNS
+    ...(table === OUTAGES_TABLE ? [DOWNTIME_PER_YEAR_COLUMN] : []),
+    ...(table === DESIGNS_TABLE
       ? [
           { ...DESIGN_NUMBER_COLUMN, description: `${DESIGN_NUMBER_COLUMN.description} Only in a sweep.` },
           INPUT,
@@ -134,7 +141,7 @@ function metricsTable(
  * share one row, because that table's section describes each counter.
  */
 function platformTable(): string {
-  const isRate = (metric: string) => ACTIVITY.columns.some(({ name }) => metric === `${name}_per_year`);
+  const isRate = (metric: string) => ACTIVITY_TABLE.columns.some(({ name }) => metric === `${name}_per_year`);
   const rates = Object.keys(PLATFORM_METRICS).filter(isRate);
   const others = Object.entries(PLATFORM_METRICS).filter(([name]) => !isRate(name));
   const description = "Annual rate of the corresponding column of [activity.arrow](#activityarrow).";

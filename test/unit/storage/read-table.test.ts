@@ -4,7 +4,7 @@ import { readTable } from "../../../src/storage/read-table.ts";
 import { ResultsError } from "../../../src/storage/results-error.ts";
 import { TableWriter } from "../../../src/storage/table-writer.ts";
 import { writeRows } from "../../../src/storage/write-rows.ts";
-import { METRICS, OUTAGES } from "../../../src/tables/tables.ts";
+import { METRICS_TABLE, OUTAGES_TABLE } from "../../../src/tables/tables.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { HOSTS, SAMPLE, sampleBatch, sampleRows } from "./sample-table.ts";
 
@@ -36,10 +36,10 @@ describe("readTable", () => {
     new TableWriter(inFolder("s.arrow"), SAMPLE, { hosts: HOSTS }, {}).close();
     writeFileSync(inFolder("text.arrow"), "replication,downtime\n1,2\n");
     writeFileSync(inFolder("cut.arrow"), "ARROW1\0\0\xff\xff\xff\xff\x40", "latin1");
-    await expect(readTable(inFolder("s.arrow"), OUTAGES)).rejects.toThrow(/no column "variant"/);
-    await expect(readTable(inFolder("none.arrow"), OUTAGES)).rejects.toThrow(/cannot be read/);
-    await expect(readTable(inFolder("text.arrow"), OUTAGES)).rejects.toThrow(/not an Arrow file/);
-    await expect(readTable(inFolder("cut.arrow"), OUTAGES)).rejects.toThrow(ResultsError);
+    await expect(readTable(inFolder("s.arrow"), OUTAGES_TABLE)).rejects.toThrow(/no column "variant"/);
+    await expect(readTable(inFolder("none.arrow"), OUTAGES_TABLE)).rejects.toThrow(/cannot be read/);
+    await expect(readTable(inFolder("text.arrow"), OUTAGES_TABLE)).rejects.toThrow(/not an Arrow file/);
+    await expect(readTable(inFolder("cut.arrow"), OUTAGES_TABLE)).rejects.toThrow(ResultsError);
   });
 
   test("rejects a list whose declared length exceeds its message", async () => {
@@ -85,8 +85,8 @@ describe("writeRows", () => {
 
   test("builds the name dictionaries from the rows", async () => {
     const rows = [row, { ...row, subject: "etcd", lower: null }, { ...row, metric: "nines" }];
-    expect(await writeRows(inFolder("m.arrow"), METRICS, rows, {})).toEqual({ rows: 3 });
-    const { columns, names } = await readTable(inFolder("m.arrow"), METRICS);
+    expect(await writeRows(inFolder("m.arrow"), METRICS_TABLE, rows, {})).toEqual({ rows: 3 });
+    const { columns, names } = await readTable(inFolder("m.arrow"), METRICS_TABLE);
     expect(Array.from(columns.subject, (code) => names.subject[code])).toEqual(["api", "etcd", "api"]);
     expect(Array.from(columns.metric, (code) => names.metric[code])).toEqual([
       "availability",
@@ -98,16 +98,16 @@ describe("writeRows", () => {
   });
 
   test("writes a table without rows", async () => {
-    expect(await writeRows(inFolder("m.arrow"), METRICS, [], {})).toEqual({ rows: 0 });
-    expect((await readTable(inFolder("m.arrow"), METRICS)).rows).toBe(0);
+    expect(await writeRows(inFolder("m.arrow"), METRICS_TABLE, [], {})).toEqual({ rows: 0 });
+    expect((await readTable(inFolder("m.arrow"), METRICS_TABLE)).rows).toBe(0);
   });
 
   test("rejects a value of the wrong type", async () => {
     const wrong = [{ ...row, replications: "200" }];
-    await expect(writeRows(inFolder("m.arrow"), METRICS, wrong, {})).rejects.toThrow(
+    await expect(writeRows(inFolder("m.arrow"), METRICS_TABLE, wrong, {})).rejects.toThrow(
       /replications is uint32/,
     );
     const missing = [{ ...row, unit: null }];
-    await expect(writeRows(inFolder("m.arrow"), METRICS, missing, {})).rejects.toThrow(/unit is name/);
+    await expect(writeRows(inFolder("m.arrow"), METRICS_TABLE, missing, {})).rejects.toThrow(/unit is name/);
   });
 });

@@ -7,7 +7,7 @@ import { exportTables } from "../../../src/storage/export/export-tables.ts";
 import { readTable } from "../../../src/storage/read-table.ts";
 import { type CellValue, writeRows } from "../../../src/storage/write-rows.ts";
 import type { ColumnDefinition, TableDefinition } from "../../../src/tables/table.ts";
-import { RESULT_TABLES, TIMELINE } from "../../../src/tables/tables.ts";
+import { RESULT_TABLES, TIMELINE_TABLE } from "../../../src/tables/tables.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { queryWithDuckDb, quoted } from "./duckdb.ts";
 import { NAMES } from "./export/edge-case-table.ts";
@@ -78,7 +78,7 @@ async function readBack(path: string, table: TableDefinition): Promise<Record<st
 const asStored = (columns: Record<string, CellValue[]>) =>
   "part" in columns ? { ...columns, component: columns.part } : columns;
 
-const ALL_TABLES: readonly TableDefinition[] = [...RESULT_TABLES, TIMELINE];
+const ALL_TABLES: readonly TableDefinition[] = [...RESULT_TABLES, TIMELINE_TABLE];
 
 describe.each(ALL_TABLES)("$file", (table) => {
   test.runIf(hasPolars)("is read back unchanged by Polars and by readTable", async () => {

@@ -3,7 +3,7 @@ import { readRows } from "../../../src/storage/read-rows.ts";
 import { readTable } from "../../../src/storage/read-table.ts";
 import { writeRows } from "../../../src/storage/write-rows.ts";
 import { normalizeRow } from "../../../src/tables/row.ts";
-import { DIFFERENCES, SENSITIVITY } from "../../../src/tables/tables.ts";
+import { DIFFERENCES_TABLE, SENSITIVITY_TABLE } from "../../../src/tables/tables.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -32,7 +32,7 @@ const KNOWN = {
 test("rows are read back unchanged, and a missing value is NaN or an infinite bound in memory and null in the file", async () => {
   const nonFinite = { correlation: Infinity, variance_saved: -Infinity, replications_needed: Infinity };
   const rows = [KNOWN, { ...KNOWN, ...nonFinite, lower: Number.NaN, upper: Number.NaN }].map((row) =>
-    normalizeRow(DIFFERENCES, row),
+    normalizeRow(DIFFERENCES_TABLE, row),
   );
   expect(rows).toEqual([
     KNOWN,
@@ -46,9 +46,9 @@ test("rows are read back unchanged, and a missing value is NaN or an infinite bo
     },
   ]);
   const path = inFolder("differences.arrow");
-  await writeRows(path, DIFFERENCES, rows, {});
-  expect(await readRows(path, DIFFERENCES)).toEqual(rows);
-  const { columns } = await readTable(path, DIFFERENCES);
+  await writeRows(path, DIFFERENCES_TABLE, rows, {});
+  expect(await readRows(path, DIFFERENCES_TABLE)).toEqual(rows);
+  const { columns } = await readTable(path, DIFFERENCES_TABLE);
   expect([columns.lower[1], columns.replications_needed[1]]).toEqual([Number.NaN, -1]);
 });
 
@@ -56,18 +56,20 @@ test("a missing name is read back as null", async () => {
   const { service, unit, estimate, lower, upper, confidence, method } = KNOWN;
   const subject = { service, parameter: "a.b", measure: "change", unit } as const;
   const interval = { estimate, lower, upper, confidence, method };
-  const rows = ["5h", null].map((value) => normalizeRow(SENSITIVITY, { ...subject, value, ...interval }));
+  const rows = ["5h", null].map((value) =>
+    normalizeRow(SENSITIVITY_TABLE, { ...subject, value, ...interval }),
+  );
   const path = inFolder("sensitivity.arrow");
-  await writeRows(path, SENSITIVITY, rows, {});
-  expect((await readRows(path, SENSITIVITY)).map(({ value }) => value)).toEqual(["5h", null]);
+  await writeRows(path, SENSITIVITY_TABLE, rows, {});
+  expect((await readRows(path, SENSITIVITY_TABLE)).map(({ value }) => value)).toEqual(["5h", null]);
 });
 
 test("a null in a required name column is rejected as damage", async () => {
   const lax = {
-    ...DIFFERENCES,
-    columns: DIFFERENCES.columns.map((column) => ({ ...column, nullable: true })),
+    ...DIFFERENCES_TABLE,
+    columns: DIFFERENCES_TABLE.columns.map((column) => ({ ...column, nullable: true })),
   };
   const path = inFolder("differences.arrow");
   await writeRows(path, lax, [{ ...KNOWN, method: null }], {});
-  await expect(readRows(path, DIFFERENCES)).rejects.toThrow('is damaged: column "method"');
+  await expect(readRows(path, DIFFERENCES_TABLE)).rejects.toThrow('is damaged: column "method"');
 });

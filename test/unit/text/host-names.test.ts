@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { canonicalHostNames, hostFinder } from "../../../src/text/host-names.ts";
+import { canonicalHostNames, hostNameMatcher } from "../../../src/text/host-names.ts";
 
 const hostsAmong = (...names: string[]) => new Set(canonicalHostNames(names).values()).size;
 
@@ -28,8 +28,8 @@ describe("canonicalHostNames", () => {
   });
 });
 
-describe("hostFinder", () => {
-  const find = hostFinder([
+describe("hostNameMatcher", () => {
+  const find = hostNameMatcher([
     "esx01",
     "esx07.site-a.example.com",
     "esx07.site-b.example.com",

@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
-  type Dimension,
   missingUnitProblem,
   numberWithUnitPattern,
   parseNumberWithUnit,
+  type UnitDimension,
   unitExamples,
 } from "../../../src/text/units.ts";
 
-const value = (text: string, dimension: Dimension) => {
+const value = (text: string, dimension: UnitDimension) => {
   const parsed = parseNumberWithUnit(text, dimension);
   return "value" in parsed ? parsed.value : parsed.problem;
 };

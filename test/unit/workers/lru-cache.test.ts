@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../src/index.ts";
 import { LruCache } from "../../../workers/lru-cache.ts";
-import { createTaskHandler } from "../../../workers/simulators.ts";
+import { createSimulationTaskHandler } from "../../../workers/simulators.ts";
 
 describe("LruCache", () => {
   /** Uses each of `keys` in a cache of two values, and returns the keys whose value had to be created. */
@@ -38,7 +38,7 @@ test("a thread returns the same rows after it has dropped a simulation", () => {
       `).compiled().model,
   );
   const batchesWith = (keptModels?: number) => {
-    const handle = createTaskHandler({ models, migrations: false, keptModels });
+    const handle = createSimulationTaskHandler({ models, migrations: false, keptModels });
     return [0, 1, 0].map((model, i) => {
       const result = handle({ model, seed: "s", from: 10 * i, to: 10 * (i + 1) });
       if (!result.ok) throw new Error(result.message);

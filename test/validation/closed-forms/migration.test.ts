@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import {
   MIGRATION_COMPLETED,
+  MIGRATION_NOT_CONVERGING,
   MIGRATION_TIMED_OUT,
-  NOT_CONVERGING,
 } from "../../../src/engine/mechanisms/migration/outcomes.ts";
 import type { Model } from "../../../src/model/model.ts";
 import type { Policies } from "../../support/policies.ts";
@@ -98,7 +98,7 @@ describe("a single migration on a dedicated link", () => {
     expect(preCopy(guest, GB, 6).converged).toBe(false);
     const migrations = drainHost(1, guest, { overhead: "6s", whenNotConverging: "abort" });
     expect(migrations.length).toBeGreaterThan(1);
-    expect(migrations.every(({ outcome }) => outcome === NOT_CONVERGING)).toBe(true);
+    expect(migrations.every(({ outcome }) => outcome === MIGRATION_NOT_CONVERGING)).toBe(true);
   });
 });
 

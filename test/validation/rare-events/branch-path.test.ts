@@ -7,7 +7,7 @@ import { tuneImportanceSampling } from "../../../src/runner/pool/branches.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
 import type { ColumnBatch } from "../../../src/tables/table.ts";
-import { OUTAGES } from "../../../src/tables/tables.ts";
+import { OUTAGES_TABLE } from "../../../src/tables/tables.ts";
 import { cases } from "../../support/cases.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
@@ -21,7 +21,7 @@ const IGNORED_COLUMNS = ["outage", "incident", "weight"];
  * Returns the outage rows of each branch as text, except for outages that are censored before the horizon.
  */
 function outagesByBranch(batches: readonly ColumnBatch[], horizon: number): Map<number, string[]> {
-  const { rows, columns } = taskRowsForTable(batches, OUTAGES);
+  const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
   const byBranch = new Map<number, string[]>();
   for (let row = 0; row < rows; row++) {
     const end = columns.start_s[row] + columns.duration_s[row];

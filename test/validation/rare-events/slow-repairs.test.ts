@@ -5,7 +5,7 @@ import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulator
 import { breachChances } from "../../../src/metrics/definitions/service/breach-chances.ts";
 import { exceedanceChance } from "../../../src/metrics/definitions/service/exceedance-chance.ts";
 import { annualDowntimeEstimators } from "../../../src/metrics/definitions/service/periods.ts";
-import { NO_UNCERTAINTY } from "../../../src/statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../../src/statistics/uncertainty/parameter-uncertainty.ts";
 import { YEAR } from "../../../src/text/units.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
@@ -80,7 +80,7 @@ function coverageOf(group: Group, runs: number, replications: number): Record<st
     run.add(simulation.take().filter(({ table }) => table !== "unforced"));
     const [service] = run.services;
     const years = annualDowntimeEstimators(service, 0.95);
-    const options = { confidence: 0.95, uncertainty: NO_UNCERTAINTY };
+    const options = { confidence: 0.95, uncertainty: NO_PARAMETER_UNCERTAINTY };
     const covers = ({ lower, upper }, exact: number): boolean => lower <= exact && exact <= upper;
     const coversQuantile = (chance: number): boolean => {
       const { lower, upper } = years.exceededBy(chance);

@@ -14,7 +14,7 @@ import { withSiteFactors } from "../../../src/model/uncertainty/site-factors.ts"
 import { compile } from "../../../src/scenario/compile/compile.ts";
 import { parseScenario } from "../../../src/scenario/load/files.ts";
 import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
-import { OUTAGES } from "../../../src/tables/schemas/outages.ts";
+import { OUTAGES_TABLE } from "../../../src/tables/schemas/outages.ts";
 import { nightlyTest } from "../../support/cases.ts";
 import { SITE_PRIOR } from "./site-prior.ts";
 
@@ -63,7 +63,7 @@ nightlyTest.each([...Object.entries(SITES).map(([name, site]) => [name, site, si
       };
       const simulation = new Simulation(withSiteFactors(real, truth));
       simulation.run("log", i);
-      const durations = taskRowsForTable(simulation.take(), OUTAGES).columns.duration_s.filter(
+      const durations = taskRowsForTable(simulation.take(), OUTAGES_TABLE).columns.duration_s.filter(
         (seconds) => seconds >= 60,
       );
       const { length } = durations;

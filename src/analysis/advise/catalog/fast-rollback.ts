@@ -11,7 +11,7 @@ import {
 } from "./commands/kubectl.ts";
 import { procedureInstructions } from "./commands/settings.ts";
 import type { ChangeCatalogEntry } from "./entry.ts";
-import { isRestartable } from "./kubernetes/workload-safety.ts";
+import { canSafelyChangePodTemplate } from "./kubernetes/workload-safety.ts";
 import type { SiteGroup } from "./site.ts";
 
 /**
@@ -51,7 +51,7 @@ export const fastRollback: ChangeCatalogEntry = {
 };
 
 function settingFor([first, ...others]: readonly SiteGroup[]): ChangeInstructions {
-  if (first === undefined || ![first, ...others].every(isRestartable))
+  if (first === undefined || ![first, ...others].every(canSafelyChangePodTemplate))
     return procedureInstructions("Keep the previous version ready, and rehearse the return to it.");
   const { kubectl, object } =
     others.length === 0

@@ -1,6 +1,6 @@
 /** Spreads a pool of interchangeable VMs over racks, rooms or sites. */
 import type { ChangeCatalogEntry } from "./entry.ts";
-import { spreadProposals } from "./patches/spreading.ts";
+import { locationSpreadProposals } from "./patches/spreading.ts";
 import { isRedundant } from "./site.ts";
 
 export const spreadWorkers: ChangeCatalogEntry = {
@@ -13,5 +13,5 @@ export const spreadWorkers: ChangeCatalogEntry = {
   propose: (site) =>
     site.vmGroups
       .filter((group) => !group.areMembers && isRedundant(group))
-      .flatMap((group) => spreadProposals(site, group)),
+      .flatMap((group) => locationSpreadProposals(site, group)),
 };

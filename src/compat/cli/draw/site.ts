@@ -4,7 +4,7 @@ import { conditionOf, isComponentServing } from "../../../model/moment.ts";
 import type { DependencyBar, TopologyBox } from "../../../report/topology/boxes.ts";
 import { type InstancesByHost, instancesByHostOf } from "../../../report/topology/host.tsx";
 import { abbreviateInstanceName, unqualifiedComponentName } from "../../../report/topology/names.ts";
-import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
+import { COMPONENT_CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { startsCollapsed } from "../../../report/topology/plan.ts";
 import type { TopologySnapshot } from "../../../report/topology/snapshot.ts";
 import { formatCountWithNoun } from "../../../text/format/format.ts";
@@ -158,7 +158,7 @@ function label(
   notes: readonly string[],
   size = 12,
 ): SvgBlock {
-  const condition = CONDITION_TEXT[conditionOf(moment, part)];
+  const condition = COMPONENT_CONDITION_TEXT[conditionOf(moment, part)];
   const interrupted = (blastRadii.get(part) ?? []).toSorted((a, b) => Number(b.lasts) - Number(a.lasts));
   const more = interrupted.length - LETTERS_MAX;
   return rowOfBlocks(
@@ -189,5 +189,5 @@ function stateOf({ moment }: SvgView, part: number): "up" | "impaired" | "out" {
 }
 
 function titleOf({ plan, moment }: SvgView, part: number): string {
-  return `${plan.fullNames[part]} ${CONDITION_TEXT[conditionOf(moment, part)]}`.trim();
+  return `${plan.fullNames[part]} ${COMPONENT_CONDITION_TEXT[conditionOf(moment, part)]}`.trim();
 }

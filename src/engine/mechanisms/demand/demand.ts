@@ -12,7 +12,7 @@ import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import type { HostResourceDemand } from "../overload/host-claims.ts";
 import { DemandForecast } from "./forecast.ts";
-import { DEMAND_STEP_SECONDS, STEPS_PER_DAY } from "./profiles.ts";
+import { DEMAND_STEP_SECONDS, DEMAND_STEPS_PER_DAY } from "./profiles.ts";
 
 /** The tolerance, in cores, for rounding errors in sums of CPU demand. */
 const ROUNDING = 1e-9;
@@ -79,7 +79,7 @@ export class CpuDemandTracker implements Mechanism {
     this.reportedDemanded = arrays.float64(model.clusters.length);
     this.reportedUnmet = arrays.float64(model.clusters.length);
     this.isResting = arrays.uint8(model.clusters.length);
-    this.demandedAt = arrays.float64(STEPS_PER_DAY * model.clusters.length);
+    this.demandedAt = arrays.float64(DEMAND_STEPS_PER_DAY * model.clusters.length);
     this.wasWoken = arrays.uint8(model.clusters.length);
     this.noLoads = new Float64Array(model.hosts.length);
     context.state.clusterChanged = (cluster) => this.wake(cluster);
@@ -157,10 +157,13 @@ export class CpuDemandTracker implements Mechanism {
     const { cores } = this;
     const { hourly } = forecast;
     // Copy the imported constant, which the JIT compiler would otherwise reload in every iteration.
-    const steps = STEPS_PER_DAY | 0;
+    const steps = DEMAND_STEPS_PER_DAY | 0;
     const next = forecast.steps[cluster] + 1;
     const first = forecast.stepOf(cluster) + 1;
-    const end = Math.min(STEPS_PER_DAY, first + Math.floor(model.horizon / DEMAND_STEP_SECONDS) - next);
+    const end = Math.min(
+      DEMAND_STEPS_PER_DAY,
+      first + Math.floor(model.horizon / DEMAND_STEP_SECONDS) - next,
+    );
     let step = first;
     for (; step < end; step++) {
       let demanded = 0;
@@ -176,7 +179,7 @@ export class CpuDemandTracker implements Mechanism {
         if (demand > cores[host]) squares += Infinity;
       }
       if (!(squares - (sum * sum) / count < count * deviation * deviation)) break;
-      this.demandedAt[STEPS_PER_DAY * cluster + step] = demanded;
+      this.demandedAt[DEMAND_STEPS_PER_DAY * cluster + step] = demanded;
     }
     if (step === first) return;
     this.isResting[cluster] = 1;
@@ -207,7 +210,7 @@ export class CpuDemandTracker implements Mechanism {
     this.isResting[cluster] = 0;
     while ((forecast.steps[cluster] + 1) * DEMAND_STEP_SECONDS < engine.queue.now) {
       forecast.step(cluster);
-      this.demanded[cluster] = this.demandedAt[STEPS_PER_DAY * cluster + forecast.stepOf(cluster)];
+      this.demanded[cluster] = this.demandedAt[DEMAND_STEPS_PER_DAY * cluster + forecast.stepOf(cluster)];
       this.report(cluster, forecast.steps[cluster] * DEMAND_STEP_SECONDS);
     }
   }

@@ -6,7 +6,7 @@
 import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { MechanismContext } from "../context.ts";
-import { DemandProfiles, STEPS_PER_DAY } from "./profiles.ts";
+import { DEMAND_STEPS_PER_DAY, DemandProfiles } from "./profiles.ts";
 
 /**
  * The base-2 logarithm of the number of hosts per row in the undo log for hourly CPU demand. A row is saved
@@ -20,8 +20,8 @@ export class DemandForecast {
   /** The host on which each instance's CPU demand is counted, or -1. */
   readonly countedOn: Int32Array;
   /**
-   * The CPU demand on each host in each hour of the day, in cores, with one row of `STEPS_PER_DAY` values per
-   * host.
+   * The CPU demand on each host in each hour of the day, in cores, with one row of `DEMAND_STEPS_PER_DAY`
+   * values per host.
    */
   readonly hourly: Float64Array;
 
@@ -50,7 +50,7 @@ export class DemandForecast {
       this.hasAnyDemand[cluster] = 1;
       if (demand.noise > 0 || demand.daily !== 0) this.isVarying[cluster] = 1;
     }
-    this.journal = arrays.journal((model.hosts.length >> ROW_SHIFT) + 1, STEPS_PER_DAY << ROW_SHIFT);
+    this.journal = arrays.journal((model.hosts.length >> ROW_SHIFT) + 1, DEMAND_STEPS_PER_DAY << ROW_SHIFT);
     this.hourly = this.journal.float64();
     this.steps = arrays.int32(model.clusters.length).fill(NONE);
     this.instanceJournal = arrays.journal(model.instances.length);
@@ -78,7 +78,7 @@ export class DemandForecast {
 
   /** Returns the cores demanded on `host` at the start of hour `step` of the current day. */
   ofHost(host: number, step: number): number {
-    return this.hourly[STEPS_PER_DAY * host + step];
+    return this.hourly[DEMAND_STEPS_PER_DAY * host + step];
   }
 
   /** Advances `cluster` by one hour, and precomputes the demand of the new day if one begins. */
@@ -98,7 +98,7 @@ export class DemandForecast {
     const next = this.steps[cluster] + 1;
     // Skip the update of `hourly` in the last hour of the day, because no hours remain. Also skip it if
     // demand is constant, because such a cluster reads `hourly` only once, at the start.
-    if (!this.varies(cluster) || next % STEPS_PER_DAY === 0) return;
+    if (!this.varies(cluster) || next % DEMAND_STEPS_PER_DAY === 0) return;
     if (source !== NONE)
       this.profiles.addRestOfDay(instance, next, -1, this.hourly, this.writableRow(source));
     if (host !== NONE) this.profiles.addRestOfDay(instance, next, 1, this.hourly, this.writableRow(host));
@@ -106,7 +106,7 @@ export class DemandForecast {
 
   /** Returns the current hour of the day in `cluster`, from 0 to 23. */
   stepOf(cluster: number): number {
-    return (this.steps[cluster] + STEPS_PER_DAY) % STEPS_PER_DAY;
+    return (this.steps[cluster] + DEMAND_STEPS_PER_DAY) % DEMAND_STEPS_PER_DAY;
   }
 
   /** Computes the hourly demand on every host of `cluster` for the day that begins now. */
@@ -128,6 +128,6 @@ export class DemandForecast {
    */
   private writableRow(host: number): number {
     this.journal.changing(host >> ROW_SHIFT);
-    return STEPS_PER_DAY * host;
+    return DEMAND_STEPS_PER_DAY * host;
   }
 }

@@ -16,11 +16,11 @@ import { NOISE_RESOLUTION, NOISE_SERIES_HOURS, noiseSeriesOf } from "./noise.ts"
 
 /** The interval between changes of CPU demand, in seconds. */
 export const DEMAND_STEP_SECONDS = 3600;
-export const STEPS_PER_DAY = 24;
+export const DEMAND_STEPS_PER_DAY = 24;
 
 // Module-local copies of constants, for hot loops. The JIT compiler does not treat an exported or imported
 // binding as constant, and would reload it in every iteration.
-const STEPS = STEPS_PER_DAY;
+const STEPS = DEMAND_STEPS_PER_DAY;
 const MASK = NOISE_SERIES_HOURS - 1;
 
 /**

@@ -10,7 +10,7 @@ import { HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import type { IsUp } from "../is-up.ts";
 import type { ServiceEvaluator } from "../services.ts";
-import type { Partitions } from "../sites/partitions.ts";
+import type { PartitionResolver } from "../sites/partitions.ts";
 import type { DataHolderTracker } from "./holders.ts";
 import { RecoveryPointTracker } from "./recovery-points.ts";
 
@@ -18,7 +18,7 @@ export interface DataCopyDependencies {
   readonly isUp: IsUp;
   readonly services: ServiceEvaluator;
   readonly holders: DataHolderTracker;
-  readonly partitions: Partitions | undefined;
+  readonly partitions: PartitionResolver | undefined;
 }
 
 export class ServiceDataCopyTracker {

@@ -7,7 +7,7 @@ export const ROLE_STEP_TIMER = 0;
 /** Fires when responders arrive. */
 export const RESPONDER_ARRIVAL_TIMER = 1;
 /** The timer that demotes a primary whose lease has expired after it lost its leader lock. */
-export const LEASE_TIMER = 2;
+export const LEASE_EXPIRY_TIMER = 2;
 /** The timer that moves the primary role back to the first member. */
 export const FAILBACK_TIMER = 3;
 /**
@@ -18,7 +18,7 @@ export const SPLIT_BRAIN_TIMER = 4;
 /** Fires when an empty standby has finished copying the data from the primary. */
 export const STANDBY_REFILL_TIMER = 5;
 /** The timer that stops a former primary that is cut off from the network but still running. */
-export const ISOLATION_TIMER = 6;
+export const ISOLATED_PRIMARY_STOP_TIMER = 6;
 /** Fires when a primary that had stopped itself can serve again. */
 export const PRIMARY_RESTART_TIMER = 7;
 /** The number of timers that each primary role has. */

@@ -20,8 +20,8 @@ import { type DataCopyDependencies, ServiceDataCopyTracker } from "./copies.ts";
 import type { LostWritesAnnouncer } from "./losses.ts";
 import {
   FAILBACK_TIMER,
-  ISOLATION_TIMER,
-  LEASE_TIMER,
+  ISOLATED_PRIMARY_STOP_TIMER,
+  LEASE_EXPIRY_TIMER,
   PRIMARY_RESTART_TIMER,
   PrimaryRoleTimers,
   RESPONDER_ARRIVAL_TIMER,
@@ -194,8 +194,8 @@ export class PrimaryRole {
   expired(kind: number): void {
     if (kind === RESPONDER_ARRIVAL_TIMER) this.beginWork();
     else if (kind === ROLE_STEP_TIMER) this.endStep();
-    else if (kind === LEASE_TIMER) this.release(NONE, true);
-    else if (kind === ISOLATION_TIMER)
+    else if (kind === LEASE_EXPIRY_TIMER) this.release(NONE, true);
+    else if (kind === ISOLATED_PRIMARY_STOP_TIMER)
       this.integers[HAS_STOPPED] = Number(this.copies.isIsolated(this.holder));
     else if (kind === PRIMARY_RESTART_TIMER) this.integers[HAS_STOPPED] = 0;
     else if (kind === SPLIT_BRAIN_TIMER) this.split.timedOut(this.holder);
@@ -216,7 +216,7 @@ export class PrimaryRole {
     this.standbys.feed(holder);
     const hasLock = this.hasLock();
     times[UNLOCKED] = hasLock ? Infinity : Math.min(times[UNLOCKED], this.now);
-    timers.runWhile(LEASE_TIMER, !hasLock, lease);
+    timers.runWhile(LEASE_EXPIRY_TIMER, !hasLock, lease);
     timers.runWhile(FAILBACK_TIMER, copies.points.isRunning(0) && copies.hasNeeds(0), failback);
   }
 
@@ -257,12 +257,13 @@ export class PrimaryRole {
     integers[TARGET] = isSwitched ? standbys.follower(holder) : target;
     // Without its lock, a synchronous primary cannot drop a standby from its synchronous set, so it
     // acknowledges no more writes.
-    const isBlocked = replication.mode === "synchronous" && (isDemoted || timers.isRunning(LEASE_TIMER));
+    const isBlocked =
+      replication.mode === "synchronous" && (isDemoted || timers.isRunning(LEASE_EXPIRY_TIMER));
     times[LAST_WRITE] = isBlocked ? times[UNLOCKED] : now;
     times[CALLED] = Math.min(times[UNLOCKED], now);
     times[UNLOCKED] = Infinity;
     standbys.cutOff(holder, isGraceful);
-    timers.stop(LEASE_TIMER);
+    timers.stop(LEASE_EXPIRY_TIMER);
     timers.stop(SPLIT_BRAIN_TIMER);
     integers[STAGE] = BLOCKED;
     integers[INCIDENT] = this.context.engine.queue.incident;
@@ -274,7 +275,7 @@ export class PrimaryRole {
     else this.wait(standbys.obstacle(holder) ?? "responders");
     integers[HAS_STOPPED] = Number(isDemoted);
     if (!isDemoted && this.canStopItself && this.copies.isIsolated(holder))
-      timers.start(ISOLATION_TIMER, failover.lease, times[CALLED]);
+      timers.start(ISOLATED_PRIMARY_STOP_TIMER, failover.lease, times[CALLED]);
     this.deps.services.faultChanged(service, true, false);
   }
 
@@ -457,7 +458,7 @@ export class PrimaryRole {
     const wasWaiting = integers[WAIT] !== NONE;
     if (member !== this.holder) this.times[OWN_LOSS] = 0;
     this.cancelStep();
-    this.timers.stop(ISOLATION_TIMER);
+    this.timers.stop(ISOLATED_PRIMARY_STOP_TIMER);
     this.timers.stop(PRIMARY_RESTART_TIMER);
     integers[HOLDER] = integers[ANNOUNCED] = member;
     integers[STAGE] = HELD;

@@ -4,7 +4,7 @@
  * the storage is lost when one destructive failure, such as a fire, reaches all of them.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { outermostFirst } from "../../../model/structure/nesting.ts";
+import { clustersOutermostFirst } from "../../../model/structure/nesting.ts";
 import type { MechanismContext } from "../context.ts";
 
 export class SharedStorageLoss {
@@ -59,7 +59,7 @@ export class SharedStorageLoss {
   destructionSpread(): void {
     const { model, state, engine } = this.context;
     const { incident } = engine.queue;
-    for (const cluster of outermostFirst(model)) {
+    for (const cluster of clustersOutermostFirst(model)) {
       const hosts = model.clusters[cluster].hosts.filter((host) => state.hasJoined(host));
       const isReached = hosts.length > 0 && hosts.every((host) => this.hostLostIn[host] === incident);
       if (isReached && this.arraysOf[cluster].length === 0) this.lose(cluster);

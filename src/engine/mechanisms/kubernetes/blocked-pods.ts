@@ -8,7 +8,7 @@ import type { PodTable } from "./pod-table.ts";
 import { LonghornShareManagers, type ShareManagerDeps } from "./share-managers.ts";
 
 /** Takes running pods out of service while a node agent or shared volume that they need is down. */
-export class PodDependencyBlocker {
+export class PodServingGate {
   readonly shares: LonghornShareManagers;
   private readonly context: MechanismContext;
   private readonly pods: PodTable;

@@ -20,7 +20,7 @@ import { fitsInto } from "../../state/capacity-index.ts";
 import type { MechanismContext } from "../context.ts";
 import type { NodeController } from "./node-controller.ts";
 import type { NodeLabels } from "./node-labels.ts";
-import { NodeSearch, numberOfNodesToScore } from "./node-search.ts";
+import { NodeSearchOrder, numberOfNodesToScore } from "./node-search.ts";
 import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 const MAX_SCORE = 100;
@@ -47,7 +47,7 @@ export class NodeRanking {
   private readonly pods: PodTable;
   private readonly nodes: NodeController;
   private readonly labels: NodeLabels;
-  private readonly search: NodeSearch;
+  private readonly search: NodeSearchOrder;
   /** For each replica, the node or zone to which its volume is tied, or -1 if it is not tied to one yet. */
   private readonly home: Int32Array;
   /**
@@ -82,7 +82,7 @@ export class NodeRanking {
     this.pods = pods;
     this.nodes = nodes;
     this.labels = labels;
-    this.search = new NodeSearch(context);
+    this.search = new NodeSearchOrder(context);
     this.isOutOfService = isOutOfService;
     const { model, engine } = context;
     const topologies = model.clusters.flatMap((cluster) => cluster.nodes?.topologies ?? []);

@@ -15,7 +15,7 @@ export function numberOfNodesToScore(nodes: number): number {
   return Math.min(nodes, Math.max(MIN_NODES, Math.floor((nodes * percentage) / 100)));
 }
 
-export class NodeSearch {
+export class NodeSearchOrder {
   /** The nodes of each cluster in search order, listed twice so that a search never has to wrap around. */
   readonly order: Int32Array;
   private readonly context: MechanismContext;

@@ -9,7 +9,7 @@ import type { MechanismContext } from "../context.ts";
 import type { NodeDrainer } from "./drains.ts";
 
 /** The status of the drain that precedes planned work. */
-export type DrainOutcome = "waiting" | "drained" | "timed-out";
+export type PlannedDrainStatus = "waiting" | "drained" | "timed-out";
 
 /**
  * The stage of a node that is not cordoned for a planned stop of its VM. The other stages are `DRAINING` and
@@ -50,7 +50,7 @@ export class PlannedDrains {
     this.context.events.cordonChanged(node);
   }
 
-  outcomeOf(node: number): DrainOutcome {
+  outcomeOf(node: number): PlannedDrainStatus {
     if (this.drains.isDrained(node)) return "drained";
     return this.context.engine.queue.now >= this.deadline[node] ? "timed-out" : "waiting";
   }
@@ -95,7 +95,7 @@ export class PlannedDrains {
    * If the drain times out, `isForced` lets the VM be stopped anyway. Without it, the node is uncordoned and
    * the result is "timed-out".
    */
-  prepareToStop(vm: number, isForced: boolean): DrainOutcome {
+  prepareToStop(vm: number, isForced: boolean): PlannedDrainStatus {
     const node = this.nodeOfVm[vm];
     if (node === NONE) return "drained";
     if (this.needsDrain(vm)) this.drainVm(vm);

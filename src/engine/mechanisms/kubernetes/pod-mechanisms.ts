@@ -7,7 +7,7 @@ import type { InstanceLifecycle } from "../instances.ts";
 import type { HostSelector } from "../placement/placement.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Responders } from "../responders/responders.ts";
-import { PodDependencyBlocker } from "./blocked-pods.ts";
+import { PodServingGate } from "./blocked-pods.ts";
 import type { ControlPlaneTracker } from "./controller-timers.ts";
 import { NodeDrainer } from "./drains.ts";
 import { Kubectl } from "./kubectl.ts";
@@ -54,7 +54,7 @@ export class PodMechanisms implements Mechanism {
   readonly nodeResponders: ManualNodeRecovery;
   readonly machineHealth: UnhealthyMachineReplacer;
   readonly kubectl: Kubectl;
-  readonly blocked: PodDependencyBlocker;
+  readonly blocked: PodServingGate;
   private readonly context: MechanismContext;
   /** For each cluster, its replicas in the order in which they are placed at time 0. */
   private readonly placingOrder: readonly (readonly number[])[];
@@ -89,7 +89,7 @@ export class PodMechanisms implements Mechanism {
     this.nodeResponders = new ManualNodeRecovery(context, { ...base, evictions });
     this.machineHealth = new UnhealthyMachineReplacer(context, { ...base, drains });
     this.kubectl = new Kubectl(context, { ...base, workloads, evictions, updates });
-    this.blocked = new PodDependencyBlocker(context, base, shared.failures);
+    this.blocked = new PodServingGate(context, base, shared.failures);
     const follows = (replica: number): number =>
       Number(pods.workloadOf(replica).constraints.some(({ kind }) => kind === "affinity"));
     const choices = (replica: number): number =>

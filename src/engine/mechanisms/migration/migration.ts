@@ -21,12 +21,12 @@ import type { HostNetworkLinks } from "../links.ts";
 import { DEFAULT_PLACEMENT_OPTIONS } from "../placement/options.ts";
 import type { HostSelector } from "../placement/placement.ts";
 import {
-  GUEST_LOST,
   MIGRATION_COMPLETED,
+  MIGRATION_GUEST_LOST,
+  MIGRATION_SOURCE_LOST,
+  MIGRATION_TARGET_LOST,
   type MigrationOutcome,
   type MigrationReason,
-  SOURCE_HOST_LOST,
-  TARGET_HOST_LOST,
 } from "./outcomes.ts";
 import { type MemoryCopyListener, PreCopy } from "./pre-copy.ts";
 import { MigrationSwitchovers } from "./switchovers.ts";
@@ -220,7 +220,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   instanceLost(instance: number): void {
     const stage = this.stage[instance];
     if (stage === FETCHING) this.stopFetching(instance);
-    else if (stage !== IDLE) this.fail(instance, SOURCE_HOST_LOST);
+    else if (stage !== IDLE) this.fail(instance, MIGRATION_SOURCE_LOST);
     this.switchovers.abort(instance);
   }
 
@@ -285,7 +285,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.loseAllFetching(host);
     for (const instance of ascending(state.instancesOn(host))) {
       if (this.stage[instance] !== IDLE && state.hostOf[instance] === host)
-        this.fail(instance, TARGET_HOST_LOST);
+        this.fail(instance, MIGRATION_TARGET_LOST);
     }
   }
 
@@ -407,7 +407,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   private stopFetching(instance: number): void {
     const pause = this.preCopy.pauseOf(instance);
     this.preCopy.abandon(instance);
-    this.reportEnd(instance, GUEST_LOST, pause);
+    this.reportEnd(instance, MIGRATION_GUEST_LOST, pause);
     this.unregister(instance);
     this.beginQueued(this.context.state.clusterOf(instance));
   }
@@ -490,7 +490,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     for (const instance of state.arriving.toArray(host)) {
       const stage = this.stage[instance];
       if (stage === IDLE || state.targetOf[instance] !== host) continue;
-      if (stage === QUEUED || !queuedOnly) this.fail(instance, TARGET_HOST_LOST);
+      if (stage === QUEUED || !queuedOnly) this.fail(instance, MIGRATION_TARGET_LOST);
     }
   }
 
@@ -511,7 +511,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
       if (!this.canMigrateFrom(this.source[instance]) || !state.isOpen(state.targetOf[instance])) {
         // Listeners notified of the failed migration may change the queue, so stop iterating. `fail` calls
         // this method again for the rest of the queue.
-        this.fail(instance, TARGET_HOST_LOST);
+        this.fail(instance, MIGRATION_TARGET_LOST);
         return;
       }
       if (this.mayBegin(instance)) {

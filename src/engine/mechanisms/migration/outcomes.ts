@@ -27,9 +27,9 @@ export const MIGRATION_OUTCOMES = [
 ] as const;
 export type MigrationOutcome = 0 | 1 | 2 | 3 | 4 | 5 | 6;
 export const MIGRATION_COMPLETED = 0;
-export const NOT_CONVERGING = 1;
+export const MIGRATION_NOT_CONVERGING = 1;
 export const MIGRATION_TIMED_OUT = 2;
-export const SWITCHOVER_TOO_LONG = 3;
-export const SOURCE_HOST_LOST = 4;
-export const TARGET_HOST_LOST = 5;
-export const GUEST_LOST = 6;
+export const MIGRATION_SWITCHOVER_TOO_LONG = 3;
+export const MIGRATION_SOURCE_LOST = 4;
+export const MIGRATION_TARGET_LOST = 5;
+export const MIGRATION_GUEST_LOST = 6;

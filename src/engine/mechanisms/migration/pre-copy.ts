@@ -30,10 +30,10 @@ import {
 } from "./formulas.ts";
 import {
   MIGRATION_COMPLETED,
+  MIGRATION_NOT_CONVERGING,
+  MIGRATION_SWITCHOVER_TOO_LONG,
   MIGRATION_TIMED_OUT,
   type MigrationOutcome,
-  NOT_CONVERGING,
-  SWITCHOVER_TOO_LONG,
 } from "./outcomes.ts";
 import type { MigrationSwitchovers } from "./switchovers.ts";
 import { MigrationTransfers } from "./transfers.ts";
@@ -302,7 +302,7 @@ export class PreCopy {
     const stage = this.stage[copy];
     if (stage === HANDING_OVER) this.runAtTarget(copy);
     else if (stage === FETCHING) this.end(copy, MIGRATION_COMPLETED);
-    else if (stage === PAUSED) this.end(copy, isSent ? MIGRATION_COMPLETED : SWITCHOVER_TOO_LONG);
+    else if (stage === PAUSED) this.end(copy, isSent ? MIGRATION_COMPLETED : MIGRATION_SWITCHOVER_TOO_LONG);
     else if (isSent && stage === MIRRORING) this.disksSent(copy);
     else if (isSent && stage === CLOSING) this.pause(copy, this.lastBytes[copy]);
     else if (isSent) this.roundSent(copy);
@@ -336,7 +336,7 @@ export class PreCopy {
       this.journal.changing(copy);
       this.slowed[copy] = 1;
     }
-    if (whenNotConverging === "abort" && !isProgress) this.end(copy, NOT_CONVERGING);
+    if (whenNotConverging === "abort" && !isProgress) this.end(copy, MIGRATION_NOT_CONVERGING);
     else this.nextRound(copy, dirtied);
   }
 

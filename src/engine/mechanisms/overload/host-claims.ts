@@ -11,7 +11,7 @@ import type { ClusterState } from "../../state/state.ts";
 import type { MechanismContext } from "../context.ts";
 
 /** The relative tolerance for rounding errors when CPU or memory demand is compared with a capacity. */
-export const CAPACITY_CLAIM_TOLERANCE = 1e-9;
+export const RELATIVE_CAPACITY_TOLERANCE = 1e-9;
 
 /**
  * A host's demand is assumed to stay within this many standard deviations above its daily peak. A normal
@@ -61,7 +61,7 @@ export class HostResourceDemand {
   /** Returns whether the running instances on `host` would occupy more memory than the host has. */
   lacksMemory(host: number): boolean {
     const { cluster, memory } = this.model.hosts[host];
-    const limit = memory * (1 + CAPACITY_CLAIM_TOLERANCE);
+    const limit = memory * (1 + RELATIVE_CAPACITY_TOLERANCE);
     return (
       this.state.allocatedMemory[host] * this.heldPerByte[cluster] > limit &&
       this.sumOn(host, this.heldMemory) > limit
@@ -74,7 +74,7 @@ export class HostResourceDemand {
    */
   isOverfull(host: number): boolean {
     const { cluster, cores } = this.model.hosts[host];
-    const limit = cores * (1 + CAPACITY_CLAIM_TOLERANCE);
+    const limit = cores * (1 + RELATIVE_CAPACITY_TOLERANCE);
     const mayLackCpu = this.state.allocatedCpu[host] * this.peakPerCpu[cluster] > limit;
     return (mayLackCpu && this.sumOn(host, this.peakCpu) > limit) || this.lacksMemory(host);
   }
@@ -83,7 +83,7 @@ export class HostResourceDemand {
   mayLackCpu(host: number): boolean {
     const { model, state } = this;
     const { cluster, cores } = model.hosts[host];
-    const limit = cores * state.cpuShare[host] * (1 + CAPACITY_CLAIM_TOLERANCE);
+    const limit = cores * state.cpuShare[host] * (1 + RELATIVE_CAPACITY_TOLERANCE);
     if (state.allocatedCpu[host] * this.burstPerCpu[cluster] <= limit) return false;
     let peak = 0;
     let variance = 0;

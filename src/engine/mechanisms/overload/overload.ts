@@ -15,9 +15,9 @@ import type { InstanceLifecycle } from "../instances.ts";
 import { OverloadCauseFinder } from "./causes.ts";
 import type { DegradationTracker } from "./degradation.ts";
 import { HostResourceDivider } from "./fair-shares.ts";
-import { CAPACITY_CLAIM_TOLERANCE, type HostResourceDemand } from "./host-claims.ts";
+import { type HostResourceDemand, RELATIVE_CAPACITY_TOLERANCE } from "./host-claims.ts";
 import { ManualRebalancing, type ManualRebalancingDeps } from "./relief.ts";
-import { CPU, encodeShortage, incidentOfShortage, MEMORY } from "./shortage.ts";
+import { CPU_RESOURCE, encodeShortage, incidentOfShortage, MEMORY_RESOURCE } from "./shortage.ts";
 
 /**
  * The values of `ClusterState.starved`. `UNANNOUNCED` means that an instance is starved from the moment it
@@ -201,8 +201,8 @@ export class HostOverloadTracker implements Mechanism {
     for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance])
       if (state.phase[instance] === INSTANCE_RUNNING) this.assessed[end++] = instance;
     this.lack.fill(0, first, end);
-    if (lacksCpu) this.divide(host, CPU, first, end);
-    if (this.deps.hostClaims.lacksMemory(host)) this.divide(host, MEMORY, first, end);
+    if (lacksCpu) this.divide(host, CPU_RESOURCE, first, end);
+    if (this.deps.hostClaims.lacksMemory(host)) this.divide(host, MEMORY_RESOURCE, first, end);
     return end;
   }
 
@@ -216,7 +216,7 @@ export class HostOverloadTracker implements Mechanism {
     const end = this.measure(host, first, this.deps.demand.isOverloaded(host));
     let incident = NONE;
     for (let i = first; i < end; i++) {
-      const isShort = lack[i] > degraded + CAPACITY_CLAIM_TOLERANCE;
+      const isShort = lack[i] > degraded + RELATIVE_CAPACITY_TOLERANCE;
       if (isShort && incident === NONE) incident = this.causes.incidentOf(host);
       shortage[i] = isShort ? encodeShortage(incident, shortage[i]) : NONE;
     }
@@ -235,7 +235,7 @@ export class HostOverloadTracker implements Mechanism {
     const { model, state } = this.context;
     const { claims, assessed } = this;
     const { cluster, cores, memory } = model.hosts[host];
-    const isCpu = resource === CPU;
+    const isCpu = resource === CPU_RESOURCE;
     for (let i = first; i < end; i++) {
       const instance = assessed[i];
       const group = state.groupOf(instance);
@@ -256,7 +256,7 @@ export class HostOverloadTracker implements Mechanism {
   }
 
   private isStarving(i: number, { down }: OverloadLimits): boolean {
-    return this.lack[i] > down + CAPACITY_CLAIM_TOLERANCE && !this.neverStarved.has(this.assessed[i]);
+    return this.lack[i] > down + RELATIVE_CAPACITY_TOLERANCE && !this.neverStarved.has(this.assessed[i]);
   }
 
   /**

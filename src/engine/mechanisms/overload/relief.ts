@@ -16,7 +16,7 @@ import { OVERLOAD_MIGRATION } from "../migration/outcomes.ts";
 import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
 import type { OverloadCauseFinder } from "./causes.ts";
-import { CAPACITY_CLAIM_TOLERANCE, type HostResourceDemand } from "./host-claims.ts";
+import { type HostResourceDemand, RELATIVE_CAPACITY_TOLERANCE } from "./host-claims.ts";
 
 /** The time after which operators look at a cluster again if their work is not done, in seconds. */
 const FOLLOW_UP = 600;
@@ -133,9 +133,9 @@ export class ManualRebalancing {
     for (;;) {
       byLoad.sort((a, b) => this.loadOf(a) - this.loadOf(b) || a - b);
       const source = byLoad.at(-1);
-      if (source === undefined || this.loadOf(source) <= limit + CAPACITY_CLAIM_TOLERANCE) return work;
+      if (source === undefined || this.loadOf(source) <= limit + RELATIVE_CAPACITY_TOLERANCE) return work;
       const live = this.bestMove(source, byLoad, true);
-      const mayRestart = work === "none" && this.loadOf(source) > 1 + CAPACITY_CLAIM_TOLERANCE;
+      const mayRestart = work === "none" && this.loadOf(source) > 1 + RELATIVE_CAPACITY_TOLERANCE;
       const move = live ?? (mayRestart ? this.bestMove(source, byLoad, false) : undefined);
       if (move === undefined) {
         byLoad.pop();
@@ -162,7 +162,7 @@ export class ManualRebalancing {
     const { model, state } = this.context;
     const canMigrate = model.clusters[model.hosts[source].cluster].migration.enabled;
     let best: Move | undefined;
-    let lowest = this.loadOf(source) - CAPACITY_CLAIM_TOLERANCE;
+    let lowest = this.loadOf(source) - RELATIVE_CAPACITY_TOLERANCE;
     for (let instance = state.firstOn[source]; instance !== NONE; instance = state.nextOn[instance]) {
       const { migratable, restartsElsewhere } = state.groupOf(instance);
       if (state.phase[instance] !== INSTANCE_RUNNING || this.deps.migrations.isMigrating(instance)) continue;
@@ -174,7 +174,7 @@ export class ManualRebalancing {
         const load = Math.max(this.loadOf(source, instance, -1), this.loadOf(target, instance, 1));
         if (load >= lowest) continue;
         best = { instance, target, load };
-        lowest = load - CAPACITY_CLAIM_TOLERANCE;
+        lowest = load - RELATIVE_CAPACITY_TOLERANCE;
         break;
       }
     }
@@ -208,7 +208,7 @@ export class ManualRebalancing {
     const { peakCpu, heldMemory } = this.deps.hostClaims;
     return Math.max(
       (this.cpu[host] + sign * peakCpu[group]) /
-        Math.max(CAPACITY_CLAIM_TOLERANCE, cores * state.cpuShare[host]),
+        Math.max(RELATIVE_CAPACITY_TOLERANCE, cores * state.cpuShare[host]),
       (this.memory[host] + sign * heldMemory[group]) / memory,
     );
   }

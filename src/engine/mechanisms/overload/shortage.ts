@@ -5,10 +5,13 @@
 import { OVERLOAD_RESOURCES } from "../../../model/overload.ts";
 
 /** The codes of the resources, which are indexes into `OVERLOAD_RESOURCES`. */
-export const CPU = 0;
-export const MEMORY = 1;
+export const CPU_RESOURCE = 0;
+export const MEMORY_RESOURCE = 1;
 
-/** Returns the integer that encodes an incident and the lacking resource (`CPU` or `MEMORY`). */
+/**
+ * Returns the integer that encodes an incident and the lacking resource (`CPU_RESOURCE` or
+ * `MEMORY_RESOURCE`).
+ */
 export function encodeShortage(incident: number, resource: number): number {
   return incident * OVERLOAD_RESOURCES.length + resource;
 }

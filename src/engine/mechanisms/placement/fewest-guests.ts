@@ -10,7 +10,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { HostFilter } from "../../state/capacity-index.ts";
-import type { RuleFilter } from "../../state/free-capacity.ts";
+import type { PlacementRuleFilter } from "../../state/free-capacity.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import { affinityPeersToMove } from "./affinity-check.ts";
@@ -32,8 +32,8 @@ const FAILURES: ReadonlySet<PlacementRefusal> = new Set([
   "too few threads",
 ]);
 
-const IS_KNOWN: RuleFilter = ({ must, isUnknownToHa }) => must && !isUnknownToHa;
-const IS_SOFT: RuleFilter = ({ must }) => !must;
+const IS_KNOWN: PlacementRuleFilter = ({ must, isUnknownToHa }) => must && !isUnknownToHa;
+const IS_SOFT: PlacementRuleFilter = ({ must }) => !must;
 
 export class FewestGuestsScheduler {
   private readonly context: MechanismContext;

@@ -10,7 +10,7 @@ import type { PlacementRefusal } from "../../../model/placement-refusals.ts";
 import type { PlacementRule } from "../../../model/rules.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
-import type { RuleFilter } from "../../state/free-capacity.ts";
+import type { PlacementRuleFilter } from "../../state/free-capacity.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import { affinityPeersToMove } from "./affinity-check.ts";
@@ -23,7 +23,7 @@ const REFUSAL_OF_RULE: Readonly<Record<PlacementRule["kind"], PlacementRefusal>>
   spread: "spread rule",
 };
 
-export const HARD_RULES_ONLY: RuleFilter = ({ must }) => must;
+export const HARD_RULES_ONLY: PlacementRuleFilter = ({ must }) => must;
 
 /** What one instance, or several together, need of a host's capacity. */
 type Claim = Pick<InstanceGroup, "reservedCpu" | "reservedMemory" | "localDisk">;
@@ -83,7 +83,7 @@ export class HostEligibilityCheck {
     instance: number,
     host: number,
     options: PlacementOptions,
-    isEnforced: RuleFilter,
+    isEnforced: PlacementRuleFilter,
   ): boolean {
     if (this.isOrdinary[instance] === 0)
       return this.refusal(instance, host, options, isEnforced) === undefined;
@@ -99,7 +99,7 @@ export class HostEligibilityCheck {
     instance: number,
     host: number,
     options: PlacementOptions,
-    isEnforced?: RuleFilter,
+    isEnforced?: PlacementRuleFilter,
   ): PlacementRefusal | undefined {
     const own = this.ownRefusal(instance, host, options, isEnforced);
     if (own !== undefined || !this.context.state.isInAffinityGroup(instance)) return own;
@@ -127,7 +127,7 @@ export class HostEligibilityCheck {
     instance: number,
     host: number,
     { isRestart }: PlacementOptions,
-    isEnforced?: RuleFilter,
+    isEnforced?: PlacementRuleFilter,
   ): PlacementRefusal | undefined {
     const { model, state } = this.context;
     if (!isRestart && this.failoverHosts.has(host)) return "failover host";
@@ -146,7 +146,7 @@ export class HostEligibilityCheck {
   }
 
   /** Returns the first rule that passes `isEnforced` and keeps `instance` off `host`, or -1. */
-  violatedRule(instance: number, host: number, isEnforced: RuleFilter): number {
+  violatedRule(instance: number, host: number, isEnforced: PlacementRuleFilter): number {
     const { model, state } = this.context;
     const { start, items } = state.rules.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {

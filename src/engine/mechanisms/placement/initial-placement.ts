@@ -5,7 +5,7 @@
  * them.
  */
 import { NONE } from "../../../kernel/none.ts";
-import { outermostFirst } from "../../../model/structure/nesting.ts";
+import { clustersOutermostFirst } from "../../../model/structure/nesting.ts";
 import { HOST_DOWN, INSTANCE_LOST, INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import type { InstanceLifecycle } from "../instances.ts";
@@ -16,7 +16,7 @@ import { DEFAULT_PLACEMENT_OPTIONS } from "./options.ts";
 import { ANY_HOST, type HostSelector } from "./placement.ts";
 
 /** The mechanisms that the initial placement uses. */
-export interface PlacementMechanisms {
+export interface InitialPlacementDependencies {
   readonly instances: InstanceLifecycle;
   readonly placement: HostSelector;
   readonly admission: AdmissionControl;
@@ -29,7 +29,7 @@ export interface PlacementMechanisms {
  * Each instance that is not on one of its specified hosts adds 1. Each instance without a host adds the total
  * number of instances, so that it outweighs all misplaced ones.
  */
-export function placeAllInstances(context: MechanismContext, placers: PlacementMechanisms): number {
+export function placeAllInstances(context: MechanismContext, placers: InitialPlacementDependencies): number {
   const { model, state } = context;
   const { instances, placement, admission, monitor, kubernetes } = placers;
   let penalty = 0;
@@ -38,7 +38,7 @@ export function placeAllInstances(context: MechanismContext, placers: PlacementM
     else if (model.instances[instance].beginsOn?.includes(host) === false) penalty++;
   };
   placement.failoverHosts.choose();
-  for (const cluster of outermostFirst(model)) {
+  for (const cluster of clustersOutermostFirst(model)) {
     markUnplacedHostsDown(context, cluster);
     if (model.clusters[cluster].nodes !== undefined) monitor?.nodes.registerAll(cluster);
     if (model.clusters[cluster].kubernetes !== undefined) {

@@ -8,7 +8,7 @@ import type { StateArraysSnapshot } from "../../../kernel/arrays.ts";
 import type { Model } from "../../../model/model.ts";
 import { type HostOrderKey, hostOrderKey } from "../../state/host-ranks.ts";
 import type { MechanismContext } from "../context.ts";
-import { type PlacementMechanisms, placeAllInstances } from "./initial-placement.ts";
+import { type InitialPlacementDependencies, placeAllInstances } from "./initial-placement.ts";
 
 /**
  * The maximum number of random placements that a replication tries before it uses the best known placement.
@@ -28,7 +28,7 @@ interface SavedPlacement {
 
 export class InitialPlacementSampler {
   private readonly context: MechanismContext;
-  private readonly placers: PlacementMechanisms;
+  private readonly placers: InitialPlacementDependencies;
   /** The state before any instance is placed, or undefined if every replication has the same placement. */
   private readonly empty: StateArraysSnapshot | undefined;
   private readonly listed: SavedPlacement;
@@ -38,7 +38,7 @@ export class InitialPlacementSampler {
    * Places the instances, breaking ties in favor of the host that the scenario lists first. `Engine.seal`
    * must have been called already.
    */
-  constructor(context: MechanismContext, placers: PlacementMechanisms) {
+  constructor(context: MechanismContext, placers: InitialPlacementDependencies) {
     this.context = context;
     this.placers = placers;
     const { arrays } = context.engine;

@@ -10,7 +10,7 @@ import { hostSizeRefusal } from "../../../model/host-size.ts";
 import type { InstanceGroup } from "../../../model/instances.ts";
 import { PLACEMENT_REFUSALS, type PlacementRefusal } from "../../../model/placement-refusals.ts";
 import { type HostFilter, HostSearch } from "../../state/capacity-index.ts";
-import type { DisjointCapacityIndexes, RuleFilter } from "../../state/free-capacity.ts";
+import type { DisjointCapacityIndexes, PlacementRuleFilter } from "../../state/free-capacity.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
@@ -28,11 +28,11 @@ export interface RefusedPlacement {
 
 export const ANY_HOST: HostFilter = () => true;
 
-const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", RuleFilter>> = {
+const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", PlacementRuleFilter>> = {
   must: HARD_RULES_ONLY,
   should: ({ must }) => !must,
 };
-const IS_HARD_PIN: RuleFilter = ({ kind, must }) => must && kind === "pin";
+const IS_HARD_PIN: PlacementRuleFilter = ({ kind, must }) => must && kind === "pin";
 
 export class HostSelector implements Mechanism {
   readonly hasUnfinishedWork = false;
@@ -57,7 +57,7 @@ export class HostSelector implements Mechanism {
    */
   private readonly acceptsWithRoom: HostFilter = (host) =>
     this.admits(host) && this.check.acceptsWithRoom(this.instance, host, this.options, this.isEnforced);
-  private readonly isEnforced: RuleFilter = ({ kind, must }) =>
+  private readonly isEnforced: PlacementRuleFilter = ({ kind, must }) =>
     (must || this.enforceSoftRules) && !(this.options.ignoreSeparation && kind !== "pin");
 
   // These fields hold the arguments of the current host search.

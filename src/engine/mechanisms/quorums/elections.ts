@@ -12,7 +12,7 @@ const ROUNDS_MAX = 100;
 const INACTIVE_CHECK = 0.5;
 
 /** Draws the duration and the winner of the leader elections of quorum groups. */
-export class Elections {
+export class QuorumElections {
   /** For each group, the member that will win the current election. */
   readonly winner: Int32Array;
   readonly stream: Int32Array;

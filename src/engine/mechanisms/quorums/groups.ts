@@ -17,7 +17,7 @@ import { isNoticeablePause } from "../../../model/effects.ts";
 import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { SilentMemberClientTracker } from "./clients.ts";
-import { Elections } from "./elections.ts";
+import { QuorumElections } from "./elections.ts";
 import { CUT_OFF_AND_DOWN, CUT_OFF_AND_UP, QuorumMembers } from "./members.ts";
 import { QuorumMemberLagTracker } from "./missed-writes.ts";
 import { QuorumRebuilds } from "./rebuilds.ts";
@@ -28,7 +28,7 @@ export class QuorumGroups implements Mechanism {
   readonly members: QuorumMembers;
   private readonly context: MechanismContext;
   private readonly rebuilds: QuorumRebuilds;
-  private readonly elections: Elections;
+  private readonly elections: QuorumElections;
   private readonly replacements: QuorumMemberReplacements;
   private readonly stalls: QuorumDiskStallTracker;
   private readonly clients: SilentMemberClientTracker;
@@ -79,7 +79,7 @@ export class QuorumGroups implements Mechanism {
       blockingChanged: (member) => this.publish(this.members.groupOf[member]),
     });
     this.missedWrites = new QuorumMemberLagTracker(context, this.members);
-    this.elections = new Elections(context, this.members, (member) => this.canVote(member));
+    this.elections = new QuorumElections(context, this.members, (member) => this.canVote(member));
     this.replacements = new QuorumMemberReplacements(context, this.members, responders, {
       isLed: (group) => this.leader[group] !== NONE,
       join: (member) => this.join(member),

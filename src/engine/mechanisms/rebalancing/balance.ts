@@ -6,7 +6,7 @@
 import { NONE } from "../../../kernel/none.ts";
 import { type RebalancingPolicy, repairsSoftRules } from "../../../model/policies/rebalancing.ts";
 import { usableHosts } from "../../../model/structure/usable-hosts.ts";
-import { indexedHostCount, type RuleFilter } from "../../state/free-capacity.ts";
+import { indexedHostCount, type PlacementRuleFilter } from "../../state/free-capacity.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
 import type { MechanismContext } from "../context.ts";
@@ -32,7 +32,7 @@ const FEW_PLACES = 16;
 const NO_TARGETS = new Int32Array(0);
 
 /** A rebalancing strategy, which proposes migrations within one cluster. */
-export interface MoveFinder {
+export interface RebalancingMoveFinder {
   /** Resets the strategy's state at the start of a rebalancing run. */
   begin?(): void;
   /**
@@ -89,7 +89,7 @@ export class ClusterLoadView {
   private readonly claims = new Float64Array(3);
   /** The index of the simulated hour in which the host loads were last measured, in a one-element array. */
   private readonly step: Int32Array;
-  private readonly isEnforced: RuleFilter = ({ must }) => must || repairsSoftRules(this.policy);
+  private readonly isEnforced: PlacementRuleFilter = ({ must }) => must || repairsSoftRules(this.policy);
 
   constructor({ model, engine, state }: MechanismContext, uses: RebalancingDependencies, cluster: number) {
     const { hosts, rebalancing } = model.clusters[cluster];

@@ -10,7 +10,7 @@
  */
 import { NONE } from "../../../kernel/none.ts";
 import { DEFAULT_PLACEMENT_OPTIONS } from "../placement/options.ts";
-import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 
 /** The tolerance for rounding errors in sums of reservations, as a share of a host's capacity. */
 const ROUNDING = 1e-9;
@@ -18,7 +18,7 @@ const ROUNDING = 1e-9;
 /** The number of resources that the descheduler counts, which are CPU, memory and pods in this order. */
 const RESOURCES = 3;
 
-export class DeschedulerMoveFinder implements MoveFinder {
+export class DeschedulerMoveFinder implements RebalancingMoveFinder {
   private readonly balance: ClusterLoadView;
   private readonly isAboveMean: boolean;
 

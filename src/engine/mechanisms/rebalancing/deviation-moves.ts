@@ -8,13 +8,13 @@
  * could beat the best move so far.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 import { EXCLUDED_HOST_LOAD, LOAD_TOLERANCE } from "./loads.ts";
 
 /** The margin by which the standard deviation must exceed the policy's limit, to absorb rounding errors. */
 const TOLERANCE = 1e-9;
 
-export class DeviationMoveFinder implements MoveFinder {
+export class DeviationMoveFinder implements RebalancingMoveFinder {
   private readonly balance: ClusterLoadView;
   private best = 0;
   instance = NONE;

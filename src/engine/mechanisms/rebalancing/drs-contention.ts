@@ -8,14 +8,14 @@
 import { NONE } from "../../../kernel/none.ts";
 import { heldMemoryOf } from "../../../model/overload.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
-import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 import { toleratedHostUsageDifference } from "./imbalance.ts";
 import { LOAD_TOLERANCE } from "./loads.ts";
 
 /** The usage above which a host lacks a resource, with a tolerance for rounding errors. */
 const FULL = 1 + 1e-9;
 
-export class DrsContentionMoveFinder implements MoveFinder {
+export class DrsContentionMoveFinder implements RebalancingMoveFinder {
   private readonly balance: ClusterLoadView;
   /**
    * For each instance group, the bytes of memory that one instance occupies. The value is 0 for groups of

@@ -12,7 +12,7 @@
  * that is skipped as a source.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 import { DrsContentionMoveFinder } from "./drs-contention.ts";
 import {
   contentionGainOfMove,
@@ -22,7 +22,7 @@ import {
 } from "./imbalance.ts";
 import { LOAD_TOLERANCE } from "./loads.ts";
 
-export class DrsMoveFinder implements MoveFinder {
+export class DrsMoveFinder implements RebalancingMoveFinder {
   private readonly balance: ClusterLoadView;
   private readonly contention: DrsContentionMoveFinder;
   /**

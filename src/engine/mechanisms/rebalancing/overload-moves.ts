@@ -6,12 +6,12 @@
  * over the instances of the overloaded hosts.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 
 /** The tolerance within which CPU demands or loads count as equal. */
 const TOLERANCE = 1e-9;
 
-export class OverloadMoveFinder implements MoveFinder {
+export class OverloadMoveFinder implements RebalancingMoveFinder {
   private readonly balance: ClusterLoadView;
   instance = NONE;
   host = NONE;

@@ -23,7 +23,7 @@ import {
 } from "../migration/outcomes.ts";
 import type { HostSelector } from "../placement/placement.ts";
 import type { RestartCoordinator } from "../recovery/restart.ts";
-import { ClusterLoadView, type MoveFinder } from "./balance.ts";
+import { ClusterLoadView, type RebalancingMoveFinder } from "./balance.ts";
 import { DeschedulerMoveFinder } from "./descheduler-moves.ts";
 import { DeviationMoveFinder } from "./deviation-moves.ts";
 import { DrsMoveFinder } from "./drs-moves.ts";
@@ -32,7 +32,12 @@ import { OverloadMoveFinder } from "./overload-moves.ts";
 import { RelativeDeviationMoveFinder } from "./relative-deviation-moves.ts";
 import { RuleRepairPlanner } from "./rule-repair.ts";
 
-const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: ClusterLoadView) => MoveFinder> = {
+const STRATEGIES: Record<
+  RebalancingPolicy["strategy"],
+  new (
+    balance: ClusterLoadView,
+  ) => RebalancingMoveFinder
+> = {
   drs: DrsMoveFinder,
   deviation: DeviationMoveFinder,
   overload: OverloadMoveFinder,
@@ -43,7 +48,7 @@ const STRATEGIES: Record<RebalancingPolicy["strategy"], new (balance: ClusterLoa
 
 interface Controller {
   readonly balance: ClusterLoadView;
-  readonly moves: MoveFinder;
+  readonly moves: RebalancingMoveFinder;
 }
 
 /**
@@ -194,7 +199,7 @@ export class Rebalancing implements Mechanism {
     }
   }
 
-  private balance(balance: ClusterLoadView, moves: MoveFinder): void {
+  private balance(balance: ClusterLoadView, moves: RebalancingMoveFinder): void {
     moves.begin?.();
     for (let left = this.movesLeft; left > 0; left--) {
       balance.measure();

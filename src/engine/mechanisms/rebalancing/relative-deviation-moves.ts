@@ -5,12 +5,12 @@
  * makes the move that lowers it most, provided that the move lowers it by at least the fraction `margin`.
  */
 import { NONE } from "../../../kernel/none.ts";
-import type { ClusterLoadView, MoveFinder } from "./balance.ts";
+import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 
 /** The tolerance within which imbalances count as equal. */
 const TOLERANCE = 1e-9;
 
-export class RelativeDeviationMoveFinder implements MoveFinder {
+export class RelativeDeviationMoveFinder implements RebalancingMoveFinder {
   private readonly balance: ClusterLoadView;
   /** Whether all hosts have the same size, so that the least loaded eligible host is the best target. */
   private readonly isUniform: boolean;

@@ -21,7 +21,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Cluster } from "../../../model/clusters.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
-import type { HealthyHostGate } from "./host-health.ts";
+import type { MinHealthyHostsCheck } from "./host-health.ts";
 import type { HostRemediation } from "./remediation.ts";
 import { hasUnarmedWatchdog } from "./self-fencing.ts";
 import { SharedRecoveryDelays } from "./shared-delays.ts";
@@ -35,7 +35,7 @@ const ELECTION_ROUND = -1;
 export class HostFailureDetection implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
-  private readonly health: HealthyHostGate;
+  private readonly health: MinHealthyHostsCheck;
   private readonly remediation: HostRemediation;
   private readonly sharedDelays: SharedRecoveryDelays;
   private readonly fenceTimer: number;
@@ -82,7 +82,7 @@ export class HostFailureDetection implements Mechanism {
   /** The undo log of the times and incidents that are indexed by host. */
   private readonly journal: UndoJournal;
 
-  constructor(context: MechanismContext, health: HealthyHostGate, remediation: HostRemediation) {
+  constructor(context: MechanismContext, health: MinHealthyHostsCheck, remediation: HostRemediation) {
     this.context = context;
     this.health = health;
     this.remediation = remediation;

@@ -9,7 +9,7 @@ import type { MechanismContext } from "../context.ts";
 /** The tolerance for rounding errors when a fraction of a cluster's hosts is compared with a host count. */
 const ROUNDING = 1e-9;
 
-export class HealthyHostGate {
+export class MinHealthyHostsCheck {
   private readonly context: MechanismContext;
   /** 1 for each worker of a cluster whose recovery distinguishes workers from other hosts. */
   readonly isWorker: Uint8Array;

@@ -9,7 +9,7 @@ import { isNever, sample } from "../../../kernel/distributions.ts";
 import { PLATFORM_AGENT_FLAG } from "../../state/host-state.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
-import type { HealthyHostGate } from "./host-health.ts";
+import type { MinHealthyHostsCheck } from "./host-health.ts";
 
 /** The size of the first batch of peers, and the smallest size of later batches. */
 const LEAST_BATCH = 3;
@@ -52,7 +52,7 @@ export class SelfRemediationPeerCheck implements Mechanism {
   private readonly hostsIn = new Int32Array(NO_NETWORK + 1);
   private readonly workersIn = new Int32Array(NO_NETWORK + 1);
 
-  constructor(context: MechanismContext, { isWorker }: HealthyHostGate) {
+  constructor(context: MechanismContext, { isWorker }: MinHealthyHostsCheck) {
     this.context = context;
     this.isWorker = isWorker;
     const { model, engine, state } = context;

@@ -14,7 +14,7 @@ import type { NotDeclaredDeadReason, RecoveryPolicy } from "../../../model/polic
 import { HOST_UP } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import type { BmcPower } from "./bmc-power.ts";
-import type { HealthyHostGate } from "./host-health.ts";
+import type { MinHealthyHostsCheck } from "./host-health.ts";
 import { peerCheckBatchCount } from "./peer-check.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 import { SharedRecoveryDelays } from "./shared-delays.ts";
@@ -38,7 +38,7 @@ const LEAST_PEER_TIME = 30;
 export class HostRemediation implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
-  private readonly health: HealthyHostGate;
+  private readonly health: MinHealthyHostsCheck;
   private readonly power: BmcPower;
   private readonly reservedHosts: ReservedHosts;
   private readonly sharedDelays: SharedRecoveryDelays;
@@ -57,7 +57,7 @@ export class HostRemediation implements Mechanism {
 
   constructor(
     context: MechanismContext,
-    health: HealthyHostGate,
+    health: MinHealthyHostsCheck,
     power: BmcPower,
     reservedHosts: ReservedHosts,
     isUpgrading: (cluster: number) => boolean,

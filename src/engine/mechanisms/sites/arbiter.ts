@@ -25,10 +25,10 @@ export interface DatastoreCopies {
   /** Returns whether a replica that can be reached is still catching up. */
   isResyncing(): boolean;
   /** Starts or stops I/O according to the votes. */
-  apply(verdict: VoteResult): void;
+  apply(verdict: DatastoreVoteResult): void;
 }
 
-export interface VoteResult {
+export interface DatastoreVoteResult {
   readonly mayWrite: boolean;
   /** The sides of the datastore that are reachable and so take part in the vote, as a bit mask. */
   readonly sides: number;

@@ -16,7 +16,7 @@ import type { Responders } from "../responders/responders.ts";
 import type { DatastoreArbiter } from "./arbiter.ts";
 import type { SiteReachability } from "./site-map.ts";
 
-export interface GhostDependencies {
+export interface GhostVmStopperDependencies {
   readonly instances: InstanceLifecycle;
   readonly detection: HostFailureDetection;
   readonly restart: RestartCoordinator;
@@ -29,7 +29,7 @@ export class GhostVmStopper {
   private readonly arbiters: ReadonlyMap<number, DatastoreArbiter>;
   private readonly timer: number;
   private readonly streams: Int32Array;
-  private readonly deps: GhostDependencies;
+  private readonly deps: GhostVmStopperDependencies;
   /** For each host, 1 while it is cut off and its platform will not move its remaining instances. */
   private readonly isAbandoned: Uint8Array;
 
@@ -38,7 +38,7 @@ export class GhostVmStopper {
     context: MechanismContext,
     map: SiteReachability,
     arbiters: ReadonlyMap<number, DatastoreArbiter>,
-    deps: GhostDependencies,
+    deps: GhostVmStopperDependencies,
   ) {
     this.deps = deps;
     this.context = context;

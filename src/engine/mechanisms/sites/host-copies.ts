@@ -13,7 +13,7 @@ import {
   UNAVAILABLE_WITHOUT_MAJORITY,
 } from "../storage/replicas.ts";
 import type { Volumes } from "../storage/volumes.ts";
-import type { DatastoreCopies, VoteResult } from "./arbiter.ts";
+import type { DatastoreCopies, DatastoreVoteResult } from "./arbiter.ts";
 import type { SiteReachability } from "./site-map.ts";
 
 export class HostBackedCopies implements DatastoreCopies {
@@ -66,7 +66,7 @@ export class HostBackedCopies implements DatastoreCopies {
     });
   }
 
-  apply({ mayWrite, hasWitness, owner }: VoteResult): void {
+  apply({ mayWrite, hasWitness, owner }: DatastoreVoteResult): void {
     if (this.firstSet === NONE) return;
     const lacksWitness =
       !hasWitness && this.volumes.replicas.sets.store[this.firstSet].witnessAt !== undefined;

@@ -12,7 +12,7 @@ import type { MirroredDatastore } from "../../../model/datastores.ts";
 import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { canRestoreElseReschedule } from "../storage/backups.ts";
-import type { DatastoreCopies, VoteResult } from "./arbiter.ts";
+import type { DatastoreCopies, DatastoreVoteResult } from "./arbiter.ts";
 
 export interface MirrorListener {
   /** Called when the data of a mirror has changed, so that the datastore's votes must be counted again. */
@@ -112,7 +112,7 @@ export class MirroredArrays {
     }
   }
 
-  private apply(store: number, { mayWrite, sides }: VoteResult): void {
+  private apply(store: number, { mayWrite, sides }: DatastoreVoteResult): void {
     const { queue } = this.context.engine;
     const { pause, resync, restore } = this.mirror(store);
     const current = this.current[store];

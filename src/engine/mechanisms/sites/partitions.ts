@@ -4,28 +4,28 @@
  * are counted on their cluster's side, so two sides never both accept writes. All this happens in a timer
  * without delay, after the other events of the same instant.
  */
-import { outermostFirst } from "../../../model/structure/nesting.ts";
+import { clustersOutermostFirst } from "../../../model/structure/nesting.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 import type { DomainImpairments } from "../failures/impairments.ts";
 import type { QuorumGroups } from "../quorums/groups.ts";
 import type { Volumes } from "../storage/volumes.ts";
 import { createArbiterState, DatastoreArbiter } from "./arbiter.ts";
-import { type GhostDependencies, GhostVmStopper } from "./ghosts.ts";
+import { GhostVmStopper, type GhostVmStopperDependencies } from "./ghosts.ts";
 import { HostBackedCopies } from "./host-copies.ts";
 import { MirroredArrays } from "./mirrors.ts";
 import { PartitionSideChooser } from "./side-ranking.ts";
 import { ALL_SITES_MASK, SiteReachability } from "./site-map.ts";
 import { SlowLinks } from "./slow-links.ts";
 
-export interface PartitionDependencies extends GhostDependencies {
+export interface PartitionDependencies extends GhostVmStopperDependencies {
   readonly dependencies: DomainFailurePropagator;
   readonly impairments: DomainImpairments;
   readonly quorums: QuorumGroups;
   readonly volumes: Volumes;
 }
 
-export class Partitions implements Mechanism {
+export class PartitionResolver implements Mechanism {
   readonly map: SiteReachability;
   readonly mirrors: MirroredArrays;
   readonly ghosts: GhostVmStopper;
@@ -72,7 +72,7 @@ export class Partitions implements Mechanism {
     this.slowLinks = new SlowLinks(context, map, deps, this.mirrors);
     this.ranking = new PartitionSideChooser(context, map, deps.quorums);
     this.ghosts = new GhostVmStopper(context, map, arbiters, deps);
-    this.clusters = outermostFirst(model);
+    this.clusters = clustersOutermostFirst(model);
     this.sideOfCluster = engine.arrays.int32(model.clusters.length).fill(ALL_SITES_MASK);
     this.sideOfQuorum = engine.arrays.int32(model.quorums.length).fill(ALL_SITES_MASK);
   }

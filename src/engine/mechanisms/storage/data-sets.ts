@@ -95,7 +95,7 @@ interface DataSet {
  * placed one at a time on the hosts with the fewest bytes. A replica that none of the initial hosts can take
  * waits for the first suitable host to join.
  */
-export function dataSetsOf(model: Model): ReplicatedDataSets {
+export function replicatedDataSetsOf(model: Model): ReplicatedDataSets {
   const sets: DataSet[] = [];
   const placement = new ReplicaPlacement(model);
   model.stores.forEach((store, storeIndex) => {

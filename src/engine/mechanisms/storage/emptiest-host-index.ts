@@ -5,7 +5,7 @@ import type { ReplicatedDatastore } from "../../../model/datastores.ts";
 import type { Model } from "../../../model/model.ts";
 import {
   type CapacityIndex,
-  CapacityIndexes,
+  CapacityIndexRegistry,
   type HostFilter,
   HostSearch,
 } from "../../state/capacity-index.ts";
@@ -30,13 +30,13 @@ export class EmptiestHostIndex {
   private readonly model: Model;
   private readonly ranks: HostTieBreakOrder;
   private readonly search = new HostSearch();
-  private readonly indexes: CapacityIndexes;
+  private readonly indexes: CapacityIndexRegistry;
   private readonly ofStore: readonly (readonly CapacityIndex[])[];
 
   constructor(model: Model, arrays: StateArrays, ranks: HostTieBreakOrder) {
     this.ranks = ranks;
     this.model = model;
-    this.indexes = new CapacityIndexes(arrays, model.hosts.length);
+    this.indexes = new CapacityIndexRegistry(arrays, model.hosts.length);
     this.ofStore = model.stores.map((store) => {
       if (store.kind !== "replicated" || store.layout === "spread") return [];
       const { placeOfHost, places, cluster } = store;

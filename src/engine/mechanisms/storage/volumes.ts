@@ -13,7 +13,7 @@ import { HOST_IN_MAINTENANCE, HOST_UP, INSTANCE_RUNNING } from "../../state/phas
 import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
 import type { Responders } from "../responders/responders.ts";
-import { dataSetsOf, type ReplicatedDataSets } from "./data-sets.ts";
+import { type ReplicatedDataSets, replicatedDataSetsOf } from "./data-sets.ts";
 import { StorageDrainGate } from "./drain-gate.ts";
 import { ExternalVolumes } from "./external-volumes.ts";
 import { StorageGrayFailures } from "./gray-hosts.ts";
@@ -90,7 +90,7 @@ export class Volumes implements Mechanism {
     this.external = new ExternalVolumes(context);
     const { model, engine } = context;
     const { arrays, timers } = engine;
-    const sets = dataSetsOf(model);
+    const sets = replicatedDataSetsOf(model);
     const replicaCount = sets.setOf.length;
     this.sets = sets;
     this.setOfInstance = new Int32Array(model.instances.length).fill(NONE);

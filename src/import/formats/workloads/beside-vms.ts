@@ -17,7 +17,7 @@ import { type LauncherPodsByVm, recordVmQuotaAndBudgetObstacles } from "./launch
 import { replicaHostLossLimits, replicaHostsByVolume } from "./longhorn.ts";
 import type { Manifests } from "./manifests.ts";
 import { namespacedKeyOf, namespaceOf, type WorkloadNoteRecorder } from "./objects.ts";
-import { controllerOf, hasFinished, isPodOfVm } from "./pods.ts";
+import { controllerOf, hasPodFinished, isPodOfVm } from "./pods.ts";
 import { resolvePriority } from "./priorities.ts";
 import { podResourceRequest } from "./requests.ts";
 import type { ObjectIdentity, PodManifest } from "./schemas.ts";
@@ -72,7 +72,7 @@ function addRequests(cluster: InventoryCluster, pods: readonly PodManifest[]): L
   const { hosts, vms, facts } = cluster;
   const nodes = new Map(cluster.nodes?.map((node) => [node.name, node]));
   const checked: KubevirtCheckContext = { cluster, nodeOf: (host) => host && nodes.get(host.name) };
-  const bound = pods.filter((pod) => pod.spec?.nodeName && !hasFinished(pod));
+  const bound = pods.filter((pod) => pod.spec?.nodeName && !hasPodFinished(pod));
   const launchers = new Map<Vm, PodManifest>();
   if (bound.length === 0) return launchers;
   facts.missingInputs.delete("pods");

@@ -6,7 +6,7 @@ import {
   exactLabelRequirements,
   HOSTNAME_LABEL,
   type LabelRequirement,
-  matchesAnyTerm,
+  matchesAnyNodeSelectorTerm,
   meetsLabelRequirements,
 } from "../kubernetes-selectors.ts";
 import { isTemporaryStateTaint, type Toleration, tolerates } from "../kubernetes-taints.ts";
@@ -69,7 +69,7 @@ export function eligibleNodes(
     return among.filter(
       (node) =>
         meetsLabelRequirements(selector, labelsOfNode(node)) &&
-        (isOpen || matchesAnyTerm(kept, node.name, labelsOfNode(node))),
+        (isOpen || matchesAnyNodeSelectorTerm(kept, node.name, labelsOfNode(node))),
     );
   };
   // A pod that names its node bypasses the scheduler.
@@ -123,7 +123,7 @@ export function isNodePermitted(
       affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
     return (
       meetsLabelRequirements(exactLabelRequirements(nodeSelector), labels) &&
-      (terms.length === 0 || matchesAnyTerm(terms, node.name, labels))
+      (terms.length === 0 || matchesAnyNodeSelectorTerm(terms, node.name, labels))
     );
   };
   const isTolerated = (taint: NodeTaint): boolean =>

@@ -11,7 +11,7 @@ import { labelRequirementsOf, meetsLabelRequirements } from "../kubernetes-selec
 import { drainMethodOf } from "../kubevirt-checks.ts";
 import type { Manifests } from "./manifests.ts";
 import { namespacedKeyOf, namespaceOf } from "./objects.ts";
-import { isLivePod, isReady } from "./pods.ts";
+import { isLivePod, isPodReady } from "./pods.ts";
 import {
   isInQuotaScope,
   podQuotaUsage,
@@ -163,7 +163,7 @@ function disruptionsAllowedBy(budget: BudgetManifest, { pods, rawOf }: Manifests
   ]);
   if (typeof stated === "number") return stated;
   const ready = pods.filter(
-    (pod) => isReady(pod) && selectsLabels(budget, namespaceOf(pod.metadata), pod.metadata.labels),
+    (pod) => isPodReady(pod) && selectsLabels(budget, namespaceOf(pod.metadata), pod.metadata.labels),
   );
   // The budget can be evaluated only if its `minAvailable` is a count. Any other limit needs the replica
   // count of the pod's owner. A VM has no replica count, so such a budget allows no eviction.

@@ -7,10 +7,10 @@ import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import type { KubernetesNode } from "../../node.ts";
 import type { Manifests } from "./manifests.ts";
-import { IDENTITY_FIELDS, missingOrNull, optionalText } from "./schemas.ts";
+import { missingOrNull, NAME_AND_NAMESPACE_FIELDS, optionalText } from "./schemas.ts";
 
 const REPLICA = z.object({
-  metadata: z.object({ ...IDENTITY_FIELDS, deletionTimestamp: missingOrNull(z.unknown()) }),
+  metadata: z.object({ ...NAME_AND_NAMESPACE_FIELDS, deletionTimestamp: missingOrNull(z.unknown()) }),
   spec: z.object({
     volumeName: optionalText,
     nodeID: optionalText,

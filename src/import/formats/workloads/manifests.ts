@@ -16,20 +16,20 @@ import {
   type WorkloadNoteRecorder,
 } from "./objects.ts";
 import { OPERATOR_READERS } from "./operators/index.ts";
-import { ingressesOf, servicesOf, statefulSetOf } from "./operators/operator.ts";
+import { operatedIngressesOf, operatedServicesOf, operatedStatefulSetOf } from "./operators/operator.ts";
 import { noteUnreadSettings } from "./operators/unread-settings.ts";
 import {
   type BudgetManifest,
   CLAIM,
   type ClaimManifest,
   DISRUPTION_BUDGET,
+  PERSISTENT_VOLUME,
   POD,
   type PodManifest,
   PRIORITY_CLASS,
   type PriorityClassManifest,
   STORAGE_CLASS,
   type StorageClassManifest,
-  VOLUME,
   type VolumeManifest,
   WORKLOAD,
   type WorkloadManifest,
@@ -115,16 +115,16 @@ export function manifestsIn(listings: readonly ObjectListing[], notes: WorkloadN
     read,
     rawOf,
     listings,
-    operated: created.map(statefulSetOf),
-    services: withCreated(read("Service", SERVICE), created.flatMap(servicesOf)),
-    ingresses: withCreated(read("Ingress", INGRESS), created.flatMap(ingressesOf)),
+    operated: created.map(operatedStatefulSetOf),
+    services: withCreated(read("Service", SERVICE), created.flatMap(operatedServicesOf)),
+    ingresses: withCreated(read("Ingress", INGRESS), created.flatMap(operatedIngressesOf)),
     workloads: (["Deployment", "StatefulSet", "DaemonSet"] as const).flatMap((kind) =>
       read(kind, WORKLOAD).map((workload) => ({ ...workload, kind })),
     ),
     pods: read("Pod", POD),
     budgets: read("PodDisruptionBudget", DISRUPTION_BUDGET),
     claims: read("PersistentVolumeClaim", CLAIM),
-    volumes: read("PersistentVolume", VOLUME),
+    volumes: read("PersistentVolume", PERSISTENT_VOLUME),
     storageClasses: read("StorageClass", STORAGE_CLASS),
     priorityClasses: read("PriorityClass", PRIORITY_CLASS),
   };

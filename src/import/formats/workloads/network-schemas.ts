@@ -3,12 +3,12 @@
  * configurations.
  */
 import { z } from "zod";
-import { LENIENT_LABELS, optionalList } from "../kubernetes.ts";
+import { LENIENT_KUBERNETES_LABELS, optionalList } from "../kubernetes.ts";
 import { LABEL_SELECTOR } from "../kubernetes-selectors.ts";
 import {
-  IDENTITY_FIELDS,
   METADATA,
   missingOrNull,
+  NAME_AND_NAMESPACE_FIELDS,
   optionalText,
   portOrZero,
   textOrEmpty,
@@ -16,13 +16,13 @@ import {
 
 export const SERVICE = z.object({
   metadata: z.object({
-    ...IDENTITY_FIELDS,
+    ...NAME_AND_NAMESPACE_FIELDS,
     ownerReferences: z.array(z.unknown()).optional().catch(undefined),
   }),
   spec: missingOrNull(
     z.object({
       type: optionalText,
-      selector: LENIENT_LABELS,
+      selector: LENIENT_KUBERNETES_LABELS,
       ports: optionalList(
         z.object({
           name: textOrEmpty,
@@ -40,11 +40,11 @@ export const SERVICE = z.object({
 
 export const CONFIG_MAP = z.object({ metadata: METADATA, data: z.record(z.string(), textOrEmpty).catch({}) });
 
-export const INGRESS_CLASS_KEY = "kubernetes.io/ingress.class";
-export const DEFAULT_INGRESS_KEY = "ingressclass.kubernetes.io/is-default-class";
+export const INGRESS_CLASS_ANNOTATION = "kubernetes.io/ingress.class";
+export const DEFAULT_INGRESS_CLASS_ANNOTATION = "ingressclass.kubernetes.io/is-default-class";
 
 const ANNOTATED = z.object({
-  ...IDENTITY_FIELDS,
+  ...NAME_AND_NAMESPACE_FIELDS,
   annotations: missingOrNull(z.record(z.string(), z.union([z.boolean().transform(String), textOrEmpty]))),
 });
 const BACKEND = missingOrNull(
@@ -79,7 +79,11 @@ export const CONTROLLER_CLASS = z.object({
   ),
 });
 
-const TARGET = z.object({ ...IDENTITY_FIELDS, kind: optionalText, weight: missingOrNull(z.number()) });
+const TARGET = z.object({
+  ...NAME_AND_NAMESPACE_FIELDS,
+  kind: optionalText,
+  weight: missingOrNull(z.number()),
+});
 
 export const GATEWAY_ROUTE = z.object({
   metadata: METADATA,

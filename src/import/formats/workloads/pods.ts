@@ -96,13 +96,13 @@ export function isPodOfVm(pod: PodManifest): boolean {
   );
 }
 
-export function hasFinished({ status }: PodManifest): boolean {
+export function hasPodFinished({ status }: PodManifest): boolean {
   return /^(Succeeded|Failed)$/.test(status?.phase ?? "");
 }
 
 /** Returns true if the pod is neither terminating nor finished. A pending pod counts as live. */
 export function isLivePod(pod: PodManifest): boolean {
-  return !pod.metadata.deletionTimestamp && !hasFinished(pod);
+  return !pod.metadata.deletionTimestamp && !hasPodFinished(pod);
 }
 
 /** Returns the status of the pod's Ready condition, or undefined if the exports omit it. */
@@ -115,7 +115,7 @@ export function readinessOf({ status }: PodManifest): boolean | undefined {
  * Returns true if the pod is live, bound to a node and ready. A pod that is not pending counts as ready if
  * the exports omit its Ready condition.
  */
-export function isReady(pod: PodManifest): boolean {
+export function isPodReady(pod: PodManifest): boolean {
   return (
     isLivePod(pod) &&
     Boolean(pod.spec?.nodeName) &&

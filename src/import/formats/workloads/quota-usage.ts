@@ -5,7 +5,7 @@ import { z } from "zod";
 import { valueAt } from "../../../scenario/paths.ts";
 import { optionalList, RESOURCE_QUANTITY } from "../kubernetes.ts";
 import { meetsLabelRequirements } from "../kubernetes-selectors.ts";
-import { podLimit, podResourceRequest } from "./requests.ts";
+import { podResourceLimit, podResourceRequest } from "./requests.ts";
 import { METADATA, missingOrNull, type PodTemplateSpec } from "./schemas.ts";
 
 /** The schema of a map from resource names to quantities. A missing map becomes an empty one. */
@@ -38,7 +38,7 @@ export const QUOTA_TOLERANCE_FACTOR = 1 + 1e-9;
 export function podQuotaUsage(pod: PodTemplateSpec, resource: string): number {
   if (resource === "pods" || resource === "count/pods") return 1;
   const name = resource.replace(/^(requests|limits)\./, "");
-  return resource.startsWith("limits.") ? podLimit(pod, name) : podResourceRequest(pod, name);
+  return resource.startsWith("limits.") ? podResourceLimit(pod, name) : podResourceRequest(pod, name);
 }
 
 /** Returns whether `quota` counts a pod. `raw` is the unparsed pod or template. */

@@ -29,7 +29,7 @@ export function podResourceRequest(pod: PodTemplateSpec, resource: string): numb
  * Returns the effective limit of `pod` for `resource`, including the pod's overhead, or 0 if it states no
  * limit.
  */
-export function podLimit(pod: PodTemplateSpec, resource: string): number {
+export function podResourceLimit(pod: PodTemplateSpec, resource: string): number {
   const limit =
     pod.resources?.limits?.[resource] ?? peakOf(pod, ({ resources }) => resources?.limits?.[resource] ?? 0);
   return limit && limit + (pod.overhead?.[resource] ?? 0);

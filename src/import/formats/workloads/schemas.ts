@@ -5,7 +5,7 @@
  */
 
 import { z } from "zod";
-import { LENIENT_LABELS, optionalList, RESOURCE_QUANTITY } from "../kubernetes.ts";
+import { LENIENT_KUBERNETES_LABELS, optionalList, RESOURCE_QUANTITY } from "../kubernetes.ts";
 import { LABEL_SELECTOR, NODE_SELECTOR_TERM } from "../kubernetes-selectors.ts";
 import { TOLERATION } from "../kubernetes-taints.ts";
 
@@ -27,12 +27,12 @@ const POD_AMOUNT = missingOrNull(
   z.union([z.int32().min(0), z.string().regex(/^\d{1,9}%?$/, NOT_AN_AMOUNT)], NOT_AN_AMOUNT),
 );
 
-export const IDENTITY_FIELDS = {
+export const NAME_AND_NAMESPACE_FIELDS = {
   name: z.union([z.string(), z.number()], "expected a name").transform(String),
   namespace: optionalText,
 };
-export const METADATA = z.object(IDENTITY_FIELDS);
-export const LABELED_METADATA = z.object({ ...IDENTITY_FIELDS, labels: LENIENT_LABELS });
+export const METADATA = z.object(NAME_AND_NAMESPACE_FIELDS);
+export const LABELED_METADATA = z.object({ ...NAME_AND_NAMESPACE_FIELDS, labels: LENIENT_KUBERNETES_LABELS });
 
 const SIZE = missingOrNull(
   z
@@ -155,7 +155,7 @@ export const POD_SPEC = z.object({
   schedulerName: optionalText,
   hostNetwork: optionalBoolean,
   terminationGracePeriodSeconds: missingOrNull(z.coerce.number()).catch(undefined),
-  nodeSelector: LENIENT_LABELS,
+  nodeSelector: LENIENT_KUBERNETES_LABELS,
   affinity: missingOrNull(
     z.object({
       nodeAffinity: NODE_AFFINITY,
@@ -212,7 +212,10 @@ export const WORKLOAD = z.object({
   spec: z.object({
     replicas: optionalCount,
     selector: missingOrNull(LABEL_SELECTOR),
-    template: z.object({ metadata: missingOrNull(z.object({ labels: LENIENT_LABELS })), spec: POD_SPEC }),
+    template: z.object({
+      metadata: missingOrNull(z.object({ labels: LENIENT_KUBERNETES_LABELS })),
+      spec: POD_SPEC,
+    }),
     strategy: missingOrNull(
       z.object({
         type: missingOrNull(z.enum(["RollingUpdate", "Recreate"])),
@@ -233,8 +236,8 @@ export const WORKLOAD = z.object({
 
 export const POD = z.object({
   metadata: z.object({
-    ...IDENTITY_FIELDS,
-    labels: LENIENT_LABELS,
+    ...NAME_AND_NAMESPACE_FIELDS,
+    labels: LENIENT_KUBERNETES_LABELS,
     deletionTimestamp: missingOrNull(z.unknown()),
     ownerReferences: optionalList(
       z.object({ kind: optionalText, name: z.string(), controller: optionalBoolean }),
@@ -261,8 +264,8 @@ export const DISRUPTION_BUDGET = z.object({
 
 const present = missingOrNull(z.object({}));
 
-export const VOLUME = z.object({
-  metadata: z.object({ ...IDENTITY_FIELDS, labels: LENIENT_LABELS }),
+export const PERSISTENT_VOLUME = z.object({
+  metadata: z.object({ ...NAME_AND_NAMESPACE_FIELDS, labels: LENIENT_KUBERNETES_LABELS }),
   spec: z.object({
     accessModes: optionalList(z.string()),
     claimRef: missingOrNull(z.object({ name: optionalText, namespace: optionalText })),
@@ -274,12 +277,14 @@ export const VOLUME = z.object({
   }),
 });
 
-export const DEFAULT_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
+export const DEFAULT_STORAGE_CLASS_ANNOTATION = "storageclass.kubernetes.io/is-default-class";
 
 export const STORAGE_CLASS = z.object({
   metadata: z.object({
-    ...IDENTITY_FIELDS,
-    annotations: missingOrNull(z.object({ [DEFAULT_CLASS_ANNOTATION]: missingOrNull(z.coerce.string()) })),
+    ...NAME_AND_NAMESPACE_FIELDS,
+    annotations: missingOrNull(
+      z.object({ [DEFAULT_STORAGE_CLASS_ANNOTATION]: missingOrNull(z.coerce.string()) }),
+    ),
   }),
   provisioner: optionalText,
   parameters: missingOrNull(
@@ -300,7 +305,7 @@ export const PRIORITY_CLASS = z.object({
 export const AUTOSCALER = z.object({
   metadata: METADATA,
   spec: z.object({
-    scaleTargetRef: missingOrNull(z.object({ kind: optionalText, name: IDENTITY_FIELDS.name })),
+    scaleTargetRef: missingOrNull(z.object({ kind: optionalText, name: NAME_AND_NAMESPACE_FIELDS.name })),
     minReplicas: optionalCount,
     minReplicaCount: optionalCount,
   }),
@@ -312,7 +317,7 @@ export type PodTemplateSpec = z.infer<typeof POD_SPEC>;
 export type PodManifest = z.infer<typeof POD>;
 export type BudgetManifest = z.infer<typeof DISRUPTION_BUDGET>;
 export type ClaimManifest = z.infer<typeof CLAIM>;
-export type VolumeManifest = z.infer<typeof VOLUME>;
+export type VolumeManifest = z.infer<typeof PERSISTENT_VOLUME>;
 export type StorageClassManifest = z.infer<typeof STORAGE_CLASS>;
 export type PriorityClassManifest = z.infer<typeof PRIORITY_CLASS>;
 export type WorkloadManifest = z.infer<typeof WORKLOAD> & {

@@ -162,7 +162,7 @@ function imageNameOf({ image }: PodContainer): string {
  * Splits a container's command and arguments into shell commands, and each command into words. Paths are
  * reduced to their file names.
  */
-export function commandsOf({ command, args }: PodContainer): string[][] {
+export function shellCommandsOf({ command, args }: PodContainer): string[][] {
   return [...command, ...args]
     .join(" ")
     .split(/[;&|\n]/)
@@ -184,15 +184,15 @@ function startsStore(container: PodContainer): boolean {
   };
   return (
     softwareKindByName(image) === "store" ||
-    commandsOf(container).some(isStoreCommand) ||
-    [...commandsOf(container).flat(), ...container.env.map(({ value }) => value)].some((word) =>
+    shellCommandsOf(container).some(isStoreCommand) ||
+    [...shellCommandsOf(container).flat(), ...container.env.map(({ value }) => value)].some((word) =>
       EMBEDDED_STORE.test(word),
     )
   );
 }
 
 function runsScheduler(container: PodContainer): boolean {
-  const words = commandsOf(container).flat();
+  const words = shellCommandsOf(container).flat();
   // Options and addresses are skipped, because they can name a scheduler that runs elsewhere.
   const names = [imageNameOf(container), ...words.filter((word) => !/^-|=|:[/\d]/.test(word))];
   return (

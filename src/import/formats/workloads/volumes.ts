@@ -6,7 +6,7 @@ import type { InventoryVolume } from "../../applications.ts";
 import { maxOf } from "../../inventory.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { addNote } from "../../notes/add.ts";
-import { HOSTNAME_LABEL, matchesAnyTerm } from "../kubernetes-selectors.ts";
+import { HOSTNAME_LABEL, matchesAnyNodeSelectorTerm } from "../kubernetes-selectors.ts";
 import { labelsOfNode } from "./eligible-nodes.ts";
 import type { Manifests } from "./manifests.ts";
 import {
@@ -19,7 +19,7 @@ import {
 } from "./objects.ts";
 import {
   type ClaimManifest,
-  DEFAULT_CLASS_ANNOTATION,
+  DEFAULT_STORAGE_CLASS_ANNOTATION,
   type VolumeManifest,
   type WorkloadManifest,
 } from "./schemas.ts";
@@ -158,7 +158,7 @@ export class WorkloadStorageResolver {
     const className = claim?.spec?.storageClassName;
     const storageClass = this.#manifests.storageClasses.find(({ metadata }) =>
       className === undefined
-        ? metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === "true"
+        ? metadata.annotations?.[DEFAULT_STORAGE_CLASS_ANNOTATION] === "true"
         : metadata.name === className,
     );
     const driver = volume?.spec.csi?.driver ?? storageClass?.provisioner;
@@ -205,7 +205,9 @@ export class WorkloadStorageResolver {
       /kubernetes\.io\/zone$/.test(key) ? value.split("__") : [],
     );
     const zones = new Set([...valuesOf((key) => ZONE_KEY.test(key)), ...labeled]);
-    const matching = this.#nodes.filter((node) => matchesAnyTerm(terms, node.name, labelsOfNode(node)));
+    const matching = this.#nodes.filter((node) =>
+      matchesAnyNodeSelectorTerm(terms, node.name, labelsOfNode(node)),
+    );
     const nodes = matching.length > 0 ? matching : this.#nodes.filter(({ zone = "" }) => zones.has(zone));
     const hosts = valuesOf((key) => key === HOSTNAME_LABEL || key === "metadata.name" || NODE_KEY.test(key));
     const isLabel = (key: string): boolean =>

@@ -3,7 +3,7 @@
  * API was up. Static pods use the network of their host, so they also work on a node whose network plugin is
  * not ready.
  */
-import { isReady } from "../../formats/workloads/pods.ts";
+import { isPodReady } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { upAtExportPredicate } from "../working-services.ts";
 import type { LiveCluster } from "./live-cluster.ts";
@@ -21,7 +21,7 @@ export function assumeApiIsInitiallyUp(
   const { draft } = cluster;
   if (upAtExportPredicate(draft)({ kind: "service", index: api })) return;
   for (const [{ name, isNotReady }, node] of cluster.nodes) {
-    if (!isNotReady || !podsOn.get(name)?.every(isReady)) continue;
+    if (!isNotReady || !podsOn.get(name)?.every(isPodReady)) continue;
     // All hosts of this name are corrected, because the model has a KubeVirt node twice: as a node and as a
     // hypervisor.
     for (const [index, host] of draft.hosts.entries())

@@ -17,7 +17,7 @@ import {
 import { sanitizeForDisplay } from "../../files/table.ts";
 import { labelRequirementsOf, meetsLabelRequirements } from "../../formats/kubernetes-selectors.ts";
 import { namespacedKeyOf, namespaceOf, replicaCountOf } from "../../formats/workloads/objects.ts";
-import { controllerOf, isReady } from "../../formats/workloads/pods.ts";
+import { controllerOf, isPodReady } from "../../formats/workloads/pods.ts";
 import type { BudgetManifest, PodManifest } from "../../formats/workloads/schemas.ts";
 import {
   type LiveCluster,
@@ -93,8 +93,8 @@ function addBudget(
   const failure = syncFailureOf(selection, status);
   const stated = isCurrent && Number(status.expectedPods) > 0 ? Number(status.desiredHealthy) : Number.NaN;
   const desired =
-    (Number.isNaN(stated) ? desiredOf(cluster, selection) : stated) - others.filter(isReady).length;
-  const ready = pods.filter(({ pod }) => isReady(pod)).length;
+    (Number.isNaN(stated) ? desiredOf(cluster, selection) : stated) - others.filter(isPodReady).length;
+  const ready = pods.filter(({ pod }) => isPodReady(pod)).length;
   // The API server decides by the budget's status alone, so the status takes precedence if it allows fewer
   // evictions than the number of ready pods would.
   const allowed = isCurrent ? Number(status.disruptionsAllowed ?? Infinity) : 0;

@@ -24,7 +24,7 @@ import { checkRevisions } from "./revisions.ts";
 import { joinRookServices } from "./rook.ts";
 import { addReportedServices } from "./services.ts";
 import { addPodStartDurations } from "./start-times.ts";
-import { addStaticPodServices, addStaticPods } from "./static-pods.ts";
+import { addStaticPodLiveState, addStaticPodServices } from "./static-pods.ts";
 import { addPodStopDurations } from "./stop-times.ts";
 import { addWorkloadLiveState } from "./workloads.ts";
 
@@ -44,7 +44,7 @@ export function addKubernetesLiveState(
     addWorkloadLiveState(cluster, workload, running[workload.id], replicas, limitRanges);
   }
   addNodeLiveState(cluster);
-  addStaticPods(cluster);
+  addStaticPodLiveState(cluster);
   addStaticPodServices(cluster);
   addPodStopDurations(cluster);
   addPodStartDurations(cluster);

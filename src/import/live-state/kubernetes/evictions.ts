@@ -9,7 +9,7 @@ import {
 } from "../../formats/kubernetes-selectors.ts";
 import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
 import { type RequiredWebhook, requiredWebhooks } from "../../formats/workloads/paths/webhooks.ts";
-import { hasFinished, isReady } from "../../formats/workloads/pods.ts";
+import { hasPodFinished, isPodReady } from "../../formats/workloads/pods.ts";
 import type { ObjectIdentity, PodLabels, PodManifest } from "../../formats/workloads/schemas.ts";
 import { NO_EVICTION_BUDGET } from "./budgets.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
@@ -43,7 +43,7 @@ function checkFinalizers(cluster: LiveCluster, pod: PodManifest, live: LivePod |
     : `The finished pod ${namespacedKeyOf(pod.metadata)}`;
   const text = `${subject} has the finalizer ${sanitizeForDisplay(trimmedTextOrEmpty(finalizer))}, and the drain waits until a controller removes it.`;
   if (live) cluster.doubt([live], "evictions", text, MAY_BLOCK);
-  else if (hasFinished(pod))
+  else if (hasPodFinished(pod))
     cluster.draft.gaps.push({ text, check: "evictions", hosts: [host], ...MAY_BLOCK });
 }
 
@@ -52,7 +52,7 @@ function checkWebhook(cluster: LiveCluster, webhook: RequiredWebhook): void {
   const pods = guardedBy(cluster, webhook);
   if (pods.length === 0 || clientConfig?.service === undefined) return;
   const servers = serversOf(cluster, clientConfig.service);
-  const ready = servers.filter(({ pod }) => isReady(pod));
+  const ready = servers.filter(({ pod }) => isPodReady(pod));
   // The expressions of `matchConditions` are not evaluated, so it is unknown whether an eviction calls a
   // webhook that has any.
   const isConditional = matchConditions.length > 0;

@@ -5,7 +5,7 @@ import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import { valueAt } from "../../../scenario/paths.ts";
 import { arrayOrEmpty } from "../../../text/json/values.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
-import { commandsOf } from "../../formats/workloads/software.ts";
+import { shellCommandsOf } from "../../formats/workloads/software.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
 const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
@@ -26,7 +26,7 @@ export function assumeStackedEtcd(
     ...arrayOrEmpty(valueAt(raw, ["status", "addresses"])).map((each) => valueAt(each, ["address"])),
   ]);
   const members = apiServers
-    .flatMap(({ spec }) => spec?.containers.flatMap(commandsOf).flat() ?? [])
+    .flatMap(({ spec }) => spec?.containers.flatMap(shellCommandsOf).flat() ?? [])
     .filter((word) => word.startsWith("--etcd-servers="));
   const isNamed = (address: unknown): boolean => members.some((urls) => urls.includes(`//${address}:`));
   if (apiServers.length === 0 || [...LOOPBACK, ...ofNodes].some(isNamed)) return;

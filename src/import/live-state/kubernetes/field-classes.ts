@@ -6,7 +6,7 @@ import type { JsonFields } from "../../../text/json/values.ts";
 import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 
 /** A field that makes a verdict unknown if it is set. */
-export interface VerdictBlockingField {
+export interface UnsimulatedField {
   /** The words that follow the workload's name in the message, such as "has a custom scheduler". */
   readonly messageSuffix: string;
   /** Returns false for the values that change nothing. `owner` is the object that has the field. */
@@ -29,7 +29,7 @@ export interface FieldClassification {
    * reason applies.
    */
   readonly harmless?: Readonly<Record<string, string>>;
-  readonly undecided?: Readonly<Record<string, VerdictBlockingField>>;
+  readonly undecided?: Readonly<Record<string, UnsimulatedField>>;
 }
 
 const INSIDE = "It configures the program inside the pod, on any node alike.";

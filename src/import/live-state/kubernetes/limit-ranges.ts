@@ -5,7 +5,7 @@ import { optionalList } from "../../formats/kubernetes.ts";
 import type { Manifests } from "../../formats/workloads/manifests.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
 import { RESOURCE_AMOUNTS } from "../../formats/workloads/quota-usage.ts";
-import { podLimit, podResourceRequest } from "../../formats/workloads/requests.ts";
+import { podResourceLimit, podResourceRequest } from "../../formats/workloads/requests.ts";
 import { METADATA, optionalText, type PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
@@ -21,7 +21,7 @@ const LIMIT_RANGE = z.object({ metadata: METADATA, spec: z.object({ limits: opti
 
 type LimitRangeManifest = z.infer<typeof LIMIT_RANGE>;
 export type LimitRangesByNamespace = ReadonlyMap<string, readonly LimitRangeManifest[]>;
-export type ContainerSize = Record<"requests" | "limits", Partial<Record<string, number>>>;
+export type ContainerRequestsAndLimits = Record<"requests" | "limits", Partial<Record<string, number>>>;
 
 export function limitRangesOf({ read }: Manifests): LimitRangesByNamespace {
   return new Map(groupByKey(read("LimitRange", LIMIT_RANGE), ({ metadata }) => namespaceOf(metadata)));
@@ -31,7 +31,7 @@ export function limitRangesOf({ read }: Manifests): LimitRangesByNamespace {
  * Returns the default requests and limits for a container that states none. As in the API server, a missing
  * default limit falls back to `max`, and a missing default request to the default limit and then to `min`.
  */
-export function defaultContainerResources(ranges: readonly LimitRangeManifest[]): ContainerSize {
+export function defaultContainerResources(ranges: readonly LimitRangeManifest[]): ContainerRequestsAndLimits {
   const items = ranges.flatMap(({ spec }) => spec.limits).filter(({ type }) => type === "Container");
   return {
     limits: Object.assign({}, ...items.map((item) => ({ ...item.max, ...item.default }))),
@@ -65,7 +65,7 @@ function violationOf(pod: PodTemplateSpec, limit: LimitItem): string | undefined
       ? names.map((name) => ({
           name,
           request: podResourceRequest(pod, name) || undefined,
-          ceiling: podLimit(pod, name) || undefined,
+          ceiling: podResourceLimit(pod, name) || undefined,
         }))
       : (limit.type === "Container" ? [...pod.containers, ...pod.initContainers] : []).flatMap(
           ({ resources }) =>

@@ -6,7 +6,7 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 import { labelsOfNode } from "../../formats/workloads/eligible-nodes.ts";
 import { mainImageOf, namespacedKeyOf } from "../../formats/workloads/objects.ts";
-import { controllerOf, hasFinished, isPodOfVm } from "../../formats/workloads/pods.ts";
+import { controllerOf, hasPodFinished, isPodOfVm } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { KubernetesNode } from "../../node.ts";
 import { attachLimitsOf } from "./claims.ts";
@@ -29,7 +29,7 @@ export function addNodeLiveState(cluster: LiveCluster): void {
     pods.map(({ pod, replica }) => [pod, requestsOfReplicaSize(draft.model.instances[replica].variant)]),
   );
   const resources = new Set([...modeled.values()].flatMap((requests) => [...requests.keys()]));
-  const unfinished = manifests.pods.filter((pod) => !hasFinished(pod));
+  const unfinished = manifests.pods.filter((pod) => !hasPodFinished(pod));
   const podsOn = new Map(groupByKey(unfinished, ({ spec }) => spec?.nodeName));
   const attachLimits = attachLimitsOf(manifests);
   for (const [node, host] of cluster.nodes) {

@@ -7,7 +7,7 @@ import { arrayOrEmpty, objectOrEmpty, trimmedTextOrEmpty } from "../../../text/j
 import { sanitizeForDisplay } from "../../files/table.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
-import { isReady } from "../../formats/workloads/pods.ts";
+import { isPodReady } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
@@ -66,9 +66,9 @@ export function checkRevisions(cluster: LiveCluster): void {
   for (const [workload, same] of groupByKey(cluster.movablePods, ({ workload }) => workload)) {
     checkController(cluster, same);
     const running = { workload, pods: same.map(({ pod }) => pod) };
-    for (const live of same.filter(({ pod }) => isReady(pod))) {
+    for (const live of same.filter(({ pod }) => isPodReady(pod))) {
       const { change } = nextRevisionOf(cluster, live.pod, running);
-      if (change === undefined || change.pods.some(isReady)) continue;
+      if (change === undefined || change.pods.some(isPodReady)) continue;
       const gets = `gets a successor of the revision ${change.name}`;
       const reason = change.pods
         .map((pod) => waitingReasonOf(cluster, pod))

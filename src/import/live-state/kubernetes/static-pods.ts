@@ -7,7 +7,7 @@ import { transitiveDependencies } from "../../../model/structure/terms.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { exactLabelRequirements, meetsLabelRequirements } from "../../formats/kubernetes-selectors.ts";
 import { namespacedKeyOf, namespaceOf } from "../../formats/workloads/objects.ts";
-import { controllerOf, hasFinished, isReady, readinessOf } from "../../formats/workloads/pods.ts";
+import { controllerOf, hasPodFinished, isPodReady, readinessOf } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import { carriesRequests } from "../../formats/workloads/software.ts";
 import type { KubernetesNode } from "../../node.ts";
@@ -23,7 +23,7 @@ const VITAL = /^(openshift-)?kube-(apiserver|controller-manager|scheduler|vip)$/
 /** The static pods of one program, such as etcd, keyed by node name. */
 type StaticPods = ReadonlyMap<string | undefined, PodManifest>;
 
-export function addStaticPods(cluster: LiveCluster): void {
+export function addStaticPodLiveState(cluster: LiveCluster): void {
   const { draft, index } = cluster;
   const { management } = draft.model.clusters[index];
   if (management < 0) return;
@@ -48,7 +48,7 @@ export function addStaticPods(cluster: LiveCluster): void {
     const byNode = new Map(same.map((pod) => [pod.spec?.nodeName, pod]));
     if (ETCD.test(name)) addMembers(cluster, management, byNode);
     else addProgram(cluster, management, name, byNode);
-    for (const pod of same.filter((each) => isReady(each) && readinessOf(each) === undefined))
+    for (const pod of same.filter((each) => isPodReady(each) && readinessOf(each) === undefined))
       draft.gaps.push({
         text: `The exports do not say whether ${namespacedKeyOf(pod.metadata)} is ready.`,
         check: "quorum",
@@ -68,8 +68,8 @@ export function addStaticPodServices(cluster: LiveCluster): void {
   const isStatic = (pod: PodManifest): boolean =>
     controllerOf(pod)?.kind === "Node" && workers.has(pod.spec?.nodeName ?? "");
   const podsIn = new Map(
-    groupByKey(manifests.pods.filter(isReady), ({ metadata }) => namespaceOf(metadata)).filter(([, same]) =>
-      same.some(isStatic),
+    groupByKey(manifests.pods.filter(isPodReady), ({ metadata }) => namespaceOf(metadata)).filter(
+      ([, same]) => same.some(isStatic),
     ),
   );
   for (const { metadata, spec } of manifests.services.filter(carriesRequests)) {
@@ -91,7 +91,7 @@ export function addStaticPodServices(cluster: LiveCluster): void {
  * failed.
  */
 function isInstaller(pod: PodManifest): boolean {
-  return hasFinished(pod) && pod.status?.phase === "Succeeded" && !/^(etcd|kube)-/.test(pod.metadata.name);
+  return hasPodFinished(pod) && pod.status?.phase === "Succeeded" && !/^(etcd|kube)-/.test(pod.metadata.name);
 }
 
 /** Adds a component that stands for a broken static pod and is down from the start, and returns it. */
@@ -136,7 +136,7 @@ function addMembers(cluster: LiveCluster, api: number, pods: StaticPods): void {
     const members = model.quorums[index].members.map((member) => {
       const node = nodeOf(cluster, member);
       const pod = pods.get(node?.name);
-      if (node === undefined || isDown(cluster, node) || (pod && isReady(pod))) return member;
+      if (node === undefined || isDown(cluster, node) || (pod && isPodReady(pod))) return member;
       return brokenPart(
         cluster,
         pod
@@ -158,7 +158,7 @@ function addProgram(cluster: LiveCluster, api: number, name: string, pods: Stati
     ({ role }) => role === "control-plane" || role === "api-server",
   );
   const isWorking = (node: KubernetesNode): boolean =>
-    isDown(cluster, node) || isReady(pods.get(node.name) as PodManifest);
+    isDown(cluster, node) || isPodReady(pods.get(node.name) as PodManifest);
   if (servers.every((node) => pods.has(node.name) && isWorking(node))) return;
   const parts = [...cluster.nodes].flatMap(([node, host]): ComponentRef | [] => {
     const pod = pods.get(node.name);

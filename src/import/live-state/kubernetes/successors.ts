@@ -8,7 +8,7 @@ import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { namespaceOf } from "../../formats/workloads/objects.ts";
 import type { PodManifest, PodTemplateSpec } from "../../formats/workloads/schemas.ts";
 import {
-  type ContainerSize,
+  type ContainerRequestsAndLimits,
   defaultContainerResources,
   type LimitRangesByNamespace,
 } from "./limit-ranges.ts";
@@ -71,15 +71,15 @@ function isResized(raw: unknown): boolean {
 function sizeAfterAdmission(
   live: PodContainer,
   written: PodContainer | undefined,
-  defaults: ContainerSize,
+  defaults: ContainerRequestsAndLimits,
   wasResized: boolean,
-): ContainerSize {
+): ContainerRequestsAndLimits {
   const [current, asked] = [live, written ?? live].map(({ resources }) => ({
     limits: { ...resources?.limits },
     // If a container has a limit but no request, the API server uses the limit as the request.
     requests: { ...definedIn(resources?.limits), ...definedIn(resources?.requests) },
   }));
-  const amountsOf = (kind: keyof ContainerSize): ContainerSize["requests"] => {
+  const amountsOf = (kind: keyof ContainerRequestsAndLimits): ContainerRequestsAndLimits["requests"] => {
     const names = Object.keys({ ...current[kind], ...asked[kind], ...defaults[kind] });
     const amountOf = (name: string): number | undefined => {
       const [now, amount] = [current[kind][name], asked[kind][name]];
@@ -91,6 +91,8 @@ function sizeAfterAdmission(
   return { requests: amountsOf("requests"), limits: amountsOf("limits") };
 }
 
-function definedIn(amounts: ContainerSize["requests"] = {}): ContainerSize["requests"] {
+function definedIn(
+  amounts: ContainerRequestsAndLimits["requests"] = {},
+): ContainerRequestsAndLimits["requests"] {
   return Object.fromEntries(Object.entries(amounts).filter(([, amount]) => amount !== undefined));
 }

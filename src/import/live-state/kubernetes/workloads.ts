@@ -11,7 +11,7 @@ import type { InventoryWorkload } from "../../applications.ts";
 import type { RunningWorkload } from "../../formats/workloads/controllers.ts";
 import { isNodePermitted } from "../../formats/workloads/eligible-nodes.ts";
 import { namespacedKeyOf, podLabelsOf } from "../../formats/workloads/objects.ts";
-import { controllerOf, isReady, podsOfReplicas } from "../../formats/workloads/pods.ts";
+import { controllerOf, isPodReady, podsOfReplicas } from "../../formats/workloads/pods.ts";
 import type { PodManifest } from "../../formats/workloads/schemas.ts";
 import type { LimitRangesByNamespace } from "./limit-ranges.ts";
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
@@ -155,5 +155,5 @@ function emptyDirOf(
 function stateOf(pod: PodManifest, node: number | undefined): SiteInstance["state"] {
   if (node === undefined) return "pending";
   if (pod.status?.phase === "Pending") return "unstarted";
-  return isReady(pod) ? undefined : "unready";
+  return isPodReady(pod) ? undefined : "unready";
 }

@@ -49,7 +49,7 @@ export const AVAILABILITY_METRICS = {
   },
 } satisfies ServiceMetricCatalog;
 
-export const INFRASTRUCTURE_METRICS = {
+export const INFRASTRUCTURE_ONLY_METRICS = {
   availability_infrastructure: {
     unit: "1",
     label: "infrastructure-only availability",

@@ -45,7 +45,7 @@ export function errorBudgetOf({ availability = 0, window = YEAR, hours }: ErrorB
  * Returns a `SloBreachFinder` for the windows of `slo` in a replication with `observed` seconds of observed
  * time.
  */
-export function sloWindowsInReplication(slo: ErrorBudgetSlo, observed: number): SloBreachFinder {
+export function sloBreachFinderOf(slo: ErrorBudgetSlo, observed: number): SloBreachFinder {
   const budget = slo.availability === undefined ? 2 * YEAR : errorBudgetOf(slo);
   return new SloBreachFinder(
     { length: slo.window ?? YEAR, isRolling: slo.isRolling === true, budget },
@@ -72,7 +72,7 @@ export function breachSharesByReplication(
   return estimateBreachShares(
     sloDowntimeSpansByReplication(outages, slo),
     groups,
-    sloWindowsInReplication(slo, observed),
+    sloBreachFinderOf(slo, observed),
     uniform,
     synthesisEffort,
   );
@@ -87,7 +87,7 @@ export function breachChances(
   slo: ErrorBudgetSlo,
   options: ConfidenceIntervalOptions,
 ): { readonly window?: Interval; readonly year?: Interval } {
-  const { count, years } = sloWindowsInReplication(slo, accumulator.observed);
+  const { count, years } = sloBreachFinderOf(slo, accumulator.observed);
   if (count === 0 || accumulator.outages.replications === 0) return {};
   const unforced = unforcedYearsIfPoolingUnsafe(accumulator, options.uncertainty);
   const shares = breachSharesByReplication(accumulator, slo, options.uncertainty);

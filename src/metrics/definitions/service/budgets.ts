@@ -7,7 +7,7 @@ import { PLANNED_CAUSES } from "../../../model/causes/planned-work.ts";
 import { shareOfWeek } from "../../../model/hours.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
-import { formatSloWithOwnBudget } from "../../../text/format/objective.ts";
+import { formatErrorBudgetSlo } from "../../../text/format/objective.ts";
 import {
   type SloDowntimeAccumulator,
   sloDowntimeSpansByReplication,
@@ -15,7 +15,7 @@ import {
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { type ConfidenceIntervalOptions, estimateShareOfTime } from "../estimators.ts";
 import { type MetricFamilyValue, valueWithoutInterval } from "../metric.ts";
-import { breachChances, errorBudgetOf, sloWindowsInReplication } from "./breach-chances.ts";
+import { breachChances, errorBudgetOf, sloBreachFinderOf } from "./breach-chances.ts";
 import { lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
 import type { ErrorBudgetEstimates, ServiceEstimatorInput, ServiceMetricFamilies } from "./source.ts";
 import { widenedForUnseenFailures } from "./unseen-failures.ts";
@@ -130,7 +130,7 @@ export function estimateErrorBudgets(
         windowBreach: slo.window === undefined ? undefined : chances.window,
         yearBreach: chances.year,
       };
-      return [formatSloWithOwnBudget(slo), estimates];
+      return [formatErrorBudgetSlo(slo), estimates];
     }),
   );
 }
@@ -174,7 +174,7 @@ export function worstWindowDowntimeShares(
   { outages, observed }: ServiceAccumulator,
   { slo }: SloDowntimeAccumulator,
 ): Float64Array {
-  const windows = sloWindowsInReplication(slo, observed);
+  const windows = sloBreachFinderOf(slo, observed);
   const covered = windows.length * shareOfWeek(slo.hours);
   return Float64Array.from(
     sloDowntimeSpansByReplication(outages, slo),

@@ -3,7 +3,10 @@
  * that rare failures do after their importance-sampling branches have ended.
  */
 
-import { type LastingEffect, replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
+import {
+  type LastingEffect,
+  replicationsToSampleEffect,
+} from "../../../engine/rare-events/lasting-effects.ts";
 import { NEGLIGIBLE_EFFECT_FRACTION } from "../../../engine/rare-events/tuning.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
@@ -38,7 +41,7 @@ export function undersampledLastingEffects(accumulator: ServiceAccumulator): Las
     observed * momentsOf(accumulator[`${measure}Shares`].values()).mean;
   return lastingEffects.filter(
     (effect) =>
-      replications < replicationsToSample(effect) &&
+      replications < replicationsToSampleEffect(effect) &&
       (effect.measure === "overlaps" ||
         Math.abs(effect.failures * effect.seconds) > NEGLIGIBLE_EFFECT_FRACTION * meanOf(effect.measure)),
   );
@@ -88,7 +91,7 @@ export function widenedByMargins(
 }
 
 /** Returns whether `interval` was widened for a lasting effect or for unseen failures. */
-export function isWidenedForLastingEffects(interval: Interval): boolean {
+export function isWidenedForUnsampledHarm(interval: Interval): boolean {
   return hasQualifier(interval, "lasting effect") || isWidenedForUnseenFailures(interval);
 }
 

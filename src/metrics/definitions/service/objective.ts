@@ -3,7 +3,7 @@
  * budget.
  */
 
-import { replicationsToSample } from "../../../engine/rare-events/lasting-effects.ts";
+import { replicationsToSampleEffect } from "../../../engine/rare-events/lasting-effects.ts";
 import { explicitLongRunTarget } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
@@ -163,7 +163,7 @@ export const SLO_METRICS = {
         Math.max(
           number,
           REPLICATIONS_TO_DECIDE_MIN,
-          ...effects.map(replicationsToSample),
+          ...effects.map(replicationsToSampleEffect),
           ...unseen.map(replicationsToSampleFailure),
         ),
         accumulator.replications,

@@ -16,7 +16,7 @@ import { PeriodDowntimeEstimator } from "../../../statistics/periods.ts";
 import { wilsonInterval } from "../../../statistics/proportion.ts";
 import { interpolatedQuantile } from "../../../statistics/quantile-interval.ts";
 import {
-  NO_UNCERTAINTY,
+  NO_PARAMETER_UNCERTAINTY,
   type ParameterUncertaintyEstimator,
 } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
 import { UncertainPeriodDowntimeEstimator } from "../../../statistics/uncertainty/uncertain-periods.ts";
@@ -79,7 +79,7 @@ const SHOWN_RATIO = 1.02;
 export function annualDowntimeEstimators(
   accumulator: ServiceAccumulator,
   confidence: number,
-  uncertainty = NO_UNCERTAINTY,
+  uncertainty = NO_PARAMETER_UNCERTAINTY,
 ): PeriodDowntimeEstimators | undefined {
   if (accumulator.yearly.years === 0) return undefined;
   const years =
@@ -119,7 +119,7 @@ export function shareOfReplicationsDownAtMost(
   accumulator: ServiceAccumulator,
   downtime: number,
   confidence: number,
-  uncertainty = NO_UNCERTAINTY,
+  uncertainty = NO_PARAMETER_UNCERTAINTY,
 ) {
   if (accumulator.hasBranches || !uncertainty.isNone)
     return synthesizedPeriods(accumulator, accumulator.observed, confidence, uncertainty).upTo(downtime);

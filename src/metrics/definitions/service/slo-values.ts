@@ -1,9 +1,9 @@
 /** Expresses any SLO as one value per replication, for selection procedures and paired differences. */
 
-import { NO_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
-import { formatRecoverySlo, formatSloWithOwnBudget } from "../../../text/format/objective.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import { formatErrorBudgetSlo, formatRecoverySlo } from "../../../text/format/objective.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
-import { breachSharesByReplication, sloWindowsInReplication } from "./breach-chances.ts";
+import { breachSharesByReplication, sloBreachFinderOf } from "./breach-chances.ts";
 import { worstWindowDowntimeShares } from "./budgets.ts";
 import { exceedancePseudoValues } from "./exceedance-chance.ts";
 import { fallbackUnforcedExceedances, unforcedYearsIfPoolingUnsafe } from "./pooling.ts";
@@ -21,7 +21,7 @@ import type { Slo } from "./thresholds.ts";
 export function sloMeasureByReplication(
   accumulator: ServiceAccumulator,
   slo: Slo,
-  uncertainty = NO_UNCERTAINTY,
+  uncertainty = NO_PARAMETER_UNCERTAINTY,
 ): Float64Array {
   const { measure, budget } = slo;
   const index = accumulator.recovery.findIndex((candidate) => formatRecoverySlo(candidate.slo) === slo.words);
@@ -36,7 +36,7 @@ export function sloMeasureByReplication(
   if (measure === "degraded") return accumulator.degradedShares.values();
   if (measure !== "downtime") {
     const definition = budget ?? { availability: slo.availability, longest: slo.longest };
-    const { count, years } = sloWindowsInReplication(definition, accumulator.observed);
+    const { count, years } = sloBreachFinderOf(definition, accumulator.observed);
     if ((measure === "years" ? years : count) === 0) return new Float64Array(0);
     return breachSharesByReplication(
       unforcedYearsIfPoolingUnsafe(accumulator, uncertainty) ?? accumulator,
@@ -45,9 +45,7 @@ export function sloMeasureByReplication(
     )[measure];
   }
   if (budget === undefined) return accumulator.downtimeShares.values();
-  const counted = accumulator.counted.find(
-    (candidate) => formatSloWithOwnBudget(candidate.slo) === slo.words,
-  );
+  const counted = accumulator.counted.find((candidate) => formatErrorBudgetSlo(candidate.slo) === slo.words);
   if (counted === undefined) throw new RangeError(`the SLO ${slo.words} is not recorded`);
   return budget.isScripted ? worstWindowDowntimeShares(accumulator, counted) : counted.shares.values();
 }

@@ -10,11 +10,7 @@ import {
 import type { Interval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
 import { formatExactPercent } from "../../../text/format/format.ts";
-import {
-  formatAnnualSlo,
-  formatRecoverySlo,
-  formatSloWithOwnBudget,
-} from "../../../text/format/objective.ts";
+import { formatAnnualSlo, formatErrorBudgetSlo, formatRecoverySlo } from "../../../text/format/objective.ts";
 import type { MetricFamilyValue, MetricFamilyValuesOf } from "../metric.ts";
 import { type ERROR_BUDGET_METRICS, extractErrorBudgetEstimates } from "./budgets.ts";
 import { estimateDegradedTimeShare } from "./degraded.ts";
@@ -72,7 +68,7 @@ export const SLO_METRIC_FAMILIES = {
         return value === undefined ? [] : { of: describeObjective(objective), value };
       }),
       ...(source.budgets ?? []).flatMap((slo) => {
-        const of = formatSloWithOwnBudget(slo);
+        const of = formatErrorBudgetSlo(slo);
         const breach = slo.years === undefined ? undefined : source.budgetEstimates.get(of)?.yearBreach;
         return breach === undefined ? [] : { of, value: complementInterval(breach) };
       }),
@@ -126,7 +122,7 @@ function budgetSlo(budget: ErrorBudgetSlo): Slo {
     ...(availability !== undefined && { availability }),
     ...(longest !== undefined && { longest }),
     ...(years !== undefined && { years }),
-    words: formatSloWithOwnBudget(budget),
+    words: formatErrorBudgetSlo(budget),
     measure: years !== undefined ? "years" : windows !== undefined ? "windows" : "downtime",
     limit: 1 - (years ?? windows ?? availability ?? 0),
     budget,

@@ -3,7 +3,7 @@
 import { serviceUpImplicationTest } from "../../../model/structure/service-implication.ts";
 import { unavailabilityInterval } from "../../../statistics/availability.ts";
 import type { Interval } from "../../../statistics/interval.ts";
-import { NO_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { RunAccumulator } from "../../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import type { ModelForServiceEstimates } from "../../accumulators/service-accumulators.ts";
@@ -23,7 +23,7 @@ export function estimateUnavailabilities(
   numbers: readonly number[],
   accumulatorOf: (service: number) => ServiceAccumulator,
   confidence: number,
-  uncertainty = NO_UNCERTAINTY,
+  uncertainty = NO_PARAMETER_UNCERTAINTY,
 ): Interval[] {
   const needsLess = serviceUpImplicationTest(services);
   const estimates = numbers.map((service) => ({

@@ -12,7 +12,7 @@ import { HOUR, YEAR } from "../../../text/units.ts";
 import { lastingEffectMargins, widenedByMargins } from "./lasting-margins.ts";
 import type { ServiceEstimatorInput, ServiceMetricCatalog } from "./source.ts";
 
-export const YEARLY_METRICS = {
+export const YEARLY_DOWNTIME_METRICS = {
   availability_median_year: {
     unit: "1",
     label: "median downtime per year",

@@ -3,7 +3,7 @@
  * do not affect them.
  */
 import { availabilitySloWithVerdict } from "../../../metrics/definitions/service/objective.ts";
-import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
+import { undecidedVerdictLabel } from "../../../metrics/estimates/verdict-reason.ts";
 import {
   flooredAvailability,
   isBelowDowntimeFloor,
@@ -107,7 +107,7 @@ function Downtime({ name, share, scaleMax, objective }: DowntimeProps) {
     isBelowDowntimeFloor(objective),
   );
   const verdict = availabilitySloWithVerdict(objective, complementInterval(share))?.verdict;
-  const reason = undecidedLabel(share.observations);
+  const reason = undecidedVerdictLabel(share.observations);
   return (
     <p class="downtime">
       <span>{name}</span>

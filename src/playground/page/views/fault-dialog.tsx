@@ -6,7 +6,7 @@ import { signal } from "@preact/signals";
 import type { UserAction } from "../../../analysis/interactive/injected-faults.ts";
 import { conditionOf } from "../../../model/moment.ts";
 import { instancesByHostOf } from "../../../report/topology/host.tsx";
-import { CONDITION_TEXT } from "../../../report/topology/part.tsx";
+import { COMPONENT_CONDITION_TEXT } from "../../../report/topology/part.tsx";
 import { primaryOf } from "../../../report/topology/plan.ts";
 import { formatDuration } from "../../../text/format/format.ts";
 import { DAY, parseNumberWithUnit } from "../../../text/units.ts";
@@ -51,7 +51,7 @@ export function FaultDialog({ site, part, choose }: FaultDialogProps) {
     <Dialog title={names[part]} onClose={() => choose(undefined)}>
       <p class="quiet">
         {[describe(site, part), ...rolesOf(site, part)].join(", ")}. State:{" "}
-        {CONDITION_TEXT[condition] || "up"}.
+        {COMPONENT_CONDITION_TEXT[condition] || "up"}.
       </p>
       {isOver ? (
         <p>The timeline ends here. Go back in time to inject a failure.</p>

@@ -5,11 +5,11 @@
 import { useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import type { Moment } from "../../../model/moment.ts";
+import type { SiteMoment } from "../../../model/moment.ts";
 import type { TopologyBox } from "../../../report/topology/boxes.ts";
 import { TopologyPicture } from "../../../report/topology/picture.tsx";
 import { componentAndItsDependencies } from "../../margin.ts";
-import { moveFocus } from "../keys.ts";
+import { moveFocusByArrowKey } from "../keys.ts";
 import { clock } from "../state/session.ts";
 import type { DisplayedSimulation } from "../state/site.ts";
 import { comparisonLabelOf } from "./choosers.tsx";
@@ -57,7 +57,7 @@ export function LiveTopology({
         tabIndex={0}
         aria-label={`Topology of ${comparisonLabelOf(site)}. Use the arrow keys to move between components.`}
         onClick={choose}
-        onKeyDown={moveFocus}
+        onKeyDown={moveFocusByArrowKey}
       >
         <TopologyPicture
           view={{ plan, moment, blastRadii: site.blastRadii.value, live: { unfolded, toggle, needed } }}
@@ -86,7 +86,11 @@ const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
  * A hook that animates instances moving to new hosts, by measuring their positions before and after each
  * render.
  */
-function useMoveAnimations(stage: RefObject<HTMLElement | null>, { hosts }: Moment, isWanted: boolean): void {
+function useMoveAnimations(
+  stage: RefObject<HTMLElement | null>,
+  { hosts }: SiteMoment,
+  isWanted: boolean,
+): void {
   const before = useRef(hosts);
   const isAnimated = isWanted && !REDUCED_MOTION.matches && clock.rate.peek() < RATE_MAX;
   const moved = isAnimated ? [...hosts.keys()].filter((part) => hosts[part] !== before.current[part]) : [];

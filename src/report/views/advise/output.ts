@@ -26,7 +26,13 @@ import {
   worsenedRiskSentence,
 } from "./phrases.ts";
 import { briefRemainingRisks, remainingRisksSection } from "./remaining-risks.ts";
-import { adviceIntervalNote, adviceOverview, adviceTitle, fewerHostsSentence, sloLines } from "./summary.ts";
+import {
+  adviceIntervalNote,
+  adviceOverview,
+  adviceTitle,
+  changesToMeetSloLines,
+  fewerHostsSentence,
+} from "./summary.ts";
 import { briefUnreplicatedWorkloads, unreplicatedWorkloadsSection } from "./unreplicated.ts";
 
 /**
@@ -50,7 +56,7 @@ export function adviceOutput(
       title,
       blocks: text("The search was interrupted before any change was measured, so it has no result yet."),
     };
-  const conclusions = text(...sloLines(advice), fewerHostsSentence(advice));
+  const conclusions = text(...changesToMeetSloLines(advice), fewerHostsSentence(advice));
   const check = `To check the advice: quorate compare ${quoteForShell(join(folder, ADVISED_SCENARIO_FILE))}`;
   const hasVariants =
     advice.plan.length > 0 || advice.fewer_hosts !== null || Boolean(advice.to_meet_slos?.cheapest);
@@ -82,7 +88,7 @@ export function adviceOutput(
     importGapsLine(advice.diagnostics, "--full", advice.services),
     briefUnreplicatedWorkloads(advice),
     ...(isLong ? briefRemainingRisks(advice) : []),
-    ...sloLines(advice),
+    ...changesToMeetSloLines(advice),
     fewerHostsSentence(advice),
     ...rejectedSentences(advice, isLong),
     quietLine(

@@ -28,7 +28,13 @@ import {
 } from "./details.ts";
 import { flooredYearlyDowntimeText, moneyScaleOf } from "./phrases.ts";
 import { remainingRisksSection } from "./remaining-risks.ts";
-import { adviceIntervalNote, adviceOverview, adviceTitle, fewerHostsSentence, sloLines } from "./summary.ts";
+import {
+  adviceIntervalNote,
+  adviceOverview,
+  adviceTitle,
+  changesToMeetSloLines,
+  fewerHostsSentence,
+} from "./summary.ts";
 import { unreplicatedWorkloadsSection } from "./unreplicated.ts";
 
 export function adviceReport(advice: Advice): Document {
@@ -44,7 +50,7 @@ export function adviceReport(advice: Advice): Document {
         { id: "summary", title: "Summary" },
         adviceOverview(advice),
         text(
-          ...sloLines(advice),
+          ...changesToMeetSloLines(advice),
           fewerHostsSentence(advice),
           importGapsLine(advice.diagnostics, "below", advice.services),
         ),

@@ -111,7 +111,7 @@ export function changeImpactSentences(change: AdvisedChange, advice: Advice): st
  * Returns lines that name the cheapest and the smallest set of changes that meet the SLOs, or that explain
  * why no set does.
  */
-export function sloLines(advice: Advice): (TextLine | string)[] {
+export function changesToMeetSloLines(advice: Advice): (TextLine | string)[] {
   if (advice.to_meet_slos === null) return [];
   const { cheapest, fewest } = advice.to_meet_slos;
   if (cheapest === null || fewest === null)

@@ -4,7 +4,7 @@ import type { Result } from "../../../metrics/estimates/result.ts";
 import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
-import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
+import { drawIntervalChart, type IntervalRow } from "../../charts/index.ts";
 import { type Document, type Figure, figure, section, table, text } from "../../document/document.ts";
 import type { BatchReportData } from "../../read/batch.ts";
 import type { ShellCommand } from "../../read/run-data.ts";
@@ -105,7 +105,7 @@ function downtimeFigure(rows: readonly BatchRow[]): Figure | false {
     .join(" ");
   const axis = `${withConfidenceLevel("downtime per year", rated[0].result.run)}; left is better`;
   const chart = { id: "downtime-chart", title, description, rows: marks, axis, reference: "SLO" };
-  return figure(title, () => drawIntervals({ ...chart, scale: "downtime" }));
+  return figure(title, () => drawIntervalChart({ ...chart, scale: "downtime" }));
 }
 
 /**

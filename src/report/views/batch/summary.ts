@@ -26,19 +26,19 @@ import {
   degradedCell,
   downtimeCell,
   intervalUncertaintyKindsNote,
-  leadingServices,
   omittedServicesLine,
   scriptDegradedCell,
   scriptDowntimeCell,
   serviceNameCell,
+  servicesInDisplayOrder,
   withConfidenceLevel,
 } from "../services.ts";
 import {
   qualifiedVerdictCell,
   SLO_VERDICT_CELLS,
+  serviceSloVerdictCell,
   shortSloTargetText,
   sloHeadline,
-  verdictCell,
 } from "../verdict.ts";
 import { SIDE_BY_SIDE_SCENARIOS_MAX } from "../warnings.ts";
 
@@ -59,7 +59,7 @@ export const BATCH_SUMMARY_ROWS_MAX = 60;
  * service in display order, and every service with a missed or undecided SLO.
  */
 export function batchRows(runs: readonly Result[], most = Infinity): BatchRow[] {
-  const all = runs.map((result) => leadingServices(result).map((service) => ({ result, service })));
+  const all = runs.map((result) => servicesInDisplayOrder(result).map((service) => ({ result, service })));
   const each = all.flat().length <= most ? Infinity : Math.max(1, Math.floor(most / runs.length));
   return all.flatMap((rows) => rows.filter(({ service }, i) => i < each || hasOpenSlo(service)));
 }
@@ -84,7 +84,7 @@ export function fitsSideBySide(runs: readonly Result[], unfinished: number): boo
   if (!fitInColumns(runs, unfinished)) return false;
   const names = servicesThatFitTable(runs, ONE_SCREEN_TABLE_ROWS_MAX);
   return runs.every((result) => {
-    const services = leadingServices(result);
+    const services = servicesInDisplayOrder(result);
     const hidden = services.filter(({ name }) => !names.includes(name));
     return hidden.length === 0 || (hidden.length < services.length && !hidden.some(hasOpenSlo));
   });
@@ -249,7 +249,7 @@ function missedLines(runs: readonly Result[]): TextLine[] {
 function undecidedLines(runs: readonly Result[]): string[] {
   const open = runs.flatMap(({ run, services }) =>
     services.flatMap((service) => {
-      const reason = verdictCell(service)?.interval;
+      const reason = serviceSloVerdictCell(service)?.interval;
       return reason ? { name: run.scenario.name, reason } : [];
     }),
   );

@@ -59,10 +59,10 @@ export function chanceOfBeatingBaselineText(pairs: readonly Difference[], name: 
   const change = differenceFromBaseline(pairs, name);
   if (change === undefined || change.verdict === "alike" || Number.isNaN(change.chance_better))
     return undefined;
-  return chanceText(change.chance_better);
+  return wholePercentChanceText(change.chance_better);
 }
 
 /** Formats a probability in whole percent. It is estimated from too few samples to justify decimals. */
-export function chanceText(chance: number): string {
+export function wholePercentChanceText(chance: number): string {
   return chance < 0.01 ? "< 1 %" : formatRoughChance(Math.round(100 * chance) / 100);
 }

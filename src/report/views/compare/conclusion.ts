@@ -10,7 +10,7 @@ import {
   formatRoughValue,
   joinEstimateAndInterval,
 } from "../../../text/format/rough.ts";
-import { chanceText } from "./change.ts";
+import { wholePercentChanceText } from "./change.ts";
 import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import { differencesInMetric, PairwiseDifferences } from "./variant-pairs.ts";
@@ -220,7 +220,7 @@ const NEEDED_MAX = 1e7;
 function outlook(undecided: readonly Difference[]): string {
   const [{ variant, than, chance_better: chance }] = undecided;
   if (!Number.isNaN(chance))
-    return `Given the uncertain parameters, the chance that ${variant} is better than ${than} is ${chanceText(chance)}.`;
+    return `Given the uncertain parameters, the chance that ${variant} is better than ${than} is ${wholePercentChanceText(chance)}.`;
   const needed = Math.min(...undecided.map((pair) => pair.replications_needed).filter(Number.isFinite));
   if (needed > NEEDED_MAX)
     return "Any difference is too small to estimate how many replications would detect it.";

@@ -15,7 +15,7 @@ import { formatPeriodLength } from "../../../text/format/span.ts";
 import { HOUR, YEAR } from "../../../text/units.ts";
 import { numericColumn, type TableBlock, table } from "../../document/document.ts";
 import { withConfidenceLevel } from "../services.ts";
-import { baselineDifferenceCell, chanceText, mapEstimate } from "./change.ts";
+import { baselineDifferenceCell, mapEstimate, wholePercentChanceText } from "./change.ts";
 import { extraDataLossClause, servicesLosingMoreData } from "./data-loss.ts";
 import { type ExtraDegradedTime, servicesDegradedLonger } from "./degraded.ts";
 
@@ -141,7 +141,7 @@ function breakEvenPrice(
   if (avoided.upper < extra) return `${price} It does not pay ${off}.`;
   return Number.isNaN(chance)
     ? `${price} More replications are needed to say whether it pays ${off}.`
-    : `${price} The chance that it pays ${off} is ${chanceText(chance)}.`;
+    : `${price} The chance that it pays ${off} is ${wholePercentChanceText(chance)}.`;
 }
 
 /**

@@ -23,7 +23,7 @@ export function isDegradedInAnyRun(runs: readonly Result[], service: string): bo
 }
 
 /** Formats the degraded time of a service per year, or per replication if its faults were scripted. */
-export function degradedCell({ metrics, observed }: ServiceResult, isScript: boolean): Cell | string {
+export function comparedDegradedCell({ metrics, observed }: ServiceResult, isScript: boolean): Cell | string {
   const degraded = metrics.degraded_per_year;
   if (degraded === undefined) return "none seen";
   return isScript

@@ -16,7 +16,7 @@ import {
   formatWholePercent,
 } from "../../../text/format/format.ts";
 import { formatRoughInterval, joinEstimateAndInterval, PERCENT_SCALE } from "../../../text/format/rough.ts";
-import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
+import { drawIntervalChart, type IntervalRow } from "../../charts/index.ts";
 import {
   type Figure,
   figure,
@@ -73,7 +73,7 @@ export function differencesFigure(
     .join(" ");
   const axis = `${withConfidenceLevel("change", changes[0])}; left is better`;
   const chart = { id: "differences-chart", title, description, rows, axis, reference: "no change" };
-  return figure(title, () => drawIntervals({ ...chart, scale: "duration" }));
+  return figure(title, () => drawIntervalChart({ ...chart, scale: "duration" }));
 }
 
 function changeText(change: Difference): { readonly estimate: string; readonly interval: string } {

@@ -20,12 +20,12 @@ import {
   metricsByRunSection,
   unfinishedRunsWarning,
 } from "../batch/summary.ts";
-import { withRequestedDigits } from "../floor.ts";
+import { withExactCellsIfRequested } from "../floor.ts";
 import { importGapsSection } from "../import-gaps.ts";
 import { type PrintableRun, type RunOutputOptions, warningLinesToPrint } from "../run/output.ts";
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { replicationsText } from "../run/sentences.ts";
-import { diagnosticsOf } from "../warnings.ts";
+import { warningsOfRuns } from "../warnings.ts";
 import { differencesSection } from "./differences.ts";
 import { sideBySideSection } from "./side-by-side.ts";
 import { areAllScripted, comparisonSummary, ONE_SCREEN_TABLE_ROWS_MAX } from "./summary.ts";
@@ -62,7 +62,7 @@ export function severalRunsOutput(
   const { title, blocks } = flooredOutput(several, hints, options);
   return {
     title,
-    blocks: withRequestedDigits(
+    blocks: withExactCellsIfRequested(
       blocks,
       several.finished.map(({ result }) => result),
       options.full,
@@ -113,7 +113,7 @@ function flooredOutput(
     blocks: [
       comparisonSummary(compared, { ...summary, rows: Infinity }),
       effects,
-      importGapsSection(diagnosticsOf(runs)),
+      importGapsSection(warningsOfRuns(runs)),
       !areAllScripted(runs) && [differencesSection(compared), sideBySideSection(runs)],
       sloMarginsSection(runs),
       runsSection(finished),
@@ -136,7 +136,7 @@ function batchBlocks(
     }),
     text(...warningLinesToPrint(runs, { folder, isBatch: true }, options)),
     options.full && [
-      importGapsSection(diagnosticsOf(runs)),
+      importGapsSection(warningsOfRuns(runs)),
       metricsByRunSection(runs),
       sloMarginsSection(runs),
       runsSection(finished),

@@ -4,7 +4,7 @@ import type { Difference } from "../../../analysis/compare/comparison.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, type Document, type Section, section } from "../../document/document.ts";
 import type { RunReportData, RunReportWithCommands, ShellCommand } from "../../read/run-data.ts";
-import { withRequestedDigits } from "../floor.ts";
+import { withExactCellsIfRequested } from "../floor.ts";
 import { runSections } from "../run/page.ts";
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
@@ -65,7 +65,7 @@ export function comparisonDocument(
   ];
   return {
     title: `Comparison of ${names.length > NAMES_MAX ? `${names.length} designs` : joined(names)}`,
-    blocks: withRequestedDigits(blocks, runs),
+    blocks: withExactCellsIfRequested(blocks, runs),
   };
 }
 

@@ -14,7 +14,7 @@ import {
   type TableColumn,
   type TextLine,
 } from "../../document/document.ts";
-import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { downtimeCellOrUnderOneSecond, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
 import {
@@ -23,7 +23,7 @@ import {
   differenceFromBaseline,
   mapEstimate,
 } from "./change.ts";
-import { degradedCell, isDegradedInAnyRun } from "./degraded.ts";
+import { comparedDegradedCell, isDegradedInAnyRun } from "./degraded.ts";
 import { anyRunHasDataLossOrRecoverySlo, recoveryColumns, type ServiceVariantRow } from "./recovery.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
@@ -49,7 +49,7 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
           differenceFromBaseline(pairs, variant),
         ];
         return cell && pair && pair.verdict !== "alike"
-          ? flooredDowntime(pair, cell, isScript || hasSloBelowDowntimeFloor(service))
+          ? downtimeCellOrUnderOneSecond(pair, cell, isScript || hasSloBelowDowntimeFloor(service))
           : cell;
       },
     ],
@@ -92,7 +92,7 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
     [
       [
         numericColumn(isScript ? "degraded time" : withConfidenceLevel("degraded time per year", run)),
-        ({ service }) => degradedCell(service, isScript),
+        ({ service }) => comparedDegradedCell(service, isScript),
       ],
       ...change("degraded_per_year"),
     ],

@@ -52,7 +52,7 @@ export function errorBudgetSloRowGroups(runs: readonly Result[], service: string
   }));
 }
 
-export function sloTable(
+export function comparedErrorBudgetTable(
   { runs, differences }: ComparedRuns,
   names: readonly string[],
 ): TableBlock | undefined {

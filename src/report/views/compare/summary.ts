@@ -9,19 +9,19 @@ import { type Blocks, quietLine, type TextLine, text, warningToneLine } from "..
 import { omittedCausesLine } from "../omissions.ts";
 import {
   intervalUncertaintyKindsNote,
-  leadingServices,
   metricsOnlyFlagNote,
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
+  servicesInDisplayOrder,
 } from "../services.ts";
 import { missedOrUndecidedSloLines } from "../verdict.ts";
-import { chanceText } from "./change.ts";
+import { wholePercentChanceText } from "./change.ts";
 import { breakEvenLines, costTable } from "./costs.ts";
 import { isDegradedInAnyRun } from "./degraded.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
 import { anyRunHasDataLossOrRecoverySlo, recoverySlosByRun, recoverySloTable } from "./recovery.ts";
 import { infrastructureDowntimeNote, serviceTables } from "./service-tables.ts";
-import { errorBudgetSloRowGroups, sloTable } from "./slo-table.ts";
+import { comparedErrorBudgetTable, errorBudgetSloRowGroups } from "./slo-table.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./variant-pairs.ts";
 
 /** The maximum number of table rows, for all services together, in a one-screen summary. */
@@ -43,7 +43,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
   const shown = runs.flatMap(({ services }) => services.filter(({ name }) => names.includes(name)));
   return [
     serviceTables(compared, names, areAllScripted(runs)),
-    sloTable(compared, names),
+    comparedErrorBudgetTable(compared, names),
     recoverySloTable(compared, names),
     rebalancingBlocks(compared, areAllScripted(runs)),
     costTable(runs, differences),
@@ -91,7 +91,7 @@ function assumptionsLine(
     };
   const [{ variant, than, service, order_chance }] = weak;
   const others = [
-    `the order of ${variant} and ${than} for ${service} (a chance of ${chanceText(1 - order_chance)})`,
+    `the order of ${variant} and ${than} for ${service} (a chance of ${wholePercentChanceText(1 - order_chance)})`,
     ...(weak.length > 1 ? [formatCountWithNoun(weak.length - 1, "more pair")] : []),
     ...(hasVerdicts ? ["the SLO verdicts"] : []),
   ];
@@ -126,7 +126,7 @@ export function areAllScripted(runs: readonly Result[]): boolean {
 
 /** Returns the names of the services of all runs, those with an SLO first. */
 export function serviceNamesSloFirst(runs: readonly Result[]): string[] {
-  const services = runs.flatMap((result) => leadingServices(result));
+  const services = runs.flatMap((result) => servicesInDisplayOrder(result));
   const withSlo = services.filter(({ thresholds }) => thresholds.length > 0);
   return [...new Set([...withSlo, ...services].map(({ name }) => name))];
 }

@@ -17,7 +17,7 @@ import { type Cell, groupedTable, type Section, section, table } from "../../doc
 import { flooredAvailability, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { type LabeledCell, labelAndValueColumns, labeledServiceMetrics, metricColumns } from "../metrics.ts";
 import { availabilityFigure, withConfidenceLevel } from "../services.ts";
-import { SLO_VERDICT_CELLS, verdictCell } from "../verdict.ts";
+import { SLO_VERDICT_CELLS, serviceSloVerdictCell } from "../verdict.ts";
 
 /**
  * Builds the "All metrics" section, which lists every estimate of each service and the means over sets of
@@ -71,7 +71,7 @@ export function allMetricsSection({ services, sets, run }: Result, prefix = ""):
         { title: `All ${members.length} ${name} services`, fold: "always" },
         table(`The ${name} services`, members, [
           ["service", (member) => member.name],
-          ["SLO", verdictCell],
+          ["SLO", serviceSloVerdictCell],
           ...metricColumns(AVAILABILITY_METRICS),
         ]),
       ),

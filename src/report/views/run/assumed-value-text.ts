@@ -1,6 +1,6 @@
 /** Describes in words what an assumed value measures, using the scenario's component names. */
 import { parseKeyPath } from "../../../scenario/paths.ts";
-import { isRateKey } from "../../../scenario/schema/rate-multiplier.ts";
+import { isFailureRateKey } from "../../../scenario/schema/rate-multiplier.ts";
 import { shortParameterName } from "./parameter-name.ts";
 
 /** The built-in failure modes, as plural nouns. */
@@ -50,5 +50,5 @@ export function assumedValueText(path: string): string {
 function quantityText(key: string): string {
   if (key === "chance") return "the chance of";
   if (key === "noticed") return "the time to notice";
-  return isRateKey(key) || key === "after" ? "the rate of" : "the time to repair";
+  return isFailureRateKey(key) || key === "after" ? "the rate of" : "the time to repair";
 }

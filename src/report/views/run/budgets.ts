@@ -20,7 +20,7 @@ import {
   type TableBlock,
   text,
 } from "../../document/document.ts";
-import { leadingServices, withConfidenceLevel } from "../services.ts";
+import { servicesInDisplayOrder, withConfidenceLevel } from "../services.ts";
 import { breachChanceCell, errorBudgetUsedCell } from "../verdict.ts";
 import { withMinorCausesMerged } from "./minor-causes.ts";
 
@@ -115,7 +115,7 @@ export function errorBudgetCausesTable(
 
 /** Shows the error budgets of up to `most` services, and their use by root cause. */
 export function errorBudgetsSection(result: Result, most: number, prefix: string): Section | undefined {
-  const rows = errorBudgetRows(leadingServices(result, most));
+  const rows = errorBudgetRows(servicesInDisplayOrder(result, most));
   if (rows.length === 0) return undefined;
   return section(
     { id: `${prefix}budgets`, title: "Error budgets" },

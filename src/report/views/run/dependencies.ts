@@ -1,9 +1,14 @@
 /** The section of a run's report that draws which services depend on which. */
 import { stronglyConnectedComponents } from "../../../kernel/cycles.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
-import { type DependencyRow, drawDependencies } from "../../charts/dependency-chart.ts";
+import { type DependencyRow, drawDependencyChart } from "../../charts/dependency-chart.ts";
 import { figure, quietLine, type Section, section, text } from "../../document/document.ts";
-import { downtimeCell, leadingServices, omittedServicesLine, scriptDowntimeCell } from "../services.ts";
+import {
+  downtimeCell,
+  omittedServicesLine,
+  scriptDowntimeCell,
+  servicesInDisplayOrder,
+} from "../services.ts";
 
 const ROWS_MAX = 40;
 const LEGEND =
@@ -18,7 +23,7 @@ export function dependenciesSection(result: Result, prefix: string): Section | u
     ...(graph.get(name)?.optional ?? []),
   ];
   const connected = new Set<string>();
-  for (const { name } of leadingServices(result)) {
+  for (const { name } of servicesInDisplayOrder(result)) {
     const reached = calleesOf(name).length > 0 ? [name] : [];
     for (const each of reached) {
       if (!connected.has(each)) reached.push(...calleesOf(each));
@@ -54,7 +59,7 @@ export function dependenciesSection(result: Result, prefix: string): Section | u
   return section(
     { id: `${prefix}dependencies`, title: "Dependencies" },
     figure(title, () =>
-      drawDependencies(
+      drawDependencyChart(
         { id: `${prefix}calls`, title, description },
         happened ? "downtime" : "downtime per year",
         rows,

@@ -19,7 +19,7 @@ import {
   text,
 } from "../../document/document.ts";
 import { briefYearlyDowntime, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { leadingServices, withConfidenceLevel } from "../services.ts";
+import { servicesInDisplayOrder, withConfidenceLevel } from "../services.ts";
 import { MINOR_CAUSE_SHARE_MAX, withMinorCausesMerged } from "./minor-causes.ts";
 import { rootCausesTable } from "./root-causes.ts";
 
@@ -31,7 +31,9 @@ const CHART = { services: 3, bars: 4, leastShare: MINOR_CAUSE_SHARE_MAX };
 const RISKS_IN_REPORT = 20;
 
 export function downtimeByRootCauseSection(result: Result, most: number, prefix = ""): Section | undefined {
-  const services = leadingServices(result, most).filter(({ shares }) => shares.downtime_share.length > 0);
+  const services = servicesInDisplayOrder(result, most).filter(
+    ({ shares }) => shares.downtime_share.length > 0,
+  );
   if (services.length === 0) return undefined;
   const byCause = { id: `${prefix}by-cause-chart`, by: "root cause", metric: "downtime_share" } as const;
   const byPhase = {

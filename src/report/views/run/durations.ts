@@ -65,7 +65,7 @@ export function outageDurationsSection(
         ...curves.map(
           ({ label, points }): TableColumn<number> => [
             numericColumn(label),
-            (x) => formatRoughValue(shareOfOutagesLongerThan(points, x), PERCENT_SCALE),
+            (x) => formatRoughValue(survivalShareAt(points, x), PERCENT_SCALE),
           ],
         ),
       ]),
@@ -85,6 +85,6 @@ export function outageDurationsSection(
  * Returns the share of values, such as outage durations or data losses, that exceed `x` seconds on the
  * survival curve `points`.
  */
-export function shareOfOutagesLongerThan(points: readonly SurvivalChartPoint[], x: number): number {
+export function survivalShareAt(points: readonly SurvivalChartPoint[], x: number): number {
   return points.findLast((point) => point.x <= x)?.share ?? 1;
 }

@@ -21,13 +21,13 @@ import {
   text,
 } from "../../document/document.ts";
 import { hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
-import { leadingServices } from "../services.ts";
+import { servicesInDisplayOrder } from "../services.ts";
 
 /** The maximum number of rows per service in each table. */
 const ROWS_MAX = 8;
 
 export function componentImportanceSection(result: Result, most: number, prefix = ""): Section | undefined {
-  const services = leadingServices(result, most).filter(({ importance }) => importance.length > 0);
+  const services = servicesInDisplayOrder(result, most).filter(({ importance }) => importance.length > 0);
   if (services.length === 0) return undefined;
   const components = services.map(({ name, importance }) => ({
     title: name,

@@ -12,10 +12,10 @@ import {
   text,
   withExactCells,
 } from "../../document/document.ts";
-import { withRequestedDigits } from "../floor.ts";
+import { withExactCellsIfRequested } from "../floor.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { interruptedRunDocument } from "../interrupted-run.ts";
-import { leadingServices } from "../services.ts";
+import { servicesInDisplayOrder } from "../services.ts";
 import {
   precisionShortfallLines,
   precisionShortfallOf,
@@ -24,11 +24,11 @@ import {
 } from "../shortfall.ts";
 import {
   assumedRecoveryLines,
-  diagnosticsOf,
   isAssumedRecoveryWarning,
   multiRunWarningLines,
   warningLines,
   warningLinesForOneScreen,
+  warningsOfRuns,
   withFilteredWarnings,
 } from "../warnings.ts";
 import {
@@ -81,7 +81,9 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
   if (!options.full)
     return {
       title,
-      blocks: withRequestedDigits(runSummary(result, ONE_SCREEN_SUMMARY_LIMITS, warnings, closing), [result]),
+      blocks: withExactCellsIfRequested(runSummary(result, ONE_SCREEN_SUMMARY_LIMITS, warnings, closing), [
+        result,
+      ]),
     };
   const isHard = result.rules.map(({ must }) => must);
   return {
@@ -116,9 +118,9 @@ export function warningLinesToPrint(
   const shortfall = precisionShortfallLines(runs, target, true);
   const reported =
     runs.length === 1
-      ? leadingServices(runs[0], ONE_SCREEN_SUMMARY_LIMITS.services).map(({ name }) => name)
+      ? servicesInDisplayOrder(runs[0], ONE_SCREEN_SUMMARY_LIMITS.services).map(({ name }) => name)
       : undefined;
-  const gaps = full ? [] : [importGapsLine(diagnosticsOf(runs), "--full", reported) ?? []].flat();
+  const gaps = full ? [] : [importGapsLine(warningsOfRuns(runs), "--full", reported) ?? []].flat();
   const following = [...shortfall, runs.length === 1 ? plausibleRangeLine(runs[0]) : undefined].filter(
     (line) => line?.tone === "warn",
   );
@@ -142,7 +144,7 @@ export function replayHint({ result, folder }: PrintableRun): string[] {
     precisionShortfallOf([result], { folder })?.command !== undefined
   )
     return [];
-  const service = leadingServices(result).find(({ metrics }) => metrics.outages_per_year.estimate > 0);
+  const service = servicesInDisplayOrder(result).find(({ metrics }) => metrics.outages_per_year.estimate > 0);
   return service
     ? [`Next: quorate replay ${quoteForShell(folder)} --worst ${quoteForShell(service.name)}`]
     : [];

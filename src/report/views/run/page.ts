@@ -2,7 +2,7 @@
 
 import type { Blocks } from "../../document/document.ts";
 import type { RunReportData, RunReportWithCommands } from "../../read/run-data.ts";
-import { withRequestedDigits } from "../floor.ts";
+import { withExactCellsIfRequested } from "../floor.ts";
 import {
   isSinglePointWarning,
   singlePointsOfFailureSection,
@@ -69,5 +69,5 @@ export function runSections(
     inputsByOriginSection(run, prefix, baseline),
     reproduceSection(run, commands, prefix, baseline),
   ];
-  return withRequestedDigits(sections, [result]);
+  return withExactCellsIfRequested(sections, [result]);
 }

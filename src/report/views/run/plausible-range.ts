@@ -21,7 +21,7 @@ import {
   text,
 } from "../../document/document.ts";
 import { flooredDowntimeRange, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { leadingServices } from "../services.ts";
+import { servicesInDisplayOrder } from "../services.ts";
 import { highestErrorBudgetUseCell } from "../verdict.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
 
@@ -162,7 +162,7 @@ export function plausibleRangeSection(
 
 function dependentServices(result: Result): ServiceResult[] {
   if (result.run.happened !== undefined) return [];
-  return leadingServices(result).filter(
+  return servicesInDisplayOrder(result).filter(
     (service) =>
       service.metrics.downtime_assumed_share !== undefined &&
       (countedRangeOf(service).share.estimate >= SHARE_MIN || crossedSlo(service) !== undefined),

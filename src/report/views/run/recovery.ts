@@ -41,10 +41,10 @@ import {
   briefDowntimeCell,
   degradedCell,
   downtimeQuantileCell,
-  leadingServices,
+  servicesInDisplayOrder,
   withConfidenceLevel,
 } from "../services.ts";
-import { SURVIVAL_CURVES_MAX, SURVIVAL_TABLE_DURATIONS, shareOfOutagesLongerThan } from "./durations.ts";
+import { SURVIVAL_CURVES_MAX, SURVIVAL_TABLE_DURATIONS, survivalShareAt } from "./durations.ts";
 
 /** `LISTED_METRICS` holds the data loss metrics that no other table of the section shows. */
 const {
@@ -138,7 +138,7 @@ export function recoverySection(
   shown: readonly ServiceWithChartData[] = [],
   prefix = "",
 ): Section | undefined {
-  const services = leadingServices(result).filter(hasDataLossOrRecoverySlo);
+  const services = servicesInDisplayOrder(result).filter(hasDataLossOrRecoverySlo);
   if (services.length === 0) return undefined;
   const curves = shown.filter(hasDataLossOrRecoverySlo).map((service) => ({ label: service.name, service }));
   return section(
@@ -250,6 +250,6 @@ function shareColumn({
 }): TableColumn<number> {
   return [
     numericColumn(label),
-    (seconds) => formatRoughValue(shareOfOutagesLongerThan(points, seconds), PERCENT_SCALE),
+    (seconds) => formatRoughValue(survivalShareAt(points, seconds), PERCENT_SCALE),
   ];
 }

@@ -5,7 +5,7 @@ import {
   formatPrecision,
   replicationsForPrecision,
 } from "../../../runner/precision.ts";
-import { REFERENCED_FILES_FILE } from "../../../storage/run-folder.ts";
+import { REFERENCED_FILES_BUNDLE } from "../../../storage/run-folder.ts";
 import { RESULT_TABLES } from "../../../tables/tables.ts";
 import { formatCount, formatExactPercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
@@ -64,7 +64,7 @@ export function commandBlocks(
     text(
       "The same scenario, seed and version of quorate give the same tables, byte for byte. Run these commands in the folder of this report.",
       names.length > 0 &&
-        `The scenario reads ${joined(names)}, relative to its own folder. Copies are in this report and in ${REFERENCED_FILES_FILE}.`,
+        `The scenario reads ${joined(names)}, relative to its own folder. Copies are in this report and in ${REFERENCED_FILES_BUNDLE}.`,
     ),
     commands.map(({ purpose, command }) => [text(`${purpose}:`), code(command)]),
   ];

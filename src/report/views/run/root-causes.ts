@@ -24,7 +24,7 @@ import {
   table,
   withNote,
 } from "../../document/document.ts";
-import { flooredDowntime, hasSloBelowDowntimeFloor } from "../floor.ts";
+import { downtimeCellOrUnderOneSecond, hasSloBelowDowntimeFloor } from "../floor.ts";
 
 /** A row of the table: the outages of one service that result from one root cause. */
 interface CauseRow {
@@ -150,7 +150,7 @@ function downtimeCell(row: CauseRow, keepsDigits: boolean): Cell {
     brief > 0
       ? `${formatRoughValue(downtime - brief, DURATION_UNIT_SCALE)} + ${formatRoughValue(brief, DURATION_UNIT_SCALE)}`
       : formatRoughValue(downtime, DURATION_UNIT_SCALE);
-  return flooredDowntime(
+  return downtimeCellOrUnderOneSecond(
     { estimate: downtime, lower: downtime, upper: downtime },
     { estimate, interval: "" },
     keepsDigits,

@@ -19,7 +19,7 @@ import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
 import { formatPeriodLength } from "../../../text/format/span.ts";
 import { quietLine, type Section, section, text } from "../../document/document.ts";
 import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
-import { leadingServices } from "../services.ts";
+import { servicesInDisplayOrder } from "../services.ts";
 
 const SERVICES_MAX = 6;
 /**
@@ -30,7 +30,7 @@ const CAUSES = { most: 3, enough: 0.7, least: 0.05 };
 
 export function proseSummarySection(result: Result, prefix: string): Section | undefined {
   const { sets, run } = result;
-  const single = leadingServices(result).filter(
+  const single = servicesInDisplayOrder(result).filter(
     (service) => !sets.some((set) => set.services.includes(service)),
   );
   const confidence = formatExactPercent(run.confidence);

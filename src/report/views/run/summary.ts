@@ -33,7 +33,6 @@ import {
   downtimeCell,
   downtimeQuantileCell,
   intervalUncertaintyKindsNote,
-  leadingServices,
   metricsOnlyFlagNote,
   omittedServicesLine,
   SCRIPTED_FAULTS_NOTE,
@@ -41,6 +40,7 @@ import {
   scriptDegradedCell,
   scriptDowntimeCell,
   serviceNameCell,
+  servicesInDisplayOrder,
   withConfidenceLevel,
 } from "../services.ts";
 import {
@@ -49,8 +49,8 @@ import {
   metSloLine,
   missedOrUndecidedSloLines,
   qualifiedVerdictCell,
+  serviceSloVerdictCell,
   sloHeadline,
-  verdictCell,
 } from "../verdict.ts";
 import { assumedRecoveryLines } from "../warnings.ts";
 import {
@@ -96,7 +96,7 @@ export function runSummary(
   warnings: readonly TextLine[],
   closing: readonly TextLine[] = [],
 ): Blocks {
-  const services = leadingServices(result, limits.services);
+  const services = servicesInDisplayOrder(result, limits.services);
   const omitted = omittedServicesLine(result.services.length - services.length, "listed by --full");
   const notes = [...warnings, limits.services < Infinity && omitted, metricsOnlyFlagNote(result)];
   if (result.run.happened !== undefined) {
@@ -148,7 +148,7 @@ export function runSummary(
  */
 export function runOverviewSection(result: Result, prefix: string): Section | undefined {
   const { run } = result;
-  const services = leadingServices(result, IN_REPORT.services);
+  const services = servicesInDisplayOrder(result, IN_REPORT.services);
   const omitted = omittedServicesLine(result.services.length - services.length, "listed under All metrics");
   const heading = { id: `${prefix}answer`, label: "Overview" };
   if (run.happened !== undefined) {
@@ -258,7 +258,7 @@ function scriptTables({ run }: Result, services: readonly ServiceResult[], limit
         ({ metrics, observed }) =>
           formatRoughValue((metrics.outages_per_year.estimate * observed) / YEAR, UNITLESS_SCALE),
       ],
-      ["SLO", verdictCell],
+      ["SLO", serviceSloVerdictCell],
     ]),
     scriptRecoveryTable(services),
     table(

@@ -17,7 +17,7 @@ import {
   type TextLine,
 } from "../../document/document.ts";
 import { hasExplicitPrecision, hasSloBelowDowntimeFloor, yearlyDowntimeCell } from "../floor.ts";
-import { intervalUncertaintyKindsNote, leadingServices, withConfidenceLevel } from "../services.ts";
+import { intervalUncertaintyKindsNote, servicesInDisplayOrder, withConfidenceLevel } from "../services.ts";
 import { assumedValueText } from "./assumed-value-text.ts";
 import { shortParameterName } from "./parameter-name.ts";
 import { plausibleRangeLine, plausibleRangeSection } from "./plausible-range.ts";
@@ -73,7 +73,7 @@ export function uncertaintySection(
 }
 
 function parameterSection(result: Result, most: number, prefix: string): Section | undefined {
-  const groups = leadingServices(result, most).map(({ name, each, thresholds }) => ({
+  const groups = servicesInDisplayOrder(result, most).map(({ name, each, thresholds }) => ({
     title: name,
     rows: each.downtime_per_year_given.map((conditional, i) => ({
       ...conditional,

@@ -2,7 +2,7 @@
 
 import { SLO_METRICS } from "../../../metrics/definitions/service/objective.ts";
 import { isApproximate } from "../../../metrics/definitions/service/pooling.ts";
-import { YEARLY_METRICS } from "../../../metrics/definitions/service/years.ts";
+import { YEARLY_DOWNTIME_METRICS } from "../../../metrics/definitions/service/years.ts";
 import type { ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import { formatCount, formatDuration } from "../../../text/format/format.ts";
 import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
@@ -48,7 +48,7 @@ export function yearlyDowntimeSection({ shown }: RunReportData, prefix: string):
       `Most years have less downtime than the mean, and a few have far more. ${source}`,
       approximateYearsLine(services),
     ),
-    table("Downtime in a single year", services, [name, ...metricColumns(YEARLY_METRICS)], {
+    table("Downtime in a single year", services, [name, ...metricColumns(YEARLY_DOWNTIME_METRICS)], {
       hasTitle: true,
     }),
     table("Error budget", withSlo, [name, ...metricColumns(SLO_METRICS)], { hasTitle: true }),

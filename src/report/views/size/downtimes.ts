@@ -14,7 +14,7 @@ type Figures = Omit<ComparedDowntime, "main_cause">;
 
 const SERVICES_MAX = 3;
 
-export function downtimeCell({ downtime_s_per_year: downtime }: Figures): string {
+export function sizedDowntimeCell({ downtime_s_per_year: downtime }: Figures): string {
   return flooredYearlyDowntimeText(downtime, formatRoughValue(downtime.estimate, DURATION_UNIT_SCALE));
 }
 
@@ -68,7 +68,7 @@ export function serviceDowntimeByPlatformTable(
   return [
     groupedTable("The downtime of each service per year", shown, [
       ["service", ({ platform }) => platform],
-      [numericColumn("downtime"), downtimeCell],
+      [numericColumn("downtime"), sizedDowntimeCell],
       [numericColumn("change"), downtimeChangeCell],
       ["main cause of the change", causeText],
     ]),

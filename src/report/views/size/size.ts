@@ -45,9 +45,9 @@ import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { currentEstateCapacityWarnings, sizingClaimLines } from "./claims.ts";
 import {
   averageVmDowntimeReasons,
-  downtimeCell,
   downtimeChangeCell,
   serviceDowntimeByPlatformTable,
+  sizedDowntimeCell,
 } from "./downtimes.ts";
 import { billOfMaterialsSection, hostsToBuyTable, reconciliationSection } from "./materials.ts";
 
@@ -134,7 +134,7 @@ function designTable(sizing: Sizing): Blocks {
     ["platform", ({ platform }) => platform],
     [numericColumn("hosts"), ({ hosts }) => formatCount(hosts)],
     ["limited by", limitingChecksText],
-    [numericColumn(isByVm ? "VM downtime" : "downtime"), (design) => downtimeCell(figuresOf(design))],
+    [numericColumn(isByVm ? "VM downtime" : "downtime"), (design) => sizedDowntimeCell(figuresOf(design))],
     [numericColumn("change"), (design) => downtimeChangeCell(figuresOf(design))],
     [
       "SLO",

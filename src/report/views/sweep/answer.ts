@@ -140,7 +140,7 @@ export function decidingServiceIndex({ designs, run }: SweepReportData): number 
   return [...run.services.keys()].sort(order)[0];
 }
 
-export function hasSlo({ services }: DesignResult): boolean {
+export function designHasSlo({ services }: DesignResult): boolean {
   return services.some(({ verdict }) => verdict !== undefined);
 }
 
@@ -273,7 +273,7 @@ function effort({ points }: StoredSelection): string {
 }
 
 function answerWithoutSelection(data: SweepReportData): SweepAnswer {
-  const judged = data.designs.filter(hasSlo);
+  const judged = data.designs.filter(designHasSlo);
   const met = judged.filter((design) => verdictOf(design) === "met");
   const overloaded = new Set(data.run.overloaded?.map(({ point }) => point));
   const priced = costsDiffer(data.designs)

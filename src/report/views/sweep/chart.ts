@@ -5,7 +5,7 @@ import { formatCount } from "../../../text/format/format.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { joinEstimateAndInterval } from "../../../text/format/rough.ts";
-import { drawIntervals, type IntervalRow } from "../../charts/index.ts";
+import { drawIntervalChart, type IntervalRow } from "../../charts/index.ts";
 import { type Figure, figure } from "../../document/document.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { withConfidenceLevel } from "../services.ts";
@@ -21,10 +21,10 @@ import {
   commonAvailabilityTarget,
   costCell,
   designSelectionStatusCell,
+  designSloVerdictCell,
   designTable,
   downtimeCell,
   errorBudgetText,
-  verdictCell,
   yearlyErrorBudgetOf,
 } from "./designs.ts";
 import { mostInfluentialParameterIndex } from "./finding.ts";
@@ -49,7 +49,7 @@ interface ChartGroup {
  * Charts a service's downtime in each design. If there are more than `ROWS_MAX` designs, it shows those that
  * rank closest to the chosen design.
  */
-export function downtimeFigure(data: SweepReportData, answer: SweepAnswer, service: number): Figure {
+export function sweepDowntimeFigure(data: SweepReportData, answer: SweepAnswer, service: number): Figure {
   const isByCost = answer.goal === "cheapest" && answer.design !== undefined && costsDiffer(data.designs);
   const sorted = sortedDesigns(data.designs, isByCost ? "cost" : service);
   const centered = (answer.design === undefined ? 0 : sorted.indexOf(answer.design)) - ROWS_MAX / 2;
@@ -111,7 +111,7 @@ function drawDesigns(
   const isBudgetOff = results.some(
     ({ target }, i) => target !== undefined && rows[i].reference === undefined,
   );
-  return drawIntervals({
+  return drawIntervalChart({
     id: `downtime-${service}`,
     title,
     description: designs
@@ -158,7 +158,7 @@ function rowText(
   service: number,
 ): Pick<IntervalRow, "group" | "label" | "value" | "detail" | "verdict"> {
   const result = design.services[service];
-  const status = designSelectionStatusCell(data, design) ?? verdictCell(data, design, result);
+  const status = designSelectionStatusCell(data, design) ?? designSloVerdictCell(data, design, result);
   const isMarked = service === decidingServiceIndex(data) && (design === best || tied.includes(design));
   const mark = tied.length === 0 ? " (best)" : " (tie)";
   const values = design.values.flatMap((value, i) => (i === parameter ? [] : (value ?? "unchanged")));

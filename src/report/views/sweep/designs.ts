@@ -1,7 +1,7 @@
 /** Tables of the designs of a sweep. */
 
 import type { SelectionStatus } from "../../../analysis/sweep/selector.ts";
-import { undecidedLabel } from "../../../metrics/estimates/verdict-reason.ts";
+import { undecidedVerdictLabel } from "../../../metrics/estimates/verdict-reason.ts";
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import { causeDisplayName } from "../../../text/format/cause-name.ts";
 import { formatRareChance } from "../../../text/format/chance.ts";
@@ -81,7 +81,7 @@ export function briefDesignTable(
     [numericColumn("cost"), (design) => costsDiffer(data.designs) && costCell(data, design)],
     ["selection", (design) => withoutReason(designSelectionStatusCell(data, design))],
     [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
-    ["verdict", (design) => withoutReason(verdictCell(data, design, design.services[service]))],
+    ["verdict", (design) => withoutReason(designSloVerdictCell(data, design, design.services[service]))],
     [
       numericColumn(withConfidenceLevel("downtime/year", data.run)),
       ({ services }) => downtimeCell(data, services[service]),
@@ -149,7 +149,7 @@ export function servicesOfDesignTable(
     [
       ["service", ({ name }) => name],
       [numericColumn("SLO"), sloText],
-      ["SLO verdict", (service) => verdictCell(data, design, service)],
+      ["SLO verdict", (service) => designSloVerdictCell(data, design, service)],
       [
         numericColumn(withConfidenceLevel("availability", data.run)),
         (service) => availabilityCell(data, service),
@@ -182,7 +182,7 @@ export function designTable(
     [{ ...numericColumn("cost"), startsPart: true }, (design) => hasCosts && costCell(data, design)],
     ["selection", (design) => designSelectionStatusCell(data, design)],
     [numericColumn("SLO"), (design) => ownSloText(data, design, service)],
-    ["SLO verdict", (design) => verdictCell(data, design, design.services[service])],
+    ["SLO verdict", (design) => designSloVerdictCell(data, design, design.services[service])],
     [
       numericColumn(withConfidenceLevel("downtime per year", data.run)),
       ({ services }) => downtimeCell(data, services[service]),
@@ -278,14 +278,14 @@ function recoveryTable(
 /**
  * Formats a design's SLO verdict. Returns undefined in a cheapest-design search, which has its own SLO test.
  */
-export function verdictCell(
+export function designSloVerdictCell(
   { run }: SweepReportData,
   design: DesignResult,
   { verdict }: DesignServiceResult,
 ): Cell | undefined {
   if (verdict === undefined || run.selection?.goal === "cheapest") return undefined;
   if (verdict !== "undecided") return SLO_VERDICT_CELLS[verdict];
-  return { ...SLO_VERDICT_CELLS.undecided, interval: undecidedLabel(design.replications) };
+  return { ...SLO_VERDICT_CELLS.undecided, interval: undecidedVerdictLabel(design.replications) };
 }
 
 export function designSelectionStatusCell(

@@ -6,7 +6,7 @@ import type { StoredSweep } from "../../read/sweep.ts";
 import { importGapsSection } from "../import-gaps.ts";
 import { engineVersionMismatchWarning } from "../warnings.ts";
 import { decidingServiceIndex, sweepAnswerOf } from "./answer.ts";
-import { downtimeFigure } from "./chart.ts";
+import { sweepDowntimeFigure } from "./chart.ts";
 import { designSections, moreServicesLine, type SweepViewLimits, servicesOfDesignTable } from "./designs.ts";
 import {
   multipleComparisonsNote,
@@ -42,7 +42,7 @@ export function sweepReport(data: StoredSweep): Document {
   const chartOf = (service: number): Blocks => {
     const ranking = rankSweepParameters(data, run.services[service]);
     if (ranking !== undefined && ranking.measure !== "main_effect") return sensitivityFigure(data, ranking);
-    return designs.length > 0 && downtimeFigure(data, answer, service);
+    return designs.length > 0 && sweepDowntimeFigure(data, answer, service);
   };
   const warnings = sweepWarningsExceptImportGaps(data);
   const blocks = [

@@ -1,6 +1,6 @@
 /** The section of a sweep's report that says how to run the sweep again. */
 
-import type { StoredParameter } from "../../../analysis/sweep/manifest.ts";
+import type { StoredSweepParameter } from "../../../analysis/sweep/manifest.ts";
 import { yamlValueText } from "../../../analysis/sweep/parse-parameters.ts";
 import { BASELINE_VARIANT_NAME } from "../../../analysis/sweep/scenarios.ts";
 import { scenarioFolders } from "../../../analysis/sweep/store.ts";
@@ -137,7 +137,7 @@ function storedFiles(scenarios: readonly { readonly name: string }[]): string[] 
   return scenarioFolders(scenarios).map((folder) => quoteForShell(`${folder}/${SCENARIO_FILE}`));
 }
 
-function valuesText(parameter: StoredParameter): string {
+function valuesText(parameter: StoredSweepParameter): string {
   if (!("values" in parameter)) return `${parameter.low} to ${parameter.high} (${parameter.scale} scale)`;
   const byPath = (value: unknown): unknown[] => (parameter.paths.length > 1 ? [value].flat() : [value]);
   return parameter.values.map((value) => [...new Set(byPath(value).map(yamlValueText))].join("+")).join(", ");

@@ -1,6 +1,6 @@
 /** Tables and charts of the sensitivity of downtime to the parameters of a sweep. */
-import type { Sensitivity, SensitivityMeasure } from "../../../analysis/sweep/sensitivity.ts";
-import { SENSITIVITY } from "../../../tables/tables.ts";
+import type { SensitivityMeasure, SensitivityRow } from "../../../analysis/sweep/sensitivity.ts";
+import { SENSITIVITY_TABLE } from "../../../tables/tables.ts";
 import {
   type FormattedEstimate,
   formatCountWithNoun,
@@ -11,7 +11,7 @@ import {
   formatRoughInterval,
   joinEstimateAndInterval,
 } from "../../../text/format/rough.ts";
-import { drawIntervals, drawShareBars } from "../../charts/index.ts";
+import { drawIntervalChart, drawShareBars } from "../../charts/index.ts";
 import {
   type Blocks,
   type Cell,
@@ -77,7 +77,7 @@ const CHART_ROWS_MAX = 10;
 
 /** What a ranking needs to know about a sweep, or about a batch that forms a grid. */
 export interface SensitivityData {
-  readonly sensitivities: readonly Sensitivity[];
+  readonly sensitivities: readonly SensitivityRow[];
   readonly run: {
     readonly services: readonly string[];
     readonly confidence: number;
@@ -91,10 +91,10 @@ export interface ParameterRanking extends RankingMethod {
   readonly effects: readonly ParameterEffect[];
 }
 
-interface ParameterEffect extends Sensitivity {
+interface ParameterEffect extends SensitivityRow {
   readonly label: string;
   /** The parameter's secondary sensitivity measure, such as the first-order Sobol index. */
-  readonly second: Sensitivity | undefined;
+  readonly second: SensitivityRow | undefined;
 }
 
 /**
@@ -105,7 +105,7 @@ export function rankSweepParameters(data: SensitivityData, service: string): Par
   const method = METHODS.find(({ measure }) => rows.some((row) => row.measure === measure));
   if (method === undefined) return undefined;
   const names = new Map(parameterNames(data).map((name, i) => [data.run.parameters[i].name, name]));
-  const size = ({ estimate }: Sensitivity): number => (Number.isNaN(estimate) ? -1 : magnitude(estimate));
+  const size = ({ estimate }: SensitivityRow): number => (Number.isNaN(estimate) ? -1 : magnitude(estimate));
   const magnitude = method.measure === "change" ? Math.abs : (estimate: number) => Math.max(0, estimate);
   const effects = rows
     .filter(({ measure }) => measure === method.measure)
@@ -139,7 +139,10 @@ export function sensitivitySections(data: SweepReportData, limits: SweepViewLimi
   const sections = data.run.services
     .slice(0, limits.services)
     .flatMap((_, service) => parameterEffectsSection(data, service, limits.rows, service === 0) ?? []);
-  return [sections, sections.length > 0 && text(moreServicesLine(data, limits.services, SENSITIVITY.file))];
+  return [
+    sections,
+    sections.length > 0 && text(moreServicesLine(data, limits.services, SENSITIVITY_TABLE.file)),
+  ];
 }
 
 /** Tabulates the largest `limit` effects on the service with the index `service`. */
@@ -157,7 +160,8 @@ export function parameterEffectsSection(
     parameterEffectTable(data, ranking, limit),
     text(
       explains && quietLine(ranking.explanation),
-      rest > 0 && quietLine(`See ${SENSITIVITY.file} for ${formatCountWithNoun(rest, "smaller effect")}.`),
+      rest > 0 &&
+        quietLine(`See ${SENSITIVITY_TABLE.file} for ${formatCountWithNoun(rest, "smaller effect")}.`),
     ),
   );
 }
@@ -184,7 +188,9 @@ export function sensitivityFigure(data: SweepReportData, ranking: ParameterRanki
     })),
   };
   const draw = (): string | undefined =>
-    isShare ? drawShareBars(chart) : drawIntervals({ ...chart, scale: "duration", reference: "no effect" });
+    isShare
+      ? drawShareBars(chart)
+      : drawIntervalChart({ ...chart, scale: "duration", reference: "no effect" });
   return figure(title, draw, parameterEffectTable(data, ranking, CHART_ROWS_MAX));
 }
 
@@ -216,7 +222,7 @@ export function parameterEffectTable(
   ]);
 }
 
-function formatted(effect: Sensitivity): FormattedEstimate {
+function formatted(effect: SensitivityRow): FormattedEstimate {
   const { measure, estimate, lower, upper } = effect;
   if (Number.isNaN(estimate)) return { estimate: "downtime does not vary", interval: "" };
   const decimals = upper - lower < 0.015 && upper > lower ? 1 : 0;
@@ -229,7 +235,7 @@ function formatted(effect: Sensitivity): FormattedEstimate {
   return hasInterval(effect) ? result : { ...result, interval: "too few outages for a CI" };
 }
 
-function hasInterval({ upper }: Sensitivity): boolean {
+function hasInterval({ upper }: SensitivityRow): boolean {
   return Number.isFinite(upper);
 }
 

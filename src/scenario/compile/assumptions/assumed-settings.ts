@@ -11,7 +11,7 @@ import type { SettingScaledDuration } from "../../../statistics/uncertainty/race
 import { parseNumberWithUnit } from "../../../text/units.ts";
 import { formatKeyPath, type KeyPath } from "../../paths.ts";
 import type { ExplainedValue } from "../../schema/config-node.ts";
-import { isRateKey } from "../../schema/rate-multiplier.ts";
+import { isFailureRateKey } from "../../schema/rate-multiplier.ts";
 
 /** A term of a sum, such as a random time, with the path of the setting that it comes from, if any. */
 export type Summand = readonly [amount: number | Distribution, path?: KeyPath];
@@ -105,7 +105,7 @@ export class AssumedSettingIndexer {
         errorFactor: range!.errorFactor,
         // The key `after` gives the delay until a running generator fails. That delay is inversely
         // proportional to the assumed failure rate, so the setting counts as a rate.
-        isRate: (isRateKey(key) && key !== "chance") || key === "after",
+        isRate: (isFailureRateKey(key) && key !== "chance") || key === "after",
         ...("value" in chance && { chance: Number(chance.value) }),
       }) - 1
     );

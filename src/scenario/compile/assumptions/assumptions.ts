@@ -17,9 +17,9 @@ import type {
   ServiceDataScalings,
 } from "../../../model/uncertainty/assumptions.ts";
 import type { ResolvedScenario } from "../../load/load.ts";
-import { responseTimePath } from "../../load/task-response.ts";
+import { taskResponseTimePath } from "../../load/task-response.ts";
 import type { KeyPath } from "../../paths.ts";
-import { RATE_KEYS } from "../../schema/rate-multiplier.ts";
+import { FAILURE_RATE_KEYS } from "../../schema/rate-multiplier.ts";
 import type { Compilation } from "../compilation.ts";
 import { instanceGroupsOf } from "../groups.ts";
 import { AssumedSettingIndexer, type Summand } from "./assumed-settings.ts";
@@ -165,7 +165,9 @@ class AssumptionCompiler {
 
   /** Returns the path of the assumed rate of the failure mode at `path`, or undefined if it has none. */
   #rateOf(path: KeyPath): KeyPath | undefined {
-    return [...RATE_KEYS, "after"].map((key) => [...path, key]).find((rate) => this.#assumed.has(rate));
+    return [...FAILURE_RATE_KEYS, "after"]
+      .map((key) => [...path, key])
+      .find((rate) => this.#assumed.has(rate));
   }
 
   /** Returns the time until responders restart an instance in `cluster`. */
@@ -204,7 +206,7 @@ class AssumptionCompiler {
    */
   #taskResponseIn(cluster: number): Summand {
     const { name = "", assumedResponse = 0 } = this.#model.clusters[cluster] ?? {};
-    const path = responseTimePath(name);
+    const path = taskResponseTimePath(name);
     return name === "" || this.#assumed.has(path) ? [assumedResponse, path] : this.#responseIn(cluster);
   }
 

@@ -19,7 +19,7 @@ import { withAncestorDomains } from "./domain-graph.ts";
 /** The failure effects that make a location unreachable from outside. */
 const UNREACHABLE: readonly (FailureEffect | undefined)[] = ["cut-off", "partition"];
 
-export interface DomainEffects {
+export interface ScriptedDomainEffects {
   /**
    * The failure domains that the script line takes down, as an ordinary failure would. Domains that stay up
    * and only pass on an effect, such as a slowdown, are in `impaired` instead.
@@ -51,7 +51,7 @@ export function scriptedDomainEffects(
   compilation: Compilation,
   named: readonly number[],
   effectSpec: FailureEffectSpec | undefined,
-): DomainEffects {
+): ScriptedDomainEffects {
   const { domains, hosts } = compilation;
   const impaired = named.filter(
     (domain) => effectSpec !== undefined && !isUsualFailure(compilation, domain, effectSpec),

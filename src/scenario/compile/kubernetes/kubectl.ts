@@ -28,10 +28,10 @@ const ACTIONS = {
   { kinds: readonly ComponentKind[]; words: string; options: readonly string[] }
 >;
 
-export type KubectlKey = keyof typeof ACTIONS;
+export type KubectlActionKey = keyof typeof ACTIONS;
 
 /** The keys of a script entry that name an action in a Kubernetes cluster. */
-export const KUBECTL_KEYS = Object.keys(ACTIONS) as KubectlKey[];
+export const KUBECTL_ACTION_KEYS = Object.keys(ACTIONS) as KubectlActionKey[];
 
 /**
  * Compiles the script entry at `index`, whose action is `key`, into a scripted event. Returns undefined if
@@ -41,7 +41,7 @@ export function compileKubectlEvent(
   compilation: Compilation,
   line: ScriptEvent,
   index: number,
-  key: KubectlKey,
+  key: KubectlActionKey,
   causeOf: (targets: readonly NameAtPath[]) => number,
 ): ScriptedEvent | undefined {
   const path = ["script", index];
@@ -87,7 +87,7 @@ export function compileKubectlEvent(
 }
 
 function actionKind(
-  key: Exclude<KubectlKey, "unready">,
+  key: Exclude<KubectlActionKey, "unready">,
   kind: ComponentKind,
 ): ScriptedKubernetesAction["kind"] {
   if (key === "delete") return kind === "host" ? "delete-node" : "delete-pod";

@@ -8,7 +8,7 @@ import type { ComponentRef, Service, ServiceRequirement } from "../../../model/s
 import type { ServiceSpec } from "../../schema/services.ts";
 import type { Compilation } from "../compilation.ts";
 
-export function callsOf(
+export function compileServiceCalls(
   { names }: Compilation,
   key: string,
   { calls = {} }: ServiceSpec,

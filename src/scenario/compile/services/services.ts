@@ -13,7 +13,7 @@ import type { ComponentKind, ScenarioNameTable } from "../names.ts";
 import { groupIndicesBy } from "../positions-by.ts";
 import { reachableFrom } from "../reach.ts";
 import { withAssumedCalls } from "./applications.ts";
-import { callsOf, needsAllListedServices, withCallsAsRequirements } from "./calls.ts";
+import { compileServiceCalls, needsAllListedServices, withCallsAsRequirements } from "./calls.ts";
 import { compileObjectives } from "./objectives.ts";
 import {
   type ComponentLookup,
@@ -181,7 +181,7 @@ function compileService(
   ];
   const data = compileServiceData(compilation, index, current.spec, { members, terms }, partsNamed);
   if (data !== undefined) compilation.data.push(data);
-  const calls = callsOf(compilation, current.key, current.spec);
+  const calls = compileServiceCalls(compilation, current.key, current.spec);
   if (
     needs.length === 0 &&
     calls.every(({ isOptional }) => isOptional) &&

@@ -4,7 +4,7 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts";
 import { readResult } from "../../../../src/runner/stored/read-result.ts";
 import { readRows } from "../../../../src/storage/read-rows.ts";
-import { OUTAGES, RESULT_TABLES } from "../../../../src/tables/tables.ts";
+import { OUTAGES_TABLE, RESULT_TABLES } from "../../../../src/tables/tables.ts";
 import { resultIn } from "../../../end-to-end/endurance/folders.ts";
 import { quorate } from "../../../end-to-end/quorate.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
@@ -63,7 +63,7 @@ describe.each(RELEASES)("with folders written by $release,", ({ release, format,
 
   test("plain Monte Carlo outages are read with weight 1, no branch and their stored component", async () => {
     const stored = rowsIn(inFolder("run/outages.arrow"));
-    expect(await readRows(inFolder("run/outages.arrow"), OUTAGES)).toMatchObject(
+    expect(await readRows(inFolder("run/outages.arrow"), OUTAGES_TABLE)).toMatchObject(
       stored.map((row) => ({ weight: 1, branch: Number.NaN, part: row.part ?? row.component })),
     );
   });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import {
   chooseRecommendedFit,
-  distributionOf,
+  distributionFromFitParameters,
   fitAndRecommend,
   MIN_FAILURES_TO_COMPARE_FITS,
 } from "../../../../src/analysis/fit/analysis.ts";
@@ -82,7 +82,7 @@ describe("the scenario snippet", () => {
     if (fit === undefined || snippet === undefined) throw new Error("no fit");
     const value = JSON.stringify(snippet);
     const { lifetime, repair } = failureOf([`lifetime: ${value}`, `repair: ${value}`]);
-    const expected = distributionOf(fit.family.name, fit.point);
+    const expected = distributionFromFitParameters(fit.family.name, fit.point);
     for (const read of [lifetime, repair]) {
       expect(read.kind).toBe(expected.kind);
       expect(Math.abs(read.a / expected.a - 1)).toBeLessThan(1e-3);

@@ -13,7 +13,7 @@ import {
   simulateReplayOverview,
 } from "../../../../src/runner/replay/replay.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { OUTAGES } from "../../../../src/tables/tables.ts";
+import { OUTAGES_TABLE } from "../../../../src/tables/tables.ts";
 import {
   crashing,
   type Fragment,
@@ -239,9 +239,9 @@ describe("a replay", () => {
     ] as const) {
       const simulation = new Simulation(site);
       simulation.run(seed, replication);
-      const batch = simulation.take().find(({ table }) => table === OUTAGES.name);
+      const batch = simulation.take().find(({ table }) => table === OUTAGES_TABLE.name);
       const column = (column: string) =>
-        batch?.columns[OUTAGES.columns.findIndex((c) => c.name === column)] ?? [];
+        batch?.columns[OUTAGES_TABLE.columns.findIndex((c) => c.name === column)] ?? [];
       const { outages, services } = simulateReplayOverview(site, { seed, replication });
       const sorted = (rows: string[]) => rows.sort();
       expect(

@@ -6,7 +6,7 @@ import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
 import { TableWriter } from "../../../../src/storage/table-writer.ts";
 import { TableRowCollector } from "../../../../src/tables/column-log.ts";
-import { OUTAGES } from "../../../../src/tables/tables.ts";
+import { OUTAGES_TABLE } from "../../../../src/tables/tables.ts";
 import { YEAR } from "../../../support/simulator.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
@@ -24,7 +24,7 @@ const MODEL = compile(
  * returns the worst outage of the service "api". The other service's outages are twice as long.
  */
 function runWith(outages: readonly (readonly [number, number])[]) {
-  const log = new TableRowCollector(OUTAGES);
+  const log = new TableRowCollector(OUTAGES_TABLE);
   for (const [i, [hours, weight]] of outages.entries()) {
     for (const service of [0, 1]) {
       const row = log.add();
@@ -38,7 +38,12 @@ function runWith(outages: readonly (readonly [number, number])[]) {
       log.columns.weight[row] = weight;
     }
   }
-  const writer = new TableWriter(join(inFolder(), OUTAGES.file), OUTAGES, nameDictionariesOf(MODEL), {});
+  const writer = new TableWriter(
+    join(inFolder(), OUTAGES_TABLE.file),
+    OUTAGES_TABLE,
+    nameDictionariesOf(MODEL),
+    {},
+  );
   writer.append(log.take());
   writer.close();
   writeManifestAndChecksums(inFolder(), {});

@@ -1,9 +1,13 @@
 /** Tests which listeners receive an event, in which order and with which arguments. */
 import { expect, test } from "vitest";
-import { connectListeners, Listener, type Subscriber } from "../../../../src/engine/mechanisms/dispatcher.ts";
+import {
+  connectListeners,
+  type EventSubscriber,
+  Listener,
+} from "../../../../src/engine/mechanisms/dispatcher.ts";
 import { EVENT_NAMES, Events } from "../../../../src/engine/mechanisms/events.ts";
 
-function connected(...listeners: Subscriber[]): Events {
+function connected(...listeners: EventSubscriber[]): Events {
   const events = new Events();
   connectListeners(events, listeners);
   return events;

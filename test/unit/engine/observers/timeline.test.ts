@@ -4,7 +4,7 @@ import { timelineDictionaries } from "../../../../src/engine/timeline/names.ts";
 import { TIMELINE_EVENTS } from "../../../../src/engine/timeline/table.ts";
 import { TimelineRecorder } from "../../../../src/engine/timeline/timeline.ts";
 import { ComponentNumbering } from "../../../../src/model/parts.ts";
-import { TIMELINE } from "../../../../src/tables/tables.ts";
+import { TIMELINE_TABLE } from "../../../../src/tables/tables.ts";
 import { modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 import { TinySimulation } from "../mechanisms/tiny-model.ts";
 
@@ -24,7 +24,7 @@ describe("the timeline omits", () => {
     engine.seal();
     call(timeline);
     const { rows, columns } = timeline.take();
-    const column = (name: string) => columns[TIMELINE.columns.findIndex((c) => c.name === name)];
+    const column = (name: string) => columns[TIMELINE_TABLE.columns.findIndex((c) => c.name === name)];
     return Array.from(
       { length: rows },
       (_, row) => `${TIMELINE_EVENTS[column("event")[row]]} ${column("duration_s")[row]}`,

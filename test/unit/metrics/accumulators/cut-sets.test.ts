@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { CutSetAccumulator } from "../../../../src/metrics/accumulators/cut-sets.ts";
 import { TableRowCollector } from "../../../../src/tables/column-log.ts";
-import { CHAINS } from "../../../../src/tables/tables.ts";
+import { CAUSAL_CHAINS_TABLE } from "../../../../src/tables/tables.ts";
 
 /**
  * Returns the minimal cut sets of `outages`, each given as a duration in hours and the components that
@@ -11,7 +11,7 @@ import { CHAINS } from "../../../../src/tables/tables.ts";
 function setsOf(outages: readonly (readonly [hours: number, parts: readonly number[]])[]) {
   const sets = new CutSetAccumulator();
   for (const [hours, parts] of outages) {
-    const log = new TableRowCollector(CHAINS);
+    const log = new TableRowCollector(CAUSAL_CHAINS_TABLE);
     for (const [incident, failed] of parts.entries()) {
       for (const [step, part] of [failed, 100].entries()) {
         const row = log.add();

@@ -6,14 +6,16 @@ import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import { TableRowCollector } from "../../../../src/tables/column-log.ts";
-import { ACTIVITY } from "../../../../src/tables/tables.ts";
+import { ACTIVITY_TABLE } from "../../../../src/tables/tables.ts";
 import { HOUR, STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /**
  * Returns the platform metrics for one replication per row. Each has five instances and lasts two years, of
  * which the first is warm-up.
  */
-function platformOf(rows: readonly Partial<Record<(typeof ACTIVITY.columns)[number]["name"], number>>[]) {
+function platformOf(
+  rows: readonly Partial<Record<(typeof ACTIVITY_TABLE.columns)[number]["name"], number>>[],
+) {
   const record = new RunAccumulator({
     ...STUB_MODEL,
     services: [{ name: "api", objective: Number.NaN }],
@@ -23,14 +25,14 @@ function platformOf(rows: readonly Partial<Record<(typeof ACTIVITY.columns)[numb
     horizon: 2 * YEAR,
   });
   const simulator = new StubSimulator(() => []);
-  const activity = new TableRowCollector(ACTIVITY);
+  const activity = new TableRowCollector(ACTIVITY_TABLE);
   rows.forEach((cells, replication) => {
     simulator.run("", replication);
     const row = activity.add();
     for (const [name, value] of Object.entries({ replication, ...cells }))
       activity.columns[name as "events"][row] = value;
   });
-  record.add([...simulator.take().filter(({ table }) => table !== ACTIVITY.name), activity.take()]);
+  record.add([...simulator.take().filter(({ table }) => table !== ACTIVITY_TABLE.name), activity.take()]);
   return estimateRun(record, 0.95).platform;
 }
 

@@ -15,7 +15,7 @@ import { allMetricsSection } from "../../../../src/report/views/run/all-metrics.
 import { identicalServicesSentences } from "../../../../src/report/views/run/sentences.ts";
 import { ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "../../../../src/report/views/run/summary.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
-import { REPLICATIONS } from "../../../../src/tables/tables.ts";
+import { REPLICATIONS_TABLE } from "../../../../src/tables/tables.ts";
 
 const TENANTS = 3;
 const HOURS = 2000;
@@ -56,9 +56,9 @@ services:
 describe("three identical tenant services on four hosts", () => {
   const { batches, estimates } = run();
   const [set] = estimates.sets;
-  const totals = batches.find(({ table }) => table === REPLICATIONS.name);
+  const totals = batches.find(({ table }) => table === REPLICATIONS_TABLE.name);
   const column = (name: string) =>
-    totals?.columns[REPLICATIONS.columns.findIndex((column) => column.name === name)] ?? [];
+    totals?.columns[REPLICATIONS_TABLE.columns.findIndex((column) => column.name === name)] ?? [];
   const mean = (name: string) => {
     const values = Array.from(column(name)).filter((_, row) => Number(column("service")[row]) < TENANTS);
     expect(values).toHaveLength(TENANTS * COUNT);

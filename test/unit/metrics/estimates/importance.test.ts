@@ -4,7 +4,7 @@ import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumul
 import { componentImportanceRows } from "../../../../src/metrics/estimates/importance.ts";
 import { studentQuantile } from "../../../../src/statistics/distributions.ts";
 import { TableRowCollector } from "../../../../src/tables/column-log.ts";
-import { PARTS } from "../../../../src/tables/tables.ts";
+import { FAILED_COMPONENTS_TABLE } from "../../../../src/tables/tables.ts";
 import { STUB_MODEL, StubSimulator, YEAR } from "../../../support/simulator.ts";
 
 /**
@@ -30,7 +30,7 @@ test("the interval of risk achievement worth matches the delta method applied to
     horizon: YEAR,
   });
   const simulator = new StubSimulator((replication) => [{ duration: ROWS[replication][0], cause: 0 }]);
-  const parts = new TableRowCollector(PARTS);
+  const parts = new TableRowCollector(FAILED_COMPONENTS_TABLE);
   ROWS.forEach(([, failed_s, critical_s, direct_s, contributing_s], replication) => {
     simulator.run("", replication);
     for (const cells of [{ service: -1 }, { service: 0, critical_s, direct_s, contributing_s }]) {
@@ -39,7 +39,10 @@ test("the interval of risk achievement worth matches the delta method applied to
         parts.columns[name as "failed_s"][row] = value;
     }
   });
-  record.add([...simulator.take().filter(({ table }) => table !== PARTS.name), parts.take()]);
+  record.add([
+    ...simulator.take().filter(({ table }) => table !== FAILED_COMPONENTS_TABLE.name),
+    parts.take(),
+  ]);
   const [row] = componentImportanceRows(0, record, 0.95);
 
   const n = ROWS.length;

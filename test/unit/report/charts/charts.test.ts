@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from "vitest";
 import {
-  drawIntervals,
+  drawIntervalChart,
   drawOutageSurvivalCurves,
   drawShareBars,
   drawYearlyDowntimeChart,
@@ -26,7 +26,7 @@ function drawAll(names: readonly string[], id: string): Record<string, string> {
     { x: 50, share: 0, lower: 0, upper: 0.1 },
   ];
   const charts = {
-    intervals: drawIntervals({
+    intervals: drawIntervalChart({
       ...words,
       id: `${id}-intervals`,
       rows: rows.map((row) => ({ ...row, reference: 0.7 })),

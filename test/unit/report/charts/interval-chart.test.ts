@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { IntervalChart } from "../../../../src/report/charts/index.ts";
-import { drawIntervals } from "../../../../src/report/charts/index.ts";
+import { drawIntervalChart } from "../../../../src/report/charts/index.ts";
 import { textWidthUpperBound } from "../../../../src/report/svg/text.ts";
 import { axisFrom, type Drawing, find, HOSTILE, numbers, read, textAt } from "./read-chart.ts";
 import { allElements, type XmlElement } from "./strict-xml.ts";
@@ -15,7 +15,7 @@ const PLAIN: Omit<IntervalChart, "rows"> = {
 };
 
 function draw(chart: Partial<IntervalChart> & Pick<IntervalChart, "rows">): Drawing {
-  return read(drawIntervals({ ...PLAIN, ...chart })).wide;
+  return read(drawIntervalChart({ ...PLAIN, ...chart })).wide;
 }
 
 /** Returns the interval bars from top to bottom, which are the horizontal lines of the drawing. */
@@ -32,7 +32,7 @@ describe("the layout of an interval chart", () => {
   ];
 
   test("places dots and bar ends at the positions that the axis labels indicate", () => {
-    for (const drawing of Object.values(read(drawIntervals({ ...PLAIN, rows })))) {
+    for (const drawing of Object.values(read(drawIntervalChart({ ...PLAIN, rows })))) {
       const toPx = axisFrom(drawing, ["2 s", 2], ["8 s", 8]);
       const dots = find(drawing, "circle").map((dot) => numbers(dot, "cx", "cy"));
       expect(dots).toHaveLength(2);
@@ -49,7 +49,7 @@ describe("the layout of an interval chart", () => {
   });
 
   test("puts a label level with its dot, or above it in the narrow drawing", () => {
-    const { wide, narrow } = read(drawIntervals({ ...PLAIN, rows }));
+    const { wide, narrow } = read(drawIntervalChart({ ...PLAIN, rows }));
     const dots = (drawing: Drawing) => find(drawing, "circle").map((dot) => numbers(dot, "cy")[0]);
     expect(textAt(wide, "two").y).toBe(dots(wide)[1]);
     expect(textAt(narrow, "two").y).toBeGreaterThan(dots(narrow)[0]);
@@ -58,7 +58,7 @@ describe("the layout of an interval chart", () => {
 
   test("draws each row's reference line, with one shared label above the first", () => {
     const compared = [rows[0], { ...rows[1], reference: 5 }, { ...rows[1], reference: 3 }];
-    for (const drawing of Object.values(read(drawIntervals({ ...PLAIN, rows: compared })))) {
+    for (const drawing of Object.values(read(drawIntervalChart({ ...PLAIN, rows: compared })))) {
       const toPx = axisFrom(drawing, ["2 s", 2], ["8 s", 8]);
       const lines = find(drawing, "line", { stroke: "var(--ink)" });
       const middles = bars(drawing).map(([, , y]) => y);
@@ -74,7 +74,7 @@ describe("the layout of an interval chart", () => {
 
   test("keeps reference lines clear of labels and values in the narrow drawing", () => {
     const compared = rows.map((row) => ({ ...row, value: "10 min", reference: 9.9 }));
-    const { narrow } = read(drawIntervals({ ...PLAIN, rows: compared }));
+    const { narrow } = read(drawIntervalChart({ ...PLAIN, rows: compared }));
     const words = narrow.texts.filter(({ text }) => ["one", "two", "10 min"].includes(text));
     for (const line of find(narrow, "line", { stroke: "var(--ink)" })) {
       const [y1, y2] = numbers(line, "y1", "y2");
@@ -199,14 +199,14 @@ test("omits a detail that does not fit", () => {
 });
 
 test("returns undefined if there is nothing to draw", () => {
-  expect(drawIntervals({ ...PLAIN, rows: [] })).toBeUndefined();
+  expect(drawIntervalChart({ ...PLAIN, rows: [] })).toBeUndefined();
   const rows = [{ label: "a", estimate: Number.NaN, lower: 0, upper: 1 }];
-  expect(drawIntervals({ ...PLAIN, rows })).toBeUndefined();
+  expect(drawIntervalChart({ ...PLAIN, rows })).toBeUndefined();
 });
 
 test("throws if the chart's id is invalid", () => {
   const rows = [{ label: "a", estimate: 1, lower: 0, upper: 2 }];
-  expect(() => drawIntervals({ ...PLAIN, rows, id: 'a" onload="' })).toThrow("id");
+  expect(() => drawIntervalChart({ ...PLAIN, rows, id: 'a" onload="' })).toThrow("id");
 });
 
 const value = fc.oneof(
@@ -235,7 +235,7 @@ test("keeps coordinates finite and within the canvas, and axis labels apart, for
       (rows, reference) => {
         const compared = rows.map((entry) => ({ ...entry, ...(reference !== undefined && { reference }) }));
         const chart = { ...PLAIN, rows: compared, axis: "the axis", reference: HOSTILE[rows.length] };
-        for (const drawing of Object.values(read(drawIntervals(chart)))) checkDrawing(drawing);
+        for (const drawing of Object.values(read(drawIntervalChart(chart)))) checkDrawing(drawing);
       },
     ),
     { numRuns: 60, seed: 5 },

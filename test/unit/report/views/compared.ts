@@ -8,7 +8,7 @@ import { comparisonHeadline } from "../../../../src/report/views/compare/headlin
 import { severalRunsOutput } from "../../../../src/report/views/compare/output.ts";
 import type { FinishedRun } from "../../../../src/runner/active-run.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
-import { NO_UNCERTAINTY } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
+import { NO_PARAMETER_UNCERTAINTY } from "../../../../src/statistics/uncertainty/parameter-uncertainty.ts";
 import { runInto } from "../write-run.ts";
 
 /** Compares the baseline of `scenario`, which is named "base", with its variants. */
@@ -18,7 +18,7 @@ export async function compared(folder: string, scenario: string, replications: n
   for (const [i, { variant }] of variants.entries())
     finished.push(await runInto(join(folder, `v${i}`), scenario, { name: "base", variant, replications }));
   const accumulators = finished.map(({ accumulator }) => accumulator);
-  const differences = compareVariants(accumulators, 0.95, NO_UNCERTAINTY, variants.map(compile));
+  const differences = compareVariants(accumulators, 0.95, NO_PARAMETER_UNCERTAINTY, variants.map(compile));
   const runs = finished.map(({ result }) => result);
   const title = comparisonHeadline({ runs, differences });
   const printable = runs.map((result) => ({ result, folder, replaced: false }));

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { shareOfOutagesLongerThan } from "../../../../src/report/views/run/durations.ts";
+import { survivalShareAt } from "../../../../src/report/views/run/durations.ts";
 import { shareOfValuesAbove } from "../../../../src/report/views/run/years.ts";
 
 describe("the shares in report tables", () => {
@@ -15,6 +15,6 @@ describe("the shares in report tables", () => {
       { x: 10, share: 0.5 },
       { x: 20, share: 0 },
     ];
-    expect([5, 10, 15, 20, 25].map((x) => shareOfOutagesLongerThan(curve, x))).toEqual([1, 0.5, 0.5, 0, 0]);
+    expect([5, 10, 15, 20, 25].map((x) => survivalShareAt(curve, x))).toEqual([1, 0.5, 0.5, 0, 0]);
   });
 });

@@ -12,8 +12,8 @@ import {
   highestErrorBudgetUseCell,
   metSloLine,
   missedOrUndecidedSloLines,
+  serviceSloVerdictCell,
   sloHeadline,
-  verdictCell,
 } from "../../../../src/report/views/verdict.ts";
 import type { Interval } from "../../../../src/statistics/interval.ts";
 
@@ -109,7 +109,7 @@ describe("a verdict", () => {
       verdict: "missed",
     };
     const both = { ...met, thresholds: [...met.thresholds, yearly] };
-    expect(verdictCell(both)?.estimate).toBe("1 of 2 not met");
+    expect(serviceSloVerdictCell(both)?.estimate).toBe("1 of 2 not met");
     expect(missedOrUndecidedSloLines([both])[0].text).toBe(
       "api misses its yearly SLO: 82 % (80 … 84 %) of years have no outage over 1 h, and the target is 97 %.",
     );
@@ -129,7 +129,7 @@ describe("a verdict", () => {
 
   test("blames too few replications, not the interval, if the interval is clear of the SLO", () => {
     const few = withSlo("undecided", [1e-5, 0.9e-5, 1.1e-5], {}, 10);
-    expect(verdictCell(few)).toMatchObject({
+    expect(serviceSloVerdictCell(few)).toMatchObject({
       estimate: "99.9 %: undecided",
       interval: "too few replications",
     });
@@ -144,7 +144,7 @@ describe("a verdict", () => {
   ])("says how many replications would decide an SLO inside the interval (%d)", (needed, advice) => {
     const metrics = { replications_to_decide: interval(needed, -Infinity, Infinity) };
     const open = withSlo("undecided", [1e-3, 0.8e-3, 1.2e-3], { metrics });
-    expect(verdictCell(open)?.interval).toBe("CI includes the SLO");
+    expect(serviceSloVerdictCell(open)?.interval).toBe("CI includes the SLO");
     expect(missedOrUndecidedSloLines([open])[0].text).toContain(
       `the confidence interval includes the target; ${advice}.`,
     );
@@ -157,7 +157,7 @@ describe("a verdict", () => {
       ...open,
       each: { ...open.each, doubt_share: [{ of: "x", value: interval(1, 1, 1) }] },
     };
-    expect(verdictCell(uncertain)?.interval).toBe("uncertain parameters");
+    expect(serviceSloVerdictCell(uncertain)?.interval).toBe("uncertain parameters");
   });
 
   test.each([

@@ -1,14 +1,14 @@
 import { describe, expect, test } from "vitest";
 import { deliverReplicationsInOrder } from "../../../../src/runner/pool/replicate.ts";
 import { taskRowsForTable } from "../../../../src/tables/batch-rows.ts";
-import { REPLICATIONS } from "../../../../src/tables/tables.ts";
+import { REPLICATIONS_TABLE } from "../../../../src/tables/tables.ts";
 import type { ReplicationBatch } from "../../../../workers/task.ts";
 import { LocalRunner, StubSimulator } from "../../../support/simulator.ts";
 
 const withoutOutages = () => new StubSimulator(() => []);
 
 function replicationsOf(batch: ReplicationBatch): number[] {
-  return [...taskRowsForTable(batch.batches, REPLICATIONS).columns.replication];
+  return [...taskRowsForTable(batch.batches, REPLICATIONS_TABLE).columns.replication];
 }
 
 const range = (first: number, end: number) => Array.from({ length: end - first }, (_, i) => first + i);

@@ -3,7 +3,7 @@ import { quantileLevelsOf } from "../../../../src/model/uncertainty/uncertain-pa
 import { compile, compileAtChosenValues } from "../../../../src/scenario/compile/compile.ts";
 import { parseScenario } from "../../../../src/scenario/load/files.ts";
 import { readScenario } from "../../../../src/scenario/load/load.ts";
-import { sampledLifetimes } from "../../../../src/scenario/uncertainty/rate-samples.ts";
+import { sampledLifetimeDistributions } from "../../../../src/scenario/uncertainty/rate-samples.ts";
 
 const modelWith = (failures) =>
   compile(
@@ -22,12 +22,16 @@ test.each(["mtbf: {unknown: 2y..9y}", "afr: {unknown: 2%..60%}", "fit: {unknown:
       const { processes } = compileAtChosenValues(
         readScenario(model.unknowns.written, { levelOf: (input) => quantileLevelsOf("s", input)[sample] }),
       );
-      const ratios = sampledLifetimes(model, "s", 2 * sample).map(({ a }, i) => a / processes[i].lifetime.a);
+      const ratios = sampledLifetimeDistributions(model, "s", 2 * sample).map(
+        ({ a }, i) => a / processes[i].lifetime.a,
+      );
       expect(ratios).toEqual([0, 1, 2].map(() => expect.closeTo(1, 9)));
     }
   },
 );
 
 test("an uncertain repair time needs a model for each sample", () => {
-  expect(sampledLifetimes(modelWith("{f: {mtbf: 1y, repair: {unknown: 1h..2h}}}"), "s", 0)).toBeUndefined();
+  expect(
+    sampledLifetimeDistributions(modelWith("{f: {mtbf: 1y, repair: {unknown: 1h..2h}}}"), "s", 0),
+  ).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { distributionOf } from "../../../../src/analysis/fit/analysis.ts";
+import { distributionFromFitParameters } from "../../../../src/analysis/fit/analysis.ts";
 import {
   type Distribution,
   exponential,
@@ -30,7 +30,7 @@ function drawn(set: number, ...parameters: Parameters<Draws["sample"]>): Lifetim
 function fitted(name: DistributionFamilyName, data: LifetimeSample, seed = "bootstrap") {
   const family = DISTRIBUTION_FAMILIES.find((candidate) => candidate.name === name) as DistributionFamily;
   const point = maximumLikelihoodEstimate(family, data) as LogScaleParameters;
-  const distribution = distributionOf(name, point);
+  const distribution = distributionFromFitParameters(name, point);
   const draws = new Draws();
   const drawsOf = (simulation: number) => {
     draws.seed(seed, simulation);

@@ -6,7 +6,7 @@
 import type { Model } from "../../../../model/model.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
-import { scaleCommand } from "./kubectl.ts";
+import { kubectlScaleCommand } from "./kubectl.ts";
 import { placeholderFor } from "./real-objects.ts";
 import { DOCUMENTATION_URLS, sh, shellInstructions } from "./settings.ts";
 
@@ -40,6 +40,6 @@ export function clusterApiScaleInstructions(
   const object = `\\\n  ${sh`${`${kind.toLowerCase()}/${placeholderFor(localName)}`}`}`;
   return clusterApiInstructions(
     `${kind} replicas`,
-    scaleCommand({ kubectl: MANAGEMENT_CLUSTER_KUBECTL, object }, instances.length, replicas),
+    kubectlScaleCommand({ kubectl: MANAGEMENT_CLUSTER_KUBECTL, object }, instances.length, replicas),
   );
 }

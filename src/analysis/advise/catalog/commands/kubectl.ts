@@ -113,12 +113,16 @@ export function kubectlCreateCommand(kubectl: string, manifest: object): string 
  * Returns the command that scales an object to `replicas`. The command fails unless the object's replica
  * count equals `current`.
  */
-export function scaleCommand({ kubectl, object }: KubectlTarget, current: number, replicas: number): string {
+export function kubectlScaleCommand(
+  { kubectl, object }: KubectlTarget,
+  current: number,
+  replicas: number,
+): string {
   return `${kubectl} scale ${object} \\\n  --current-replicas=${current} --replicas=${replicas}`;
 }
 
 /** Returns the command that sets the field at `path`. It fails if the field has a value. */
-export function setIfAbsentCommand(target: KubectlTarget, path: string, value: unknown): string {
+export function kubectlSetIfAbsentCommand(target: KubectlTarget, path: string, value: unknown): string {
   return kubectlPatchCommand(target, "json", [
     { op: "test", path, value: null },
     { op: "add", path, value },
@@ -126,7 +130,7 @@ export function setIfAbsentCommand(target: KubectlTarget, path: string, value: u
 }
 
 /** Returns the command that inserts `items` into the existing list at `path`, by default at its end. */
-export function insertIntoListCommand(
+export function kubectlInsertIntoListCommand(
   target: KubectlTarget,
   path: string,
   items: readonly object[],
@@ -143,7 +147,7 @@ export function insertIntoListCommand(
  * Returns a shell command that creates the list at `path` from `items`, or inserts them if the list exists.
  * One JSON patch cannot handle both cases.
  */
-export function createOrExtendListCommand(
+export function kubectlCreateOrExtendListCommand(
   target: KubectlTarget,
   path: string,
   items: readonly object[],
@@ -153,9 +157,9 @@ export function createOrExtendListCommand(
     `list=$(${target.kubectl} get ${target.object} \\`,
     `  -o jsonpath='{${path.replaceAll("/", ".")}}') &&`,
     'if [ -z "$list" ]; then',
-    indented(setIfAbsentCommand(target, path, items)),
+    indented(kubectlSetIfAbsentCommand(target, path, items)),
     "else",
-    indented(insertIntoListCommand(target, path, items, position)),
+    indented(kubectlInsertIntoListCommand(target, path, items, position)),
     "fi",
   ].join("\n");
 }

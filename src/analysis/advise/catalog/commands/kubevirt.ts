@@ -3,14 +3,14 @@ import { groupByKey } from "../../../../text/format/grouped.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 import type { SiteGroup } from "../site.ts";
 import {
-  createOrExtendListCommand,
   type KubectlTarget,
+  kubectlCreateOrExtendListCommand,
   kubectlPatchCommand,
   kubectlPrefixForNamespace,
   softSpreadConstraint,
   TEMPLATE_SPEC_POINTER,
 } from "./kubectl.ts";
-import { HOSTNAME_KEY, nodeLocationLabelCommands, topologyKeyForLevel } from "./node-labels.ts";
+import { HOSTNAME_LABEL_KEY, nodeLocationLabelCommands, topologyKeyForLevel } from "./node-labels.ts";
 import {
   chainCommands,
   DOCUMENTATION_URLS,
@@ -89,7 +89,9 @@ export function vmSpreadInstructions(group: SiteGroup, level: string): ChangeIns
     [group],
     (vm) => [
       kubectlPatchCommand(vm, "merge", { spec: { template: { metadata: { labels } } } }),
-      createOrExtendListCommand(vm, `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`, [constraint]),
+      kubectlCreateOrExtendListCommand(vm, `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`, [
+        constraint,
+      ]),
     ],
     nodeLocationLabelCommands(group.cluster, level),
   );
@@ -99,7 +101,7 @@ export function vmAntiAffinityInstructions(group: SiteGroup): ChangeInstructions
   const [labels, namespaces] = [labelOf(group), namespacesOf(group)];
   const term = {
     labelSelector: { matchLabels: labels },
-    topologyKey: HOSTNAME_KEY,
+    topologyKey: HOSTNAME_LABEL_KEY,
     ...(namespaces.length > 1 && { namespaces }),
   };
   const list = `${TEMPLATE_SPEC_POINTER}/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution`;
@@ -109,6 +111,6 @@ export function vmAntiAffinityInstructions(group: SiteGroup): ChangeInstructions
     kubectlPatchCommand(vm, "merge", {
       spec: { template: { metadata: { labels }, spec: { affinity: { podAntiAffinity: {} } } } },
     }),
-    createOrExtendListCommand(vm, list, [term]),
+    kubectlCreateOrExtendListCommand(vm, list, [term]),
   ]);
 }

@@ -4,13 +4,13 @@ import { type SiteCluster, withoutClusterPrefix } from "../site.ts";
 import { kubectlPrefixForCluster } from "./kubectl.ts";
 import { lineWrappedShellCommand } from "./settings.ts";
 
-export const HOSTNAME_KEY = "kubernetes.io/hostname";
-export const ZONE_KEY = "topology.kubernetes.io/zone";
+export const HOSTNAME_LABEL_KEY = "kubernetes.io/hostname";
+export const ZONE_LABEL_KEY = "topology.kubernetes.io/zone";
 
 /** Returns the node label for `level`, which is "host", "hypervisor" or a kind of location. */
 export function topologyKeyForLevel({ real }: SiteCluster, level: string): string {
-  if (level === "host") return HOSTNAME_KEY;
-  return real.labelFor(level) ?? (level === "zone" ? ZONE_KEY : level);
+  if (level === "host") return HOSTNAME_LABEL_KEY;
+  return real.labelFor(level) ?? (level === "zone" ? ZONE_LABEL_KEY : level);
 }
 
 /**

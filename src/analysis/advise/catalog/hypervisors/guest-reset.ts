@@ -1,7 +1,7 @@
 /** Makes the platform reset a hung guest automatically, so that no responder has to. */
 import { isNever } from "../../../../kernel/distributions.ts";
 import { patchAt } from "../../patch.ts";
-import { setIfAbsentCommand, TEMPLATE_SPEC_POINTER } from "../commands/kubectl.ts";
+import { kubectlSetIfAbsentCommand, TEMPLATE_SPEC_POINTER } from "../commands/kubectl.ts";
 import { perVmInstructions } from "../commands/kubevirt.ts";
 import { haReconfigurationLines, powerCliClusterInstructions } from "../commands/powercli.ts";
 import { proxmoxGuestId } from "../commands/real-objects.ts";
@@ -106,7 +106,7 @@ function changeFor(
     setting: perVmInstructions(
       "a livenessProbe",
       groups,
-      (vm) => [setIfAbsentCommand(vm, `${TEMPLATE_SPEC_POINTER}/livenessProbe`, livenessProbe)],
+      (vm) => [kubectlSetIfAbsentCommand(vm, `${TEMPLATE_SPEC_POINTER}/livenessProbe`, livenessProbe)],
       [
         "# Leave out VMs without the guest agent, which would keep restarting.",
         "# This fails for a VM that already has a probe, and keeps that probe.",

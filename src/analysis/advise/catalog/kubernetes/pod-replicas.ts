@@ -1,11 +1,15 @@
 /** Adds a replica to a workload if it is safe to run another one. */
 
-import { kubectlTargetOfWorkload, scaleCommand, workloadChangeInstructions } from "../commands/kubectl.ts";
+import {
+  kubectlScaleCommand,
+  kubectlTargetOfWorkload,
+  workloadChangeInstructions,
+} from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
 import type { ChangeCatalogEntry } from "../entry.ts";
 import { resizingPatch } from "../patches/resizing.ts";
 import type { SiteGroup } from "../site.ts";
-import { canSafelyAddReplica, mayKeepState } from "./workload-safety.ts";
+import { canSafelyAddReplica, mayKeepLocalState } from "./workload-safety.ts";
 
 export const podReplicas: ChangeCatalogEntry = {
   id: "pod-replicas",
@@ -19,11 +23,11 @@ export const podReplicas: ChangeCatalogEntry = {
       .filter((group) => canSafelyAddReplica(group) && !group.areMembers)
       .map((group) => {
         const count = group.instances.length + 1;
-        const command = scaleCommand(kubectlTargetOfWorkload(group), count - 1, count);
+        const command = kubectlScaleCommand(kubectlTargetOfWorkload(group), count - 1, count);
         return {
           subject: group.label,
           title: `Run ${count} replicas of ${group.label} instead of ${count - 1}`,
-          assumesNoState: mayKeepState(group),
+          assumesNoState: mayKeepLocalState(group),
           ...(sharesTiedClaim(group) && {
             precondition: `The claim of ${group.label} is tied to one node or zone, so the saving needs a volume for each replica, or a ReadWriteMany one.`,
           }),

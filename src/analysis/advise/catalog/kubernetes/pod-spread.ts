@@ -2,8 +2,8 @@
 
 import { patchAt } from "../../patch.ts";
 import {
-  createOrExtendListCommand,
-  insertIntoListCommand,
+  kubectlCreateOrExtendListCommand,
+  kubectlInsertIntoListCommand,
   kubectlPatchCommand,
   kubectlTargetOfWorkload,
   podLabelSelectorOf,
@@ -16,7 +16,7 @@ import { nodeLocationLabelCommands, topologyKeyForLevel } from "../commands/node
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
 import type { ChangeCatalogEntry, ChangeProposal } from "../entry.ts";
 import { isRedundant, type SiteGroup } from "../site.ts";
-import { isRestartable } from "./workload-safety.ts";
+import { canSafelyChangePodTemplate } from "./workload-safety.ts";
 
 export const podSpread: ChangeCatalogEntry = {
   id: "pod-spread",
@@ -28,7 +28,7 @@ export const podSpread: ChangeCatalogEntry = {
     "Every pod restarts once. The constraint acts only when a pod is scheduled, and turns the default spreading off, so all pods can land on one node if the nodes lack the label. The label of a VM must follow its migrations.",
   propose: (site) =>
     site.workloads
-      .filter((group) => isRedundant(group) && isRestartable(group))
+      .filter((group) => isRedundant(group) && canSafelyChangePodTemplate(group))
       .flatMap((group) => {
         const { cluster, path, label, imported } = group;
         const listed = (key: string): unknown[] => [site.at(path, key) ?? []].flat();
@@ -70,8 +70,8 @@ function commandFor(group: SiteGroup, topologyKey: string): string {
     `${TEMPLATE_SPEC_POINTER}/topologySpreadConstraints`,
   ];
   const added = [softSpreadConstraint(podLabelSelectorOf(group), topologyKey)];
-  if (group.imported === undefined) return createOrExtendListCommand(target, list, added);
-  if (group.imported.spreadKeys.length > 0) return insertIntoListCommand(target, list, added);
+  if (group.imported === undefined) return kubectlCreateOrExtendListCommand(target, list, added);
+  if (group.imported.spreadKeys.length > 0) return kubectlInsertIntoListCommand(target, list, added);
   // A strategic patch merges by topology key, so it also works after another step has created the list.
   return kubectlPatchCommand(target, "strategic", {
     spec: { template: { spec: { topologySpreadConstraints: added } } },

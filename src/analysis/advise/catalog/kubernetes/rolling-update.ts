@@ -8,7 +8,7 @@ import {
 } from "../commands/kubectl.ts";
 import { DOCUMENTATION_URLS } from "../commands/settings.ts";
 import type { ChangeCatalogEntry } from "../entry.ts";
-import { canSafelyAddReplica, mayKeepState } from "./workload-safety.ts";
+import { canSafelyAddReplica, mayKeepLocalState } from "./workload-safety.ts";
 
 const STRATEGY = { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 0, maxSurge: 1 } };
 
@@ -35,7 +35,7 @@ export const rollingUpdate: ChangeCatalogEntry = {
       return {
         subject: label,
         title: `Start new pods of ${label} before old ones stop`,
-        assumesNoState: mayKeepState(group),
+        assumesNoState: mayKeepLocalState(group),
         patch: patchAt(path, { strategy: STRATEGY.type, ...STRATEGY.rollingUpdate }),
         setting: workloadChangeInstructions(
           group,

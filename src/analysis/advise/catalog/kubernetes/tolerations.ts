@@ -2,11 +2,11 @@
 
 import { patchAt } from "../../patch.ts";
 import {
-  createOrExtendListCommand,
+  kubectlCreateOrExtendListCommand,
   kubectlPatchCommand,
+  kubectlSetIfAbsentCommand,
   kubectlTargetOfWorkload,
   podRestartShellComment,
-  setIfAbsentCommand,
   TEMPLATE_SPEC_POINTER,
   workloadChangeInstructions,
 } from "../commands/kubectl.ts";
@@ -14,7 +14,7 @@ import { DOCUMENTATION_URLS } from "../commands/settings.ts";
 import type { ChangeCatalogEntry } from "../entry.ts";
 import { managementOutageHazard } from "../hazards.ts";
 import type { SiteGroup } from "../site.ts";
-import { canSafelyAddReplica, isRestartable, mayKeepState } from "./workload-safety.ts";
+import { canSafelyAddReplica, canSafelyChangePodTemplate, mayKeepLocalState } from "./workload-safety.ts";
 
 const SECONDS = 30;
 
@@ -37,11 +37,11 @@ export const tolerations: ChangeCatalogEntry = {
       .filter(({ workload }) => workload?.kind === "Deployment" && workload.toleration > 2 * SECONDS)
       // The workload must tolerate a second copy, because a pod on a node that has only lost contact keeps
       // running beside its replacement.
-      .filter((group) => canSafelyAddReplica(group) && isRestartable(group))
+      .filter((group) => canSafelyAddReplica(group) && canSafelyChangePodTemplate(group))
       .map((group) => ({
         subject: group.label,
         title: `Replace pods of ${group.label} ${SECONDS} s after their node is lost`,
-        assumesNoState: mayKeepState(group),
+        assumesNoState: mayKeepLocalState(group),
         patch: patchAt(group.path, { tolerationSeconds: SECONDS }),
         setting: workloadChangeInstructions(
           group,
@@ -59,9 +59,9 @@ export const tolerations: ChangeCatalogEntry = {
  */
 function commandFor(group: SiteGroup): string {
   const [target, list] = [kubectlTargetOfWorkload(group), `${TEMPLATE_SPEC_POINTER}/tolerations`];
-  if (group.imported === undefined) return createOrExtendListCommand(target, list, TOLERATIONS, "0");
+  if (group.imported === undefined) return kubectlCreateOrExtendListCommand(target, list, TOLERATIONS, "0");
   const existing = group.imported.tolerations;
-  if (existing.length === 0) return setIfAbsentCommand(target, list, TOLERATIONS);
+  if (existing.length === 0) return kubectlSetIfAbsentCommand(target, list, TOLERATIONS);
   const [edits, insertions]: object[][] = [[], []];
   for (const wanted of TOLERATIONS) {
     const index = existing.findIndex(

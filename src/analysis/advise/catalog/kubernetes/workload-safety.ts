@@ -25,7 +25,7 @@ export function canSafelyAddReplica(group: SiteGroup): boolean {
 }
 
 /** Returns whether it is safe to change the pod template of `group`. Such a change replaces all its pods. */
-export function isRestartable(group: SiteGroup): boolean {
+export function canSafelyChangePodTemplate(group: SiteGroup): boolean {
   const hasVolume = group.storage !== "ephemeral" && group.runs !== "ephemeral-store";
   if (isStore(group) && !hasVolume) return false;
   // Only a StatefulSet or the Recreate strategy stops the old pod first. A Deployment's rolling update starts
@@ -38,7 +38,7 @@ export function isRestartable(group: SiteGroup): boolean {
  * Returns whether `group` may keep local state: it has a single replica, and the scenario does not say
  * whether it can be replicated. Only its owner can then confirm that it is stateless.
  */
-export function mayKeepState({ instances, replicable }: SiteGroup): boolean {
+export function mayKeepLocalState({ instances, replicable }: SiteGroup): boolean {
   return instances.length === 1 && replicable === undefined;
 }
 

@@ -20,7 +20,7 @@ const EMPTY_HOSTS_NOTE = [
 ];
 
 /** Returns a proposal for each kind of location, unless a rule already places the group by location. */
-export function spreadProposals(site: CatalogDesignView, group: SiteGroup): ChangeProposal[] {
+export function locationSpreadProposals(site: CatalogDesignView, group: SiteGroup): ChangeProposal[] {
   const levels = ["apart", "spread"].map(
     (key) => site.at(group.path, key, "over") ?? site.at(group.path, key),
   );

@@ -2,7 +2,7 @@
 import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
 import { longhornPatchCommand } from "../commands/longhorn.ts";
-import { nodeLocationLabelCommands, ZONE_KEY } from "../commands/node-labels.ts";
+import { nodeLocationLabelCommands, ZONE_LABEL_KEY } from "../commands/node-labels.ts";
 import { powerCliClusterInstructions, powerCliLookupLine, quoteForPowerShell } from "../commands/powercli.ts";
 import { DOCUMENTATION_URLS, shellInstructions } from "../commands/settings.ts";
 import type { ChangeCatalogEntry } from "../entry.ts";
@@ -67,9 +67,9 @@ function settingFor(
     case "longhorn": {
       // Longhorn spreads replicas only by the zone label. If the nodes already have that label, it is not
       // reused for racks or rooms, because other rules may depend on its values.
-      if (level !== "zone" && cluster.real.labelFor("zone") === ZONE_KEY) return undefined;
+      if (level !== "zone" && cluster.real.labelFor("zone") === ZONE_LABEL_KEY) return undefined;
       const lines = [
-        ...nodeLocationLabelCommands(cluster, level, ZONE_KEY),
+        ...nodeLocationLabelCommands(cluster, level, ZONE_LABEL_KEY),
         longhornPatchCommand(cluster, "replica-zone-soft-anti-affinity", "false"),
         "# This moves the existing replicas of attached, healthy volumes.",
         longhornPatchCommand(cluster, "replica-auto-balance", "best-effort"),

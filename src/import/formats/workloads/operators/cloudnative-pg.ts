@@ -1,7 +1,7 @@
 /** Reads the databases and poolers of CloudNativePG (api/v1/cluster_types.go). */
 
 import { z } from "zod";
-import { AUTOMATIC_FAILOVER, FAILOVER_MANAGER_DEFAULTS } from "../../../../catalog/failover.ts";
+import { AUTOMATIC_FAILOVER_DEFAULTS, FAILOVER_MANAGER_DEFAULTS } from "../../../../catalog/failover.ts";
 import type { SourcedDefault } from "../../../../catalog/sourced-default.ts";
 import type { RawMap } from "../../../../scenario/paths.ts";
 import { RESOURCE_QUANTITY } from "../../kubernetes.ts";
@@ -69,7 +69,7 @@ function failoverOf({
   livenessProbeTimeout,
   probes,
 }: z.infer<typeof CLUSTER>["spec"]): RawMap {
-  const defaults = { ...AUTOMATIC_FAILOVER, ...FAILOVER_MANAGER_DEFAULTS["cloudnative-pg"] };
+  const defaults = { ...AUTOMATIC_FAILOVER_DEFAULTS, ...FAILOVER_MANAGER_DEFAULTS["cloudnative-pg"] };
   const delayed = (key: string): string | undefined =>
     failoverDelay
       ? String((defaults[key] as SourcedDefault).value).replace(/\d+/g, (seconds) =>

@@ -106,7 +106,7 @@ export interface OperatedPods extends NonNullable<WorkloadManifest["operated"]> 
 }
 
 /** Returns the StatefulSet that represents a set of pods that an operator runs. */
-export function statefulSetOf(pods: OperatedPods): WorkloadManifest {
+export function operatedStatefulSetOf(pods: OperatedPods): WorkloadManifest {
   const {
     metadata,
     replicas,
@@ -140,13 +140,13 @@ export function statefulSetOf(pods: OperatedPods): WorkloadManifest {
   };
 }
 
-export function servicesOf({ metadata, services, labels }: OperatedPods): ServiceManifest[] {
+export function operatedServicesOf({ metadata, services, labels }: OperatedPods): ServiceManifest[] {
   return services.map((name) =>
     SERVICE.parse({ metadata: { ...metadata, name }, spec: { selector: labels } }),
   );
 }
 
-export function ingressesOf({ metadata, services, ingress }: OperatedPods): IngressManifest[] {
+export function operatedIngressesOf({ metadata, services, ingress }: OperatedPods): IngressManifest[] {
   if (ingress === undefined) return [];
   const spec = { ingressClassName: ingress.className, defaultBackend: { serviceName: services[0] } };
   return [INGRESS.parse({ metadata: { ...metadata, name: ingress.name }, spec })];

@@ -1,6 +1,6 @@
 /** Reads the Prometheus and Alertmanager resources of the Prometheus operator. */
 import { z } from "zod";
-import { LENIENT_LABELS } from "../../kubernetes.ts";
+import { LENIENT_KUBERNETES_LABELS } from "../../kubernetes.ts";
 import { CLAIM, CONTAINER_RESOURCES, METADATA, missingOrNull, optionalCount, POD_SPEC } from "../schemas.ts";
 import type { OperatorReader } from "./operator.ts";
 
@@ -9,7 +9,7 @@ const SERVER = z.object({
   spec: POD_SPEC.extend({
     replicas: optionalCount,
     shards: missingOrNull(z.int32().min(0).max(1000)),
-    podMetadata: missingOrNull(z.object({ labels: LENIENT_LABELS })),
+    podMetadata: missingOrNull(z.object({ labels: LENIENT_KUBERNETES_LABELS })),
     storage: missingOrNull(z.object({ volumeClaimTemplate: missingOrNull(CLAIM.pick({ spec: true })) })),
   }),
 });

@@ -3,7 +3,7 @@
 import type { z } from "zod";
 import { type RawMap, valueAt } from "../../../../scenario/paths.ts";
 import { trimmedTextOrEmpty } from "../../../../text/json/values.ts";
-import { addUnreadFields } from "../../../files/unread-fields.ts";
+import { recordReadAndUnreadFields } from "../../../files/unread-fields.ts";
 import { addNote } from "../../../notes/add.ts";
 import type { WorkloadNoteRecorder } from "../objects.ts";
 import type { OperatorReader } from "./operator.ts";
@@ -20,7 +20,7 @@ export function noteUnreadSettings(
   notes: WorkloadNoteRecorder,
 ): void {
   const paths = { read: new Set<string>(), unread: new Set<string>() };
-  addUnreadFields({ spec: resource.spec }, [schema], paths);
+  recordReadAndUnreadFields({ spec: resource.spec }, [schema], paths);
   // Each irrelevant field is matched against the end of a field path, with "*" as a wildcard.
   const endings = `${IRRELEVANT} ${irrelevant}`
     .trim()

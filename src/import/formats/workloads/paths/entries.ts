@@ -77,7 +77,7 @@ export function prependEntryPointCalls(
 }
 
 /** Makes each entry point call the servers that authenticate its requests. */
-export function addAuthentication(
+export function addAuthServerCalls(
   graph: ServiceGraph,
   entries: readonly ProposedEntryPoint[],
   { read }: Manifests,

@@ -7,9 +7,9 @@ import { exactLabelRequirements } from "../../kubernetes-selectors.ts";
 import type { Manifests } from "../manifests.ts";
 import {
   CONTROLLER_CLASS,
-  DEFAULT_INGRESS_KEY,
+  DEFAULT_INGRESS_CLASS_ANNOTATION,
   GATEWAY_ROUTE,
-  INGRESS_CLASS_KEY,
+  INGRESS_CLASS_ANNOTATION,
   type IngressManifest,
   OPENSHIFT_ROUTE,
 } from "../network-schemas.ts";
@@ -60,7 +60,7 @@ function controllersIn(read: Manifests["read"], index: WorkloadIndex): Controlle
     read(kind, CONTROLLER_CLASS),
   );
   const defaultClass = ingressClasses.find(
-    ({ metadata }) => metadata.annotations?.[DEFAULT_INGRESS_KEY] === "true",
+    ({ metadata }) => metadata.annotations?.[DEFAULT_INGRESS_CLASS_ANNOTATION] === "true",
   );
   const [classNamed, gatewayNamed] = [
     createObjectFinder([...ingressClasses, ...gatewayClasses]),
@@ -116,7 +116,9 @@ export function entryPointsOf({ services, ingresses, read }: Manifests, index: W
   return [
     ...ingresses.map(({ metadata, spec }) => {
       const name =
-        spec?.ingressClassName || metadata.annotations?.[INGRESS_CLASS_KEY] || defaultClass?.metadata.name;
+        spec?.ingressClassName ||
+        metadata.annotations?.[INGRESS_CLASS_ANNOTATION] ||
+        defaultClass?.metadata.name;
       const paths = spec?.rules.flatMap(({ http }) => http?.paths ?? []) ?? [];
       const backends = [...paths.map(({ backend }) => backend), spec?.defaultBackend, spec?.backend]
         .flatMap((backend) => backend?.service?.name ?? backend?.serviceName ?? [])

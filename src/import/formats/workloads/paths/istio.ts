@@ -1,7 +1,7 @@
 /** Reads the VirtualServices that Istio's gateways publish, and its external authorization. */
 import { parseDocument } from "yaml";
 import { z } from "zod";
-import { LENIENT_LABELS, optionalList } from "../../kubernetes.ts";
+import { LENIENT_KUBERNETES_LABELS, optionalList } from "../../kubernetes.ts";
 import { exactLabelRequirements } from "../../kubernetes-selectors.ts";
 import { CONFIG_MAP } from "../network-schemas.ts";
 import { createObjectFinder, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
@@ -10,7 +10,7 @@ import { ALL_NAMESPACES, type WorkloadIndex } from "../workload-index.ts";
 import { servicesNamedBy } from "./addresses.ts";
 import type { AuthServer } from "./traefik.ts";
 
-const GATEWAY = z.object({ metadata: METADATA, spec: z.object({ selector: LENIENT_LABELS }) });
+const GATEWAY = z.object({ metadata: METADATA, spec: z.object({ selector: LENIENT_KUBERNETES_LABELS }) });
 const RULES = optionalList(
   z.object({
     route: optionalList(
@@ -35,7 +35,7 @@ const POLICY = z.object({
     z.object({
       action: optionalText,
       provider: missingOrNull(z.object({ name: textOrEmpty })),
-      selector: missingOrNull(z.object({ matchLabels: LENIENT_LABELS })),
+      selector: missingOrNull(z.object({ matchLabels: LENIENT_KUBERNETES_LABELS })),
     }),
   ),
 });

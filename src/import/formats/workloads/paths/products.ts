@@ -4,7 +4,7 @@ import { anyProductPattern } from "../../../../catalog/products.ts";
 import { softwareKindByName } from "../../../../catalog/stateful-software.ts";
 import { mainImageOf, namespacedKeyOf, podLabelsOf, replicaCountOf } from "../objects.ts";
 import type { WorkloadManifest } from "../schemas.ts";
-import { commandsOf } from "../software.ts";
+import { shellCommandsOf } from "../software.ts";
 
 const QUORUM = new RegExp(String.raw`\b${anyProductPattern("quorum")}\b`);
 /**
@@ -78,14 +78,14 @@ export function quorumEvidenceOf(workload: WorkloadManifest): QuorumEvidence | u
   if (containers.some(({ name }) => /^(redis-)?sentinel$/.test(name))) return {};
   const program = imageBaseNameOf(workload);
   if (workload.kind !== "StatefulSet" || NON_MEMBER.test(program)) return undefined;
-  if (containers.slice(0, 1).flatMap(commandsOf).some(startsEtcdProxy)) return undefined;
+  if (containers.slice(0, 1).flatMap(shellCommandsOf).some(startsEtcdProxy)) return undefined;
   const name = workload.metadata.name.split(NON_MEMBER).at(-1) as string;
   // A MongoDB StatefulSet with two replicas is assumed to have an arbiter elsewhere, so it is not treated as
   // a quorum.
   const votes = (product: string): boolean =>
     QUORUM.test(product) && !(/mongo/.test(product) && replicaCountOf(workload) === 2);
   if (QUORUM.test(program)) return votes(program) ? {} : undefined;
-  if (containers.flatMap(commandsOf).some(startsVoter)) return {};
+  if (containers.flatMap(shellCommandsOf).some(startsVoter)) return {};
   const port = containers
     .flatMap(({ ports }) => ports)
     .find(({ containerPort }) => PEER_PORTS.includes(containerPort));

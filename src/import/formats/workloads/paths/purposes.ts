@@ -79,7 +79,7 @@ export function isReverseProxy(workload: WorkloadManifest): boolean {
 }
 
 /** Returns whether a workload seems to forward each request to only one of its backends. */
-export function isGateway(workload: WorkloadManifest): boolean {
+export function isApiGatewayOrProxy(workload: WorkloadManifest): boolean {
   const program = imageBaseNameOf(workload);
   return (
     /^(nginx|openresty|envoy|caddy|haproxy|kong|apisix|traefik|krakend|tyk)\b/.test(program) ||

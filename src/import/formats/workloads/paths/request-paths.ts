@@ -11,7 +11,7 @@ import type { WorkloadNoteRecorder } from "../objects.ts";
 import type { WorkloadIndex } from "../workload-index.ts";
 import { addAssumedCalls, hasApplicationBackend } from "./assumed-calls.ts";
 import { addInternalDnsCalls } from "./dns.ts";
-import { addAuthentication, addEntryPoints, keepApplicationEntryPoints } from "./entries.ts";
+import { addAuthServerCalls, addEntryPoints, keepApplicationEntryPoints } from "./entries.ts";
 import { noteMissingCalls } from "./missing-calls.ts";
 import { addObservedCalls } from "./observed.ts";
 import { ServiceGraph } from "./service-graph.ts";
@@ -28,7 +28,7 @@ export function buildRequestPaths(
   const { services } = graph.backends;
   const proposed = addEntryPoints(graph, manifests, index, notes);
   graph.addInferredCalls();
-  addAuthentication(graph, proposed, manifests, index, notes);
+  addAuthServerCalls(graph, proposed, manifests, index, notes);
   const webhooks = webhooksByWorkload(manifests.read, index, (identity) => graph.serviceOf(identity), notes);
   for (const [id, creator] of graph.backends.creators) {
     const operator = graph.backends.of([creator], index.workloads[creator]) as InventoryService;

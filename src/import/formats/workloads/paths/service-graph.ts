@@ -15,7 +15,7 @@ import { imageBaseNameOf } from "./products.ts";
 import {
   type ClassifiedWorkload,
   dependencyStrength,
-  isGateway,
+  isApiGatewayOrProxy,
   isReverseProxy,
   isTelemetry,
   purposeOf,
@@ -156,7 +156,7 @@ export class ServiceGraph {
     // A gateway with several backends needs only one of them for each request, and the export does not say
     // which routes matter to its users. Its calls to these backends are therefore marked as assumed instead
     // of required.
-    const routes = isGateway(workload.manifest) && backends.length > 1 ? backends : [];
+    const routes = isApiGatewayOrProxy(workload.manifest) && backends.length > 1 ? backends : [];
     for (const { target, addresses, source, ...evidence } of mentions) {
       if (target === undefined) {
         for (const { service } of addresses)

@@ -3,15 +3,19 @@ import { z } from "zod";
 import { optionalList } from "../../kubernetes.ts";
 import { createObjectFinder, type NamedObject, namespaceOf, type ObjectReader } from "../objects.ts";
 import {
-  IDENTITY_FIELDS,
   METADATA,
   missingOrNull,
+  NAME_AND_NAMESPACE_FIELDS,
   type ObjectIdentity,
   optionalText,
   textOrEmpty,
 } from "../schemas.ts";
 
-const TARGET = z.object({ ...IDENTITY_FIELDS, kind: optionalText, weight: missingOrNull(z.number()) });
+const TARGET = z.object({
+  ...NAME_AND_NAMESPACE_FIELDS,
+  kind: optionalText,
+  weight: missingOrNull(z.number()),
+});
 const TARGETS = optionalList(TARGET);
 const ROUTE = z.object({
   metadata: METADATA,

@@ -1,7 +1,7 @@
 /** Tests replica placement in clusters so large that only some hosts are examined. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
+import { replicatedDataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
 import { EmptiestHostIndex } from "../../../../../src/engine/mechanisms/storage/emptiest-host-index.ts";
 import { HostTieBreakOrder } from "../../../../../src/engine/state/host-ranks.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
@@ -23,7 +23,9 @@ clusters:
   );
 
 test("volumes fill 600 hosts evenly to within two replicas, and each volume uses three different racks", () => {
-  const { initialHostOf, firstReplica, firstWitness, count, store } = dataSetsOf(site(600, 30, 3000));
+  const { initialHostOf, firstReplica, firstWitness, count, store } = replicatedDataSetsOf(
+    site(600, 30, 3000),
+  );
   const copies = new Array<number>(600).fill(0);
   for (let set = 0; set < count; set++) {
     const hosts = [...initialHostOf.subarray(firstReplica[set], firstReplica[set + 1])];
@@ -37,7 +39,7 @@ test.each([3, 30])(
   "the emptiest host in an unused one of %i racks is the one that an exhaustive search finds",
   (racks) => {
     const model = site(90, racks, 1);
-    const [{ placeOfHost }] = dataSetsOf(model).store;
+    const [{ placeOfHost }] = replicatedDataSetsOf(model).store;
     const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, Infinity), { minLength: 90, maxLength: 90 });
     fc.assert(
       fc.property(bytes, fc.nat(2), (on, free) => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { dataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
+import { replicatedDataSetsOf } from "../../../../../src/engine/mechanisms/storage/data-sets.ts";
 import {
   REPLICA_ABSENT,
   REPLICA_CURRENT,
@@ -38,7 +38,7 @@ describe("initial replicas", () => {
       hosts: hosts(12),
       groups: [{ count, storage: "store", store: 0, disk: 1 }],
     });
-    const { initialHostOf } = dataSetsOf({ ...model, stores: [{ ...storeOn(12), replicas: 3 }] });
+    const { initialHostOf } = replicatedDataSetsOf({ ...model, stores: [{ ...storeOn(12), replicas: 3 }] });
     let together = 0;
     for (let piece = 0; piece < 3 * count; piece += 3) {
       const blocks = new Set([...initialHostOf.subarray(piece, piece + 3)].map((host) => host >> 2));
