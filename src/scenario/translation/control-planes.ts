@@ -135,9 +135,14 @@ function locationLike(groups: readonly [string, RawMap][], scenario: RawMap, wit
   const parts = Object.keys(domains).filter(
     (name) => String(asMap(domains[name]).per).replace(/.*\//, "") === key,
   );
-  const needs = [first.needs ?? []]
-    .flat()
-    .filter((need) => !parts.some((part) => JSON.stringify(need).includes(part)));
+  const isPerHost = (name: string): boolean =>
+    parts.includes(name) || parts.includes(name.replace(/(-\d+)+$/, ""));
+  const needs = [first.needs ?? []].flat().filter(
+    (need) =>
+      !JSON.stringify(need)
+        .split(/[^\w.-]+/)
+        .some(isPerHost),
+  );
   const place = counts.length > 0 ? Object.fromEntries(counts) : (first.in ?? first.per);
   return {
     ...(place && { in: place }),

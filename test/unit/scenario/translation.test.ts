@@ -159,3 +159,15 @@ test.each(Object.keys(PRODUCTION_SETUPS))(
     expect(starts).toEqual([false, false, true]);
   },
 );
+
+test("new controllers need the shared domains of the hosts, but not their own ones with a similar name", () => {
+  const site = `
+domains: {nic: {per: esx, count: 2, kind: switch}, nic-switch: {kind: switch}}
+clusters:
+  prod: {platform: vsphere, hosts: {esx: {count: 4, needs: [1 of nic, nic-switch]}}, instances: {vm: 2}}
+services: {app: {needs: vm}}
+`;
+  const { hosts, domains } = modelWith({ translate: "openstack" }, site);
+  const { requirements } = hosts.find(({ name }) => name === "prod/controllers-01");
+  expect(requirements.flatMap((each) => each.domains.map((i) => domains[i].name))).toEqual(["nic-switch"]);
+});
