@@ -121,7 +121,21 @@ class DesignSpace {
       const covered = new Set(this.matching(best));
       left = left.filter((design) => !covered.has(design));
     }
-    return found;
+    return this.#withoutRepeatedValues(found);
+  }
+
+  /** Removes from each of `alternatives` the values that only match designs of a later alternative. */
+  #withoutRepeatedValues(alternatives: readonly Condition[][]): Condition[][] {
+    return alternatives.flatMap((conditions, i) => {
+      const later = new Set(alternatives.slice(i + 1).flatMap((each) => this.matching(each)));
+      const own = this.matching(conditions).filter((design) => !later.has(design));
+      const narrowed = (condition: Condition): Condition => {
+        const needed = new Set(own.map(({ values }) => values[condition.parameter]));
+        const narrower = this.#condition(condition.parameter, needed) ?? condition;
+        return narrower.text.length < condition.text.length ? narrower : condition;
+      };
+      return own.length === 0 ? [] : [conditions.map(narrowed)];
+    });
   }
 
   /**

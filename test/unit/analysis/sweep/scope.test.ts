@@ -29,6 +29,14 @@ test.each([
   expect(scopeWhere(isMeant)).toEqual({ text, isExact: true });
 });
 
+test("an alternative does not repeat a value that another covers", () => {
+  const all = ["1", "2", "3"].flatMap((rooms) => ["x", "y", "z"].map((kind) => ({ values: [rooms, kind] })));
+  const some = all.filter(({ values: [rooms, kind] }) => rooms === "2" || (rooms === "3" && kind !== "y"));
+  expect(describeDesignSubset(["rooms", "kind"], all, some).text).toBe(
+    "with rooms=3 and kind=x or z, or with rooms=2",
+  );
+});
+
 test("designs without a short description are counted among those that enclose them", () => {
   const some = [0, 7, 14, 21, 28].map((i) => GRID[i]);
   const { text, isExact } = describeDesignSubset(NAMES, GRID, some);
