@@ -78,7 +78,7 @@ export interface ContingencyEffects {
    * like `effects`.
    */
   readonly typical: Float64Array<ArrayBuffer>;
-  /** The share of the placements that have the worst outcome, indexed like `effects`. */
+  /** For each entry of `effects`, the fraction of all tested placements that have the worst outcome. */
   readonly shares: Float64Array<ArrayBuffer>;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The plausible ranges of built-in failure rates and repair times, graded by the evidence behind a value.
- * Each is an error factor, as in probabilistic risk assessment. The factors are themselves judgments.
+ * The plausible ranges of built-in failure rates and repair times. The weaker the evidence behind a value,
+ * the wider its range. Each range is given as an error factor, as in probabilistic risk assessment. The
+ * factors are themselves judgments.
  */
 import type { PlausibleRange } from "./sourced-default.ts";
 
@@ -45,8 +46,8 @@ export const RANGE_OF_GUESSED_TIME: PlausibleRange = {
 
 /**
  * The error factors of a site's two multipliers. One multiplier scales all assumed failure rates, and the
- * other all assumed times. The factors are judgments from the spread among eleven production systems. The
- * observed factors are larger, about 13 for rates and 10 for times, partly because the systems' operators
- * record different things.
+ * other all assumed times. The factors are judgments based on the spread among eleven production systems. The
+ * factors observed in those systems are larger, about 13 for rates and 10 for times, partly because the
+ * people who run the systems record different things.
  */
 export const SITE_WIDE_ERROR_FACTORS = { rates: 10, times: 5 };

@@ -51,7 +51,7 @@ export interface ProductionSetup {
 }
 
 /**
- * The overhead of Ceph on each host: 4 threads and 5 GB per SSD (tripleo-ansible,
+ * The overhead of Ceph on each host, for four SSDs that need 4 threads and 5 GB each (tripleo-ansible,
  * tripleo_derive_hci_parameters.py). The fill limit is Ceph's nearfull ratio of 85 %.
  */
 const CEPH = { cores: 8, gib: 20, fill: 0.85 };
@@ -102,7 +102,7 @@ export const PRODUCTION_SETUPS: Readonly<Record<string, ProductionSetup>> = {
     watchdog: { hw_watchdog_action: "reset" },
     // The ratio is Nova's default for initial_cpu_allocation_ratio (nova/conf/compute.py).
     cpuLimit: { ratio: 4, setting: "cpu_allocation_ratio" },
-    // TripleO reserves 4 GiB. The CPU is assumed.
+    // TripleO reserves 4 GiB of memory. The reservation of one core is an assumption.
     hypervisor: { cores: 1, gib: 4 },
     datastores: { ceph: CEPH },
   },

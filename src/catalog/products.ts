@@ -33,7 +33,7 @@ export interface ProductSpellings {
   readonly server?: string;
   /** Words in the name of a setting that holds the product's address, as in REDIS_HOST. */
   readonly setting?: string;
-  /** The beginnings of the product's URL schemes. */
+  /** The prefixes, separated by spaces, that identify the product in a URL scheme, such as `postgres`. */
   readonly scheme?: string;
   /**
    * Substrings that identify the product in the names that a scenario uses. The field is set only if the

@@ -25,9 +25,9 @@ export interface SourcedDefault {
   /** True if the value is an assumption that has no published source. */
   readonly isAssumed?: true;
   /**
-   * The plausible range of a failure rate or repair time. Settings that share the same range object are
-   * assumed to be wrong by the same factor. Each default therefore has its own object, which the scaled
-   * copies of that default share.
+   * The plausible range of a failure rate or repair time. Settings that refer to the same `PlausibleRange`
+   * object are assumed to be wrong by the same factor. Each default therefore has its own object. A default
+   * that is derived by scaling another one reuses the original's object.
    */
   readonly range?: PlausibleRange;
 }

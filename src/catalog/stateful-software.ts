@@ -81,8 +81,9 @@ export function isProxyImage(image: string): boolean {
 }
 
 /**
- * Classifies an image, program or workload by its `name` as a store, a singleton or neither. Only the text
- * after the last word for a client or tool counts, so `api-db` is a store and `db-api` is not.
+ * Classifies an image, program or workload by its `name` as a store, a singleton or neither. If the name has
+ * words that match `CLIENT_OR_TOOL`, only the text after the last match counts. For example, `api-db` is a
+ * store and `db-api` is not.
  */
 export function softwareKindByName(name: string): "store" | "singleton" | undefined {
   const rest = name.split(CLIENT_OR_TOOL).at(-1) as string;

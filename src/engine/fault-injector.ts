@@ -64,8 +64,8 @@ export class FaultInjector {
   }
 
   /**
-   * Requests the maintenance of `host`, unless it accepts no new instances, as when it is down or
-   * disconnected. Its cluster must have instances.
+   * Requests the maintenance of `host`. The request has no effect if the host accepts no new instances, for
+   * example because it is down or disconnected. The host's cluster must have instances.
    */
   maintain(host: number): void {
     this.simulation.intervene(({ maintenanceRequests }) => maintenanceRequests.request(host));

@@ -19,7 +19,7 @@ export interface InventoryApplications {
 export interface InventoryService {
   readonly name: string;
   readonly namespace: string;
-  /** The `id` of each of its workloads. */
+  /** The `id` of each of the service's workloads. */
   readonly members: readonly number[];
   /** True if the service is up while at least one pod of any of its workloads is up. */
   readonly needsAny?: boolean;
@@ -95,8 +95,8 @@ export interface InventoryWorkload {
   /** The number by which rules and services refer to the workload. */
   readonly id: number;
   /**
-   * True for a Deployment or StatefulSet that the files list. These workloads are named first, so that a name
-   * clash with another workload never changes their names.
+   * True for a Deployment or StatefulSet that the files list. The import names these workloads before all
+   * others, so that a name clash with another workload never changes their names.
    */
   readonly namesFirst: boolean;
   readonly name: string;

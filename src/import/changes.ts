@@ -49,9 +49,9 @@ const SOFTWARE_KEY = "runs";
 const DESCRIPTIVE_KEYS = ["vms", "gaps", "exported"];
 
 /**
- * Returns the differences in a scenario before and after its inventory was imported again. The sentences in
- * `known` describe changes that were already found, and come first in the result. An imported value that the
- * scenario overrides does not count as changed.
+ * Returns the differences between a scenario before and after its inventory was imported again. The sentences
+ * in `known` describe changes that were already found, and come first in the result. An imported value that
+ * the scenario overrides does not count as changed.
  */
 export function changesBetweenImports(
   before: ImportSnapshot,
@@ -123,9 +123,9 @@ function significantValue(key: string, value: unknown): unknown {
 }
 
 /**
- * Returns the disk sizes of hosts and instance groups that are compared between imports. A VM's disk matters
- * only if it is replicated or copied in a migration. It grows every day, so its size is rounded to two
- * significant digits.
+ * Returns the disk sizes of hosts and instance groups, for comparison between imports. A VM's disk matters
+ * only if it is replicated or is copied in a migration. Such a disk grows every day, so its size is rounded
+ * to two significant digits.
  */
 function significantDisks({ hosts, groups, stores }: Model): unknown[] {
   const ofGroups = groups.map(({ workload, storage, store, migratable, disk }) => {
@@ -440,7 +440,7 @@ export function onlyStartingHostsBecameKnown(
   before: Model,
   now: Model,
 ): boolean {
-  // `changes` never mentions the sizes of VMs, so they are compared here. They are sorted, because a VM can
+  // `changes` never mentions the sizes of VMs, so compare the sizes here. Sort them first, because a VM can
   // move to another group once its host is known.
   const [old, current] = [before, now].map(({ instances, groups }) =>
     String(instances.map(({ group }) => [groups[group].cpu, groups[group].memory]).sort()),

@@ -85,7 +85,7 @@ export interface InventoryCluster {
    */
   whyManual?: string;
   /**
-   * Why DRS does not work even if it is enabled, as a clause of the form "DRS does not work in CLUSTER while
+   * Why DRS does not work even if it is enabled. The text has the form "DRS does not work in CLUSTER while
    * CAUSE".
    */
   drsOutage?: string;
@@ -198,7 +198,7 @@ export const STRETCH_LEVELS: readonly LocationLevel[] = ["site", "zone", "room",
  * monitors, whereas Rook names only the sites.
  */
 export interface CephStretchMode {
-  /** The name of the file that describes it. */
+  /** The name of the file that describes the Ceph cluster. */
   readonly name: string;
   readonly monitors: readonly string[];
   readonly tiebreaker?: string;
@@ -253,7 +253,10 @@ export interface InventoryHost {
   allocationRatios?: Required<CpuAndMemory>;
   /** The sizes of the stopped OpenStack servers that still hold resources on the host. */
   stopped?: readonly CpuAndMemory[];
-  /** What is in use on an OpenStack host beyond its listed servers and the platform's default reserve. */
+  /**
+   * The CPU and memory in use on an OpenStack host that neither its listed servers nor the platform's default
+   * reserve account for.
+   */
   unlisted?: CpuAndMemory;
   /** The total requests of the pods on a KubeVirt node, excluding the pods that run VMs. */
   podRequests?: CpuAndMemory;
@@ -458,7 +461,7 @@ export interface ImportNote extends NoteScope {
   readonly details?: unknown;
   readonly kind: NoteHeading;
   readonly affects: readonly AffectedAnswer[];
-  /** The singular noun for the objects, if the text counts them. */
+  /** The singular noun for the objects in `names`, if the note's text states how many there are. */
   readonly noun?: string;
   /** The names of the objects that the note is about. An anonymized import does not print them. */
   readonly names: readonly string[];

@@ -89,8 +89,8 @@ interface SortedInputs {
   readonly otherSheets: { format: ImportFormat; sheet: string }[];
   readonly empty: { listing: ObjectListing; isNamed: boolean }[];
   /**
-   * `unsupported` lists the files found in folders that no format reads. `invalid` lists the files found in
-   * folders that could not be parsed.
+   * These two fields list files that were found by searching a folder. `unsupported` has the files that no
+   * format reads, and `invalid` has the files that could not be parsed.
    */
   readonly unsupported: string[];
   readonly invalid: { name: string; error: InputError }[];

@@ -26,7 +26,7 @@ export interface RecognizedContent {
  * earlier import, or an unsupported file.
  */
 export type FileRecognition =
-  /** `otherSheets` names the sheets of a workbook that no format receives. */
+  /** `otherSheets` names the workbook's sheets that are not passed to any `ImportFormat`. */
   | { readonly is: "known"; readonly contents: RecognizedContent[]; readonly otherSheets: string[] }
   | { readonly is: "empty list"; readonly listing: ObjectListing }
   | { readonly is: "own output" }
@@ -119,7 +119,8 @@ export async function recognizeInputFile(
       return recognizeListing(listingOf(file, text, parseJsonDocuments(file, text)), "JSON", formats);
     case "yaml": {
       const read = (): ObjectListing => listingOf(file, text, yamlDocuments(file, text));
-      // Support bundles consist mostly of kinds that no format reads, and parsing them would take minutes.
+      // First check only the kinds of the Kubernetes objects. Support bundles consist mostly of kinds that no
+      // import format reads, and parsing those objects would take minutes.
       const outline = { file, items: kinds.map((kind) => ({ kind })), envelope: {}, pages: [] };
       if (
         input.inFolder !== undefined &&

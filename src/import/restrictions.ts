@@ -12,8 +12,8 @@ export interface HostRequirement {
   readonly check: PlatformCheckName;
   readonly refusal: HostRefusal;
   /**
-   * Returns whether the host can run the VM, or undefined if the exports do not say. Only a test with
-   * `unless` may return undefined.
+   * Returns whether the host can run the VM, or undefined if the exports do not say. It may return undefined
+   * only if `unless` is set.
    */
   readonly accepts: (host: InventoryHost) => boolean | undefined;
   /**
@@ -97,7 +97,7 @@ export function addVmRestriction(
   vm.facts = [...(vm.facts ?? []), { check, effect, messageSuffix }];
 }
 
-/** Returns the first fact about a VM that has the given effect. */
+/** Returns the first of a VM's `facts` that has the given `effect`. */
 export function findVmRestriction({ facts }: Vm, effect: VmFact["effect"]): VmFact | undefined {
   return facts?.find((fact) => fact.effect === effect);
 }

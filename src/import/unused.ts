@@ -26,7 +26,7 @@ import { noteProblemSentence } from "./notes/wording.ts";
 export interface FormatInput {
   readonly tables: readonly ReadTrackingTable[];
   readonly listings: readonly ObjectListing[];
-  /** The sheets of the format's workbooks that were not given to any format. */
+  /** The sheets that are in the same workbooks as this format's tables, but were not given to any format. */
   readonly otherSheets: readonly string[];
   /** The list responses that have no items, collected from all input files. */
   readonly emptyPages: readonly ListingPage[];
@@ -37,7 +37,10 @@ export interface FormatInput {
   readonly unmodeled: ReadonlyMap<string, ReadonlySet<string>>;
 }
 
-/** The names of unused parts of one kind. `noun` is singular, such as "column". */
+/**
+ * The names of the unused items of one kind in an input file. `noun` is the singular name of that kind, such
+ * as "column".
+ */
 export type UnusedInputNames = readonly [noun: string, names: readonly string[]];
 
 /**
@@ -106,8 +109,9 @@ export function notesOnUnusedInput(
 }
 
 /**
- * Returns a short warning that names `parts` and, if it cannot name them all, a full list for estate.yaml. An
- * anonymous import only counts the parts, because headings and keys can contain the user's names.
+ * Returns a short warning that names the unused input in `parts`. If the warning cannot name everything, it
+ * also returns a full list for estate.yaml. An anonymized import gives only counts, because headings and keys
+ * can contain the user's names.
  */
 export function createUnusedInputNotes(
   code: UnusedInputCode,
@@ -135,7 +139,8 @@ export function createUnusedInputNotes(
   if (short === full || noteProblemSentence(complete, "").length <= NOTE_MAX) return [complete];
   return [
     createNote(code, { details: { parts: short, isShortened: true } }),
-    // The full list repeats the short note, so only the short note becomes a gap.
+    // The note with the full list reports the same problem as the short note, so only the short note becomes
+    // a gap.
     { ...complete, kind: "left out", affects: [] },
   ];
 }

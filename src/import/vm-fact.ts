@@ -5,15 +5,16 @@ import type { PlatformCheckName } from "../catalog/checks/index.ts";
 export interface VmFact {
   readonly check: PlatformCheckName;
   /**
-   * - `immovable`: the VM cannot be live-migrated. The estate has only this effect.
+   * What the finding means for the VM:
+   * - `immovable`: the VM cannot be live-migrated. This is the only effect that the estate models.
    * - `blocks`: the VM blocks a drain, even if its platform restarts VMs that cannot migrate.
    * - `stops`: a drain shuts the VM down, and does not start it again.
    * - `restarts`: a drain restarts the VM, instead of migrating it.
    * - `not restarted`: the VM stays down after its host has failed.
    * - `erases`: the VM loses data whenever it stops.
-   * - `doubt`: the exports do not settle whether the VM can move or restart.
-   * - `migration doubt`: they do not settle whether it can be live-migrated.
-   * - `restart doubt`: they do not settle what happens to it after its host has failed.
+   * - `doubt`: the exports do not show whether the VM can move or restart.
+   * - `migration doubt`: the exports do not show whether the VM can be live-migrated.
+   * - `restart doubt`: the exports do not show what happens to the VM after its host has failed.
    */
   readonly effect:
     | "immovable"

@@ -67,8 +67,8 @@ const NEXT_TAG = 1;
  */
 const ORDERED = 2;
 /**
- * The index in the array `clock` of the cutoff time between near and distant events. Events due after the
- * cutoff wait in the unsorted `FarFutureEventList` list, which keeps the heap small.
+ * The index of the element of `clock` that holds the cutoff time between near and distant events. Events due
+ * after the cutoff wait in the unsorted `FarFutureEventList`, which keeps the heap small.
  */
 const BOUNDARY = 3;
 

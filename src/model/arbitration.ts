@@ -25,8 +25,8 @@ export interface DatastoreArbitration {
   readonly monitors: readonly ComponentRef[];
   /**
    * The time that a side must serve alone before it becomes the owner of the data, in seconds, or Infinity
-   * for never. From then until the other side has caught up, the datastore needs one fewer replica or
-   * witness, but is unavailable without the owner.
+   * for never. A side stays the owner until the other side has caught up. While there is an owner, the
+   * datastore needs one fewer replica or witness, but is unavailable without that owner.
    */
   readonly ownerAfter: Distribution;
   /** Whether the owner has a majority by itself, so that it survives the loss of the witness. */

@@ -21,9 +21,9 @@ export function isForceableColdStartFailure(
 
 /**
  * Returns the machines (hosts and instances) that must all be off before `service` needs a cold start. These
- * are normally the machines that the service needs. If it needs only one, they are all hosts of that
- * machine's cluster. If that cluster has a single host, the result is empty, because the machine's own
- * failure modes cover its start.
+ * are normally the machines that the service needs. If the service needs only one machine, the result is
+ * every host of that machine's cluster. If that cluster has a single host, the result is empty, because the
+ * machine's own failure modes cover its start.
  */
 export function machinesOffBeforeColdStart(model: Model, service: number): ComponentRef[] {
   const { clusters, hosts, groups, instances } = model;

@@ -106,9 +106,9 @@ export interface ReplicatedDatastore {
    */
   readonly maintenance: "anytime" | "while-available" | "when-whole";
   /**
-   * The minimum fraction of a striped datastore's hosts that must be "in": either reachable, or with replicas
-   * that are not yet due for a rebuild. Below this fraction, the replicas of further lost hosts are not
-   * rebuilt automatically.
+   * The minimum fraction of a striped datastore's hosts that must be "in". A host is "in" if it is reachable,
+   * or if its replicas are not yet due for a rebuild. While fewer hosts are "in", the replicas of further
+   * lost hosts are not rebuilt automatically.
    */
   readonly minIn: number;
   /** Whether a volume's replicas go to different zones where possible. */
@@ -121,9 +121,9 @@ export interface ReplicatedDatastore {
   /** Whether the datastore restarts a guest whose volume timed out, so that no responder is needed. */
   readonly restartsGuests: boolean;
   /**
-   * The longest gap between a host's connection losses for which they count as flapping, in seconds. A
-   * removed host must also be healthy for this long to be readmitted. If the value is 0, gray failures of
-   * hosts are not modeled.
+   * The longest gap between two connection losses of a host that still counts as flapping, in seconds. A host
+   * that the datastore has removed must also stay healthy for this long to be readmitted. If the value is 0,
+   * gray failures of hosts are not modeled.
    */
   readonly flappingWithin: number;
   /** The longest time for which one connection loss of a flapping host blocks I/O, in seconds. */

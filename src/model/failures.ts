@@ -69,8 +69,8 @@ export interface FailureProcess {
    */
   readonly scope?: "machine" | "process";
   /**
-   * Whether the scenario names this instance failure a crash. Unless `scope` is set, such a failure stops the
-   * whole guest.
+   * Whether the scenario calls this failure mode of an instance a crash. Unless `scope` is set, a crash stops
+   * the whole guest.
    */
   readonly isCalledCrash?: boolean;
   /** The hands-on repair time, in seconds. */
@@ -78,8 +78,8 @@ export interface FailureProcess {
   /** The crew that performs repairs, as an index into `Model.crews`, or -1 if repairs start immediately. */
   readonly crew: number;
   /**
-   * The effect of a failure on a host. The default is "down". On an instance, "stall" is a stun and "slow" is
-   * a disk stall that only quorums notice.
+   * The effect of a failure on a host. The default is "down". On an instance, "stall" is a temporary pause of
+   * the whole instance (a stun), and "slow" is a disk stall that only quorums notice.
    */
   readonly effect?: FailureEffect;
   /** True if the effect reaches the host through a dependency, rather than arising in the host itself. */
@@ -122,7 +122,7 @@ export function isDefragmentation({ slow }: Pick<FailureProcess, "slow">): boole
 
 /** The advance warning of a host failure, such as a degraded fan or memory module. */
 export interface HostFailureForewarning {
-  /** The fraction of failures that a warning announces. */
+  /** The fraction of failures that are preceded by a warning. */
   readonly share: number;
   /** The time between the warning and the failure, in seconds, capped at the sampled time to failure. */
   readonly ahead: Distribution;

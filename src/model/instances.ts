@@ -122,8 +122,10 @@ export interface InstanceGroup {
   /** Whether the instance can be restarted on a different host. */
   readonly restartsElsewhere: boolean;
   /**
-   * The way in which the instance leaves a draining host: always by live migration, by a restart elsewhere if
-   * it cannot migrate, or always by a restart elsewhere.
+   * How the instance leaves a draining host:
+   * - "migrate": always by live migration.
+   * - "migrate-if-possible": by live migration, or by a restart elsewhere if it cannot migrate.
+   * - "restart": always by a restart elsewhere.
    */
   readonly eviction: "migrate" | "migrate-if-possible" | "restart";
   /** Whether the instance's cores and memory must fit within one NUMA node of its host. */

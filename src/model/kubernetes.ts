@@ -51,7 +51,7 @@ export interface MachineHealthCheck {
  * machines.
  * - "health": too many machines are unhealthy.
  * - "platform": the underlying platform cannot create the VM.
- * - "second machine": the machine is the only one.
+ * - "second machine": the control plane has no other machine.
  * - "other machine": another machine is being replaced.
  * - "quorum": etcd would lose its quorum.
  */
@@ -70,8 +70,8 @@ export interface KubernetesSettings {
   /** The time after which a drain for maintenance is given up, in seconds, or Infinity. */
   readonly drainTimeout: number;
   /**
-   * The time for which a restarted Longhorn share manager (NFS server) waits for a lost client before it
-   * serves, in seconds.
+   * The time, in seconds, for which a restarted Longhorn share manager (NFS server) waits for a lost client
+   * to reconnect before it serves requests.
    */
   readonly nfsGracePeriod?: number;
   /** The time that responders take to break a start deadlock (a circular start dependency), in seconds. */
@@ -120,9 +120,15 @@ export interface PodConstraint {
   readonly topology: number;
   /** Whether a pod stays pending rather than violate the constraint. */
   readonly isRequired: boolean;
-  /** For a spread, the permitted difference between the fullest and the emptiest topology domain. */
+  /**
+   * For a spread constraint, the largest permitted difference in pod count between the fullest and the
+   * emptiest topology domain.
+   */
   readonly maxSkew: number;
-  /** For a spread, whether tainted nodes are left out of the count (`nodeTaintsPolicy: Honor`). */
+  /**
+   * For a spread constraint, whether tainted nodes are left out of the skew calculation (`nodeTaintsPolicy:
+   * Honor`).
+   */
   readonly honorsTaints: boolean;
   /**
    * For a spread constraint, the nodes that are included in the skew calculation although a taint keeps the
@@ -183,7 +189,8 @@ export interface Workload {
    */
   readonly isStatic: boolean;
   /**
-   * Set for a DaemonSet. It acts as a StatefulSet whose replicas are tied to their nodes and never drained.
+   * Set for a DaemonSet. A DaemonSet is modeled as a StatefulSet whose replicas are tied to their nodes and
+   * are never evicted by a drain.
    */
   readonly isDaemon?: true;
   /** Set if the pods name their node, so that they start on it even while it is cordoned. */
@@ -208,7 +215,10 @@ export interface Workload {
   readonly toleration: number;
   /** The time that a pod takes to terminate, in seconds. */
   readonly stop: Distribution;
-  /** The constraints, including the scheduler's default spreads if the workload specifies no spread. */
+  /**
+   * The scheduling constraints of the pods. They include the scheduler's default spread constraints if the
+   * workload specifies none of its own.
+   */
   readonly constraints: readonly PodConstraint[];
   /** For each host of the model, 1 if the pods may run on it. It is absent if they may run on all nodes. */
   readonly allowed?: Uint8Array;

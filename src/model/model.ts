@@ -75,7 +75,10 @@ export interface Model {
 
 /** The additional information in a model that `whatif` builds from the current state of a real site. */
 export interface LiveState {
-  /** The nodes that the exports show as already down. The simulation never evicts their pods by a taint. */
+  /**
+   * The nodes that the exports show as already down. A taint on such a node never evicts its pods in the
+   * simulation.
+   */
   readonly brokenNodes: ReadonlySet<number>;
   /**
    * Returns whether `instance` may live-migrate to the host `target`. It checks only the restrictions that

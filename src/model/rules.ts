@@ -25,8 +25,8 @@ export interface PlacementRule {
   /** For a "separate" rule, how many instances may share a place. The default is 1. */
   readonly mostPerPlace?: number;
   /**
-   * For a "pin" rule, true if the rule stands for hardware or storage that some hosts lack, and was not
-   * configured. Proxmox VE's HA does not know of such a restriction, and can choose a host that violates it.
+   * For a "pin" rule, true if no one configured the rule and it only represents hardware or storage that some
+   * hosts lack. Proxmox VE's HA does not know of such a restriction, and can choose a host that violates it.
    */
   readonly isUnknownToHa?: boolean;
   /**

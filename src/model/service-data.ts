@@ -11,7 +11,7 @@ export type DataReplicationMode =
 export const FAILOVER_MANAGERS = ["generic", "patroni", "cloudnative-pg"] as const;
 export type FailoverManager = (typeof FAILOVER_MANAGERS)[number];
 
-/** The rules by which a failover manager differs from the generic one. */
+/** The ways in which a specific failover manager behaves differently from the generic failover model. */
 export interface FailoverManagerPolicy {
   /** Whether the manager requires a lock store. For pods, the default lock store is their cluster's API. */
   readonly needsStore?: true;
@@ -41,8 +41,8 @@ export interface FailoverSettings extends FailoverManagerPolicy {
   readonly isAutomatic: boolean;
   readonly manager?: FailoverManager;
   /**
-   * The failover time, instead of `takes`, if only the database fails and the failover manager on its node
-   * keeps running.
+   * The failover time if only the database fails, while the failover manager on its node keeps running. In
+   * that case it replaces `takes`.
    */
   readonly databaseTakes?: Distribution;
   /** The maximum replication lag at which a standby is still promoted automatically. */
@@ -66,7 +66,7 @@ export interface FailoverSettings extends FailoverManagerPolicy {
    */
   readonly restart?: Distribution;
   /**
-   * Whether a primary keeps serving while `needs` are unavailable, provided that it can reach every standby.
+   * Whether a primary keeps serving while `locks` are unavailable, provided that it can reach every standby.
    */
   readonly failsafe?: boolean;
   /** The probability that a failover fails. */

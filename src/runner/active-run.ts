@@ -84,7 +84,10 @@ export interface PlannedRun extends CompiledScenario {
    * none, uses them to tell which outages it has missed.
    */
   readonly prescanned?: readonly PrescannedOutage[];
-  /** The initial number of replications. Undefined if the run was interrupted before that was determined. */
+  /**
+   * The planned size of the run, including its initial number of replications. Undefined if the run was
+   * interrupted before its size was planned.
+   */
   readonly plan: RunSizePlan | undefined;
   /** The wall time spent choosing the sampling method and the number of replications, in seconds. */
   readonly pilot: number;
@@ -185,8 +188,8 @@ export class ActiveRun {
   /**
    * Returns the finished run: the estimates plus metadata such as the replication count and timing. Also
    * saves both to the results folder, if there is one and at least one replication finished. `compared` names
-   * the services for which unobserved failures widened the confidence interval of a difference between
-   * variants.
+   * further services to warn about: their difference between variants has a confidence interval that was
+   * widened to allow for unobserved failures.
    */
   async write(compared: readonly string[] = []): Promise<FinishedRun> {
     const { accumulator, plan } = this;
@@ -282,8 +285,8 @@ export class ActiveRun {
   }
 
   /**
-   * Returns the function that replays the worst outage. That function does nothing if replications are long
-   * and no report will be written.
+   * Returns the function that replays the worst outage. That function does nothing if no report will be
+   * written and the average replication has more than `LONG_REPLICATION_EVENTS` events.
    */
   #recorder(): SamplePathRecorder {
     const { events, replications } = this.accumulator;

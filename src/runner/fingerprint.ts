@@ -55,8 +55,8 @@ export class Fingerprinter {
     const seconds = mean(duration);
     if (this.#durationRatio === undefined || !(seconds > 0 && seconds < Infinity)) return undefined;
     this.means.push(seconds);
-    // Include the duration's position in `means`, so that two designs get different fingerprints if different
-    // components share a distribution in each.
+    // Include the duration's position in `means`, so that the fingerprint records which components share a
+    // distribution. Two designs that differ in this sharing then get different fingerprints.
     return `${this.means.length} ${duration.kind} ${Math.floor(log(seconds) / log(this.#durationRatio))}`;
   }
 }

@@ -40,9 +40,9 @@ export interface RunnerOptions {
   /** Stops the run when aborted. The finished replications are written as a valid, shorter run. */
   readonly signal?: AbortSignal;
   /**
-   * Whether to continue from the result saved in the results folder, if it simulated the same scenario with
-   * the same settings. The continued run overwrites the saved result only if it completes with at least as
-   * many replications.
+   * Whether to continue from the result saved in the results folder, if that result has the same scenario and
+   * settings. The continued run overwrites the saved result only if the run completes with at least as many
+   * replications.
    */
   readonly resumes?: boolean;
   /** The options that decide the exit code. The runner only stores them, for `resume`. */

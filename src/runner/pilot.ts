@@ -33,8 +33,8 @@ import {
 export const FIRST_PILOT_REPLICATION = 1_000_000_000;
 
 /**
- * The maximum factor by which one extension multiplies a run's replications, because the estimate so far may
- * rest on a single outage.
+ * The maximum factor by which a run's number of replications may grow in one extension. The growth is limited
+ * because the estimate so far may rest on a single outage.
  */
 export const RUN_GROWTH_FACTOR_MAX = 3;
 

@@ -76,8 +76,9 @@ export async function initialRunSizePlan(
 }
 
 /**
- * Returns the replications needed to sample rare harmful placements, and harm that outlasts a repair, for the
- * services of `goal`. Harm too rare for even the largest run widens the confidence interval instead.
+ * Returns the number of replications that the services of `goal` need in order to sample two kinds of harm:
+ * rare harmful placements, and effects that outlast a repair. If an effect is too rare even for
+ * `goal.maximum` replications, it widens the confidence interval instead.
  */
 function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling: SamplingSetup): number {
   const deciding = targetPrecisionsByService(goal, services.length).map(({ index }) => index);
@@ -97,8 +98,9 @@ function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling
 const COSTLY_REPLICATIONS_MIN = 10;
 
 /**
- * Returns how many replications, at a cost of `events` each, fit within `limit` events. The result is never
- * below the minimum for a costly model or, if a service has an SLO, the minimum for a verdict.
+ * Returns how many replications fit within `limit` events, if each costs `events`. The result is at least
+ * `REPLICATIONS_TO_DECIDE_MIN` if a service has an SLO, because a verdict needs that many. Otherwise it is at
+ * least `COSTLY_REPLICATIONS_MIN`.
  */
 function affordable(limit: number, events: number, { services }: Model): number {
   const least = services.some(hasObjective) ? REPLICATIONS_TO_DECIDE_MIN : COSTLY_REPLICATIONS_MIN;
@@ -106,8 +108,8 @@ function affordable(limit: number, events: number, { services }: Model): number 
 }
 
 /**
- * Plans the first replications of a run with importance sampling. They count toward the result, and their
- * variance decides by how much the run is extended.
+ * Plans the first replications of a run that uses importance sampling. These replications count toward the
+ * result, and their variance determines how many more are run.
  */
 function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup): RunSizePlan {
   const { services } = model;
@@ -126,9 +128,9 @@ function firstStage(goal: PrecisionGoal, model: Model, sampling: SamplingSetup):
 }
 
 /**
- * Extends a run with the default precision goal until it can confirm each `degraded` SLO that the estimate so
- * far meets. To confirm the SLO, the upper bound on the degraded time from unseen overloads must be within
- * the SLO's limit.
+ * Extends a run until it can confirm each `degraded` SLO that the current estimate meets. Only runs with the
+ * default precision goal are extended. An SLO is confirmed once its limit covers the upper bound on the
+ * degraded time from overloads that the run has not seen.
  */
 export function extendForDegradedSlos(
   plan: RunSizePlan,
@@ -141,15 +143,16 @@ export function extendForDegradedSlos(
     const { degradedShares, observed } = services[i];
     if (!(momentsOf(degradedShares.values()).mean < degraded)) return [];
     const need = Math.ceil((-log(1 - confidence) * unseenOverloadTimeShare(observed)) / degraded);
-    // A limit that even the largest run cannot confirm is not worth any extra replications.
+    // Add no replications for an SLO on degraded time that even the maximum number of replications could not
+    // confirm.
     return need <= maximum ? need : [];
   });
   return withAtLeast(plan, Math.max(0, ...needs));
 }
 
 /**
- * The number by which the allowed error probability is divided in each test of an undecided verdict, because
- * a run tests that verdict repeatedly.
+ * A run tests an undecided verdict repeatedly, so each test divides the allowed error probability by this
+ * number.
  */
 const LOOKS = 10;
 
@@ -176,8 +179,8 @@ export function extendForUnforcedYears(
 }
 
 /**
- * Extends a run with the default precision goal to confirm SLOs that have had no breach so far. It applies
- * only to SLOs that limit the share of breached years or windows.
+ * Extends a run to confirm SLOs that have had no breach so far. This applies only if the run has the default
+ * precision goal, and only to SLOs that limit the share of breached years or windows.
  */
 export function extendForUnbreachedSlos(
   plan: RunSizePlan,
@@ -221,9 +224,9 @@ const CONFIRMATION_EFFORT = 10;
 const UNSEEN_LOSS_CHANCE = 0.01;
 
 /**
- * Extends a run with the default precision goal until it can confirm each RTO and RPO that had few or no
- * breaches. It also adds enough replications to bound the chance of data loss for each service that had few
- * or no losses.
+ * Adds replications to a run that has the default precision goal. The run must be long enough to confirm each
+ * RTO and RPO that had few or no breaches. It must also be long enough to bound the chance of data loss for
+ * each service that had few or no losses.
  */
 export function extendForRecoverySlos(
   plan: RunSizePlan,
@@ -252,7 +255,10 @@ export function extendForRecoverySlos(
   return withAtLeast(confirming, Math.max(0, ...new Set(bounds)));
 }
 
-/** Returns the number of replications that confirm an RTO or RPO if none of them breaches it. */
+/**
+ * Returns how many replications are needed to confirm an RTO or RPO, provided that no replication breaches
+ * it.
+ */
 function needToConfirm(
   { years, isScripted }: RecoveryObjective,
   { repeats }: ExceedanceAccumulator,

@@ -49,8 +49,8 @@ export function resultStorageSpecFor(
     UNFORCED_OUTAGES_TABLE,
   ];
   if (simulatesDataLoss(model.services)) tables.push(DATA_LOSSES_TABLE);
-  // The incidents table normally omits routine activity such as rebalancing. Keep those rows here, because
-  // the migrations table refers to them.
+  // The incidents table normally omits routine activity such as rebalancing. If the migrations table is
+  // written, keep those rows, because it refers to them.
   if (migrations) return { number, model, tables: [...tables, LIVE_MIGRATIONS_TABLE] };
   // For a scenario in the 0.1.0 format, keep routine activity such as rebalancing in the incidents table, as
   // version 0.1.0 did.

@@ -1,6 +1,6 @@
 /**
- * Chooses, for each service, the estimate whose precision decides when a run with the default precision goal
- * stops.
+ * Chooses, for each service, the estimate that is checked against the default precision goal to decide when a
+ * run stops.
  */
 
 import { maxMeanDowntimeForSlos, negligibleDowntimeForSlo } from "../engine/rare-events/downtime-floor.ts";
@@ -28,9 +28,9 @@ import {
 } from "./precision.ts";
 
 /**
- * The limits on the services that decide a run's size, in addition to the entry points, if no service has an
- * SLO. Up to `services` services with the most downtime count. If the model has more than `services`
- * services, each must also have at least `share` times the largest downtime.
+ * If no service has an SLO, a run's size depends on the entry points and on the services with the most
+ * downtime. `services` is the maximum number of the latter. If the model has more services than that, a
+ * service qualifies only if its downtime is at least `share` times the largest downtime of any service.
  */
 const LEADING = { services: 4, share: 0.01 };
 

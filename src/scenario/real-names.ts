@@ -30,7 +30,10 @@ const text = z.string().optional();
 const HOST = z.object({
   name: z.string(),
   zone: text,
-  /** For a Kubernetes node that is a VM, the estate's name for the host that ran it, as cluster/host. */
+  /**
+   * If the Kubernetes node is a VM, the estate's name for the host that ran the VM, in the form
+   * `cluster/host`.
+   */
   on: text,
 });
 
@@ -106,7 +109,10 @@ export function isRealNamesFileText(content: string): boolean {
   return /^\{\s*"estate_sha256"/.test(content);
 }
 
-/** Returns the file name and text of the estate that a scenario is or includes, or else an empty list. */
+/**
+ * Returns the file name and the text of the scenario's estate, which is either an included file or the
+ * scenario itself. Returns an empty list if there is no estate.
+ */
 function estateOf({ asWritten, files }: ResolvedScenario): string[] {
   const texts = [...Object.entries(files), ["", asWritten.text]];
   return texts.find(([, content]) => content.includes(IMPORTED_FILE_MARKER)) ?? [];

@@ -36,8 +36,8 @@ export function withBlockingCorrection(
   periods: number,
 ): ImportanceSampledEpisodes {
   const { weights } = episodes;
-  // Two random times in a period are less than t apart with probability 2 t - t^2. `halfChance` returns half
-  // of that probability.
+  // With time t measured as a fraction of a period, two random times in the period are less than t apart with
+  // probability 2 t - t^2. `halfChance` returns half of that probability.
   const halfChance = (time: number): number => time * (1 - time / 2);
   const blocked = lengths.map((length) => halfChance(Math.min(1, length + tail)));
   const count = weights.reduce((sum, weight) => sum + weight, 0);

@@ -47,8 +47,9 @@ export function compoundPoissonMasses(
 ): Float64Array {
   const jumps = logGeneratingFunction(amounts, counts, periods, upTo);
   if (blocked !== undefined) {
-    // Correct for blocking, which rules out pairs of events that are too close together. Subtract their term
-    // from `jumps`. That term is the convolution of `jumps` with the same series weighted by `blocked`.
+    // Correct for blocking, which rules out pairs of events that are too close together. Subtract the term
+    // for those pairs from `jumps`. That term is the convolution of `jumps` with a second series, which is
+    // computed like `jumps` but from `counts` multiplied by `blocked`.
     const times = counts.map((count, i) => count * blocked[i]);
     const pairs = convolve(logGeneratingFunction(amounts, times, periods, upTo), jumps);
     for (let cell = 0; cell <= COMPOUND_POISSON_GRID_CELLS; cell++) jumps[cell] -= pairs[cell];

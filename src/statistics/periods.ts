@@ -97,8 +97,8 @@ const ROUNDING = 1e-12;
 const STEP_SHARE = 0.02;
 const STEP_MIN = 1e-6;
 /**
- * The relative distance from a step in the cumulative distribution function beyond which the grid is
- * accurate. It corresponds to five grid cells.
+ * The grid is accurate only at more than this relative distance from a step in the cumulative distribution
+ * function. The distance corresponds to five grid cells.
  */
 const STEP_REACH = 5 / COMPOUND_POISSON_GRID_CELLS;
 

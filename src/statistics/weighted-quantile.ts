@@ -81,8 +81,8 @@ export function sortedDistinctValues(values: Float64Array): Float64Array {
 }
 
 /**
- * Returns the 1st, 2nd, 3rd and further weighted percentiles of `values`, in ascending order. An element that
- * is heavy enough to cover several percentiles appears only once.
+ * Returns the weighted percentiles of `values` in ascending order, in steps of 1 % from the 1st percentile.
+ * An element whose weight covers several percentiles appears only once.
  */
 export function weightedPercentiles(values: Float64Array, weights: Float64Array): number[] {
   const percent = weights.reduce((sum, weight) => sum + weight, 0) / 100;

@@ -10,7 +10,7 @@ const POLYNOMIAL = 0xedb88320;
 export function crc32(contents: Iterable<Uint8Array>): number {
   const update = zlib.crc32 ?? portableCrc32;
   let checksum = 0;
-  // Skip empty arrays, because zlib restarts the checksum when it is given one.
+  // Skip empty arrays, because zlib restarts the checksum when it is given an empty array.
   for (const content of contents) if (content.length > 0) checksum = update(content, checksum);
   return checksum;
 }

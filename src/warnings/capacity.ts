@@ -29,7 +29,7 @@ export interface ClusterCapacityAndDemand {
 export interface HostLossImpact {
   readonly host: string;
   readonly memory_bytes: number;
-  /** The number of instances that cannot be placed without this host. */
+  /** The number of instances that cannot be placed if this host is lost. */
   readonly homeless: number;
 }
 
@@ -56,9 +56,9 @@ const KINDS_MAX = 4;
 const PLACEMENTS = 4;
 
 /**
- * Returns, for each cluster, the effect of losing its host with the most memory, or the worst effect if
- * several hosts tie. Hosts that are VMs are considered only in Kubernetes clusters. The entry is undefined if
- * the cluster has no instances or fewer than two hosts to consider.
+ * Returns, for each cluster, the effect of losing its host with the most memory. If several hosts tie, the
+ * worst effect is used. Hosts that are VMs are considered only in Kubernetes clusters. The entry is undefined
+ * if the cluster has no instances or fewer than two hosts to consider.
  */
 export function impactsOfLosingLargestHost(model: Model): (HostLossImpact | undefined)[] {
   const largest = model.clusters.map((cluster) => largestOf(model, cluster));
@@ -110,9 +110,9 @@ function worstLosses(model: Model, largest: readonly (readonly number[])[]): (Ho
 }
 
 /**
- * Returns the hosts with the most memory, with one representative of each kind and at most `KINDS_MAX` in
- * all. Two hosts are of the same kind if they have the same CPUs and the same count from
- * `confinedInstanceCounts`. Hosts with the highest count come first.
+ * Returns up to `KINDS_MAX` of the hosts that tie for the most memory, one of each kind. Two hosts are of the
+ * same kind if they have the same CPUs and the same count from `confinedInstanceCounts`. Hosts with the
+ * highest count come first.
  */
 function largestOf(model: Model, cluster: Cluster): number[] {
   const { hosts } = model;

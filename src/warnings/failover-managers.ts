@@ -10,8 +10,8 @@ import type { ResolvedScenario } from "../scenario/index.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * Warns about automatic failover managers for which the scenario does not specify a dependency: the lock
- * store, the Kubernetes API or the operator.
+ * Warns about each automatic failover manager that needs a lock store, the Kubernetes API or an operator, if
+ * the scenario does not specify that dependency.
  */
 export function unstatedFailoverNeedWarnings({ data = [], services }: Model): ScenarioFinding[] {
   return data.flatMap(({ service, members, failover }): ScenarioFinding[] => {

@@ -23,13 +23,14 @@ import type { ScenarioFinding } from "./warning.ts";
 const NESTED_SAMPLE = 400;
 
 /**
- * Finds the clusters that have too little memory after losing one host or location. Each warning names the
- * host or location with the least memory whose loss causes a shortage. A loss that takes down all hosts is
- * not a memory problem and is ignored.
+ * Finds the clusters that have too little memory after losing one host or location. Among the hosts and
+ * locations whose loss causes a shortage, each warning names the one with the least memory. A loss that takes
+ * down all hosts is not a memory problem and is ignored.
  */
 export function noFailoverMemoryWarnings({ clusters }: Scenario, model: Model): ScenarioFinding[] {
   const points = new SinglePointFinder(model);
-  // Losses of equal memory are ordered innermost first, so that a host precedes its rack, and then by name.
+  // Hosts and locations with equal amounts of memory are sorted by nesting depth, innermost first, so that a
+  // host precedes its rack. Remaining ties are sorted by name.
   const depthOf = (point: HostOrDomainId) => {
     const host = model.hosts[point - model.domains.length];
     return host === undefined

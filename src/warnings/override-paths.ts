@@ -33,8 +33,8 @@ export function suspectOverrides(
   resolved: ResolvedScenario,
   unchanged = () => withoutOverrides(resolved),
 ): SuspectOverride[] {
-  // Setting `name` or `horizon` cannot create an entry. Skipping these common overrides avoids parsing the
-  // scenario a second time.
+  // Setting `name` or `horizon` cannot create a new named entry in the scenario, so these overrides are never
+  // suspect. They are common, and skipping them avoids parsing the scenario a second time.
   const overrides = Object.entries(resolved.overrides).filter(
     ([path, value]) => value === null || (path !== "name" && path !== "horizon"),
   );

@@ -74,8 +74,8 @@ export function rebuildDiskRequirement(
   const needed = volumes.reduce((sum, volume) => sum + rawOf(volume) / fillOf(volume.store), 0);
   if (volumes.length === 0) return { holders, used, needed, left: 0, perHost: 0 };
   const { replicas, places, copiesPerPlace = 1, placeOfHost } = volumes[0].store;
-  // If every place, such as a site, holds a full copy, each place must rebuild on its own hosts. The place
-  // with the least capacity then sets the limit.
+  // If every place, such as a site, holds a full copy of the data, each place must rebuild its replicas on
+  // its own hosts. The place with the least disk capacity then limits the usable space.
   const isEverywhere = places * copiesPerPlace <= replicas;
   const pools = groupByKey(holders, (host) => isEverywhere && placeOfHost[host]).map(([, hosts]) => {
     const spare = hosts.length - (isEverywhere ? copiesPerPlace : replicas);

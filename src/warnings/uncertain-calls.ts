@@ -44,8 +44,8 @@ export function uncertainCallWarnings(
 ): Warning[] {
   const { services } = model;
   const boundsOf = downtimeWithoutAssumed(services, downtimes);
-  // Callees are ranked by their own downtime minus that of the services they need. Otherwise the first callee
-  // in a chain would always rank highest.
+  // Rank each callee by its downtime minus the downtime of the services that it needs. Otherwise the first
+  // callee in a chain would always rank highest.
   const added = services.map(
     ({ cycleLead }, i) =>
       downtimes[i] - sum(neededBy(services[cycleLead ?? i]).map((other) => downtimes[other])),

@@ -45,7 +45,10 @@ export function undescribedStorageWarnings({ legacy }: ResolvedScenario, model: 
   });
 }
 
-/** Returns whether any instance uses shared storage, apart from a built-in appliance such as vCenter. */
+/**
+ * Returns whether any instance of the cluster uses shared storage. Built-in appliances such as vCenter do not
+ * count.
+ */
 function hasOwnSharedDisks(model: Model, { instances, management }: Cluster): boolean {
   const isBuiltIn = isManagementPlaneName(model.services[management]?.name ?? "");
   const parts = isBuiltIn ? transitiveDependencies(model, { kind: "service", index: management }) : [];

@@ -55,9 +55,9 @@ export function siteCapacity(model: Model): SiteCapacity {
 }
 
 /**
- * Returns one entry per design: a warning if another design gets at least `SHORTFALL_MIN` more usable
- * capacity from the same or less hardware, and otherwise undefined. Having fewer hosts does not by itself
- * cause a warning.
+ * Returns a warning or undefined for each design. A design gets a warning if its usable capacity is at least
+ * the fraction `SHORTFALL_MIN` below that of another design with the same or less hardware. Having fewer
+ * hosts does not by itself cause a warning.
  */
 export function unequalCapacityWarnings(
   designs: readonly (SiteCapacity | undefined)[],
@@ -67,8 +67,8 @@ export function unequalCapacityWarnings(
   return designs.map((design) => {
     if (design === undefined) return undefined;
     const { installed, usable } = design;
-    // With equally sized hosts, the CPU and memory shortfalls differ only through the platform's reserve. The
-    // warning names CPU unless the memory shortfall is clearly larger.
+    // With equally sized hosts, the CPU and memory shortfalls differ only because of the capacity that the
+    // platform reserves. The warning names CPU unless the memory shortfall is clearly larger.
     const resource: Resource = memory(design) > cores(design) + 0.01 ? "memory_bytes" : "cores";
     const shortfall = Math.max(cores(design), memory(design));
     if (!(shortfall >= SHORTFALL_MIN)) return undefined;

@@ -9,9 +9,9 @@ import type { HostGroupSpec } from "../scenario/schema/hosts.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 /**
- * The smallest group size that gets a warning when each member needs only one of the other group's domains.
- * For example, if each of 3 racks can use any of 3 power feeds, the user probably meant one feed per rack. A
- * size of 2 gives no warning, because two racks often do share two feeds.
+ * The smallest group size that gets a warning when each member needs any one domain of another group of the
+ * same size. For example, if each of 3 racks can use any of 3 power feeds, the user probably meant one feed
+ * per rack. A size of 2 gives no warning, because two racks often do share two feeds.
  */
 const PAIRS_MIN = 3;
 

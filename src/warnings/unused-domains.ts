@@ -23,9 +23,9 @@ export function unusedDomainWarnings({ scenario, raw }: ResolvedScenario, model:
 }
 
 /**
- * Returns the domains that hosts, datastores or services depend on, or that trigger a common-cause failure,
- * either directly or through other domains. Links always count as needed: if a link connects an unused
- * domain, the warning is about that domain instead.
+ * Returns the domains that hosts, datastores or services depend on, and the domains that trigger a
+ * common-cause failure. The result also includes the domains that these domains depend on. Links always count
+ * as needed. If a link connects an unused domain, the warning is about that domain rather than the link.
  */
 function neededDomains({ domains, hosts, stores, services, commonCauses }: Model): Set<number> {
   const direct = [

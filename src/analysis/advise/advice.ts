@@ -88,7 +88,7 @@ const CHANGE = SAVING.extend({
 
 /** A large root cause or a single point of failure that remains after the plan. */
 const GAP = z.object({
-  /** The root cause, or the hosts or domains that are single points of failure. */
+  /** The name of the root cause, or the names of the hosts or domains that are single points of failure. */
   subjects: z.array(z.string()),
   /** The cause's share of the baseline's downtime, or null for a single point of failure. */
   share: z.number().nullable(),

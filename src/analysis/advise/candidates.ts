@@ -17,8 +17,8 @@ import { findBlockedOperations } from "./stopped-work.ts";
 const SEPARATE_MAX = 3;
 
 /**
- * The maximum number of workloads named in the precondition that asks the user to confirm that they keep no
- * local state. Each workload's command also starts with `STATE_NOTE`.
+ * One precondition asks the user to confirm that workloads keep no local state. This is the maximum number of
+ * workloads that it names. Each workload's command also starts with `STATE_NOTE`.
  */
 const CONFIRMED_NAMES_MAX = 12;
 
@@ -67,7 +67,10 @@ export function reapplyCandidate(
   return change && { ...change, candidate: { ...change.candidate, id } };
 }
 
-/** Returns a change without the subjects `omitted`, or undefined if nothing valid remains. */
+/**
+ * Rebuilds a change without the proposals whose `subject` is in `omitted`. Returns undefined if nothing valid
+ * remains.
+ */
 export function changeWithoutSubjects(
   { candidate, before }: Omit<AppliedChange, "after">,
   omitted: readonly string[],
@@ -116,8 +119,8 @@ function applied(
   const candidate = merged(entry, proposals);
   const after = before.with(candidate.patch);
   if (after !== undefined && after !== before && after.needsAsMuchAs(before)) {
-    // If the change blocks the rollouts, drains or placement of only some subjects, it is retried without
-    // them, so that the other subjects still get it.
+    // If the change blocks rollouts, drains or placement for only some of its `subjects`, it is retried
+    // without those subjects, so that it still applies to the others.
     const culprits =
       candidate.subjects.length > 1 ? findBlockedOperations(after).map(({ subject }) => subject) : [];
     const harmless = proposals.filter(({ subject }) => !culprits.includes(subject));

@@ -1,4 +1,7 @@
-/** Finds hosts that a design can do without, while it carries its peak load and every SLO holds. */
+/**
+ * Finds the hosts that can be removed from a design so that it still carries its peak load and meets every
+ * SLO.
+ */
 import type { Model } from "../../model/model.ts";
 import { hasObjective } from "../../model/services.ts";
 import { momentsOf } from "../../statistics/moments.ts";
@@ -23,8 +26,9 @@ const FILL_MAX = 0.8;
 const SHARES = [1, 0.5, 0.25];
 
 /**
- * The maximum relative increase in downtime or degraded time that removing hosts may cause where no SLO sets
- * a limit. An increase up to the smallest recommended saving is always allowed.
+ * The maximum relative increase in downtime or degraded time that removing hosts may cause, if no SLO sets a
+ * limit. An increase is always allowed if it does not exceed the smallest saving for which `advise`
+ * recommends a change.
  */
 const GROWTH_MAX = 0.05;
 
@@ -83,9 +87,9 @@ export async function searchFewerHosts(
 }
 
 /**
- * Returns whether removing hosts adds only negligible downtime and degraded time where no SLO limits them. If
- * hosts and downtime both have prices, the added downtime must instead cost less than the removal saves.
- * `from` and `to` are the evaluations before and after the removal.
+ * Returns whether a removal of hosts is harmless. Downtime and degraded time that no SLO limits may grow only
+ * negligibly. If hosts and downtime both have prices, the added downtime must instead cost less than the
+ * removal saves. `from` and `to` are the evaluations before and after the removal.
  */
 export function isHostReductionHarmless(
   { targets, threshold }: ChangeScreener,
@@ -117,8 +121,8 @@ export function isHostReductionHarmless(
 }
 
 /**
- * Returns how many times `step` hosts can be removed while all VMs still fit after the loss of a location or
- * a host.
+ * Returns how many times the host group can shrink by `step` hosts. All VMs must still fit after the loss of
+ * a location or a host, while one more host is in maintenance.
  */
 function removableSteps(
   { hosts, instances, groups }: Model,

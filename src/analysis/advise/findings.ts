@@ -66,7 +66,7 @@ export class AdviceSearchState {
   sloSets: ChangeSetsMeetingSlos | undefined;
   unreplicated: UnreplicatedWorkload[] | undefined;
   fewerHosts: HostReduction | undefined;
-  /** The downtime that each event of a candidate's hazard adds, by the candidate's id. */
+  /** Maps the ID of each candidate change to the downtime that one occurrence of its `hazard` adds. */
   readonly hazards = new Map<string, Pick<DowntimeSaving, "seconds" | "weighted">>();
 
   /**

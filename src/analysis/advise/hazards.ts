@@ -14,15 +14,15 @@ import type { PatchedDesign } from "./design.ts";
 import { type DowntimeSaving, type SavingEstimationOptions, savingBetween } from "./savings.ts";
 
 /**
- * The number of hazard events in a replication, and the time between them. The gap makes them fall on
- * different hours and days of the week.
+ * The number of hazard events in a replication (`count`), and the seconds between them (`gap`). The gap is
+ * chosen so that the events fall on different hours and days of the week.
  */
 const EVENTS = { count: 8, gap: 3 * DAY + 7 * HOUR };
 const REPLICATIONS = 16;
 
 /**
- * Returns the downtime that `change` adds to one event of its hazard, or undefined if the change has no
- * hazard that can be simulated.
+ * Returns the extra downtime that a change causes each time its hazard occurs. Returns undefined if the
+ * change has no hazard that can be simulated.
  */
 export async function measureHazardDowntime(
   runner: EvaluationRunner,

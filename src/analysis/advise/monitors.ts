@@ -8,7 +8,10 @@ import { patchAt } from "./patch.ts";
 /** A design with an added service for each workload whose downtime is measured. */
 export interface DesignWithDowntimeMonitors {
   readonly design: PatchedDesign;
-  /** The index of each group's monitor among the services. */
+  /**
+   * For each workload group, the index in the model's services of its monitor, which is the added service
+   * that needs only that group.
+   */
   readonly monitors: readonly number[];
 }
 

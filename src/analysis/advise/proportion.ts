@@ -12,8 +12,8 @@ import { singlePointsOfFailureRemovedBy } from "./single-points.ts";
 const SAVED_SHARE = 0.05;
 
 /**
- * A costly change is also justified if it removes this share of the amount by which an SLO exceeds its error
- * budget.
+ * A costly change is also justified if a service exceeds an SLO's error budget, and the change removes at
+ * least this share of the excess.
  */
 const EXCESS_SHARE = 1 / 3;
 

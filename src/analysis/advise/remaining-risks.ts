@@ -16,8 +16,9 @@ import {
 } from "./single-points.ts";
 
 /**
- * The thresholds for reporting a root cause as a remaining risk. A cause is large if it accounts for at least
- * the share `large` of the downtime, and fixed once the share `fixed` of its downtime is removed.
+ * The thresholds for reporting a root cause as a remaining risk. A cause is reported if it accounts for at
+ * least the share `large` of the downtime, and less than the share `fixed` of its own downtime has been
+ * removed.
  */
 const SHARE = { large: 0.1, fixed: 0.5 };
 

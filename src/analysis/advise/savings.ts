@@ -17,11 +17,14 @@ import type { PatchedDesign } from "./design.ts";
  */
 const SECOND_RISK_SHARE = 0.3;
 
-/** A saving is large if it is at least this many times the smallest recommended saving. */
+/**
+ * A saving counts as large if it is at least this many times the minimum saving for which a change is
+ * recommended.
+ */
 const LARGE_THRESHOLDS = 5;
 
 export interface DowntimeSaving {
-  /** The downtime saved per year, summed over the targets, in seconds. */
+  /** The downtime saved per year, summed over the target services (`TargetServices`), in seconds. */
   readonly seconds: Interval;
   /** The estimated downtime saved for each target service, in seconds per year. */
   readonly byService: readonly number[];
@@ -130,7 +133,7 @@ export function isSignificantSaving(
 
 /**
  * Returns whether `saving` is uncertain but promising: its interval includes 0, its estimate reaches
- * `threshold`, and its upper bound is large.
+ * `threshold`, and its upper bound is at least `LARGE_THRESHOLDS` times `threshold`.
  */
 export function isPromisingButUncertain(
   { weighted: { estimate, lower, upper } }: DowntimeSaving,

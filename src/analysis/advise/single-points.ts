@@ -40,8 +40,8 @@ export function groupSinglePointsOfFailure({ model }: PatchedDesign): SinglePoin
 }
 
 /**
- * Returns the groups of single points of failure that a change eliminates. A group counts only if its quorum,
- * service or datastore has no single point of that kind left.
+ * Returns the groups of single points of failure that a change eliminates. A group is eliminated only if its
+ * quorum, service or datastore has no single point of failure of the group's `kind` left.
  */
 export function singlePointsOfFailureRemovedBy({
   before,

@@ -36,8 +36,8 @@ const LIMITS = { changes: 8, subsets: 12 };
 const USEFUL_SHARE = 0.1;
 
 /**
- * A set is simulated only if the separate effects of its changes add up to this share of each SLO's excess
- * over its error budget.
+ * A set of changes is simulated only if, for every SLO, their separately measured effects add up to at least
+ * this share of the SLO's excess over its error budget.
  */
 const PLAUSIBLE_SHARE = 0.8;
 
@@ -50,8 +50,9 @@ const SAFE_USE = 0.5;
 type Chain = readonly AppliedChange[];
 
 /**
- * The minimum overrun assumed for an SLO at risk, as a share of its error budget. The effects of changes are
- * divided by the overrun, which is near or below 0 for an SLO close to its limit.
+ * The minimum overrun assumed for an SLO at risk, as a share of its error budget. The effect of a change is
+ * divided by the overrun. Without a minimum, that divisor would be near or below 0 for an SLO close to its
+ * limit.
  */
 const EXCESS_MIN = 0.02;
 
@@ -94,8 +95,8 @@ export async function searchChangeSetsMeetingSlos(
   ];
   if (sufficient !== undefined) found.push(await search.reduced(sufficient));
   const meeting = await search.bestJudged(found.flatMap((chain) => (chain ? [chain] : [])));
-  // If no SLO of the baseline is over budget and some are merely undecided, a set is reported only if its
-  // verdict is "met".
+  // If the baseline has undecided SLOs but none over its error budget, report a set of changes only if its
+  // SLO verdict is "met".
   if (!now.some(isOverErrorBudget) && (meeting.length === 0 || !(await search.isMet(meeting[0]))))
     return undefined;
   if (meeting.length === 0)
@@ -147,8 +148,8 @@ class SetSearch {
     const scores = new Map<ChangeCandidate, number>();
     for (const candidate of candidates) {
       const chain = applyCandidatesInOrder([candidate], this.#screening.baseline);
-      // A change that applies only after another cannot be measured alone, so it is assumed to remove the
-      // whole excess.
+      // A change that applies only after another change cannot be measured alone. It is assumed to remove all
+      // of each SLO's excess over its error budget.
       const sloStatuses =
         chain.length === 0 ? undefined : await this.#screening.sloStatusesOf(this.#designOf(chain));
       const effects = this.#now.map((slo, i) =>

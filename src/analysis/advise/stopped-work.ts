@@ -17,7 +17,7 @@ import type { PatchedDesign } from "./design.ts";
 export interface BlockedOperation {
   /** A clause that describes what is blocked, such as "drains no longer complete". */
   readonly reason: string;
-  /** The label of the group that is to blame, if that is known. */
+  /** The label of the instance group that causes the operation to be blocked, if that is known. */
   readonly subject?: string;
 }
 

@@ -11,15 +11,16 @@ import { isSignificantSaving } from "./savings.ts";
 import type { ChangeScreener, MeasuredChange } from "./screening.ts";
 
 /**
- * The workloads dropped from a change may together account for at most the fraction `share` of a service's
- * saving, or `seconds` seconds per year if that is more.
+ * The limit on the saving that may be given up by dropping workloads from a change. For each service, the
+ * dropped workloads may together account for at most the fraction `share` of its saving, or for `seconds`
+ * seconds per year if that is more.
  */
 const NEGLIGIBLE = { share: 0.05, seconds: 1 };
 
 /**
- * Returns `change` with only the workloads that produce its saving. If the workloads' own downtime falls too
- * little in total, the measured saving is noise from pod placement. The returned change then has only an
- * upper bound on its saving.
+ * Returns `change` restricted to the workloads that produce its downtime saving. If the total reduction in
+ * the workloads' own downtime is too small to explain the measured saving, that saving is noise from pod
+ * placement. The returned change then has only an upper bound on its saving.
  */
 export async function trimToContributingWorkloads(
   screening: ChangeScreener,
@@ -32,17 +33,18 @@ export async function trimToContributingWorkloads(
     targetAndSloServices(before.model).map((service) => [service, groupsServing(before.model, service)]),
   );
   const direct = groups.filter(({ index }) => [...serving.values()].some((each) => each.has(index)));
-  // Workloads that matter only indirectly, such as a webhook or a management plane, are not judged by their
-  // own downtime, which says little about their effect on a service. Dropping them is tested separately
-  // below.
+  // Some workloads, such as a webhook or a management plane, matter only indirectly. They are not judged by
+  // their own downtime, which says little about their effect on a service. The code below tests separately
+  // whether the change can omit them.
   const indirect = candidate.subjects.filter((subject) => !direct.some(({ label }) => label === subject));
   const gains = direct.length > 0 && (await ownGains(screening, change, direct));
   if (!gains) return change;
   const bound = screening.targets.services
     .flatMap((service) => gains.filter(({ group }) => serving.get(service)?.has(group.index)))
     .reduce((sum, { gain }) => sum + gain, 0);
-  // A workload's monitor service does not register elections or failovers, so it cannot bound the saving for
-  // quorum members or standbys.
+  // The downtime of each workload is measured by an added service (see monitors.ts), which does not see
+  // elections or failovers. `bound` is therefore not an upper bound on the saving for quorum members or
+  // standbys.
   const isBounded = indirect.length === 0 && !groups.some(({ areMembers }) => areMembers);
   if (isBounded && bound < Math.min(screening.threshold, saving.weightedAtLeast / 2)) {
     const seconds = { ...saving.seconds, estimate: 0, lower: -Infinity, upper: bound };

@@ -32,8 +32,8 @@ function withheldIn(design: PatchedDesign): { group: SiteGroup; entry: Unreplica
       const isReplicated = redundant && (group.areMembers || group.workload?.kind !== "Deployment");
       if (reason === undefined || isReplicated) return [];
       const affects = served.flatMap(({ name, groups }) => (groups.has(group.index) ? name : []));
-      // The copies that the scenario key `per` makes of a group share one label, so each copy is listed under
-      // its full name instead.
+      // The scenario key `per` makes copies of a group that all share one label. Each copy is therefore
+      // listed under its full name instead.
       const workload = group.label === group.localName ? group.label : group.name;
       return { group, entry: { workload, reason, redundant, affects, downtime_s_per_year: null } };
     })

@@ -10,14 +10,14 @@ import type { AdviceSearchState } from "./findings.ts";
 import type { ChangeScreener } from "./screening.ts";
 
 /**
- * An SLO verdict counts as clear if the share of the error budget used is outside this range. Any sample of
- * replications is then assumed to give the same verdict.
+ * An SLO verdict counts as clear if the used share of the error budget is outside this range. A clear verdict
+ * is assumed to be the same for any sample of replications.
  */
 const CLEAR_USE = { below: 0.7, above: 1.5 };
 
 /**
- * Records the SLO verdicts of the baseline and of the plan. Close cases are decided by a regular run with
- * default settings.
+ * Records the SLO verdicts of the baseline and of the design with the whole plan applied. If a verdict is
+ * close, a regular run with default settings decides it.
  */
 export async function recordFinalSloVerdicts(
   runner: EvaluationRunner,

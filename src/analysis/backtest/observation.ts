@@ -224,9 +224,9 @@ function subjectsIn(
 }
 
 /**
- * Returns `period`, the time that the log covers, and `counted`, the part of it whose outages the backtest
- * counts. If the period is inferred from the first and last outages, it contains those two by construction,
- * so only the time between them is counted.
+ * Returns two time ranges. `period` is the time that the log covers, and `counted` is the part of `period` in
+ * which the backtest counts outages. A period that is inferred from the first and last outages always
+ * contains both, so only the time between those two outages is counted.
  */
 function periodOf(
   log: ParsedOutageLog,

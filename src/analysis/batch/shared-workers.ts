@@ -26,7 +26,10 @@ export class SharedWorkers {
   #pool: ReplicationPool | undefined;
   /** One promise for each job that uses the current pool. These promises never reject. */
   #uses: Promise<unknown>[] = [];
-  /** Resolves when the latest caller of `use` has its runner. */
+  /**
+   * Resolves once the most recent call of `use` has obtained its runner. The next call waits for this
+   * promise.
+   */
   #turn: Promise<unknown> = Promise.resolve();
 
   /** `overlap` is the maximum number of scenarios that run at a time. */

@@ -52,8 +52,8 @@ export interface Calibration {
   readonly outages: { readonly observed: number; readonly timed: number; readonly expected: number };
   readonly factors: SiteFactors<FactorRange>;
   /**
-   * The number of times that the site factors were refitted because a full simulation disagreed with the
-   * estimate from scaling sampled outages.
+   * The number of times that the site factors were refitted. A refit happens when a full simulation disagrees
+   * with the estimate that was obtained by scaling sampled outages.
    */
   readonly corrections: number;
   /**

@@ -1,7 +1,7 @@
 /**
- * Corrects the outage statistics that are estimated by scaling sampled outages with the site factors. The
- * correction is a quasi-Poisson regression on a full simulation. Scaling fails where a factor crosses a
- * threshold, as when parts wear out or a power cut outlasts a battery.
+ * Corrects estimates of outage statistics that come from scaling sampled outages by the `SiteFactors`. Such
+ * scaling fails where a factor crosses a threshold, as when parts wear out or a power cut outlasts a battery.
+ * The correction is a quasi-Poisson regression on the results of a full simulation.
  */
 import type { SiteFactors } from "../../model/uncertainty/site-factors.ts";
 import { exp, log } from "../../statistics/numerics/elementary.ts";
@@ -36,14 +36,15 @@ const MATERIAL = { share: 0.03, chiSquare: 16.27 };
 const RIDGE = 1;
 const SWEEPS = 60;
 /**
- * Limits the extrapolation of a correction. For a site factor simulated from `lower` to `upper`, the
- * correction is constant outside [lower / REACH, upper * REACH].
+ * Limits how far a correction is extrapolated. If the simulation covered values of a site factor from `lower`
+ * to `upper`, the factor is clamped to [`lower` / `REACH`, `upper` * `REACH`] before the correction is
+ * computed.
  */
 const REACH = 3;
 
 /**
  * Returns the correction that makes the scaled `incidents` match the simulation `run`, or undefined if they
- * already agree. `incidents` is the sample of outages of the same `services`.
+ * already agree. `incidents` is a sample of the outages of `services`.
  */
 export function scalingCorrectionFrom(
   run: PlainMonteCarloRun,

@@ -122,8 +122,8 @@ function shapeOfSums([weight, ...sums]: readonly number[]): DurationMoments {
 
 /**
  * Returns log(observed mean duration / expected mean duration), corrected for bias, and the variance of that
- * value. A sum of durations is approximated as lognormal (Fenton-Wilkinson), with the spread of the scenario
- * or of the outage log, whichever is wider.
+ * value. A sum of durations is approximated as lognormal (Fenton-Wilkinson). The approximation uses the
+ * variance of the durations in the scenario or in the outage log, whichever is larger.
  */
 export function meanDurationDeviation(
   evidence: OutageLogEvidence,

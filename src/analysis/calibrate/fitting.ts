@@ -11,7 +11,8 @@ import type { PlainMonteCarloRun, PlainMonteCarloRunner } from "./plain-runs.ts"
 import { type FactorRange, factorQuantile, posteriorSiteFactorRanges } from "./posterior.ts";
 
 /**
- * The largest site factor that is accepted. A log that needs a larger one has causes that the scenario lacks.
+ * The largest site factor (multiplier on failure rates or repair times) that is accepted. If an outage log
+ * needs a larger factor, its outages have causes that the scenario lacks.
  */
 export const SITE_FACTOR_MAX = 100;
 
@@ -24,8 +25,9 @@ const CORRECTIONS_MAX = 2;
 const SHIFT = { least: 0.05, share: 0.1 };
 
 /**
- * Fits the site factors to `evidence`. Returns the simulation of the final factors and the number of
- * corrections, or undefined if a factor would exceed `SITE_FACTOR_MAX`.
+ * Fits the site factors (multipliers on failure rates and repair times) to `evidence`. Returns the run that
+ * simulated the final factors, and how many times the fit was corrected. Returns undefined if a factor would
+ * exceed `SITE_FACTOR_MAX`.
  */
 export async function fitSiteFactors(
   runs: PlainMonteCarloRunner,
@@ -35,8 +37,8 @@ export async function fitSiteFactors(
 ): Promise<{ readonly run: PlainMonteCarloRun; readonly corrections: number } | undefined> {
   let ranges = posteriorSiteFactorRanges(incidents, evidence);
   for (let corrections = 0; [...ranges.rates, ...ranges.times].every(Number.isFinite); corrections++) {
-    // A factor above `SITE_FACTOR_MAX` is not rejected at once, but is capped and simulated first, because
-    // scaling the sampled outages overestimates the factor if components wear out.
+    // A factor above `SITE_FACTOR_MAX` is capped and simulated before it can be rejected. The factor was
+    // estimated by scaling the sampled outages, which overestimates it if components wear out.
     const run = await runs.run({ rates: writable(ranges.rates), times: writable(ranges.times) });
     const correction =
       corrections < CORRECTIONS_MAX && scalingCorrectionFrom(run, services, incidents, evidence);

@@ -32,8 +32,8 @@ type LoggedIncident = readonly OutageSpan<string>[];
 const RESEMBLANCE = { inferred: 1.5, known: 4 };
 
 /**
- * A log is assumed to contain planned work if the number of matching outages is at least `least`, and at
- * least the fraction `share` of the expected planned outages.
+ * The thresholds for assuming that a log contains planned work. The number of matching outages must reach
+ * both `least` and the fraction `share` of the expected number of planned outages.
  */
 const FOUND = { share: 0.75, least: 3 };
 
@@ -66,8 +66,8 @@ export interface PlannedWorkInOutageLog {
 }
 
 /**
- * Finds the logged incidents that are probably planned work, by pairing each planned outage expected from
- * `run` with the logged one of the nearest duration.
+ * Finds the logged incidents that are probably planned work. Each planned outage that `run` predicts is
+ * paired with the logged incident of the nearest duration.
  */
 export function findPlannedWorkInOutageLog(
   observation: MappedOutageLog,
@@ -118,8 +118,8 @@ export function findPlannedWorkInOutageLog(
 }
 
 /**
- * For each `wanted` duration, removes the item with the nearest duration from `sorted`, if it is within
- * `factor`. Returns the removed items.
+ * For each `wanted` duration, removes the item with the nearest duration from `sorted`, provided that the
+ * ratio of the longer duration to the shorter is at most `factor`. Returns the removed items.
  */
 function takeNearest<T extends { readonly seconds: number }>(
   sorted: T[],

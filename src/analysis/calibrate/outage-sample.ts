@@ -22,7 +22,7 @@ export interface ScalableOutage {
   readonly start: number;
   /** The rate of outages, per second, that this sampled outage represents. */
   readonly frequency: number;
-  /** The number of random failures that had to coincide. It is 0 for planned work. */
+  /** The number of random failures that had to coincide to cause the outage. It is 0 for planned work. */
   readonly order: number;
   /** Whether the outage was caused only by maintenance or a rollout, without any failure. */
   readonly isPlanned: boolean;

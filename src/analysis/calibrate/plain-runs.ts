@@ -79,8 +79,8 @@ export class PlainMonteCarloRunner {
       ),
     );
     const factors = rates.map((rate, i) => ({ rates: rate, times: times[i] }));
-    // The cost of one replication is measured at the upper quartile of the factors, because samples with high
-    // failure rates cost most.
+    // Measure the cost of one replication with the site factors at their upper quartiles, because parameter
+    // samples with high failure rates cost the most.
     const [[evaluation]] = await this.#simulate([siteFactorQuantiles(ranges, 0.75)], 1);
     const cost =
       OVERHEAD.replication +

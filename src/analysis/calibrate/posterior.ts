@@ -38,8 +38,9 @@ export function siteFactorQuantiles({ rates, times }: SiteFactors<FactorRange>, 
 }
 
 /**
- * Returns the 90 % ranges of both site factors, given the log's `evidence` and a `sample` of simulated
- * outages.
+ * Returns the 90 % ranges of the two `SiteFactors`, which scale the site's failure rates and the times that
+ * people take to notice, respond and repair. The ranges are based on the log's `evidence` and a `sample` of
+ * simulated outages.
  */
 export function posteriorSiteFactorRanges(
   sample: readonly ScalableOutage[],

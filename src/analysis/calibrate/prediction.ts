@@ -1,6 +1,7 @@
 /**
  * Predicts a year of one service from a plain Monte Carlo run. If that run has too few outages, years are
- * instead resampled from the outages of the importance sampling, each with different site factors.
+ * instead resampled from the outages that importance sampling found. Each resampled year has different
+ * `SiteFactors`.
  */
 
 import { StateArrays } from "../../kernel/arrays.ts";
@@ -160,14 +161,14 @@ export interface YearlyDowntimePrediction {
 }
 
 /**
- * A plain run needs no resampling if it has at least this many `years`, and the relative standard error of
- * its downtime is at most `error`.
+ * A run's simulated years are used directly, without resampling, if there are at least `years` of them and
+ * the relative standard error of the downtime is at most `error`.
  */
 const SUFFICIENT = { years: 1000, error: 0.03 };
 
 /**
- * Predicts a year of the service `index`. `sample` holds its unplanned outages, and `correction` adjusts them
- * to the simulation `run`.
+ * Predicts the yearly downtime of the service with index `index`. `sample` holds the service's unplanned
+ * outages, and `correction` adjusts them to match the simulation `run`.
  */
 export function predictYearlyDowntime(
   run: PlainMonteCarloRun,

@@ -215,15 +215,15 @@ function serviceDifferences(
 }
 
 /**
- * Software downtime counts as the same in two variants if it differs by at most this share of the service's
- * downtime.
+ * The downtime caused by software counts as the same in two variants if it differs by at most this share of
+ * the service's total downtime.
  */
 const SOFTWARE_TOLERANCE = 0.05;
 
 /**
  * Returns whether the difference in `infrastructure` downtime accounts for the difference in `total`
- * downtime. It does not if a design changes how long identical software faults last, for example through
- * slower restarts. `downtime` is the service's lowest downtime in any variant, in seconds per year.
+ * downtime. The two can disagree if a design changes how long identical software faults last, for example
+ * through slower restarts. `downtime` is the service's lowest downtime in any variant, in seconds per year.
  */
 function explains(infrastructure: Difference, total: Difference, downtime: number): boolean {
   const verdicts = [infrastructure.verdict, total.verdict];

@@ -15,8 +15,8 @@ import { DURATION_UNIT_SCALE, formatRoughValue } from "../../text/format/rough.t
 import { ALL_SERVICES, type Difference, replicationPairingOf, verdictOfDifference } from "./comparison.ts";
 
 /**
- * Returns the per-service rows of `differences`, with intervals for the expected change that hold
- * simultaneously (Bonferroni correction).
+ * Returns the per-service rows of `differences`, with confidence intervals for the expected change. A
+ * Bonferroni correction makes the intervals hold for all rows simultaneously.
  */
 export function withSimultaneousIntervals(
   differences: readonly Difference[],
@@ -63,8 +63,8 @@ export function withSimultaneousIntervals(
  * the lower confidence bound.
  */
 export function describeDowntimeRegressions(expected: readonly Difference[], tolerate: number): string[] {
-  // A rise in infrastructure downtime counts too. That metric is less noisy, and it is compared only if
-  // software downtime is the same in both versions.
+  // A rise in infrastructure downtime counts too. That metric is less noisy than total downtime. It is
+  // compared only if software downtime is the same in both versions.
   const worse = expected.filter((row) => isDowntimeDifference(row) && row.lower > tolerate);
   return [
     ...new Set(

@@ -17,7 +17,10 @@ import type { Interval } from "../../statistics/interval.ts";
  */
 export type UnseenFailureBounds = ReadonlyMap<string, number>;
 
-/** Returns what each unseen failure of the service with the index `service` could add to a metric. */
+/**
+ * For each failure that the run did not sample, returns the most that it could add to a metric of the service
+ * with the index `service`. The result is keyed by cause.
+ */
 export function unseenFailureBounds(
   { model, services }: RunAccumulator,
   service: number,
@@ -29,8 +32,8 @@ export function unseenFailureBounds(
 }
 
 /**
- * Returns, by cause, the most that failures which this run never sampled could add to the downtime cost, per
- * second of simulated time.
+ * Returns, for each cause, an upper bound on the downtime cost of the failures that this run never sampled.
+ * The bound is per second of simulated time.
  */
 export function unseenFailureCostBounds(run: RunAccumulator): UnseenFailureBounds {
   const costs = new Map<string, number>();

@@ -10,7 +10,7 @@ export interface VariantModelDifferences {
    * faults.
    */
   hasSameSoftware(...names: readonly string[]): boolean;
-  /** Whether two variants rebalance the same cluster, on the same platform, in different ways. */
+  /** Whether a cluster has the same name and platform in two variants, but different rebalancing policies. */
   readonly changesRebalancing: boolean;
   /** Returns whether the two named variants simulate the same site, apart from its rebalancing. */
   isSameSite(a: string, b: string): boolean;

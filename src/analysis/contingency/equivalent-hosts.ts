@@ -45,8 +45,8 @@ function hostTraits(model: Model): (string | number)[][] {
     });
   const replicated = stores.filter((store) => store.kind === "replicated");
   const all = [...hosts.keys()];
-  // Two hosts are equivalent only if every placement rule, datastore and node topology puts them in the same
-  // location.
+  // Hosts are told apart by their location under each placement rule, replicated datastore and node topology.
+  // Two equivalent hosts either share that location, are each alone in their own, or both have none.
   const topologies = clusters.flatMap(({ nodes }) => nodes?.topologies ?? []);
   for (const placeOfHost of new Set(
     [...rules, ...replicated, ...topologies].map((each) => each.placeOfHost),

@@ -35,7 +35,8 @@ export function placementCountsBySetSize(
   size: number,
   inSequence: boolean,
 ): number[] | undefined {
-  // The positions of storage replicas and the initial leader of a quorum of hosts are random too.
+  // Besides the placement of instances, two things can be random: the positions of storage replicas, and the
+  // initial leader of a quorum of hosts.
   const hasDrawnRoles =
     model.stores.some(({ kind }) => kind === "replicated") ||
     model.quorums.some(({ members }) => members.filter(({ kind }) => kind === "host").length > 1);
@@ -72,7 +73,9 @@ export class PooledFailureSets {
   readonly #services: number;
   readonly #inSequence: boolean;
   readonly #tested: Pick<ContingencyTaskResult, "size" | "sets">[] = [];
-  /** The effects on each service, for each class of equivalent failure sets that has any effect. */
+  /**
+   * The effects of each class of equivalent failure sets, by service. Classes without any effect are omitted.
+   */
   readonly #effects = new Map<string, Map<number, PooledEffect>>();
 
   /**

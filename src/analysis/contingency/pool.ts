@@ -23,7 +23,10 @@ export class ContingencyPool extends WorkerPool<ContingencyTask, ContingencyTask
   }
 }
 
-/** The threads that simulate the disaster-recovery table. Each task is a replication index. */
+/**
+ * The worker threads that run the simulations for the disaster-recovery table. Each task is a replication
+ * index.
+ */
 export class DisasterRecoveryWorkerPool extends WorkerPool<number, DisasterReplicationOutcomes> {
   constructor(setup: DisasterRecoverySetup, options: WorkerPoolOptions) {
     super("recoveries", setup, options);

@@ -167,9 +167,10 @@ export class ContingencyAccumulator {
 
   /**
    * Groups failure sets, so that similar cases are reported once. The sets in a group have the same size and
-   * differ only by interchangeable components, which can be swapped without changing the collection of sets.
-   * Any two sets of size 1 pass that test, so their components must also have the same type, such as host of
-   * one cluster. Sets that affect the service in every placement are grouped separately, and come first.
+   * differ only by interchangeable components. Two components are interchangeable if swapping them leaves the
+   * collection of sets unchanged. That always holds for sets of size 1, so their components must also be of
+   * the same family, such as the hosts of one cluster. Within each size, the sets that affect the service in
+   * every placement are grouped separately, and come first.
    */
   #groups(sets: readonly FailureSetImpact[]): FailureSetPattern<FailureSetImpact>[] {
     const sizes = [...new Set(sets.map(({ parts }) => parts.length))].sort((a, b) => a - b);

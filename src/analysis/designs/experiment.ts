@@ -143,7 +143,7 @@ export class PairedDesignExperiment {
     return evaluation;
   }
 
-  /** Returns the evaluations of `designs`, each with at least `replications`. */
+  /** Returns the evaluations of `designs`, after extending each to at least `replications` replications. */
   async run(designs: readonly ModeledDesign[], replications: number): Promise<DesignEvaluation[]> {
     const evaluations = designs.map((design) => this.evaluationOf(design));
     await this.#runner.extend(evaluations, replications);
@@ -159,7 +159,10 @@ export class PairedDesignExperiment {
   }
 }
 
-/** The minimum number of branches per replication for each class of faults in the services themselves. */
+/**
+ * The minimum number of branches per replication for each failure class that contains only faults of
+ * services, rather than of their infrastructure.
+ */
 const OWN_FAULT_BRANCHES = 40;
 
 /**

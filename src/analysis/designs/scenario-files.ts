@@ -20,8 +20,9 @@ export function scenarioAndOutageLogTexts(
 ): Map<string, string> {
   const scenario: RawMap = { ...withSharedRanges(resolved), variants };
   if (isMap(scenario.gaps)) {
-    // The merged file does not show which values the user supplied, so it would report import gaps (missing
-    // information) that the user has already filled. To prevent this, only the unfilled gaps are kept.
+    // The merged file does not show which values the user supplied, so loading it would report import gaps
+    // (missing information) that the user has already filled. To prevent this, only the unfilled gaps are
+    // kept.
     const open = new Set(importGapWarnings(resolved, compile(resolved)).map(({ figures }) => figures.gap));
     scenario.gaps = Object.fromEntries(Object.entries(scenario.gaps).filter(([name]) => open.has(name)));
   }

@@ -103,7 +103,9 @@ export const MIN_FAILURES_TO_COMPARE_FITS = 10;
  */
 export const FIT_SIGNIFICANCE = 0.05;
 
-/** A family whose AIC is at most this much higher than another's fits about equally well. */
+/**
+ * A distribution family fits about as well as another if its AIC exceeds the other's by at most this value.
+ */
 const AIC_CLOSE = 2;
 /** A family whose AIC exceeds the lowest by more than this has essentially no support. */
 const AIC_UNSUPPORTED = 10;
@@ -224,8 +226,8 @@ export function chooseRecommendedFit(data: LifetimeSample, fits: readonly Tested
 }
 
 /**
- * Returns whether a fitted distribution's mean could be far above both the longest observation and the
- * exponential fit's mean, which shows that the mean depends on an unobserved tail.
+ * Returns whether the mean of `fit` depends on an unobserved tail. That is the case if the mean's upper
+ * confidence bound is far above both the longest observation and the mean of the exponential fit.
  */
 function dependsOnUnobservedTail(
   fit: DistributionFit,

@@ -19,8 +19,8 @@ export interface DurationColumn extends Named {
 const KINDS: readonly DurationColumnKind[] = ["lifetime", "repair", "length", "quantity"];
 
 /**
- * Common names of the other columns, the most likely first. Headers are compared in lowercase, with
- * everything but letters and digits replaced by `_`.
+ * Common names of the `censored` and `count` columns, the most likely first. Headers are compared in
+ * lowercase, with everything but letters and digits replaced by `_`.
  */
 const USUAL_NAMES: Readonly<Record<"censored" | "count", readonly string[]>> = {
   censored: words(

@@ -116,8 +116,8 @@ export function fitInputFromOutageLog(log: ParsedOutageLog, fleet: ObservedFleet
 }
 
 /**
- * The maximum number of censored operating times that --population may add. The option adds one time per
- * period of continuous monitoring for each component that the log does not list.
+ * The maximum number of censored operating times that `--population` may add. For each component that the log
+ * does not list, the option adds one operating time per period of continuous monitoring.
  */
 const UNLISTED_TIMES_MAX = 1_000_000;
 

@@ -100,8 +100,9 @@ function newlyMissed({ runs, match, expected }: GateEvidence, failOn: string): s
         was?.verdict === verdict
       )
         return [];
-      // Sampling error alone can move an SLO near its target into or out of "undecided". Such a move does not
-      // fail the gate if all of the service's differences are undecided too.
+      // Sampling error alone can change the verdict of an SLO near its target to or from "undecided". Such a
+      // change does not fail the gate if the differences between the two runs for this service are all
+      // "undecided" too. Differences with the verdict "alike" are ignored.
       if (isNoise && same !== undefined && [same.verdict, verdict].includes("undecided")) return [];
       return `${name} ${verdict === "missed" ? "now misses" : "is no longer shown to meet"} its SLO (${words})`;
     });

@@ -61,9 +61,10 @@ function amountsOf({ count, cpu, memory, disk }: ExportedVmTotal = {}): Amounts 
 }
 
 /**
- * Returns the rows of the reconciliation table. By their `fate`, the rows add up as follows:
- * today's total = carried + left + adjusted
- * the design's total = carried + added
+ * Returns the rows of the table that reconciles today's site with the design. Each row has a `fate`, and the
+ * sums of the rows with each fate satisfy:
+ * today's total = `carried` + `left` + `adjusted`
+ * the design's total = `carried` + `added`
  */
 export function reconciliationRows(
   today: HostCountDesign,

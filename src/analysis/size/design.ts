@@ -48,8 +48,8 @@ export interface HostGroupTraits {
   /** The product of the cores and the memory of one host. */
   readonly size: number;
   /**
-   * A key that encodes which mandatory host affinity rules allow this group's hosts. Groups that the same
-   * rules allow have equal keys.
+   * A key that identifies the mandatory host affinity rules that allow instances on this group's hosts. Two
+   * groups have equal keys if the same rules allow their hosts.
    */
   readonly pins: string;
   /** A key that is equal for groups in the same locations. */

@@ -1,4 +1,6 @@
-/** Compares the downtime of a design with today's, and finds the main cause of a change. */
+/**
+ * Compares the downtime of a design with that of today's design, and finds the main cause of the difference.
+ */
 import { estimateShareOfTime } from "../../metrics/definitions/estimators.ts";
 import { scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
@@ -26,8 +28,8 @@ export function subtractEstimates(a: StoredEstimate, b: StoredEstimate): StoredE
 
 /**
  * Compares the weighted downtime of a design with today's, for the services that `servicesOf` returns. To
- * find the main cause of a change, it calls `servicesOf` with each of `clusters` to get only that cluster's
- * services.
+ * find the main cause of a difference, this function also calls `servicesOf` once for each of `clusters`,
+ * which returns only that cluster's services.
  */
 export function comparedDowntime(
   [evaluation, today]: readonly DesignEvaluation[],
@@ -51,7 +53,8 @@ export function comparedDowntime(
     const [now, old] = [evaluation, today].map((each) => yearlyCauses(each, servicesOf(each, cluster)));
     return [...new Set([...now.keys(), ...old.keys()])].map((cause) => {
       const [a, b] = [now, old].map((causes) => causes.get(cause) ?? { mean: 0, variance: 0 });
-      // Causes are ranked by a lower confidence bound, so that a rare cause does not come first by chance.
+      // Rank each cause by a lower confidence bound on its contribution to the change in downtime, so that a
+      // rare cause does not come first by chance.
       const least = Math.sign(change.estimate) * (a.mean - b.mean) - 2 * Math.sqrt(a.variance + b.variance);
       return { least, main: { cause, cluster: cluster ?? null, change_s_per_year: a.mean - b.mean } };
     });

@@ -82,7 +82,8 @@ export class DesignFamily {
     const kept = current.flatMap((cluster) => this.#keptIn(moved, cluster));
     const isOwn = ({ name }: ClusterToSize): boolean => {
       if (storage !== undefined) return storage === "own";
-      // By default, data moves only if the platform changes to one that normally brings its own storage.
+      // By default, the data moves to the platform's own storage only if the cluster changes to a platform
+      // that normally uses its own storage.
       const { on } = moved.scenario.clusters[name];
       return (
         Boolean(PRODUCTION_SETUPS[on.name]?.prefersOwnStorage) &&
@@ -117,8 +118,8 @@ export class DesignFamily {
         ? allowedVcpusPerThread(target, cluster)
         : (vcpuRatio ??
           defaultVcpusPerThreadLimit(today, current.find(({ name }) => name === cluster.name) ?? cluster));
-      // The CPU overcommit is left unchanged if the variant states it, or if the scenario states it and the
-      // platform stays the same.
+      // The CPU overcommit is left unchanged if the variant sets it. It is also left unchanged if the
+      // scenario sets it and the platform stays the same. An explicit `vcpuRatio` overrides both cases.
       const isKept =
         isStated ||
         (vcpuRatio === undefined &&
@@ -266,8 +267,9 @@ export class DesignFamily {
   }
 
   /**
-   * Returns `cluster` as a one-element list, with only the host groups that remain after the move to the
-   * platform. Returns an empty list if no group remains. Dedicated controllers are not sized.
+   * Returns a one-element list that holds `cluster` with only the host groups that remain after the move to
+   * the platform. Returns an empty list if no group remains. The group of dedicated controllers is left out,
+   * and so is not sized, unless it is the cluster's only group.
    */
   #keptIn({ scenario }: ResolvedScenario, cluster: ClusterToSize): ClusterToSize[] {
     const kept = Object.entries(cluster.today).filter(([path]) => {

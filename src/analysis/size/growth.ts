@@ -18,9 +18,9 @@ export interface PlannedGrowth {
 }
 
 /**
- * Returns the patch that raises CPU, demand, memory and data by the share `growth`. The patch adds VMs of the
- * mean size, and one smaller VM for the remainder. Splitting the growth into equal VMs instead could make a
- * larger growth easier to place than a smaller one.
+ * Returns the patch that raises the cluster's vCPUs, CPU demand, memory and data by the fraction `growth`.
+ * The patch adds VMs of the mean size, and one smaller VM for the remainder. If all added VMs had the same
+ * size instead, the VMs for a larger `growth` could be easier to place than those for a smaller one.
  */
 export function plannedGrowthOf(
   { scenario, written }: ResolvedScenario,

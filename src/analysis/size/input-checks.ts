@@ -1,6 +1,6 @@
 /**
- * Checks the inputs of a sizing. Today's site works, so a capacity check that it fails points to a wrong
- * input.
+ * Checks the inputs of a sizing. Today's site is known to work. If it fails a capacity check, an input is
+ * probably wrong.
  */
 
 import { instanceGroupsOf } from "../../scenario/compile/groups.ts";
@@ -17,7 +17,7 @@ import type { Sizing } from "./sizing.ts";
 import { failedDiskSpaceCheck, failedHeadroomCheck } from "./totals.ts";
 import { resourceBalancesOf, UNSIMULATED_VM_KINDS, vmTotalsNeedingCapacity } from "./usage.ts";
 
-/** What the user should verify if today's site fails each check. */
+/** For each capacity check, the inputs that the user should verify if today's site fails that check. */
 const SUSPECTS: Readonly<Record<string, string>> = {
   memory:
     'Check the "memory" of the hosts and VMs. If it is overcommitted today, set "overcommit" in a variant.',

@@ -47,7 +47,8 @@ function needsOf({ resolved: { scenario } }: HostCountDesign, sized: ClusterToSi
   }
   if (isKept(widest)) {
     const vcpus = widest.cpu ?? 0;
-    // The minimum number of threads per core that today's hosts must have, given that this VM runs on them.
+    // A lower bound on the threads per core of today's hosts. It follows from the fact that the VM `widest`
+    // runs on them.
     const proven = Math.ceil(vcpus / sized.mostCores);
     needs.push({
       check: "CPU",

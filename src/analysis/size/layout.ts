@@ -79,8 +79,8 @@ function witnessOf(
 
 /**
  * Returns the patch that sets a cluster's storage. If `isOwn` is true, the patch moves all data to the
- * platform's own storage. It also stretches a distributed datastore that spans two locations. `target` is the
- * scenario after the move to the platform.
+ * platform's own storage. Whether or not `isOwn` is true, the patch stretches a distributed datastore that
+ * spans two locations. `target` is the scenario after the move to the platform.
  */
 export function storageLayoutPatch(
   today: HostCountDesign,
@@ -181,7 +181,7 @@ export function spreadVotersPatch(design: HostCountDesign, sized: ClusterToSize)
       [`${path}.in`]: Object.fromEntries(locations.map((name) => [name, 1])),
     };
   }
-  // Otherwise one host of each location becomes a voter, preferably one that votes already.
+  // Otherwise, one host in each location becomes a voter. A host that already votes is preferred.
   const candidates = [...members.map(({ index }) => index), ...cluster.hosts];
   const voters = places.flatMap((place) => candidates.find((host) => place.hosts.has(host)) ?? []);
   return {

@@ -21,8 +21,8 @@ export function hostRestrictedGroupsOf({ scenario }: ResolvedScenario, name: str
  * `name`.
  */
 export function liftHostRestrictionsPatch(target: ResolvedScenario, name: string): RawMap {
-  // Setting `in` to the whole cluster includes its controllers. That is safe if the platform has dedicated
-  // controllers, because they have no disks for VMs. On other platforms it would let VMs run on the
+  // If `in` names the whole cluster, it includes the cluster's controllers. That is safe if the platform has
+  // dedicated controllers, because they have no disks for VMs. On other platforms it would let VMs run on the
   // controllers, so `in` is removed instead.
   const { on } = target.scenario.clusters[name];
   const places = on.management?.controllers === "apart" ? name : null;

@@ -76,8 +76,9 @@ export function controlPlaneQuorums({ services, quorums }: Model, { management }
 }
 
 /**
- * Counts, for each cluster, the witness machines that must be bought although the model represents them only
- * as locations. A witness that several clusters share is counted for the first of them.
+ * Returns, for each cluster, the number of witness machines to buy. The model represents these witnesses only
+ * as locations, not as hosts. A witness that several clusters share is counted for the first of those
+ * clusters.
  */
 export function witnessCounts(model: Model, clusters: readonly ClusterToSize[]): number[] {
   const counted = new Set<number>();

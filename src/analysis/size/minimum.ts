@@ -21,13 +21,13 @@ import { failedQuorumCheck, firstFailedCapacityCheck, invalidDesignAsFailedCheck
 const STEPS_MAX = 1024;
 
 /**
- * The limits of the second search stage. It starts from the smallest design that has enough total capacity,
- * and adds hosts until the simulated checks pass.
+ * The limits of the second search stage. That stage starts from the smallest design that has enough total
+ * capacity, and adds hosts until the simulated checks pass.
  */
 const EXTRA_STEPS = {
   /**
-   * The number of extra steps that are tried one by one before the search starts to double the count. A few
-   * steps usually suffice.
+   * The number of extra steps that are tried one by one before the search starts to double the number of
+   * steps. A few steps usually suffice.
    */
   singly: 4,
   /**
@@ -42,12 +42,15 @@ const EXTRA_STEPS = {
   forLargeVm: 128,
 };
 
-/** The maximum number of steps that are added so that a quorum of hosts survives the loss of any location. */
+/**
+ * The maximum number of extra hosts that are added to a cluster so that a quorum of its hosts survives the
+ * loss of any location.
+ */
 const BALANCING_STEPS = 4;
 
 export interface DesignWithLimitingChecks {
   readonly design: HostCountDesign;
-  /** For each cluster by name, the check that fails with one host fewer. */
+  /** For each cluster, by name, the check that would fail if the cluster had one host fewer. */
   readonly limits: ReadonlyMap<string, FailedSizingCheck>;
 }
 
@@ -164,8 +167,9 @@ class ClusterSearch {
   }
 
   /**
-   * Returns the maximum number of steps that the second stage may add. The limit roughly doubles the cluster,
-   * because more hosts are unlikely to help beyond that. It is higher if large VMs may need a host each.
+   * Returns the maximum number of steps (host additions) that `minimum` may take after the capacity totals
+   * pass, to make the simulated checks pass too. The limit allows the cluster to roughly double, because more
+   * hosts are unlikely to help. The limit is higher if large VMs may need a host each.
    */
   #extraStepsMax({ model }: HostCountDesign, stepsByTotals: number, hasLargeVm: boolean): number {
     const usual = stepsByTotals + EXTRA_STEPS.margin;
@@ -191,8 +195,9 @@ class ClusterSearch {
   }
 
   /**
-   * Returns host counts with the same total as `passing`, and the check that fails with one step fewer. The
-   * counts are grown from `smallest`, which has one host in each group.
+   * Returns host counts with the same total as `passing`, obtained by adding hosts step by step to
+   * `smallest`, which has one host in each group. Also returns the check that fails if the last step is
+   * omitted.
    */
   async #withLimit(smallest: HostCounts, passing: HostCounts): Promise<ClusterMinimum> {
     const steps = sumBy(Object.keys(this.#cluster.today), (path) => passing[path] - 1);
@@ -210,8 +215,9 @@ class ClusterSearch {
   }
 
   /**
-   * Removes the hosts that each host group can spare, smallest hosts first. Groups that serve different
-   * affinity rules were grown in proportion, although perhaps only one of them needed more hosts.
+   * Removes the hosts that the checks do not require from each host group, starting with the group of the
+   * smallest hosts. The search grew groups that serve different affinity rules in proportion, although
+   * perhaps only one of them needed more hosts.
    */
   async #withoutSpareHosts(minimum: ClusterMinimum): Promise<ClusterMinimum> {
     const groups = Object.entries(this.#cluster.traits).sort(([, a], [, b]) => a.size - b.size);
@@ -231,8 +237,8 @@ class ClusterSearch {
   }
 
   /**
-   * Returns the minimum for a compact cluster, whose hypervisors also run the control plane, if one passes
-   * the checks. Otherwise returns `withControllers`.
+   * Returns the fewest hosts with which a compact cluster passes the checks. In a compact cluster, the
+   * hypervisors also run the control plane. Returns `withControllers` if no compact cluster passes.
    */
   async #compacted(withControllers: ClusterMinimum): Promise<ClusterMinimum> {
     const [family, cluster] = [this.#family, this.#cluster];
@@ -259,7 +265,7 @@ class ClusterSearch {
   async #failedCheck(counts: HostCounts): Promise<FailedSizingCheck | undefined> {
     const byTotals = await this.#failedTotals(counts);
     if (byTotals !== undefined) return byTotals;
-    // The cast is safe, because an invalid design has already failed the check of the totals.
+    // The cast is safe, because `#failedTotals` has already rejected any invalid design.
     const design = this.#family.with(counts) as HostCountDesign;
     const byQuorum = failedQuorumCheck(design.model, this.#cluster);
     if (byQuorum !== undefined) return byQuorum;

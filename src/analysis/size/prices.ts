@@ -124,7 +124,7 @@ export function yearlyHostPrice(
 
 /**
  * A line of the bill of materials, with the platform that its hosts are licensed for. `isPooled` is true if
- * their disks form a distributed datastore.
+ * the hosts' disks form a distributed datastore.
  */
 type LicensedHosts = BillOfMaterialsHostLine & { readonly platform: string; readonly isPooled: boolean };
 

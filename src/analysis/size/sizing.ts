@@ -57,7 +57,7 @@ const LICENSE_LINE = z.object({
  */
 const SHARES = z.object({ before: MAYBE, after: MAYBE });
 const USE = z.object({
-  /** The failure that is worst for memory. */
+  /** The name of the failure that leaves the highest ratio of memory demand to capacity. */
   worst_failure: z.string().nullable(),
   cpu: SHARES,
   memory: SHARES,
@@ -120,7 +120,10 @@ const CLUSTER = z.object({
   use: USE.optional(),
   /** The limit on vCPUs per thread after a failure. */
   vcpu_limit: MAYBE.optional(),
-  /** The platform setting that must be raised above its default to allow `vcpu_limit`, with its value. */
+  /**
+   * The name and required value of the platform setting that must be raised above its default to allow
+   * `vcpu_limit`.
+   */
   required_setting: z.string().nullable().optional(),
   tried: z.array(TRIED).optional(),
   /** The number of VMs that patching stops, because they cannot migrate. */
@@ -147,11 +150,15 @@ const DESIGN = z.object({
    */
   left_behind: z.array(z.string()).optional(),
   /**
-   * The downtime of an average VM. It is null if the scenario has SLOs, whose services are compared instead.
+   * The downtime of an average VM. It is null if the scenario has SLOs, because the services with SLOs are
+   * then compared instead.
    */
   average_vm: COMPARED.nullable().optional(),
   services: z.array(COMPARED.extend({ name: z.string() })).optional(),
-  /** The downtime of the compared services together, and its difference from today's. */
+  /**
+   * `downtime_s_per_year` is the combined downtime of the compared services. `change_s_per_year` is its
+   * difference from the downtime of today's design.
+   */
   downtime_s_per_year: STORED_ESTIMATE_SCHEMA,
   change_s_per_year: STORED_ESTIMATE_SCHEMA.nullable(),
   /** The worst verdict on any SLO, or null without SLOs. */

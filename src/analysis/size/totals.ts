@@ -31,7 +31,7 @@ import {
 /** The factor by which demand may exceed capacity, to allow for floating-point rounding. */
 const ROUNDING = 1 + 1e-9;
 
-/** The largest number of hosts today at which a cluster needs no spare host for rebuilding lost replicas. */
+/** A cluster that currently has at most this many hosts needs no spare host for rebuilding lost replicas. */
 const SMALL_SITE = 3;
 
 /**
@@ -152,7 +152,10 @@ export function groupsColocatedByPatching(model: Model, sized: ClusterToSize): s
     .map(({ group }) => group.name);
 }
 
-/** Returns the rules that keep the VMs of one of the `separated` groups on different hosts of `cluster`. */
+/**
+ * Returns the placement rules that keep a group's VMs on different hosts of `cluster`, for the groups named
+ * in `separated`.
+ */
 function rulesOverHosts(
   model: Model,
   cluster: Cluster,
@@ -225,7 +228,8 @@ const VSAN_POLICIES = [
 
 /**
  * Returns the number of hosts needed by the vSAN policy whose space overhead is nearest to the measured
- * `factor`. Returns 0 if today's cluster has too few hosts for that policy, and so must use a different one.
+ * `factor`. Returns 0 if the existing cluster has too few hosts for that policy, because the cluster must
+ * then be using a different policy.
  */
 function hostsOfPolicy(factor: number | undefined, hostsToday: number): number {
   if (factor === undefined) return 0;

@@ -44,12 +44,13 @@ function obstacleOf({ instances, groups, clusters }: Model, vm: number): Failure
 }
 
 /**
- * Returns the failures to try:
- * - the fullest hosts;
- * - the host of one VM for each reason that can prevent a restart, and the host of one VM that can restart;
- * - each host that is the only allowed host of some VM;
- * - as many controllers at once as the cluster must be able to lose;
- * - each location.
+ * Returns the failures to try, each of which is the loss of one of these:
+ * - The fullest hosts.
+ * - For each reason that can prevent a restart, the host of one VM to which that reason applies.
+ * - The host of one VM that can restart.
+ * - Each host that is the only allowed host of some VM.
+ * - As many controllers at once as the cluster must be able to lose.
+ * - Each location.
  */
 function failuresOf(model: Model, sized: ClusterToSize, placement: SampledPlacement): FailureToSurvive[] {
   const cluster = findClusterInModel(model, sized);

@@ -1,6 +1,6 @@
 /**
- * Adds hosts to the smallest design that passes the capacity checks, either to meet an SLO or because they
- * save enough downtime.
+ * Starts from the smallest design that passes the capacity checks, and adds hosts if an SLO needs them or if
+ * they save enough downtime.
  */
 
 import { hasObjective } from "../../model/services.ts";
@@ -28,8 +28,8 @@ const FUTILE = { steps: 4, share: 0.1 };
 const STEPS_MAX = 64;
 
 /**
- * Adds hosts to `minimum` until the SLOs are met or, without SLOs, while each host saves enough downtime.
- * `today` is today's downtime in seconds per year.
+ * Adds hosts to `minimum` until the SLOs are met. Without SLOs, it adds hosts as long as each one saves
+ * enough downtime. `today` is the downtime of the current design, in seconds per year.
  */
 export async function addHostsForAvailability(
   family: DesignFamily,

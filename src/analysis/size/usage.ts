@@ -31,8 +31,8 @@ export interface ResourceBalance {
   /** A name for what has failed, such as "2 hosts" or a location. It is absent for normal operation. */
   readonly lost?: string;
   /**
-   * The number of hosts to which an affinity rule confines the VMs of this balance. It is absent if the
-   * balance covers the whole cluster.
+   * The number of hosts to which an affinity rule confines the VMs whose demand is in `need`. It is absent if
+   * `need` covers the whole cluster.
    */
   readonly tiedTo?: number;
   readonly need: number;
@@ -71,8 +71,9 @@ export function groupsOfVms({ groups, instances }: Model, vms: readonly number[]
 }
 
 /**
- * Returns a function that gives the real vCPUs of a VM. The model caps a VM's vCPUs at the cores of the
- * largest host, so for a VM at that cap it returns today's vCPU count instead.
+ * Returns a function that gives the real vCPU count of a VM. The model caps a VM's vCPUs at the cores of the
+ * largest host. For a VM at that cap, the function returns the VM's vCPU count in today's site, if that is
+ * larger.
  */
 export function realVcpuCountFinder(model: Model, sized: ClusterToSize): (group: InstanceGroup) => number {
   const most = Math.floor(
@@ -83,7 +84,10 @@ export function realVcpuCountFinder(model: Model, sized: ClusterToSize): (group:
   return ({ name, cpu }) => (cpu === most ? Math.max(cpu, sized.vcpus.get(name) ?? 0) : cpu);
 }
 
-/** Compares demand with capacity for each resource, each set of confined VMs, and each failure to survive. */
+/**
+ * Compares demand with capacity for each resource and each failure that the cluster must survive. The
+ * comparison covers the whole cluster, and each set of hosts to which affinity rules confine some VMs.
+ */
 export function resourceBalancesOf(design: HostCountDesign, sized: ClusterToSize): ResourceBalance[] {
   const model = withPeakCpuDemand(design.model);
   const { failures } = sized;
@@ -141,8 +145,8 @@ export function resourceBalancesOf(design: HostCountDesign, sized: ClusterToSize
 }
 
 /**
- * Returns a function that sums the demand of `vms`. If `isWhole` is true, `vms` are all VMs of the cluster,
- * and the exported VMs that are not simulated are added.
+ * Returns a function that sums the demand of `vms`. Its argument `isWhole` says that `vms` lists every VM of
+ * the cluster. In that case, the sum also includes the exported VMs that are not simulated.
  */
 function needCounter(
   design: HostCountDesign,
@@ -184,8 +188,8 @@ function needCounter(
 }
 
 /**
- * Returns the balances of a whole cluster in normal operation, and after the failure that is worst for
- * `resource`.
+ * Returns two balances of `resource` for a whole cluster: one in normal operation, and one after the failure
+ * that is worst for that resource.
  */
 export function normalAndWorstBalances(
   balances: readonly ResourceBalance[],

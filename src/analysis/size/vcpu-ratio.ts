@@ -12,8 +12,8 @@ import { resourceBalancesOf } from "./usage.ts";
 const USUAL_RATIO = 4;
 
 /**
- * Returns the default limit on vCPUs per thread: `USUAL_RATIO`, or the ratio that the cluster reaches today
- * after its worst failure if that is higher.
+ * Returns the default limit on vCPUs per hardware thread. It is the larger of `USUAL_RATIO` and the ratio
+ * that today's cluster reaches after its worst failure.
  */
 export function defaultVcpusPerThreadLimit(today: HostCountDesign, sized: ClusterToSize): number {
   const ratios = resourceBalancesOf(today, sized).map(({ resource, need, left }) =>
@@ -36,7 +36,7 @@ export function allowedVcpusPerThread(resolved: ResolvedScenario, sized: Cluster
 }
 
 /**
- * Returns the patch that sets the cluster's CPU overcommit to allow this many vCPUs per thread:
+ * Returns the patch that sets the cluster's CPU overcommit. The allowed number of vCPUs per thread is:
  * max(the platform's default, ceil(`ratio`))
  */
 export function cpuOvercommitPatch(target: ResolvedScenario, sized: ClusterToSize, ratio: number): RawMap {

@@ -13,7 +13,10 @@ export interface VaryingInput {
 /** Matches the paths of keys that only name or describe a scenario, and so do not count as inputs. */
 const LABELS = /^(name|title|description)$|\.description$/;
 
-/** Collects the effective values of one design after another, and keeps only their differences. */
+/**
+ * Collects the effective scenario values of one design at a time. For each design after the first, it keeps
+ * only the values that differ from those of the first.
+ */
 export class VaryingInputCollector {
   #first: ReadonlyMap<string, string> | undefined;
   /** For each design, the values in which it differs from the first. */

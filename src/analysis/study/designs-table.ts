@@ -45,7 +45,10 @@ export function omittedInputsWarning(omitted: number): Warning {
   return toWarning({ code: "inputs-without-column", parts: [], figures });
 }
 
-/** Gives an input the narrowest type that holds all its values. */
+/**
+ * Builds the table column for an input that varies between designs, with the narrowest type that holds all
+ * its values.
+ */
 function typedColumn({ path, values }: VaryingInput): { column: ColumnDefinition; cells: CellValue[] } {
   const columnOf = (type: ColumnDefinition["type"], form: string): ColumnDefinition => ({
     name: path,

@@ -8,7 +8,7 @@ import { assignNumbersToDistinctKeys, unitNormalizedValueKey, type VaryingInput 
 export interface GridParameter {
   /** The inputs that change together. */
   readonly paths: readonly string[];
-  /** The distinct values of the first of `paths`, in scenario syntax. */
+  /** The distinct values that the input `paths[0]` takes, in scenario syntax. */
   readonly values: readonly string[];
   /** For each design, the index of its value in `values`. */
   readonly levels: readonly number[];

@@ -47,7 +47,10 @@ export class DesignWarningFinder {
     this.#options = options;
   }
 
-  /** Adds the findings to the `result` of a design. The warnings have the same order as in a run. */
+  /**
+   * Returns the `result` of a design with `findings` added: its warnings, the outage causes that its model
+   * omits, and its capacity. The warnings have the same order as in a run.
+   */
   checked(
     point: number,
     { resolved, model, file }: CompiledDesign,

@@ -134,7 +134,8 @@ function sampled(
 }
 
 /**
- * Builds a design matrix in which rows with equal values share a design point, so that it is simulated once.
+ * Builds a design matrix in which rows with equal values share one design point, so that each point is
+ * simulated only once.
  */
 function distinct(
   plan: DesignGenerationMethod,

@@ -62,7 +62,10 @@ export interface SweepRunOptions {
   readonly replications: number;
   /** True if the user gave neither a number of replications nor a precision. */
   readonly isDefaultSize?: boolean;
-  /** If set, `replications` is only the first stage, and each design continues to this precision. */
+  /**
+   * If set, `replications` is only the size of the first stage. Each design then gets more replications until
+   * it reaches this precision.
+   */
   readonly precision?: PrecisionGoal;
   /**
    * The confidence level of all two-sided intervals, between 0 and 1. If the sweep picks a best design, the

@@ -16,8 +16,8 @@ export function findOverloadedDesigns(sweep: PlannedSweep, signal?: AbortSignal)
 
 /**
  * Checks the capacity of the design points that meet every SLO, cheapest first, and stops at the first point
- * that can carry its load. Returns the overloaded points that came before it. A sweep without `--select`
- * reports the point at which the check stopped as the cheapest.
+ * that can carry its load. Returns the overloaded points that came before that point. A sweep without
+ * `--select` reports that point as its cheapest design.
  */
 export function findOverloadedAmongCheapest(
   sweep: PlannedSweep,

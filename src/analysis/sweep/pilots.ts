@@ -62,7 +62,10 @@ function evenlySpaced(points: readonly number[], most: number): number[] {
   );
 }
 
-/** Runs the pilots for a selection of the designs in `points`, unless `job` has already saved the results. */
+/**
+ * Runs the pilots for the designs that `designsToPilot` chooses from `points`, unless `job` has already saved
+ * the results.
+ */
 export async function runPilots(
   job: ResumableJob,
   sweep: PlannedSweep,
@@ -82,7 +85,8 @@ export async function runPilots(
 }
 
 /**
- * Runs the pilots of the designs `chosen`. It also times a few of them, and adds their times to `seconds`.
+ * Runs the pilots of the designs in `chosen`. It also times the replications of a few of those designs, and
+ * records each design's time in `seconds`.
  */
 async function tune(
   pools: SweepPools,
@@ -166,8 +170,8 @@ export class SweepPilots {
   }
 
   /**
-   * Returns whether a design could have lasting effects although no pilot has probed a design of the same
-   * structure for them.
+   * Returns whether the design `point` could have lasting effects that no pilot has looked for. A probe of
+   * any design with the same structure counts for this design too.
    */
   isUnprobed(point: number, model: Model): boolean {
     return (
@@ -178,8 +182,8 @@ export class SweepPilots {
   }
 
   /**
-   * Returns the minimum number of replications that a design needs to sample the rare, unlucky placements
-   * that the pilots of its structure found.
+   * Returns the minimum number of replications that the design `point` needs to sample rare, unlucky
+   * placements. These placements come from the pilots of all designs with the same model structure.
    */
   leastReplications(point: number): number {
     return Math.max(

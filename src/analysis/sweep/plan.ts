@@ -94,7 +94,10 @@ export function planSweep(scenarios: readonly SweptScenario[], asked: SweepReque
   };
 }
 
-/** Makes the scenario the first parameter. Each row of a table of designs applies to every scenario. */
+/**
+ * Adds the choice of scenario as the sweep's first parameter. If the request has a table of designs, each row
+ * is repeated for every scenario.
+ */
 function withScenarioParameter(request: SweepRequest, names: readonly string[]): SweepRequest {
   const { parameters, points } = request;
   const choice = scenarioParameter(names);

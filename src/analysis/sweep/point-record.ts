@@ -227,8 +227,9 @@ export class DesignAccumulator implements DesignObservations {
   }
 
   /**
-   * Returns the estimates from all replications so far. The group means use only the first `common`
-   * replications, which every design of the sweep has.
+   * Returns the estimates from all replications so far. `groupMeans`, the means of the groups of replications
+   * (see `REPLICATION_GROUP_COUNT`), use only the first `common` replications, which every design of the
+   * sweep has.
    */
   result(confidence: number, common = Infinity): SweepDesignResult {
     if (this.#replications === 0) return EMPTY_SWEEP_DESIGN_RESULT;

@@ -108,8 +108,8 @@ function withoutEmptyColumns({ header, rows }: Csv): Pick<Csv, "header" | "rows"
 }
 
 /**
- * Returns a warning about the first row without values between the lines `first` and `last`. A row without
- * values below `last` also gets the warning if it contains separators.
+ * Returns a warning about the first row that has no values, searching from the line after `first`. Below the
+ * line `last`, such a row counts only if it contains separators.
  */
 function skippedRowsNote(text: string, file: string, first: number, last: number): string | undefined {
   const skipped = text

@@ -224,8 +224,9 @@ function simulateAll(
     ...options,
     runnerOf,
     onProgress: progressReporter(() => total, options),
-    // Run the stages that `rule` asks for first, and only then top the design up to its `earlier` count, so
-    // that a resumed sweep takes the same steps as a new one.
+    // Run the stages that `rule` asks for first. Only then add replications until the design has as many as
+    // it had before the sweep was resumed (`earlier`). A resumed sweep thus takes the same steps as a new
+    // one.
     stages: (point, record, result) => {
       const wanted = rule?.(point, record, result) ?? 0;
       return wanted > record.replications ? wanted : (earlier[point] ?? 0);

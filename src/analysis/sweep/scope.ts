@@ -31,7 +31,10 @@ const VALUES_MAX = 3;
  */
 const ALTERNATIVES_MAX = 3;
 const CONDITIONS_MAX = 4;
-/** The search for alternatives takes quadratic time, so it is skipped for more designs than this. */
+/**
+ * The maximum number of designs for which `DesignSpace.alternatives` searches for conditions that describe a
+ * subset of them exactly. The search takes quadratic time.
+ */
 const SEARCHED_MAX = 100;
 
 /**
@@ -105,8 +108,9 @@ class DesignSpace {
       this.matching(conditions).every((design) => wanted.has(design));
     const found: Condition[][] = [];
     for (let left = designs; left.length > 0; ) {
-      // Grow a candidate alternative from each of the first few uncovered designs, and keep the one that
-      // covers the most uncovered designs.
+      // An alternative is a list of conditions on the parameters. Build one candidate from each of the first
+      // few designs that no alternative matches yet. Keep the candidate that matches the most of the still
+      // unmatched designs.
       const remaining = new Set(left);
       const gain = (conditions: Condition[]): number =>
         this.matching(conditions).filter((design) => remaining.has(design)).length;
@@ -139,8 +143,8 @@ class DesignSpace {
   }
 
   /**
-   * Starts from the conditions that describe `seed`, and widens them to match as many of `others` as possible
-   * while `fits` still accepts them.
+   * Starts from the conditions that describe the design `seed`. Widens the conditions to match as many of the
+   * designs in `others` as possible, as long as `fits` accepts the wider conditions.
    */
   #grown(
     seed: DesignParameterValues,
@@ -159,8 +163,8 @@ class DesignSpace {
   }
 
   /**
-   * Returns a short condition that matches at least the `wanted` values of a parameter. Returns undefined if
-   * no short condition excludes any other value.
+   * Returns a short condition on `parameter` that matches all `wanted` values, and possibly others. Returns
+   * undefined if every such condition would match all values of the parameter.
    */
   #condition(parameter: number, wanted: ReadonlySet<string | undefined>): Condition | undefined {
     const { values: levels, isNumeric } = this.#levels[parameter];
@@ -184,7 +188,10 @@ class DesignSpace {
   }
 }
 
-/** Drops conditions, starting with the last, for as long as `suffices` accepts the rest. */
+/**
+ * Tries to drop each condition, from the last to the first. A condition is dropped if `suffices` accepts the
+ * remaining conditions.
+ */
 function withoutNeedless(
   conditions: readonly Condition[],
   suffices: (fewer: readonly Condition[]) => boolean,

@@ -79,7 +79,10 @@ export interface DesignSelectorInput {
   readonly services: readonly string[];
   /** The numbers of the design points that may be selected. The others are overloaded. */
   readonly eligible: readonly number[];
-  /** The replications of each design point, which grow as the caller simulates more. */
+  /**
+   * The observations from each design point's replications. They grow as the caller simulates more
+   * replications.
+   */
   readonly observations: readonly DesignObservations[];
 }
 

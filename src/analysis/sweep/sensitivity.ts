@@ -71,8 +71,8 @@ export function sensitivityOf(
       return [];
     case "table": {
       if (!isScenarioParameter(parameters[0])) return [];
-      // With several scenarios, every row of the table runs on each of them. That is a full grid, so the
-      // scenario's main effect can be estimated.
+      // With several scenarios, every row of the table runs on each scenario. The rows and scenarios form a
+      // full grid, so the main effect of the choice of scenario can be estimated.
       const tableRows = rows.length / rangeEndsOrListedValues(parameters[0]).length;
       const levels = rows.map((row) => [Math.floor(row / tableRows)]);
       return [

@@ -42,7 +42,7 @@ export interface SweepSimulationOptions {
   /** Receives the total number of finished replications over all design points. */
   readonly onProgress?: (done: number) => void;
   readonly stages?: ReplicationCountRule;
-  /** Receives the number of replications that a further stage adds. */
+  /** Called when another stage of the simulation adds replications, with the number that it adds. */
   readonly onStage?: (count: number) => void;
 }
 

@@ -160,12 +160,13 @@ export class SequentialSloTester {
   }
 
   /**
-   * Returns whether `count` replications that used none of an SLO's budget show that the SLO is met.
-   * - An RTO or RPO is met if all failures are scripted, or if `count` reaches
-   *   `replicationsToConfirmChanceLimit`.
-   * - Any other SLO is met if the upper bound from the rule of three is within the limit. It is also met if
-   *   `count` reaches `observationsToJudgeMostlyZeros` and zeros are plausible: the SLO is not a long-run
-   *   availability target, all failures are scripted, or `hasSeenDowntime` is set.
+   * Returns whether `count` replications that used none of an SLO's budget show that the SLO is met. An RTO
+   * or RPO is met if all failures are scripted, or if `count` reaches `replicationsToConfirmChanceLimit`. Any
+   * other SLO is met in either of two cases:
+   * - The upper bound from the rule of three is within the SLO's limit.
+   * - `count` reaches `observationsToJudgeMostlyZeros`, and a result of zero is plausible. It is plausible if
+   *   the SLO is not a long-run availability target, if all failures are scripted, or if `hasSeenDowntime` is
+   *   set.
    */
   #isMetByZeros(point: number, { slos }: Constraint, count: number, error: number): boolean {
     const slo = slos.get(point) as Slo;

@@ -1,4 +1,7 @@
-/** Times a few replications, from which a sweep predicts its duration. No result depends on it. */
+/**
+ * Times a few replications, so that a sweep can predict how long it will take. No result depends on this
+ * timing.
+ */
 import type { ReplicationRunner } from "../../../workers/task.ts";
 
 /**

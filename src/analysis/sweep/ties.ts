@@ -54,10 +54,10 @@ function negligibleFor({ objective }: DesignServiceEstimates): number {
 }
 
 /**
- * Returns whether two designs may have equal downtime, judged by their own confidence intervals and then by
- * the interval of their paired difference. The paired interval covers only sampled failures. The designs
- * therefore also count as equal if the interval of `lowest` was widened for lasting effects and reaches the
- * estimate of `other`.
+ * Returns whether two designs may have equal downtime. It first compares their own confidence intervals, and
+ * then tests the interval of their paired difference. The paired interval covers only the failures that were
+ * sampled. The designs therefore also count as equal if the interval of `lowest` was widened for lasting
+ * effects or unseen failures, and reaches the estimate of `other`.
  */
 function mayBeEqual(
   lowest: SweepDesignResult,

@@ -35,8 +35,8 @@ function namesOf(instance: SiteInstance): string[] {
 }
 
 /**
- * Returns whether an option could accept a finding. No option accepts a blocked drain or the lost quorum of a
- * control plane.
+ * Returns whether `--tolerate` or `--ignore` could accept a finding. Neither option accepts a blocked drain
+ * or the lost quorum of a control plane.
  */
 function isAcceptable({ kind, checks }: WhatIfFinding): boolean {
   return kind !== "blocked" && !checks?.includes("quorum");

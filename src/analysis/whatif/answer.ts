@@ -33,8 +33,8 @@ export interface WhatIfFinding {
   /** The interrupted service that is the likely cause of this interruption. */
   readonly through?: string;
   /**
-   * The workload of the pods that the finding is about. It is also the `subject` if the finding may apply to
-   * several of its pods.
+   * The workload of the pods that the finding is about. If the finding may apply to several of the workload's
+   * pods, the workload is also the finding's `subject`.
    */
   readonly workload?: string;
   /**
@@ -101,7 +101,7 @@ export interface WhatIfWorkload {
 export interface WhatIfAcceptance {
   /** The longest interruption that is accepted, in seconds. */
   readonly tolerate?: number;
-  /** The namespaces, workloads or VMs whose harm is accepted. `*` stands for any text. */
+  /** The namespaces, workloads or VMs to which the user accepts harm. In a name, `*` matches any text. */
   readonly ignore?: readonly string[];
   /** Lets a drain delete pods that have no controller. */
   readonly force?: boolean;

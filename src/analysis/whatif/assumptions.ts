@@ -18,9 +18,9 @@ export type SimulateQuestions = (
 ) => (QuestionOutcome | undefined)[];
 
 /**
- * Turns each harm in the `cautious` (worse-case) outcomes that depends on an assumption into a gap (an
- * unknown). The assumptions are dropped one after another and stay dropped, so that a harm that depends on
- * several is found too.
+ * Finds the harms that depend on an assumption, and turns each into a gap (an unknown). `cautious` holds the
+ * outcomes with all assumptions in force, which is the worse case. The assumptions are dropped cumulatively,
+ * so that a harm that depends on several of them is found too.
  */
 export function convertAssumedHarmsToGaps(
   site: LiveSite,
@@ -103,8 +103,8 @@ function reconciled(
   }));
   return {
     ...lenient,
-    // Drop the informational findings that arise only when the assumption is lifted, because they would
-    // present the better case as a fact.
+    // Drop the informational findings that appear only in `lenient`, the outcome without the cautious
+    // assumption. They would present that more favorable outcome as a fact.
     findings: lenient.findings.filter(
       (finding) => isUnsafeFinding(finding) || common.has(findingKey(finding)),
     ),

@@ -12,8 +12,9 @@ export interface DrainScope {
 
 /**
  * Returns whether `gap` could hide something that blocks `drain`. This is true of a gap about the drained
- * hosts, the whole site or a VM that must move. A gap about a pod affects only its replacement, and a drain
- * waits for that replacement only if the same disruption budget covers another pod that the drain must evict.
+ * hosts, the whole site or a VM that must move. A gap about a pod affects only the pod's replacement. A drain
+ * waits for that replacement only if the pod shares a disruption budget with another pod that the drain must
+ * evict.
  */
 export function gapMayBlockDrain(site: LiveSite, gap: SiteGap, drain: DrainScope): boolean {
   const { hosts, instances, step } = gap;

@@ -72,8 +72,8 @@ export function platformCheckResultsOf(
 }
 
 /**
- * Returns one sentence per platform. It lists the reasons why the platform may refuse a migration and that
- * quorate cannot check from any export.
+ * Returns one sentence per platform, which lists the platform's reasons for refusing a migration that quorate
+ * cannot check. No export that quorate reads shows these reasons.
  */
 export function uncheckedRefusalSentences({ clusters }: PlatformCheckScope): string[] {
   return [...new Set(clusters.map(({ table }) => table))].map(
@@ -91,8 +91,9 @@ export function missingInputSentences({ clusters }: PlatformCheckScope, gaps: re
     ...new Set([...clusters.map(({ table }) => table), ...Object.values(PLATFORM_CHECK_TABLES)]),
   ];
   return [...open].flatMap((name) => {
-    // The tables of all platforms are searched, because a question about Kubernetes can leave a check of its
-    // hypervisors undecided, and the reverse.
+    // Search the check tables of all platforms. A question about a Kubernetes cluster can leave a check of
+    // the underlying hypervisors undecided, and a question about the hypervisors can leave a Kubernetes check
+    // undecided.
     const { topic, input } = tables.find(({ checks }) => name in checks)?.checks[name] ?? {};
     return topic === undefined ? [] : `The check of ${topic} needs ${input}.`;
   });

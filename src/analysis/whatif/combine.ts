@@ -52,8 +52,9 @@ export function findingKey({ kind, subject, text, workload, down_s, checks = [] 
   // One subject can have several `noted` findings from the same check. Their text serves as the key, because
   // it tells them apart and is the same with every seed.
   if (kind === "noted" && workload === undefined && down_s === undefined && checks.length > 0) return text;
-  // The key includes the checks for `noted` findings and for pods, to tell apart several findings about one
-  // subject. It omits them for a harm to a VM, whose reason can differ between seeds.
+  // For `noted` findings and for pods, the key includes `checks`, which tells apart several findings about
+  // one subject. For a harm to a VM, the key omits `checks`, because the reason for the harm can differ
+  // between seeds.
   return `${kind} ${workload ?? subject} ${kind === "noted" || workload ? checks : ""}`;
 }
 
@@ -140,7 +141,10 @@ function causesFirst(findings: readonly WhatIfFinding[]): WhatIfFinding[] {
   );
 }
 
-/** Reports each workload with the fewest ready pods of any seed. */
+/**
+ * Returns one entry for each workload. Its `ready_min` and `ready_end` are the lowest counts of ready pods
+ * over all seeds.
+ */
 function combinedWorkloads(outcomes: readonly SeedOutcome[]): WhatIfWorkload[] {
   const entries = outcomes.flatMap((outcome) => [...outcome.workloads]);
   return groupByKey(entries, ([workload]) => workload).map(([, same]) => {

@@ -29,7 +29,10 @@ export function answerContextOf(
   };
 }
 
-/** Returns the unknowns of an outcome. With `strict`, they include the checks that lack their input. */
+/**
+ * Returns the texts of the gaps that leave `outcome` unknown. With `strict`, the list also has the platform
+ * checks that lack their input.
+ */
 export function unknownsOf(
   site: LiveSite,
   question: WhatIfQuestion,
@@ -49,8 +52,8 @@ function missingInputsOf(checks: readonly WhatIfCheck[]): string[] {
 }
 
 function alreadyBroken({ hosts, instances, brokenStaticPods }: LiveSite): string[] {
-  // A set removes duplicates, because the model has a KubeVirt node both as a hypervisor and as a Kubernetes
-  // node.
+  // A set removes duplicate sentences, because a KubeVirt node appears in the model twice: as a hypervisor
+  // and as a Kubernetes node.
   const sentences = new Set<string>();
   for (const { name, broken, closed } of hosts) {
     const state = broken ?? closed;

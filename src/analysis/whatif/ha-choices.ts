@@ -1,6 +1,6 @@
 /**
- * Reports the cases in which Proxmox VE's HA would move a guest to a node that cannot run it. They make the
- * verdict unknown rather than unsafe, because no export shows whether HA uses its default scheduler.
+ * Reports the cases in which Proxmox VE's HA would move a guest to a node that cannot run it. These cases
+ * make the verdict unknown rather than unsafe, because no export shows whether HA uses its default scheduler.
  */
 import { NONE } from "../../kernel/none.ts";
 import type { QuestionSimulationState } from "./probe-state.ts";

@@ -128,7 +128,8 @@ function harmsToPod(probe: QuestionSimulationState, replica: number, wasDrained:
   if (workload?.kind === "DaemonSet") return [];
   const isDeleted = probe.recorder.displaced.has(replica);
   const fate = whyNotRunning(probe, replica);
-  // Only a forced drain deletes a pod without a controller, and forcing it accepts that loss.
+  // A pod without a controller is deleted only by a forced drain. By forcing the drain, the user accepts the
+  // loss of that pod.
   const accepted = isDeleted && wasDrained && workload?.kind === "Pod";
   const findings: WhatIfFinding[] = fate
     ? [{ ...podFinding("stranded", pod, fate.messageSuffix, fate.check), ...(accepted && { accepted }) }]

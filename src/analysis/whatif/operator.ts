@@ -25,7 +25,7 @@ export interface HostDrain {
  * moving copies of data.
  */
 interface BegunDrain extends HostDrain {
-  /** True if the simulation has yet to finish it. */
+  /** True if the simulation has yet to finish the drain. */
   readonly isRunning?: boolean;
 }
 
@@ -96,7 +96,10 @@ export class SimulatedEngineer {
     else this.#probe.simulation.context.state.beginDraining(host);
   }
 
-  /** Keeps new pods and VMs off `host`. A hypervisor still serves its copies of data. */
+  /**
+   * Keeps new pods and VMs off `host`. If the host is a hypervisor, it continues to serve the storage
+   * replicas that it holds.
+   */
   close(host: number): void {
     const { simulation } = this.#probe;
     const { cordon } = this.#events.ofHost[host];

@@ -32,7 +32,7 @@ export interface WhatIfModel {
   readonly ofHost: readonly HostEvents[];
   /** The event that fails each domain. */
   readonly ofDomain: readonly number[];
-  /** The event that stops each VM whose datastore a question fails. */
+  /** For each VM that loses its datastore in a question, the scripted event that stops the VM. */
   readonly ofVm: ReadonlyMap<number, number>;
 }
 

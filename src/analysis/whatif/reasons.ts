@@ -109,8 +109,8 @@ function nodeRefusals({ site, simulation }: QuestionSimulationState, replica: nu
 }
 
 /**
- * Returns why no other host can take `vm` in a migration or a restart, as selected by `move`. Returns
- * undefined if a host can take it.
+ * Returns why no other host can take `vm`, or undefined if some host can. `move` says whether the VM migrates
+ * or restarts.
  */
 export function whyNoHostTakes(
   probe: QuestionSimulationState,

@@ -35,13 +35,13 @@ export class QuestionRecorder extends Listener {
   readonly rebooted = new Set<number>();
   /** The number of pods that each replica has lost, including in the earlier steps of a roll. */
   readonly deletions = new Map<number, number>();
-  /** The time at which a component last went up or down. */
+  /** The most recent time at which any component went up or down. */
   lastChange = 0;
   /** The host whose drain is being waited for, or `NONE`. The simulation stops when that drain finishes. */
   awaited = NONE;
   /** The latest reason why the drain of each host had to wait. */
   readonly obstacles = new Map<number, MaintenanceObstacle>();
-  /** For each guest, the first node that HA would choose although the node refuses the guest. */
+  /** For each guest, the first node that HA would choose for it even though that node cannot accept it. */
   readonly refusedChoices = new Map<number, { host: number; reason: PlacementRefusal | undefined }>();
   /** Maps each preempted VM to the VM that preempted it. */
   readonly preemptedBy = new Map<number, number>();

@@ -23,9 +23,9 @@ export function pendingPodGaps({ site, simulation }: QuestionSimulationState): {
 }
 
 /**
- * Returns a gap for each unready pod among the `residents` of the drained nodes. The model assumes that the
- * pod's replacement becomes ready. If a healthy pod is lost too, a disruption budget or a service may depend
- * on that assumption.
+ * Returns a gap for each unready pod among `residents`, the instances on the drained nodes. The model assumes
+ * that the pod's replacement becomes ready. If a healthy pod is lost too, that assumption may decide whether
+ * a disruption budget is met or a service stays up.
  */
 export function unreadyPodGaps(
   { site, simulation }: QuestionSimulationState,

@@ -1,6 +1,6 @@
 /**
- * Checks that a question does not take too many hosts out of a set that must partly stay up, such as the
- * hosts with the replicas of one volume.
+ * Checks that a question does not exceed a `HostLossLimit`, which limits how many hosts of a set may be out
+ * of service. An example of such a set is the hosts that hold the replicas of one volume.
  */
 import { createFinding, type WhatIfFinding } from "./answer.ts";
 import type { HostLossLimit, LiveSite, SiteGap } from "./site.ts";

@@ -117,9 +117,9 @@ function overAllSteps(workloads: readonly WhatIfWorkload[]): WhatIfWorkload[] {
 }
 
 /**
- * Finds the largest safe step size by testing sizes from the largest down. A larger size can be safe although
- * a smaller one is not, because it groups the machines differently. An unsafe size is cheap to test, because
- * its test ends at the first harm.
+ * Finds the largest number of machines that a roll can safely take in one step, by testing step sizes from
+ * the largest down. A size can be safe even if a smaller one is not, because it groups the machines
+ * differently. An unsafe size is cheap to test, because its test ends at the first harm.
  */
 function largestParallel(
   site: LiveSite,

@@ -13,7 +13,7 @@ import type { WhatIfFinding } from "./answer.ts";
 /** A node, host, failure domain or datastore that a question can name. */
 export interface QuestionTarget {
   readonly name: string;
-  /** Other names by which a question can refer to it. The first is unique within the site. */
+  /** Other names by which a question can refer to this target. The first alias is unique within the site. */
   readonly aliases: readonly string[];
   /** "node", "host", "datastore", or the kind of a domain. */
   readonly kind: string;
@@ -218,13 +218,13 @@ export interface SiteAssumption {
   /** Returns a copy of the site without this assumption, so that the more favorable case applies. */
   readonly lift: (site: LiveSite) => LiveSite;
   /**
-   * If true, the assumption affects only `blocked` findings. The outcome on the site that `lift` returns is
-   * then ignored if any drain is still blocked there.
+   * If true, the assumption affects only `blocked` findings. In that case, if a drain is still blocked on the
+   * site that `lift` returns, the outcome on that site is ignored.
    */
   readonly mustUnblock?: boolean;
   /**
-   * Set if lifting the assumption can leave a quorum or workload exposed after a failure. The text completes
-   * the sentence "This holds if ..." in such a finding.
+   * Set if a failure can leave a quorum or workload exposed on the site that `lift` returns. The text
+   * completes the sentence "This holds if ..." in the finding that reports the exposure.
    */
   readonly exposesIf?: string;
 }
@@ -262,8 +262,8 @@ export interface SiteGap extends GapComponents {
    */
   readonly mayBlock?: boolean;
   /**
-   * The name of the component that the gap's "noted" finding is about. It is used if `isRemark` is set, and
-   * defaults to the name of the first host in `hosts`.
+   * The name of the component that the finding of the kind "noted" is about. A gap becomes such a finding if
+   * `isRemark` is set. The default is the name of the first host in `hosts`.
    */
   readonly subject?: string;
   /** True if the gap cannot change the verdict, and is only listed as a finding of the kind "noted". */

@@ -15,7 +15,8 @@ export function targetsMatchingName({ targets }: LiveSite, given: string): Quest
     const exact = among.filter((target) => isSame(target.name));
     return exact.length > 0 ? exact : among.filter(({ aliases }) => aliases.some(isSame));
   };
-  // Prefer other targets to datastores, because a local datastore is often named after its host.
+  // A datastore matches only if no other kind of target does, because a local datastore is often named after
+  // its host.
   const machines = matching(targets.filter(({ datastore }) => datastore === undefined));
   if (name !== given) return matching(targets.filter(({ labels }) => labels !== undefined));
   return machines.length > 0 ? machines : matching(targets);

@@ -57,8 +57,8 @@ export function buildWhatIfTable(site: LiveSite, options: WhatIfAnswerOptions = 
     { drains: [], failures: [], reboots: [target] },
   ]);
   const acceptance = new HarmAcceptancePolicy(site, options);
-  // A reboot begins like a drain, so it is not counted as a third question when the number of seeds is
-  // chosen.
+  // The number of seeds is chosen as if each target had two questions instead of three. The reboot is not
+  // counted, because it begins like the drain.
   const { actual } = simulateQuestionOutcomes(site, questions, {
     ...options,
     seeds: seedCountFor(site, 2 * targets.length),

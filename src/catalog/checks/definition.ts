@@ -29,7 +29,10 @@ export interface PlatformCheckDefinition {
    * in the output lists several inputs.
    */
   readonly input: string;
-  /** The vendor's name for the refusal, or where the vendor describes it. */
+  /**
+   * The vendor's name for the refusal that this check models, or a reference to the vendor's description of
+   * it.
+   */
   readonly source: string;
   /** How ordinary runs (as opposed to `whatif`) treat the check. Required for hypervisor platforms. */
   readonly simulation?: PlatformCheckTreatment;
@@ -40,7 +43,10 @@ export interface PlatformCheckDefinition {
 export interface PlatformCheckTable {
   /** The name of the platform in messages. */
   readonly title: string;
-  /** The checks by their public names, which must never change. Every table has `inventory`. */
+  /**
+   * The checks, keyed by their public names, which must never change. Every table has a check named
+   * `inventory`.
+   */
   readonly checks: Readonly<Record<string, PlatformCheckDefinition>>;
   /**
    * The vendor's other reasons to refuse, as noun phrases. They cannot be checked, because no supported

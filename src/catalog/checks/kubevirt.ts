@@ -1,4 +1,7 @@
-/** The checks of KubeVirt and Harvester. Each input is the `kubectl get` command that supplies the data. */
+/**
+ * The checks of KubeVirt and Harvester. Each check's `input` is the `kubectl get` command that supplies its
+ * data.
+ */
 import { CEPH_CHECK } from "./ceph.ts";
 import { type PlatformCheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 

@@ -1,4 +1,7 @@
-/** The checks of Nutanix AHV. Sources in camel case are fields of the v4 API. */
+/**
+ * The conditions that Nutanix AHV checks before it moves or starts a VM. A `source` in camel case names
+ * fields of the Nutanix v4 API.
+ */
 import { type PlatformCheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const VMS = "/ahv/config/vms";

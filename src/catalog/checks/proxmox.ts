@@ -1,4 +1,4 @@
-/** The checks of Proxmox VE. Inputs are paths for `pvesh get`. */
+/** The `whatif` checks for Proxmox VE. The inputs of each check are given as API paths for `pvesh get`. */
 import { CEPH_CHECK } from "./ceph.ts";
 import type { PlatformCheckTable } from "./definition.ts";
 

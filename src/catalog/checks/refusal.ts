@@ -9,7 +9,7 @@ export function refusalForState(state: string): HostRefusal {
   return { singular: `is ${state}`, plural: `are ${state}` };
 }
 
-/** Returns the refusal "lacks `thing`" with its plural. */
+/** Returns a refusal with the wording "lacks `thing`" for one host, and "lack `thing`" for several. */
 export function refusalForLackOf(thing: string): HostRefusal {
   return { singular: `lacks ${thing}`, plural: `lack ${thing}` };
 }

@@ -1,4 +1,7 @@
-/** The checks of vSphere. Sources in camel case are faults and properties of the vSphere API. */
+/**
+ * The table of checks for vSphere. A `source` in camel case is the name of a fault or property in the vSphere
+ * API.
+ */
 import { type PlatformCheckTable, WHATIF_ONLY_TREATMENT } from "./definition.ts";
 
 const RESOURCE_MANAGEMENT = "vSphere Resource Management 8.0, GUID-8F705E83";

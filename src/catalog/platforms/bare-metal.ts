@@ -39,8 +39,8 @@ export const bareMetal: Platform = {
     overcommit: { cpu: sourced(1, "one node per host"), memory: sourced(1, "one node per host") },
   },
   hosts: HOST_GROUP_DEFAULTS,
-  // On bare metal, an instance stands for the node that runs directly on a host. Its failures are modeled on
-  // the host, so the instance has no failure modes.
+  // On bare metal, an instance stands for the node that runs directly on a host. The node's failures are
+  // modeled as failures of the host, so the instance has no failure modes.
   instances: {
     start: INSTANCE_GROUP_DEFAULTS.start,
     dirtyRate: sourced("0B/s", "bare-metal nodes do not migrate"),

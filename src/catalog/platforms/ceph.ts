@@ -54,7 +54,7 @@ export const cephDatastore = (
   },
 });
 
-/** The rebuild delay during host maintenance when operators set and clear Ceph's `noout` flag manually. */
+/** The rebuild delay during host maintenance if administrators set and clear Ceph's `noout` flag manually. */
 export const NOOUT_REBUILD_DELAY = assumed(
   "1h",
   "an operator sets noout, and clears it if the host does not return",

@@ -2,9 +2,10 @@
 import { assumed } from "../sourced-default.ts";
 
 /**
- * The storage stall after which a guest needs a reset. All platforms share this distribution, because no
- * published measurement shows how the share of harmed guests differs between hypervisors. The shortest value
- * is the disk timeout of Windows. Guests that write nothing, or that wait indefinitely, never need a reset.
+ * The distribution of how long a storage stall must last before a guest needs a reset. All platforms share
+ * it, because no published measurement shows how the share of harmed guests differs between hypervisors. The
+ * shortest value is the disk timeout of Windows. Guests that write nothing, or that wait indefinitely, never
+ * need a reset.
  */
 export const GUEST_DISK_TIMEOUT = assumed(
   { "15%": "1m..10m", "30%": "10m..1h", "25%": "1h..6h", "10%": "6h..2d", rest: "never" },

@@ -21,7 +21,10 @@ const HEALTH_CHECK = "Cluster API book, MachineHealthCheck";
 const SMALL_POD = "a small service; set the pod's real requests";
 const VOLUME_STEP = "a fast CSI driver; measure yours from the events of a pod that moves";
 
-/** Returns an option that sets no policy, because the scenario compiler reads it directly by name. */
+/**
+ * Returns a platform option that sets no policy, because the scenario compiler reads the option directly by
+ * its name.
+ */
 const plainOption = (otherwise: SourcedDefault, meaning: string): PlatformOption =>
   platformOption(otherwise, meaning, () => ({}));
 

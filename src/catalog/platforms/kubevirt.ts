@@ -140,7 +140,10 @@ export const vmPodMemoryOverheadDefaults = (
   overheadShare: sourced(`${hasRequest ? 100 * ratio * PAGE_TABLE_OVERHEAD_SHARE : 0}%`, source),
 });
 
-/** Returns the option for the kubelet's limit on pods, with the default `otherwise`. */
+/**
+ * Returns the platform option for the kubelet's limit on pods per node. `otherwise` is the option's default
+ * value.
+ */
 export const maxPodsOption = (otherwise: SourcedDefault): PlatformOption =>
   platformOption(
     otherwise,

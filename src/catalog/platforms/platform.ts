@@ -101,8 +101,8 @@ export interface StretchedDatastoreVotingRules {
   readonly ownerAfter: SourcedDefault;
   readonly ownerHasMajority: boolean;
   /**
-   * The default number of data replicas when the datastore is stretched with a witness, if that differs from
-   * its usual default.
+   * The default number of data replicas for a stretched datastore with a witness. It is set only if it
+   * differs from the datastore's usual default.
    */
   readonly copies?: SourcedDefault;
 }

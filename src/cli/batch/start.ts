@@ -40,8 +40,8 @@ export async function startBatch(
       }),
     );
   }
-  // Without --out, files that are listed individually write to the same default folders as they would in
-  // single runs.
+  // Without `--out`, each scenario file that is listed individually gets the default results folder that a
+  // single run of it would use.
   const placed =
     out !== undefined || found.hasFolder
       ? members

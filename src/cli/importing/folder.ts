@@ -92,8 +92,8 @@ export class ImportFolder {
   write({ text, realNames }: Estate, scenario: string): void {
     makeFolders(dirname(this.estateFile));
     writeOutputFile(this.estateFile, text);
-    // The names file contains the hash of its estate, so a crash at this point cannot leave the new estate
-    // paired with the old names.
+    // The names file contains the hash of its estate. If the program crashes at this point, the old names
+    // file therefore cannot be used with the new estate.
     if (realNames === undefined) rmSync(this.#namesFile, { force: true });
     else writeOutputFile(this.#namesFile, realNamesFileText(realNames, text));
     if (this.scenario === undefined) writeOutputFile(this.scenarioFile, scenario, false);

@@ -35,7 +35,7 @@ export interface PlayStartOptions {
 
 /**
  * Returns the model at `path`, and the replication and time at which the `quorate play` page opens. Rejects
- * if `path` cannot be read, and with a UsageError if the options do not apply to that input.
+ * if `path` cannot be read. Rejects with a UsageError if the options do not apply to that input.
  */
 export async function readPlayStart(
   path: string,

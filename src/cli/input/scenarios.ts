@@ -113,10 +113,7 @@ function nameInRun(file: string): { readonly name?: string } {
   }
 }
 
-/**
- * Returns the scenario `read`. If `isAsked` is true, the returned scenario's model is set to record only
- * metrics.
- */
+/** Returns the scenario `read`, with its model set to record only metrics if `isAsked` is true. */
 export function withMetricsOnly(
   read: CompiledInputScenario,
   isAsked: boolean | undefined,

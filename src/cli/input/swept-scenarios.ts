@@ -26,8 +26,8 @@ export async function readSweptScenarios(
     for (const variant of names) {
       const { model, variants: own } = baselines[i];
       const isBaseline = !own.includes(variant) && [BASELINE_VARIANT_NAME, model.name].includes(variant);
-      // With several files, all scenarios use the same variant, so each keeps its file's scenario name
-      // instead of taking the variant's name.
+      // With several files, all scenarios use the same variant, so the variant's name would not tell them
+      // apart. Each therefore keeps the scenario name from its file.
       const name = files.length > 1 ? model.name : variant;
       const changes = files.length * names.length > 1 ? { ...overrides, name } : overrides;
       read.push(...(await readScenarios([file], changes, { variant: isBaseline ? undefined : variant })));

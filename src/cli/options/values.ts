@@ -24,7 +24,10 @@ export function parseDesignCount(text: string): number {
   return parseWhole(text, "", SWEEP_DESIGNS_MAX);
 }
 
-/** Parses the number of Morris trajectories or Sobol samples. Measuring their spread takes at least 2. */
+/**
+ * Parses the number of Morris trajectories or Sobol samples. The minimum is 2, because the spread of a single
+ * one cannot be measured.
+ */
 export function parseSensitivitySampleCount(text: string): number {
   return parseWhole(text, "", SWEEP_DESIGNS_MAX, 2);
 }

@@ -46,8 +46,8 @@ export async function resumeAdvice(
 }
 
 /**
- * Searches for the estate's real names in the folders where the original scenario is likely to be. A names
- * file is accepted only if it has the hash of this estate.
+ * Searches for the file with the estate's real names in the folders where the original scenario is likely to
+ * be. A file is accepted only if it has the hash of this estate.
  */
 function namesNear(folder: string, resolved: ResolvedScenario): RealObjectsByCluster | undefined {
   const source = join(folder, SCENARIO_PATHS_FILE);

@@ -1,6 +1,6 @@
 /**
- * Simulates two versions of a scenario, so that `import` can compare an inventory with the previous one, and
- * `compare --against` a scenario with a Git revision.
+ * Simulates two versions of a scenario. `import` uses this to compare an inventory with the previous one, and
+ * `compare --against` uses it to compare a scenario with a Git revision.
  */
 import {
   type CompareOutcome,

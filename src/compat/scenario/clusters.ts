@@ -181,8 +181,8 @@ function instancesOf(
     const { separate, spread, pin, to, strength = "must", maxSkew } = rule;
     const over = places.called(rule.over ?? "host");
     const members = [separate ?? spread ?? pin ?? []].flat().map(String);
-    // Skip rules that the current format cannot express: its placement rules cover exactly one whole instance
-    // group, and its pinning is always mandatory.
+    // Skip rules that the current scenario format cannot express. In that format, a placement rule covers
+    // exactly one whole instance group, and pinning is always mandatory.
     const hasKey = pin === undefined ? members.length === 1 : strength === "must";
     if (!hasKey || members.some((member) => !Object.hasOwn(result, member))) continue;
     for (const member of members) {

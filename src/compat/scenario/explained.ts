@@ -31,10 +31,10 @@ const FAMILIES = [
 ];
 
 /**
- * Returns the effective value of each key of a 0.1.0 scenario. It extends `translated`, the values translated
- * to the current format, with the settings that are applied directly to the compiled model. The added
- * settings are listed under their 0.1.0 paths, except that cluster policies go under
- * `clusters.NAME.policies`.
+ * Returns the effective value of each key of a 0.1.0 scenario. `translated` holds the values that were
+ * translated to the current format. The result adds the settings that are applied directly to the compiled
+ * model instead. Those settings are listed under their 0.1.0 paths, except for cluster policies, which are
+ * listed under `clusters.NAME.policies`.
  */
 export function legacyEffectiveValues(
   legacy: LegacyScenario,

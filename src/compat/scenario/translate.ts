@@ -28,9 +28,10 @@ interface TranslateOptions {
   readonly recordings?: ReadonlyMap<string, OutageLogContents>;
   /**
    * True if the translated scenario will be simulated, and false if it is for `quorate convert`. If true,
-   * common causes keep referring to domains by their 0.1.0 `level`. The effect of losing a domain and the
-   * default of its grace period (`lasts`) are not translated either. The code in apply/ sets all of these on
-   * the model.
+   * three settings are left untranslated, because the code in apply/ sets them on the model:
+   * - the 0.1.0 `level` by which a common cause refers to domains
+   * - the effect of losing a domain
+   * - the default grace period of a domain (`lasts`)
    */
   readonly isForRun?: boolean;
 }

@@ -44,9 +44,9 @@ function changesBetween(
  * per key. `from` is the value at the same path in the base scenario, and `full` is that value with defaults
  * filled in. One override is used in two cases:
  * - The base scenario has no map at that path, not even by default.
- * - The two maps have several keys between them, every value changes, and no key holds a nested map in both.
- *   The exception is a change that drops keys and adds none, because the loader rejects such a replacement as
- *   a likely mistake.
+ * - `from` and `to` together have more than one key, every key's value changes, and no key holds a nested map
+ *   in both. This case excludes a change that drops keys and adds none, because the loader rejects such a
+ *   replacement as a likely mistake.
  */
 function isReplaced(from: unknown, to: OldYamlMap, full: unknown): boolean {
   if (!isMap(from ?? full)) return true;

@@ -41,8 +41,8 @@ export class CounterfactualEvaluator {
    */
   private readonly takenAsDown: Float64Array;
   /**
-   * True if the current evaluation pass must be repeated, because it assumed that a component was down to
-   * break a dependency cycle and then found it to be up.
+   * True if the current evaluation pass must be repeated. To break a dependency cycle, the pass assumed that
+   * a component was down, but later found it to be up.
    */
   private wasWrong = false;
   /**

@@ -173,8 +173,8 @@ export class RecoveryPhaseResolver {
       else phases.push(up[memberPart[member]] === 0 ? this.phaseOfPart(memberPart[member]) : REPAIR_PHASE);
     }
     const missing = this.reasons.missingVotes(quorum);
-    // If the group has a majority, it is waiting for a cold start that needs all members. The member farthest
-    // from recovery then gives the phase.
+    // If the group has a majority, it is waiting for a cold start that needs all members. The group then
+    // takes the phase of the member that is farthest from recovery.
     if (missing <= 0) return Math.max(lacksDisk ? RESTORE_PHASE : ELECTION_PHASE, ...phases);
     phases.sort((a, b) => a - b);
     if (missing <= phases.length) return phases[missing - 1];
@@ -271,8 +271,8 @@ export class RecoveryPhaseResolver {
     if (cluster === this.cluster && this.moment === this.reasons.moment) return this.nearest;
     const { hosts } = this.model.clusters[cluster];
     this.nearest = REPAIR_PHASE;
-    // A host in the phase `BOOT_PHASE`, or in one nearer to recovery, cannot delay an instance's phase, so
-    // the search stops at the first such host.
+    // Stop at the first host whose phase is `BOOT_PHASE` or nearer to recovery. Such a host cannot move an
+    // instance's phase farther from recovery.
     for (let i = 0; i < hosts.length && this.nearest > BOOT_PHASE; i++)
       if (!this.reasons.isStalled(hosts[i]))
         this.nearest = Math.min(this.nearest, this.phaseOfHost(hosts[i]));

@@ -23,9 +23,7 @@ export const STORAGE_STALL_EFFECTS: ReadonlySet<FailureEffect> = new Set<Failure
  */
 export interface RequirementShortfall {
   readonly requirements: readonly DomainRequirement[];
-  /**
-   * The failure domains, by component index, whose outage leaves a requirement of the host or domain unmet.
-   */
+  /** The component indexes of the failure domains that are down and leave one of `requirements` unmet. */
   readonly domains: readonly number[];
   /**
    * The subset of `domains` whose outage shuts down the dependent component or cuts it off from the network,

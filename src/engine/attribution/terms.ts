@@ -40,8 +40,9 @@ export interface DownReasonCallbacks {
   originOf(incident: number): number;
   phaseOf(part: number): RecoveryPhase;
   /**
-   * Returns the recovery phase of the host of `cluster` that is nearest to recovery, or `NO_PHASE` if any
-   * host is in service. While no host is in service, all instances of the cluster must wait for one.
+   * Returns the recovery phase of whichever host in `cluster` is nearest to recovery, or `NO_PHASE` if any
+   * host is in service. While no host is in service, all instances of the cluster must wait for a host to
+   * return.
    */
   clusterPhaseOf(cluster: number): RecoveryPhase;
 }

@@ -82,8 +82,8 @@ export function hostEventHandlers(context: MechanismContext, mechanisms: Mechani
     },
 
     hostReturned(host) {
-      // Before marking the host as up, draw whether a service on it fails to start. Otherwise that service
-      // would be up for an instant.
+      // Before marking the host as up, draw whether a service on the host fails to start. Otherwise a service
+      // that fails to start would be up for an instant.
       coldStarts.machineReturning(host);
       hosts.refresh(host);
       renewal.renew(host, "restart");
@@ -159,8 +159,8 @@ export function hostSupplyEventHandlers(context: MechanismContext, mechanisms: M
       else migrations.hostCutOff(host);
       if (isOfAgent && !state.isolates(host, effect)) return;
       if (state.hostPhase[host] !== HOST_UP) return;
-      // Check whether this is the cluster's primary host first, because `detection.hostCutOff` can elect
-      // another primary host.
+      // Record whether this is the cluster's primary host before calling `detection.hostCutOff`, which can
+      // elect another primary host.
       const wasPrimary = detection.primaryOf(model.hosts[host].cluster) === host;
       detection.hostCutOff(host);
       isolation.hostCutOff(host, wasPrimary);

@@ -195,8 +195,8 @@ class RecoveryWatch extends Listener {
   private readonly longest: Float64Array;
   private readonly dataLoss: Float64Array;
   /**
-   * For each service, 1 if it was down for a manual switchover or a restore from backup. The rerun without
-   * responders cannot detect this manual work, because the work proceeds without waiting for responders.
+   * For each service, 1 if it was down for a manual switchover or a restore from backup. This work does not
+   * wait for responders, so running the test again without responders would not reveal that it is manual.
    */
   private readonly isManual: Uint8Array;
   /** The time in seconds at which the latest manual switchover of a primary began. */

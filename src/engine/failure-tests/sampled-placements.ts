@@ -24,8 +24,8 @@ const SAMPLE_MIN = 8;
  */
 const WORK_MAX = 150_000;
 /**
- * The number of Kubernetes scheduler scores that cost as much as one component in the work budget `WORK_MAX`.
- * The scheduler scores every node for every pod.
+ * The number of node scores that count as one component in the work budget `WORK_MAX`. The Kubernetes
+ * scheduler computes a score for every node for every pod.
  */
 const SCORES_PER_COMPONENT = 50;
 

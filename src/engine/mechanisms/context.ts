@@ -37,9 +37,9 @@ export interface Mechanism {
   /**
    * Returns whether a failure has left work that outlasts the recovery of all affected components, such as
    * restoring redundancy or delivering a delayed failure. An importance-sampling branch runs until no
-   * mechanism has such work. A mechanism that never has any sets this property to `false`. Work on a
-   * component that `isIncluded` rejects may be ignored. It must be ignored if routine operations can cause
-   * the same work.
+   * mechanism has such work. A mechanism that never has any sets this property to `false`. The function may
+   * ignore work on a component that `isIncluded` rejects. It must ignore that component's work if routine
+   * operations can cause the same work.
    */
   readonly hasUnfinishedWork: ((isIncluded: ComponentFilter) => boolean) | false;
 }

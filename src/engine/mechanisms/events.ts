@@ -347,8 +347,8 @@ export class Events extends SiteEvents {
    */
   clientsBlocked(_quorum: number, _member: number, _incident: number): void {}
   /**
-   * The clients of a quorum group have stopped waiting for an unresponsive member, or the group has lost its
-   * leader.
+   * The wait that `clientsBlocked` announced has ended, either because the clients no longer wait for an
+   * unresponsive member or because the group lost its leader during the wait.
    */
   clientsReleased(_quorum: number): void {}
   /**

@@ -52,7 +52,7 @@ export class NestedClusters implements Mechanism {
 
   /**
    * Passes a change in the availability of a running instance on to the nested host that it backs, such as a
-   * Kubernetes node. Does nothing if the instance has stopped, because `instanceChanged` is then called
+   * Kubernetes node. Does nothing if the instance is not running, because `instanceChanged` is then called
    * later.
    */
   availabilityChanged(instance: number): void {

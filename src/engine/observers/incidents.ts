@@ -1,8 +1,8 @@
 /**
  * Records one row per incident (an initiating event and its consequences), and updates the row as the
  * consequences unfold. An incident has recovered when every component that it took down is back. Its recovery
- * time is 0 if it took nothing down. Importance sampling runs weighted copies of the simulation. An
- * incident's weight and results come from the simulation in which it began, and not from copies made later.
+ * time is 0 if it took nothing down. Under importance sampling, an incident's weight and results come from
+ * the branch or nominal path in which it began. Branches that start later do not change them.
  */
 
 import type { Engine } from "../../kernel/engine.ts";

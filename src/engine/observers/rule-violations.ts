@@ -54,8 +54,9 @@ export class RuleViolationObserver extends Listener {
   }
 
   /**
-   * The incident in which a violation of an anti-affinity or spread rule began, if the loss of an instance in
-   * a later incident has just ended that violation. It is -1 if that has not happened at the current instant.
+   * The loss of an instance can end a violation of an anti-affinity or spread rule. If that has happened at
+   * the current instant, and the violation began in an earlier incident, this is that earlier incident.
+   * Otherwise it is -1.
    */
   get displacedBy(): number {
     const { now, incident } = this.engine.queue;

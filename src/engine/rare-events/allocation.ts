@@ -12,8 +12,8 @@
 import { BRANCH_ALLOCATION_ITERATIONS } from "./tuning.ts";
 
 /**
- * Returns the number of branches for each cell that minimizes the largest relative variance of any statistic,
- * within a budget of `events` simulated events.
+ * Returns the number of branches to run in each cell. The allocation minimizes the largest relative variance
+ * among the statistics, within a budget of `events` simulated events.
  */
 export function minimaxBranchAllocation(
   expected: Float64Array,

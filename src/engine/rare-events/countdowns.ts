@@ -1,7 +1,8 @@
 /**
- * Implements systematic sampling of branch points. Each branch stream counts down the expected number of
- * branches from a random start, and a branch is due whenever the count reaches 0. Each branch stream has its
- * own random numbers, so model variants are compared under the same failures (common random numbers).
+ * Implements systematic sampling of branch points. Each branch stream has a countdown that starts at a random
+ * value and falls by the expected number of branches (rate times elapsed time). A branch is due whenever the
+ * countdown reaches 0. Each branch stream has its own random numbers, so model variants are compared under
+ * the same failures (common random numbers).
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import {
@@ -64,8 +65,8 @@ export class BranchCountdowns {
   }
 
   /**
-   * Returns the countdown, in expected branches, until `stream` next starts a branch or halves its frequency,
-   * whichever comes first.
+   * Returns the countdown until `stream` next starts a branch or halves its branching rate, whichever comes
+   * first. The countdown is measured in the expected number of branches instead of in time.
    */
   remaining(stream: number): number {
     return Math.max(0, Math.min(this.untilNext[stream], this.untilHalved[stream]));
@@ -85,8 +86,9 @@ export class BranchCountdowns {
   }
 
   /**
-   * Ends the countdown that `remaining` returned, even if rounding errors have left it slightly above 0.
-   * Returns true if a branch is due, and false if the frequency was halved instead.
+   * Ends the countdown whose value `remaining` returned, even if rounding errors have left it slightly above
+   * 0. Returns true if it was the countdown to the next branch, which is now due. Otherwise halves the
+   * stream's branching frequency and returns false.
    */
   expire(stream: number): boolean {
     if (this.untilHalved[stream] < this.untilNext[stream]) {
@@ -102,7 +104,10 @@ export class BranchCountdowns {
     return weylElement(this.memberOffsets[stream], this.counts[stream], BRANCH_CHOICE_DIMENSIONS.member);
   }
 
-  /** Counts the branch that is due as started, and returns the number in [0, 1) for its repair time. */
+  /**
+   * Records that the due branch of `stream` has started, and returns the number in [0, 1) that determines the
+   * repair time of its forced failure.
+   */
   take(stream: number): number {
     this.untilNext[stream]++;
     return weylElement(this.repairOffsets[stream], this.counts[stream]++, BRANCH_CHOICE_DIMENSIONS.repair);

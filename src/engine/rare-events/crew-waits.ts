@@ -18,8 +18,8 @@ interface RepairWork {
 }
 
 /**
- * Finds the crews whose rare repairs cause a noticeable wait. Returns, for each such crew, the indexes of the
- * failure processes that it repairs.
+ * Finds the crews whose rare repairs noticeably delay their other repairs. Returns, for each such crew, the
+ * indexes of the failure processes that it repairs.
  */
 export function processesOfCongestedCrews(model: Model): number[][] {
   return model.crews.flatMap(({ size }, crew) => {

@@ -1,6 +1,6 @@
 /**
  * Counts the failures and the maintenance in progress for each branch clock (branch-clocks.ts). These counts
- * select the stratum (strata.ts), on which the frequency of forced failures depends.
+ * select the stratum (strata.ts), which determines how often failures are forced.
  */
 import type { StateArrays } from "../../kernel/arrays.ts";
 import type { FailureClass } from "./source-classes.ts";
@@ -15,8 +15,8 @@ import { BACKGROUND_FAILURE_RATE_RATIO } from "./tuning.ts";
 
 export class ActiveFailureCounter {
   /**
-   * For each clock, the number of overlapping failures, which determines the stratum. Failures that are much
-   * more frequent than the first one counted are left out (see `addFailure`).
+   * For each branch clock, the number of overlapping failures, which determines the stratum. A failure is not
+   * counted if it is much more frequent than the first counted failure (see `addFailure`).
    */
   readonly failures: Int32Array;
   /**
@@ -44,8 +44,9 @@ export class ActiveFailureCounter {
   }
 
   /**
-   * Counts a new failure of `sourceClass` on `clock`. If that class is much rarer than the class of the first
-   * failure counted, the count restarts at 1. If it is much more frequent, the count is unchanged.
+   * Counts a new failure of `sourceClass` on `clock`. The class is compared with the class of the first
+   * failure counted. If `sourceClass` is much rarer, the count restarts at 1. If it is much more frequent,
+   * the failure is not counted.
    */
   addFailure(clock: number, sourceClass: number): void {
     const first = this.failures[clock] === 0 ? Infinity : this.classes[this.firstClass[clock]].rate;

@@ -45,10 +45,11 @@ export function diskDestroyingClassFlags(model: Model, sources: readonly Failure
 }
 
 /**
- * Returns `branches` plus extra branches for exploration that cost at most `events`, for a plan with deep
- * strata (see `StrataLayout.isDeep`). A third of that budget is spread as if the strata were not deep, and a
- * third evenly over the individual cells. The last third goes to failures that destroy disks, either as the
- * first failure, after another such failure, or while copies of data are missing.
+ * Returns `branches` plus extra branches for exploration, for a plan with deep strata (see
+ * `StrataLayout.isDeep`). The extra branches cost at most `events`. One third of that budget is spread as if
+ * the strata were not deep, and one third is spread evenly over the individual cells. The last third goes to
+ * failures that destroy disks, in states with no earlier failure, after another such failure, or with copies
+ * of data missing.
  */
 export function withExplorationBranches(
   branches: Float64Array,
@@ -74,15 +75,15 @@ export function withExplorationBranches(
     for (const cell of chosen) extra[cell] += each;
   }
   /**
-   * For each class of failures, the cell (a pair of system state and class) in which most of its failures
-   * occur naturally.
+   * For each failure class, the cell in which the class has the most natural failures. A cell is a pair of a
+   * system state and a class.
    */
   const usual: (number | undefined)[] = [];
   for (const cell of open)
     if (expected[cell] >= expected[usual[cell % classes] ?? cell]) usual[cell % classes] = cell;
-  // Whether the cells of a stratum need the `MAX_OVERSAMPLING` limit. Only a path of high weight can start a
-  // burst of branches in a rarely visited stratum. If the stratum's first failure is forced, only low-weight
-  // branches reach the stratum, so no limit is needed.
+  // Returns whether the cells of a stratum need the `MAX_OVERSAMPLING` limit. Only a path of high weight can
+  // start a burst of branches in a rarely visited stratum. If the first failure that leads to the stratum is
+  // forced, only branches of low weight reach the stratum, so no limit is needed.
   const mayBurst = (stratum: number): boolean => {
     if (stratum < FIRST_FAILURE_STRATUM) return stratum === MAINTENANCE_STRATUM;
     const first = usual[firstFailureClassOf(stratum, strata)];
@@ -95,9 +96,9 @@ export function withExplorationBranches(
 }
 
 /**
- * Spreads `events` evenly over pools of cells, and returns the number of branches for each cell. A pool holds
- * the cells that would be one cell if the strata were not deep. Within a pool, each cell gets branches in
- * proportion to its natural failures.
+ * Divides a budget of `events` evenly among pools of cells, and returns the number of branches for each cell.
+ * A pool holds the cells that would be a single cell without `StrataLayout.isDeep`. Within a pool, each cell
+ * gets branches in proportion to its expected number of natural failures.
  */
 function pooledShares({ strata, expected, cost }: PlanCells, events: number): Float64Array {
   const { classes } = strata;

@@ -1,7 +1,7 @@
 /**
- * Finds the branches that leave a service degraded after everything has been repaired. A daily peak or a
- * pending migration can also degrade the service when a branch ends, so the branch and its parent are
- * compared a day later.
+ * Finds the branches that leave a service degraded after everything has been repaired. A service can also be
+ * degraded at the end of a branch merely because of a daily peak or a pending migration. The branch and its
+ * parent are therefore both simulated for one more day, and then compared.
  */
 import { DAY } from "../../text/units.ts";
 import type { Simulation } from "../simulation.ts";
@@ -19,7 +19,10 @@ export interface ResidualDegradation {
   readonly weight: number;
 }
 
-/** Checks whether the branches of one replication leave services degraded a day after they end. */
+/**
+ * Checks, for each branch of one replication, whether services are still degraded a day after the branch
+ * ends.
+ */
 export class DegradationLookAhead {
   /** For each service, the total weight of the branches that left it degraded. */
   readonly leftDegraded: Float64Array;

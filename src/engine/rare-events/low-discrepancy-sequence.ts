@@ -37,9 +37,9 @@ export class LowDiscrepancySequence {
   private readonly streams: RandomStreams;
   /**
    * The index of the running top-level branch, among those that began with the same kind of failure. A
-   * top-level branch is a copy of the nominal path with an injected failure. For example, the index is 2
-   * throughout the replication's third such branch with a host crash. `draw` uses it to shift the
-   * quasi-random numbers. It is 0 while no branch is running.
+   * top-level branch is one that starts from the nominal path. For example, the index is 2 throughout the
+   * replication's third top-level branch with a host crash. `draw` uses the index to shift the quasi-random
+   * numbers. The index is 0 while no branch is running.
    */
   private outerIndex = 0;
   private depth = 0;
@@ -52,9 +52,9 @@ export class LowDiscrepancySequence {
   }
 
   /**
-   * Seeds the sequence for the nominal path, or for a copy of it with injected failures. `branchPoints`
-   * lists those failures, and is empty for the nominal path. The list identifies the copy, so that each
-   * copy gets its own reproducible numbers.
+   * Seeds the sequence for the nominal path or for a branch. `branchPoints` lists the failures injected into
+   * the branch, and is empty for the nominal path. The list identifies the branch, so that each branch gets
+   * its own reproducible numbers.
    */
   begin(seed: string, replication: number, branchPoints: readonly BranchPoint[]): void {
     this.outerIndex = branchPoints[0]?.count ?? 0;

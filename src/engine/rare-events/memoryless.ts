@@ -48,7 +48,8 @@ export function isMemoryless(model: Model): boolean {
         process.lifetime.kind === EXPONENTIAL &&
         Object.entries(process).every(([key, value]) => value === undefined || FIELDS.includes(key)),
     ) &&
-    // A ride-through reserve is state that outlasts a repair, because a battery can still be empty afterward.
+    // A model with a ride-through time (`after`) is not memoryless, because a battery can still be empty
+    // after a repair.
     [...model.hosts, ...model.domains].every(({ requirements }) =>
       requirements.every(({ after }) => !after),
     ) &&

@@ -33,7 +33,7 @@ export interface PrescannedOutage {
   readonly service: number;
   readonly cause: number;
   readonly seconds: number;
-  /** The expected number of such outages per replication. */
+  /** The expected number of outages like this one per replication. */
   readonly weight: number;
   /**
    * The sources of the forced failures that led to the outage, as indices defined by `FailureSourceNumbers`.
@@ -57,8 +57,8 @@ export function prescanOutages(structure: Model): PrescannedOutage[] {
 }
 
 /**
- * Scales the weights of `outages`, which come from a prescan of the structure of `model`, to the failure
- * rates of `model`.
+ * Scales the weights of `outages` to the failure rates of `model`. The outages come from a prescan of the
+ * same structure with uniform failure rates.
  */
 export function scaleOutagesToModelRates(
   model: Model,
@@ -68,8 +68,8 @@ export function scaleOutagesToModelRates(
   const factors = new Map<number, number>();
   const factorOf = (source: number): number => {
     const process = timed[source];
-    // `withUniformFailureRates` keeps the probability of a failure on demand, so such a failure needs no
-    // scaling.
+    // `withUniformFailureRates` does not change the probability of a failure on demand, so such a failure
+    // needs no scaling.
     if (process === undefined || isNever(process.lifetime)) return 1;
     const isConstant = isExponential(process.lifetime) && process.aged === undefined;
     const rate = isConstant ? 1 / mean(process.lifetime) : expectedFailures(model, process) / model.horizon;
@@ -92,7 +92,10 @@ interface Round {
 class Prescan {
   private readonly structure: Model;
   private readonly simulation: BranchingSimulation;
-  /** The limit on the prescan's work, in events of this model. */
+  /**
+   * The maximum number of events that the prescan may simulate. It is lower for a model whose events cost
+   * more CPU time.
+   */
   private readonly budget: number;
   private spent = 0;
   private replications = 0;
@@ -151,8 +154,8 @@ class Prescan {
   }
 
   /**
-   * Returns a copy of the plan `singles` that also forces failures during planned work and on top of other
-   * failures, in every such state that the given round reached.
+   * Returns a copy of the plan `singles` that also forces failures during planned work and during other
+   * failures. The copy forces them in each stratum of those kinds that the given round reached.
    */
   private overlapsPlan(singles: BranchPlan, { statistics }: Round): BranchPlan {
     const { classes } = this.simulation;
@@ -171,13 +174,14 @@ class Prescan {
   }
 
   /**
-   * Runs extra rounds for each kind of rare failure on demand that cannot be forced, with the probability of
-   * that kind raised. Returns their outages, with the weights scaled back to the real probability.
+   * Runs extra rounds for rare failures on demand that cannot be forced. Each kind of such failure gets its
+   * own rounds, in which its probability is raised. Returns the outages of these rounds, with their weights
+   * scaled back to the real probability.
    */
   private outagesAfterRareDraws(plan: BranchPlan, round: Round): PrescannedOutage[] {
     return rareFailuresOnDemand([round.statistics.probed!], 1).flatMap(({ raised }) => {
-      // Several rounds are run, because a round expects only three of these failures and has a 1 in 20 chance
-      // of seeing none.
+      // Several rounds are run, because one round has only three of these failures on average, and a 1 in 20
+      // chance of having none.
       const samples: PrescannedOutage[][] = [];
       while (samples.length < OUTAGE_PRESCAN_SIZE.rounds && this.canRepeat(round)) {
         const { outages, statistics } = this.simulate(plan, { raised });

@@ -138,7 +138,10 @@ export class PilotPlanner {
     return needs;
   }
 
-  /** Records the statistics of the replications in `placements`. Call this before the first `add`. */
+  /**
+   * Records the statistics of `replications`, which were simulated with the unlucky `placements`. Call this
+   * before the first `add`.
+   */
   addUnlucky(placements: UnluckyPlacements, replications: readonly PilotStatistics[]): void {
     const statistics = emptyPilotStatisticsFor(this.model, this.sources.length);
     for (const replication of replications) addPilotStatistics(statistics, replication);
@@ -207,8 +210,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns the branch budget per replication, in events, for the rounds after the first:
-   * budget = branches from `BRANCHES_AFTER_FIRST_ROUND` * mean cost of a branch in the first round
+   * Returns the branch budget per replication, in events, for the pilot rounds after the first.
+   * `BRANCHES_AFTER_FIRST_ROUND` gives the number of branches:
+   * budget = number of branches * mean cost of a branch in the first round
    */
   private firstEvents(): number {
     const { branches, events, nominalEvents } = this.statistics;
@@ -220,7 +224,10 @@ export class PilotPlanner {
     );
   }
 
-  /** Plans an extra round before the last if the current plan would explore a new deep stratum. */
+  /**
+   * Adds an extra pilot round before the last one if the strata are deep (`StrataLayout.isDeep`) and the
+   * current plan would explore a new stratum.
+   */
   private addExploration(pooled: PilotStatistics): void {
     if (!pooled.isDeep || this.explorationsLeft === 0 || !exploresNewStratum(pooled, this.plan.frequencies))
       return;
@@ -229,8 +236,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Returns whether to run the extra pilot `round`. The pilot must still be too uncertain, and its total cost
-   * must stay small relative to a default-precision run that follows `plan`.
+   * Returns whether to run the extra pilot `round`. That requires the pilot's estimates to be still too
+   * uncertain. The pilot's total cost must also stay small relative to the cost of a run that uses `plan` at
+   * the default precision.
    */
   private isWorthExtending(
     forecast: BranchPlanForecaster,
@@ -261,8 +269,8 @@ export class PilotPlanner {
 
   /**
    * Returns the combined statistics of all rounds and of the unlucky placements. Each set of unlucky
-   * placements is weighted by its probability. Similar services are averaged. If `focus` is set, only its
-   * services shape the result.
+   * placements is weighted by its probability. The statistics of similar services are averaged. If `focus` is
+   * set, only the services in `focus` affect the result.
    */
   private pooled(): PilotStatistics {
     const pooled = emptyPilotStatisticsFor(this.model, this.sources.length);
@@ -300,9 +308,9 @@ export class PilotPlanner {
   }
 
   /**
-   * Lowers `branchFraction` if fewer branches per replication, and more replications, give better precision
-   * for the same CPU time. `round` holds the statistics of the last pilot round, and `final` is the plan for
-   * the full budget of `events`.
+   * Lowers `branchFraction` if running more replications with fewer branches each gives better precision for
+   * the same CPU time. `round` holds the statistics of the last pilot round. `events` is the full budget of
+   * branch events per replication, and `final` is the plan that uses that budget.
    */
   private reduceBranches(
     round: readonly PilotStatistics[],
@@ -314,9 +322,9 @@ export class PilotPlanner {
     const variances = (plan: BranchPlan) => branchingVariances(this.sources, pooled, plan);
     const fromPlacement: number[] = [];
     for (const { service, variance } of this.harmfulPlacements()) fromPlacement[service] = variance;
-    // The fraction is never reduced on the evidence of data losses or of RTO and RPO breaches, because they
-    // occur in few branches and the pilot understates their variance. Their observed variance is therefore
-    // set to Infinity. The same applies to all statistics if the round is too small to measure any variance.
+    // The pilot understates the variance of data losses and of RTO and RPO breaches, because they occur in
+    // few branches. Their observed variance is therefore set to Infinity, so that they never justify reducing
+    // `branchFraction`. The same applies to all statistics if the round is too small to measure any variance.
     const firstRecovery = STATISTICS_PER_SERVICE * this.model.services.length;
     const firstUnknown = round.length < VARIANCE_REPLICATIONS_MIN ? 0 : firstRecovery;
     this.branchFraction = bestBranchFraction(

@@ -52,9 +52,9 @@ export interface PilotStatistics extends StrataLayout {
    */
   readonly branches: Float64Array;
   /**
-   * The cost of importance sampling: the number of events simulated in branches (copies of the simulation
-   * with an injected failure), excluding copies of those copies. Indexed by the system's state at the
-   * injection, such as healthy or in maintenance, and then by the kind of failure injected.
+   * The cost of importance sampling, as the number of events simulated in branches. A branch's count excludes
+   * the events of the branches nested in it. The array is indexed by the system's state when the failure is
+   * injected, such as healthy or in maintenance, and then by the class of that failure.
    */
   readonly branchEvents: Float64Array;
   /**

@@ -40,8 +40,8 @@ export interface PlanPrecisionOptions {
    */
   readonly hasFloors?: boolean;
   /**
-   * Whether the plan is for a design of a sweep, which only needs to reach `SWEEP_TARGET_VARIANCE` with the
-   * minimum number of replications.
+   * Whether the plan is for a design of a sweep. Such a plan only needs to reach `SWEEP_TARGET_VARIANCE`
+   * within `REPLICATIONS_MIN` replications.
    */
   readonly isCoarse?: boolean;
 }
@@ -72,8 +72,8 @@ export class BranchPlanForecaster {
   ) {
     this.isCoarse = isCoarse;
     const years = (pilot.replications * (model.horizon - model.warmUp)) / YEAR;
-    // If the scenario puts a price on downtime, no service gets a floor, because priced downtime adds to the
-    // costs even when it is far below the error budget.
+    // If the scenario puts a price on downtime, every entry of `floors` is 0, so no service's precision
+    // target is relaxed. Priced downtime adds to the costs even when it is far below the error budget.
     const isPriced = (model.cost?.downtime.length ?? 0) > 0;
     // A service that was never down in the pilot gets no floor, because a run that sees no outage cannot
     // bound its downtime.
@@ -105,8 +105,8 @@ export class BranchPlanForecaster {
   private variance(plan: Pick<BranchPlan, "frequencies">): number {
     const { model, pilot } = this;
     const { length } = model.services;
-    // If every service with an SLO is below its floor (`isNegligible`), the services without an SLO are
-    // ignored, so that they do not enlarge the plan.
+    // If the downtime of every service with an SLO is below its floor (`isNegligible`), the services without
+    // an SLO are ignored, so that they do not enlarge the plan.
     const totals = pilot.totals
       .slice(0, length)
       .map((total, service) => Math.max(total, this.floors[service] || (this.isNegligible ? Infinity : 0)));
@@ -138,7 +138,10 @@ export class BranchPlanForecaster {
     return this.floorRatio < 1;
   }
 
-  /** The largest relative variance of the pilot's own estimates of downtime. */
+  /**
+   * The relative variance of the pilot's own estimate of downtime, for the service where that variance is
+   * largest.
+   */
   get pilotVariance(): number {
     const { branches, exposure, replications } = this.pilot;
     const frequencies = branches.map((count, cell) => (count > 0 ? count / exposure[cell] : 0));
@@ -154,15 +157,18 @@ export class BranchPlanForecaster {
     );
   }
 
-  /** Returns the cost of a run that follows `plan` to the default precision, in events. */
+  /**
+   * Returns the cost, in events, of a run that uses `plan` and continues until it reaches the default
+   * precision.
+   */
   runEvents(plan: BranchPlan): number {
     return this.replications(plan) * (this.nominalEvents + this.branchEvents(plan));
   }
 
   /**
-   * Returns the factor, at most 1, by which to scale the rates of `plan` for a run to the target precision.
-   * The scaled branches never cost much less than the nominal path, so that the plan stays efficient at other
-   * precisions too.
+   * Returns the factor, at most 1, by which to scale the branching rates of `plan` for a run that must reach
+   * the target precision. The factor has a lower limit, so that the branches never cost much less than the
+   * nominal path. This keeps the plan efficient at other precisions too.
    * `nominalCostRatio` = cost of the nominal path / cost of the unscaled branches
    */
   scaleOf(plan: BranchPlan, nominalCostRatio = this.nominalEvents / this.branchEvents(plan)): number {

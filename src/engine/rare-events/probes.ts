@@ -1,6 +1,6 @@
 /**
- * Chooses the probes, which are pilot replications with one added failure, and compares them with baselines
- * to find harm that outlasts the repair.
+ * Chooses the probes, which are pilot replications with one added failure. Compares each probe with the same
+ * replication without that failure (its baseline), to find harm that outlasts the repair.
  */
 
 import type { Model } from "../../model/model.ts";
@@ -42,7 +42,10 @@ export interface ProbeOutcome {
   readonly totals: Float64Array;
   /** The names of the classes that failed on the nominal path. */
   readonly failed: readonly string[];
-  /** For each service, the total weight of the branches that left it degraded, if the probe looks ahead. */
+  /**
+   * For each service, the total weight of the branches that left it degraded. The array is empty unless the
+   * probe uses `DegradationLookAhead`.
+   */
   readonly leftDegraded: Float64Array;
   /**
    * For each kind of failure on demand that is not forced, its expected numbers of failures in this probe.
@@ -52,7 +55,7 @@ export interface ProbeOutcome {
 
 /**
  * The results of the probes that added a failure of one class. The i-th probe has the same random numbers as
- * the i-th baseline.
+ * the i-th baseline probe, which adds no failure.
  */
 export interface FailureClassProbeResults {
   readonly sourceClass: FailureClass;
@@ -70,7 +73,10 @@ export function rareFailureClasses(model: Model): FailureClass[] {
   );
 }
 
-/** Returns the source and the time of the failure that probe number `index` of `sourceClass` adds. */
+/**
+ * Returns the source and the time of the failure that one probe adds to its replication. `index` is the
+ * probe's number among the probes of `sourceClass`.
+ */
 export function probedFailure(
   { warmUp, horizon }: Model,
   sourceClass: Pick<FailureClass, "members" | "rates" | "rate">,
@@ -95,10 +101,10 @@ export function degradedTimeIndex({ services }: Model, service: number): number 
 }
 
 /**
- * Returns the lasting effects of the `probed` classes, found by comparing their probes with the `baselines`.
- * `downtimes` holds the pilot's mean downtime of each service. A baseline is left out if a harmful class
- * failed in it by chance, because that failure would inflate the variance between baselines and hide every
- * effect.
+ * Returns the lasting effects of the `probed` failure classes. Each probe is compared with its baseline, a
+ * probe without the injected failure. `downtimes` holds the pilot's mean downtime of each service. A baseline
+ * is left out if it happens to contain a failure of a harmful class. That failure would inflate the variance
+ * between baselines and hide every effect.
  */
 export function lastingEffectsFromProbes(
   model: Model,
@@ -120,8 +126,8 @@ export function lastingEffectsFromProbes(
 }
 
 /**
- * Returns the lasting effects of one class, found by comparing its probes with their baselines. `pairs` holds
- * the indices of the probes and baselines to compare.
+ * Returns the lasting effects of one failure class, by comparing the outcome of each of its probes with the
+ * entry of `baselines` at the same index. `pairs` holds the indices to compare.
  */
 function effectsOfClass(
   model: Model,
@@ -170,10 +176,10 @@ export function meanWidenedByErrorMargin(values: readonly number[]): number {
 }
 
 /**
- * Returns an effect for each service that the branches of `outcomes` left degraded, unless the `known`
- * effects already explain most of that degraded time. A degradation that lasts until the horizon covers half
- * of the observed time (horizon minus warm-up) on average. The effect's bound is the whole observed time, to
- * allow for the sampling error of the few probes.
+ * Returns a `LastingEffect` for each service that the branches of `outcomes` left degraded, unless the
+ * `known` effects already explain most of that degraded time. On average, a degradation that lasts until the
+ * horizon covers half of the observed time (horizon minus warm-up). The effect's `seconds` is nevertheless
+ * the whole observed time, to allow for the sampling error of the few probes.
  */
 export function effectsOfResidualDegradation(
   model: Model,

@@ -23,14 +23,15 @@ export function nonPoissonFailureChances(model: Model): number[] {
     lifetime.kind === EXPONENTIAL || isNever(lifetime)
       ? 0
       : cumulativeProbability(lifetime, Math.max(YEAR, horizon));
-  // Skip a process with an `age` unless the horizon is at least two years. Its failures within one year still
-  // form a Poisson process, and only the rate differs between years.
+  // Skip a process with an `age` unless the horizon is at least two years. Within any one year, the failures
+  // of such a process form a Poisson process. Only their rate changes from year to year.
   for (const { cause, lifetime, age } of processes)
     if (age === undefined || horizon >= 2 * YEAR) raise(cause, chanceOf(lifetime));
   for (const { cause, interval } of commonCauses) raise(cause, chanceOf(interval));
   for (const { cause, probability } of [...badChanges, ...operatorErrors]) raise(cause, probability);
   // A failure on demand is attributed to the planned or scripted cause that triggers it, and follows that
-  // cause's schedule. Each such cause therefore gets the highest on-demand failure probability below 1.
+  // cause's schedule. Each such cause therefore gets the highest probability of any failure on demand in the
+  // model. Probabilities of 1 are ignored.
   const triggered = [
     ...commonCauses.flatMap(({ trigger, probability }) => (trigger ? probability : [])),
     ...processes.flatMap(({ owner, atStart }) => (atStart && owner !== "service" ? atStart.chance : [])),

@@ -55,8 +55,9 @@ export class ScheduledOutageTracker extends Listener {
   }
 
   /**
-   * Schedules the lead time of each scripted event for a new replication. That time counts as a scheduled
-   * outage, because a failure that begins in it may still be unrepaired when the event occurs.
+   * Schedules the start and end of a lead period before each scripted event, for a new replication. That
+   * period counts as a scheduled outage, because a failure that begins in it may still be unrepaired when the
+   * event occurs.
    */
   begin(): void {
     const { model, engine } = this.context;
@@ -94,8 +95,8 @@ export class ScheduledOutageTracker extends Listener {
   }
 
   /**
-   * Sets `isOut[index]` to `isDown`, and returns whether it changed. An outage is ignored unless the current
-   * incident has one of the scheduled `causes`.
+   * Sets `isOut[index]` to `isDown`, and returns whether the entry changed. The start of an outage is ignored
+   * unless the current incident has one of the scheduled `causes`.
    */
   private changes(index: number, isDown: boolean): boolean {
     if (this.isOut[index] === Number(isDown)) return false;
@@ -106,8 +107,8 @@ export class ScheduledOutageTracker extends Listener {
 }
 
 /**
- * Returns the lead time of scripted events, in seconds. Most failures that are in progress at an event began
- * within this time before it.
+ * Returns the lead time of scripted events, in seconds. Most failures that are still in progress when a
+ * scripted event occurs began at most this long before the event.
  */
 function leadTime(classes: readonly FailureClass[]): number {
   const timed = classes.filter(({ odds }) => odds === undefined);

@@ -13,8 +13,9 @@ import { sectorsOf } from "./sectors.ts";
 import { forcibleFailureClasses, maskNumbersInName } from "./source-classes.ts";
 
 /**
- * Returns the groups of similar services. The services of a group have names that differ only in numbers, and
- * are in different sectors that have the same rates of unshared failures.
+ * Returns the groups of similar services. The names of a group's services differ only in their numbers. Each
+ * service is in a different sector, and these sectors have equal rates for the failures that affect only one
+ * sector.
  */
 export function similarServiceGroups(model: Model): number[][] {
   const { names, ofPart } = sectorsOf(model);

@@ -42,14 +42,19 @@ export interface StrataLayout {
   /** The number of failure classes. */
   readonly classes: number;
   /**
-   * Whether the strata are deep: those with several failures are split by the class of the first, and states
-   * with missing copies of data have their own. Otherwise the rare chains of failures that lose data would
-   * share a stratum with routine failures and get hardly any branches.
+   * Whether the strata are deep. In a deep layout, states with several failures are split into strata by the
+   * class of the first failure, and states with missing copies of data have their own strata. Otherwise the
+   * rare chains of failures that lose data would share a stratum with routine failures and get hardly any
+   * branches.
    */
   readonly isDeep?: boolean;
 }
 
-/** Returns the strata of `model`, which are deep if it has data, an RTO or an RPO and is not too large. */
+/**
+ * Returns the layout of the strata of `model`. The strata are deep (`StrataLayout.isDeep`) if the model
+ * simulates data loss or has an RTO or RPO, unless their statistics would exceed
+ * `DEEP_STRATA_VALUE_COUNT_MAX` values.
+ */
 export function strataOf(model: Model, classes: number): StrataLayout {
   const totals = recoveryTotalsLength(model);
   const statistics = totals + STATISTICS_PER_SERVICE * model.services.length;
@@ -109,22 +114,26 @@ export function missingCopiesRank(missing: number, empty: number): number {
   return (counted * (counted + 1)) / 2 + Math.min(empty, counted);
 }
 
-/** Returns the deep stratum for a `missingCopiesRank` above 0, after a first failure of the class `first`. */
+/**
+ * Returns the stratum for states in which copies of the data are missing after a first failure of the class
+ * `first`. `level` is the `missingCopiesRank`, which must be above 0. Only a layout with `isDeep` has these
+ * strata.
+ */
 export function stratumForMissingCopies(level: number, first: number, { classes }: StrataLayout): number {
   return FIRST_FAILURE_STRATUM + (MAX_FAILURES + level - 1) * classes + first;
 }
 
 /**
- * Returns whether `stratum` stands for states in which copies of a service's data are missing. `strata` must
- * be deep.
+ * Returns whether `stratum` stands for states in which copies of a service's data are missing.
+ * `strata.isDeep` must be true.
  */
 export function hasMissingCopies(stratum: number, strata: StrataLayout): boolean {
   return layerOf(stratum, strata) >= MAX_FAILURES;
 }
 
 /**
- * Returns the number of missing data copies for a stratum that tracks them, and otherwise the number of
- * failures in progress.
+ * Returns the number of missing data copies in `stratum`, if it is a stratum for missing copies. Otherwise
+ * returns its number of failures in progress.
  */
 export function stratumDepth(stratum: number, strata: StrataLayout): number {
   const layer = layerOf(stratum, strata);

@@ -9,9 +9,10 @@ import { sectorsOf } from "./sectors.ts";
 import { EXPECTED_STUCK_STARTS_MAX } from "./tuning.ts";
 
 /**
- * Returns the probability of a stuck start for each instance whose stuck starts are forced, and 0 for the
- * others. Instances of the smallest quorum groups, service requirements and nested clusters are chosen first.
- * If `ofTimeout` is true, the probabilities are for a start after a disk timeout.
+ * Returns the probability of a stuck start for each instance, or 0 if importance sampling does not force that
+ * instance's stuck starts. The forced instances are chosen by quorum group, service requirement and nested
+ * cluster, starting with the smallest. If `ofTimeout` is true, the probabilities are for a start after a disk
+ * timeout.
  */
 export function forcedStuckStartChances(model: Model, ofTimeout = false): number[] {
   const { hosts, instances, groups, clusters, quorums, services } = model;

@@ -16,7 +16,7 @@ export const BRANCH_ALLOCATION_ITERATIONS = 30;
 // branch-clocks.ts
 /**
  * The maximum number of branches per demand, such as one start of a generator. Without this limit, a parent
- * path with a large weight could start very many.
+ * path with a large weight could start a very large number of branches.
  */
 export const ON_DEMAND_FAILURE_BRANCHES_MAX = 4;
 
@@ -50,9 +50,9 @@ export const STATE_COPY_COST_IN_EVENTS = 10;
 /**
  * The number of hosts that add 1 to the relative CPU time per event:
  * relative cost = 1 + (largest + 3 * sqrt(others)) / HOSTS_PER_COST_UNIT
- * - `largest` is the number of hosts in the largest sector, and `others` the number in all other sectors.
- * - The value was measured with 200 hosts. An event in which 2,000 hosts fail together costs more than the
- *   formula predicts.
+ * - `largest` is the number of hosts in the largest sector, and `others` is the number in all other sectors.
+ * - `HOSTS_PER_COST_UNIT` was measured with 200 hosts. An event in which 2,000 hosts fail together costs more
+ *   than the formula predicts.
  */
 export const HOSTS_PER_COST_UNIT = 100;
 /**
@@ -60,7 +60,10 @@ export const HOSTS_PER_COST_UNIT = 100;
  * instance and hour) takes as long as one event in a small model.
  */
 export const DEMAND_STEPS_PER_EVENT = 1000;
-/** The time needed to place one instance at the start of a replication, in events of a small model. */
+/**
+ * The computing cost of placing one instance at the start of a replication. The unit is the time needed to
+ * simulate one event of a small model.
+ */
 export const PLACEMENT_COST_IN_EVENTS = 1;
 /**
  * The weight of the prior mean, as a number of extra branches. Importance sampling measures the mean impact
@@ -69,14 +72,14 @@ export const PLACEMENT_COST_IN_EVENTS = 1;
  */
 export const PRIOR_WEIGHT_IN_BRANCHES = 20;
 /**
- * The largest share of a statistic that a cell's prior mean impact may account for in deep strata (see
- * `PRIOR_WEIGHT_IN_BRANCHES`). Without this cap, a failure class that once completed a rare chain of failures
- * would look harmful in every common state.
+ * Caps a cell's prior mean impact (see `PRIOR_WEIGHT_IN_BRANCHES`) when `StrataLayout.isDeep` is true. The
+ * prior may account for at most this share of a statistic's total. Without the cap, a failure class that once
+ * completed a rare chain of failures would look harmful in every common state.
  */
 export const PRIOR_SHARE_MAX = 0.1;
 /**
- * In a deep stratum, an injection rate that several models share may differ by at most this factor from the
- * rate that a model's own pilot chose.
+ * The largest factor by which a rate of forced failures that several models share may differ from the rate
+ * that a model's own pilot chose. It applies in deep strata (see `StrataLayout.isDeep`).
  */
 export const SHARED_RATE_RATIO_MAX = 3;
 /**
@@ -88,7 +91,8 @@ export const SHARED_RATE_RATIO_MAX = 3;
 export const FIRST_FAILURE_BUDGET_SHARE = 0.3;
 /**
  * The factor by which the relative variance of outage counts and of infrastructure downtime may exceed that
- * of the other statistics. SLOs and the stopping rule do not depend on them.
+ * of the other statistics. These two statistics may be less precise because SLOs and the stopping rule do not
+ * depend on them.
  */
 export const SECONDARY_VARIANCE_RATIO = 3;
 /**
@@ -112,9 +116,9 @@ export const REPLICATION_EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
 
 // countdowns.ts
 /**
- * The number of nested branches after which a branch stream's frequency halves within a branch, so that a
- * long branch does not start too many. Expected rather than actual branches are counted, because halving the
- * frequency right after an actual branch would bias the estimate.
+ * Within a branch, the frequency of a branch stream halves after this many nested branches, so that a long
+ * branch does not start too many of them. Expected rather than actual branches are counted, because halving
+ * the frequency right after an actual branch would bias the estimate.
  */
 export const SUB_BRANCHES_PER_RATE_HALVING = 8;
 
@@ -154,15 +158,16 @@ export const EPISODE_POLL_SECONDS_MIN = 60;
 
 // exploration.ts
 /**
- * Importance sampling spreads part of its effort evenly over all kinds of failure and system states. That
- * part may inject a failure at most this many times as often as it occurs naturally. Without the limit, a
- * state that the system is hardly ever in would get its whole share of injections in one short burst.
+ * The limit on a failure's injection rate, as a multiple of its natural rate. It applies to the part of
+ * importance sampling's effort that is spread evenly over all kinds of failure and system states. Without the
+ * limit, a state that the system is hardly ever in would get its whole share of injections in one short
+ * burst.
  */
 export const MAX_OVERSAMPLING = 1e6;
 /**
- * The minimum number of branches per replication that are worth spending on exploring a rare pair of system
- * state and failure class. With fewer, the pilot cannot measure the states that follow, and the run would
- * start bursts of branches in them.
+ * The minimum number of branches per replication for exploring a rare combination of system state and failure
+ * class. With fewer branches, the pilot cannot measure the states that follow the failure, and the run would
+ * start bursts of branches in those states.
  */
 export const EXPLORATION_BRANCHES_MIN = 0.5;
 
@@ -177,38 +182,39 @@ export const NEGLIGIBLE_EFFECT_FRACTION = 0.02;
  */
 export const HARMFUL_FAILURES_PER_RUN_MIN = 10;
 /**
- * The most expected failures per replication and sector that a class may have for its branches to run until
- * the horizon. Such branches can overestimate the class's harm by a relative error of (expected failures) /
- * 2.
+ * A class's branches may run until the horizon only if it has at most this many expected failures per
+ * replication and sector. Such branches can overestimate the class's harm by a relative error of half that
+ * expected number.
  * - `own` applies if the model's own pilot found the lasting effect.
- * - `adopted` applies to a class taken over from a similar model. It is higher to preserve common random
- *   numbers.
+ * - `adopted` applies to a class taken over from a similar model. This limit is higher, to preserve common
+ *   random numbers.
  */
 export const FOLLOWED_CLASS_FAILURES_MAX = { own: 0.02, adopted: 0.05 };
 
 // look-ahead.ts
 /**
- * Each time the look-ahead has made this many checks, it halves the fraction of branches that it checks,
- * which limits its cost.
+ * The number of checks after which the look-ahead (look-ahead.ts) halves the fraction of branches that it
+ * checks. The halving repeats, which limits the cost of the look-ahead.
  */
 export const LOOK_AHEADS_PER_HALVING = 100;
 
 // missing-copies.ts
 /**
- * The maximum number of services whose missing copies are tracked. It is limited because each one is examined
- * after every event during a failure.
+ * The maximum number of services for which `MissingCopyTracker` tracks missing copies of data. The number is
+ * limited because each tracked service is examined after every event during a failure.
  */
 export const COPY_TRACKED_SERVICES_MAX = 16;
 
 // outage-prescan.ts
 /**
  * The size of an outage prescan:
- * - `rounds`: the most replications that are averaged.
- * - `events`: the budget, in events of a small model.
- * - `branches`: how often a round aims to force each class in each state. A class with more members is forced
- *   once per member.
- * - `branchesMin`: how often each class is at least forced alone, whatever the budget.
- * - `deepFactor`: the multiplier on the branches in states with two or more failures.
+ * - `rounds`: the maximum number of replications that are averaged.
+ * - `events`: the computing budget, as a number of events in a small model.
+ * - `branches`: the target number of branches per round for each failure class in each state. A class that
+ *   has more members than this gets one branch per member.
+ * - `branchesMin`: the minimum number of branches that force each class as the only failure, regardless of
+ *   the budget.
+ * - `deepFactor`: the multiplier on the number of branches in states with two or more failures.
  */
 export const OUTAGE_PRESCAN_SIZE = {
   rounds: 4,
@@ -225,12 +231,15 @@ export const OUTAGE_PRESCAN_SIZE = {
  * models that exceed `LARGE_MODEL_EVENTS`, and `usual` to the rest.
  */
 export const PILOT_ROUND_REPLICATIONS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
-/** A model counts as large if its nominal path costs more than this many events of a small model. */
+/**
+ * A model counts as large if its nominal path takes more CPU time than this many events take in a model with
+ * few hosts.
+ */
 export const LARGE_MODEL_EVENTS = 100_000;
 /**
- * The number of branches per replication in the pilot's rounds after the first:
+ * The number of branches per replication in each pilot round after the first. A round runs more branches if
+ * this number would cost less than the nominal path.
  * branches = max(least, perClass * number of failure classes)
- * - More are run if the branches would otherwise cost less than the nominal path.
  */
 export const BRANCHES_AFTER_FIRST_ROUND = { least: 100, perClass: 15 };
 /**
@@ -255,10 +264,10 @@ export const PILOT_STOPPING_LIMITS = { variance: 0.05, doubt: 0.3 };
  */
 export const DEEP_EXPLORATION_ROUNDS = { replications: 2, rounds: 4 };
 /**
- * The full budget for the branches of a replication. It is `least` events of a small model, or
- * `perNominalEvent` times the cost of the nominal path if that is more. Branches within a replication are
- * evenly spaced, so many branches in one replication give less variance than the same number spread over
- * several replications.
+ * The full event budget for the branches of a replication. It is the larger of `least` events and
+ * `perNominalEvent` times the cost of the nominal path. `least` applies to a small model, and is scaled down
+ * where events cost more. Branches within a replication are evenly spaced, so many branches in one
+ * replication give less variance than the same number spread over several replications.
  */
 export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**
@@ -271,11 +280,11 @@ export const EARLY_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.5, waryShare: 0.9 };
 export const LATE_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.2, waryShare: 0.9 };
 export const FINAL_SAFEGUARD_BUDGET_SHARES = { evenShare: 0.1, waryShare: 0.3 };
 /**
- * The variance round is an optional extra round of the pilot, which tunes importance sampling. It measures
- * how much replications differ from one another. A rare event with lasting effects, such as two quorum
- * members ending up in one rack, is easily missed in a dozen replications. This round therefore runs more
- * `replications`, each injecting only a `fraction` of the planned failures. It is skipped if it would cost
- * more than `maxCost` regular replications.
+ * The settings of the variance round, an optional extra round of the pilot that measures how much
+ * replications differ from one another. A rare event with lasting effects, such as two quorum members ending
+ * up in one rack, is easily missed in a dozen replications. This round therefore runs more `replications`,
+ * each injecting only a `fraction` of the planned failures. It is skipped if it would cost more than
+ * `maxCost` regular replications.
  */
 export const VARIANCE_ROUND = { replications: 48, fraction: 1 / 32, maxCost: 6 };
 /**
@@ -300,7 +309,10 @@ export const RARE_OUTAGES_PER_REPLICATION = 0.3;
 export const REPLICATIONS_MIN = 30;
 /** The relative variance (variance / mean^2) of a run's mean downtime at the default precision of ±5 %. */
 export const DEFAULT_TARGET_VARIANCE = 0.0006;
-/** The relative variance for which the plan of a sweep's design is sized. It corresponds to ±10 %. */
+/**
+ * The relative variance of the mean downtime that the importance sampling plan of each design in a sweep aims
+ * for. It corresponds to a precision of ±10 %.
+ */
 export const SWEEP_TARGET_VARIANCE = 4 * DEFAULT_TARGET_VARIANCE;
 /**
  * The largest fraction of the full branch budget (`BRANCH_EVENT_BUDGET`) that one design of a sweep may use
@@ -314,9 +326,9 @@ export const SWEEP_BRANCH_BUDGET_SHARE = 0.4;
  */
 export const SYSTEMATIC_SAMPLING_GAIN = 3;
 /**
- * Limits how far a plan is scaled down. A smaller plan helps a run with a loose precision goal avoid needless
- * work. The scaled plan must reach the default precision within these limits:
- * - `cost`: the maximum cost, as a multiple of the cost at the best plan size.
+ * Limits how far a branch plan is scaled down. A smaller plan saves needless work in a run with a loose
+ * precision goal. The scaled plan must reach the default precision within these limits:
+ * - `cost`: the maximum cost of the run, as a multiple of its cost with the cheapest plan size.
  * - `replications`: the maximum number of replications.
  * - `withUnknowns`: replaces `replications` if parameters are uncertain. It leaves a margin so that the first
  *   pass of `PARAMETER_SAMPLE_HALF_COUNT` replications suffices.
@@ -332,11 +344,11 @@ export const PLAN_SCALE_DOWN_LIMITS = {
  */
 export const BRANCH_EVENTS_MIN = 2000;
 /**
- * The lowest cost to which a replication's branches are scaled down, as a fraction of the cost of its nominal
- * path. It applies in a sweep or when the downtime is negligible. Otherwise the fraction is 1.
+ * A lower limit for scaling down a replication's branches: their cost as a fraction of the cost of the
+ * nominal path. This limit applies in a sweep, or when the downtime is negligible. Otherwise the limit is 1.
  */
 export const RELAXED_BRANCH_COST_SHARE_MIN = 0.5;
-/** The factor by which a plan shrinks at each step of the search for its size. */
+/** The factor by which a branch plan's rates are multiplied at each step of the search for a smaller plan. */
 export const PLAN_SCALE_DOWN_STEP = 0.8;
 
 // probes.ts
@@ -348,11 +360,14 @@ export const PROBE_INJECTION_TIME_SHARE = 0.1;
 /** The first value of the quasi-random sequences that choose which component a probe fails, and when. */
 export const PROBE_SEQUENCE_START = 0.25;
 /**
- * A probe's effect counts as real if its mean square exceeds the variance between the baseline replications
- * by this factor.
+ * A probe's effect counts as real if its mean square exceeds this multiple of the variance between the same
+ * replications without the added failure (the baselines).
  */
 export const PROBE_SIGNAL_TO_NOISE_MIN = 100;
-/** The minimum number of baselines from which the variance between baselines is estimated. */
+/**
+ * The minimum number of baseline replications needed to estimate the variance between them. Probes are
+ * compared with these replications.
+ */
 export const PROBE_BASELINES_MIN = 3;
 
 // regular-causes.ts
@@ -366,9 +381,9 @@ export const POISSON_CHANCE_MAX = 0.04;
 // scheduled-outages.ts
 
 /**
- * Sets the lead time, the period before a scripted event that already counts as a scheduled outage. In
- * seconds:
- * lead time = min(repairs * typical repair time, most)
+ * Sets the lead time, which is the period before a scripted event that already counts as a scheduled outage.
+ * The lead time and `most` are in seconds.
+ * lead time = min(`repairs` * typical repair time, `most`)
  */
 export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
 
@@ -379,9 +394,9 @@ export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
  */
 export const SEPARATE_CLASS_RATE_RATIO = 10;
 /**
- * The assumed cost of a mass outage, which is an outage of at least `sectors` whole sectors. The last factor
- * is the cost of attributing the downtime:
- * events = perInstance * affected instances * (affected sectors / sectors)
+ * The assumed cost of a mass outage, which is an outage of at least `sectors` whole sectors. The formula's
+ * last factor, in parentheses, is the cost of attributing the downtime:
+ * events = `perInstance` * affected instances * (affected sectors / `sectors`)
  */
 export const MASS_OUTAGE_COST_MODEL = { sectors: 8, perInstance: 2 };
 /**
@@ -406,8 +421,8 @@ export const DEEP_STRATA_VALUE_COUNT_MAX = 2_000_000;
 
 // stuck-starts.ts
 /**
- * The maximum expected number of stuck starts in a sector if all its instances with forced stuck starts
- * restart at once. It limits how many instances have their stuck starts forced.
+ * Limits the instances for which importance sampling forces stuck starts. If all such instances of a sector
+ * restart at once, the expected number of stuck starts must not exceed this value.
  */
 export const EXPECTED_STUCK_STARTS_MAX = 0.3;
 
@@ -441,7 +456,10 @@ export const COMMON_PLACEMENT_PROBABILITY = 1 / 6;
 export const NEGLIGIBLE_PLACEMENT_SHARE = 0.02;
 /** The pilot run examines the unlucky placements of at most this many services. */
 export const UNLUCKY_PLACEMENT_SERVICES_MAX = 3;
-/** The number of unlucky placements that the pilot run simulates for each of those services. */
+/**
+ * The number of unlucky placements that the pilot run simulates for each service that it examines (see
+ * `UNLUCKY_PLACEMENT_SERVICES_MAX`).
+ */
 export const UNLUCKY_PLACEMENT_EXAMPLES = 3;
 
 // unseen-outages.ts

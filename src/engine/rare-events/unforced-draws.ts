@@ -13,22 +13,26 @@ export interface ExpectedOnDemandFailures {
   /** The name of one failure of this kind, as an example. */
   readonly name: string;
   /**
-   * The expected failures on the nominal path (`nominal`) and in the branches (`branched`), without weights.
+   * The unweighted expected numbers of failures on the nominal path (`nominal`) and in the branches
+   * (`branched`).
    */
   nominal: number;
   branched: number;
-  /** The expected failures on all paths, each multiplied by the weight of its path. */
+  /**
+   * The expected number of failures, summed over the nominal path and the branches. Each path's number is
+   * multiplied by that path's weight.
+   */
   weighted: number;
   /**
-   * The additional expected failures, weighted by path, that result from raising the probability (see
-   * `OnDemandFailureBoost`).
+   * The additional expected failures that occur because a probe raises the failure probability (see
+   * `OnDemandFailureBoost`). Each is multiplied by the weight of its path.
    */
   added: number;
 }
 
 /**
- * Tells a probe to multiply the probability of one `kind` of failure on demand by `factor`. `kind` is a key
- * of `UnforcedDrawCounter.tallies`.
+ * Tells a probe (a pilot replication that looks for lasting effects) to multiply the probability of one
+ * `kind` of failure on demand by `factor`. `kind` is a key of `UnforcedDrawCounter.tallies`.
  */
 export interface OnDemandFailureBoost {
   readonly kind: string;
@@ -41,7 +45,10 @@ export class UnforcedDrawCounter {
    * the failure occurred.
    */
   hasAny = false;
-  /** The tally of each kind of unforced failure on demand. Present only during a probe. */
+  /**
+   * The expected counts for each kind of failure on demand that importance sampling does not force. Present
+   * only during a probe.
+   */
   tallies: Map<string, ExpectedOnDemandFailures> | undefined;
   private raised: OnDemandFailureBoost | undefined;
   private names: readonly string[] | undefined;

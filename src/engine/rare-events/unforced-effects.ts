@@ -22,8 +22,8 @@ import type { ExpectedOnDemandFailures, OnDemandFailureBoost } from "./unforced-
 type UnforcedSource = Pick<LastingEffect, "unforced" | "failures" | "oversampling">;
 
 /**
- * A kind of failure on demand that a short run may not see. `raised` holds the factor by which a probe
- * multiplies its probability to make it occur.
+ * A kind of failure on demand that may never occur in a short run. To make the failure occur, a probe
+ * multiplies its probability by the factor in `raised`.
  */
 export interface BoostedOnDemandFailureKind {
   readonly source: UnforcedSource;
@@ -31,8 +31,8 @@ export interface BoostedOnDemandFailureKind {
 }
 
 /**
- * Returns the mean expected number of one `kind` of failure on demand over the probe `outcomes`. `figure`
- * selects the field of `ExpectedOnDemandFailures` to average.
+ * Returns the expected number of on-demand failures of one `kind`, averaged over the probe `outcomes`.
+ * `figure` selects the field of `ExpectedOnDemandFailures` to average.
  */
 export function meanOnDemandFailureCount(
   outcomes: readonly ProbeOutcome[],
@@ -43,8 +43,9 @@ export function meanOnDemandFailureCount(
 }
 
 /**
- * Returns the kinds of unforced failure on demand in `baselines` that a short run may not see. `share` is the
- * fraction of a regular replication's branches that each baseline ran.
+ * Returns the kinds of failure on demand that are not forced, and are so rare that a short run may not see
+ * them. `baselines` are the pilot replications that probes are compared with. Each of them ran only the
+ * fraction `share` of the branches of a regular replication.
  */
 export function rareFailuresOnDemand(
   baselines: readonly ProbeOutcome[],
@@ -65,8 +66,9 @@ export function rareFailuresOnDemand(
 }
 
 /**
- * Returns the effects of `source` on its own, found by comparing `outcomes` with `baselines`. Each outcome
- * has `injected` more such failures than its baseline. `means` holds the pilot's mean totals per replication.
+ * Returns the direct effects of the unforced failure `source`, found by comparing `outcomes` with
+ * `baselines`. `injected` is the number of extra failures of this source that each outcome has over its
+ * baseline. `means` holds the pilot's mean totals per replication.
  */
 export function directEffectsOfUnforcedFailure(
   model: Model,
@@ -104,9 +106,10 @@ export function directEffectsOfUnforcedFailure(
 }
 
 /**
- * Returns an effect for each service that could be harmed when a failure of an unforced class overlaps with
- * another failure. If the unforced class is frequent, branches sample its overlaps with forced failures. They
- * never sample overlaps between two unforced failures. `direct` holds the effects of the class on its own.
+ * Returns a `LastingEffect` for each service that could be harmed when a failure of an unforced class
+ * overlaps with another failure. If the unforced class is frequent, branches sample its overlaps with forced
+ * failures. Branches never sample overlaps between two unforced failures. `direct` holds the effects that the
+ * class has without any overlap.
  */
 export function effectsOfOverlappingFailures(
   model: Model,
@@ -146,8 +149,8 @@ export function effectsOfOverlappingFailures(
 }
 
 /**
- * Returns an effect on every service for each resampled outage log that is much longer than the horizon. The
- * effect is the log's longest outage, which a short run may miss.
+ * Returns one `LastingEffect` per service for each resampled outage log that covers a much longer period than
+ * the horizon. The effect's duration is that of the log's longest outage, which a short run may miss.
  */
 export function effectsOfRarelySampledOutageLogs({ traces, services, horizon }: Model): LastingEffect[] {
   return traces.flatMap(({ name, block, length, durations }) => {

@@ -67,7 +67,8 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
 /**
  * Returns the indices of the worst `exposures`, which satisfy:
  * exposure - median >= (largest excess over the median) / 2
- * - The largest excess ignores top outliers, as long as they sum to a negligible share of all excesses.
+ * - The highest outliers do not count as the largest excess if together they are a negligible share of the
+ *   sum of all excesses.
  */
 function worstOf(exposures: readonly number[]): number[] {
   const descending = Float64Array.from(exposures).sort().reverse();

@@ -20,9 +20,10 @@ import {
 } from "./tuning.ts";
 
 /**
- * Returns, for each cell, the mean square of the downtime per failure that the pilot may have missed, in
+ * Returns, for each cell, the mean square of the downtime that the pilot may have missed, per failure and in
  * square seconds. `episodeSeconds` is the mean length of a branch in each cell, or 0 if unknown. The result
- * is 0 with deep strata, which have their own exploration.
+ * is 0 if the strata are deep (see `StrataLayout.isDeep`), because such strata get extra branches for
+ * exploration instead.
  */
 export function missedDowntimeMeanSquares(
   sources: readonly FailureClass[],

@@ -135,7 +135,8 @@ export class CapacityIndexRegistry {
 
   /**
    * Records the free cores, free memory (bytes) and placement score of `host` in every search index that
-   * contains it. Pass `EXCLUDED_HOST_CAPACITY` to keep searches from finding the host.
+   * contains it. To keep searches from finding the host, pass `EXCLUDED_HOST_CAPACITY` as `cpu`, `memory` and
+   * `score`.
    */
   update(host: number, cpu: number, memory: number, score: number): void {
     for (let entry = this.first[host]; entry !== NONE; entry = this.next[entry])

@@ -1,6 +1,7 @@
 /**
- * Provides the probability of each failure on demand, such as a failed failover. A pilot replication can
- * intercept the draws that importance sampling does not force, to count them and raise their probability.
+ * Provides the probability of each failure on demand, such as a failed failover. For the failures that
+ * importance sampling does not force, a pilot replication can intercept the random draws, in order to count
+ * them and to raise the probability of failure.
  */
 
 /**
@@ -17,8 +18,8 @@ export class FailureOnDemandChances {
   adjust: ((chance: number, subject: FailureOnDemandSource, kind: string) => number) | undefined;
 
   /**
-   * Returns the probability to use for one draw of a failure whose natural probability is `chance`. The two
-   * differ only if `adjust` changes it.
+   * Returns the probability to use for one draw of a failure whose natural probability is `chance`. The
+   * result is `chance` unless the `adjust` hook replaces it.
    */
   of(chance: number, subject: FailureOnDemandSource, kind = ""): number {
     return this.adjust !== undefined && chance > 0 && chance < 1

@@ -70,9 +70,9 @@ export class FreeCapacityIndexes {
 
   /**
    * Narrows the search for a host for `instance`, using the enforced placement rule that allows the fewest
-   * hosts. Returns search trees over those hosts, or undefined if the whole cluster must be searched. A rule
-   * that allows too many hosts is ignored. So is an anti-affinity or spread rule that allows more than `most`
-   * hosts or failure domains.
+   * hosts. Returns capacity indexes over those hosts, or undefined if the whole cluster must be searched. A
+   * rule is ignored if it allows too large a share of the cluster to speed up the search. An anti-affinity or
+   * spread rule is also ignored if it allows more than `most` hosts or failure domains.
    */
   confining(
     instance: number,
@@ -98,11 +98,11 @@ export class FreeCapacityIndexes {
   }
 
   /**
-   * Returns one capacity index for each place (host or failure domain) that holds n of a placement rule's
-   * other instances, where `least` <= n < `limit`. This narrows the search for a host. Returns undefined if
-   * the number of such places would exceed min(`most`, `MAX_PLACE_SHARE` * hosts in the cluster). `position`
-   * is an index into `rules.ofInstance.items`, and identifies both the rule and the instance being placed,
-   * which is not counted. `rules.byCount` must be defined for the rule.
+   * Narrows the search for a host under a placement rule. Returns one capacity index for each place (host or
+   * failure domain) that holds at least `least` and fewer than `limit` of the rule's instances. The instance
+   * being placed is not counted. `position` is an index into `rules.ofInstance.items`, and identifies both
+   * that instance and the rule. Returns undefined if the number of such places would exceed min(`most`,
+   * `MAX_PLACE_SHARE` * hosts in the cluster). `rules.byCount` must be defined for the rule.
    */
   withOthers(
     position: number,

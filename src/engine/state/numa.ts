@@ -32,7 +32,8 @@ export function numaNodeCapacityOf({ cores, memory, hugePages, numaNodes }: Host
 }
 
 /**
- * Returns whether the model has NUMA-bound instances or reserved huge pages, so that nodes must be tracked.
+ * Returns whether the engine must track NUMA nodes, which it must if the model has NUMA-bound instances or
+ * reserved huge pages.
  */
 export function needsNuma({ hosts, groups }: Model): boolean {
   return groups.some(({ numaBound }) => numaBound) || hosts.some(({ hugePages }) => hugePages > 0);

@@ -33,8 +33,8 @@ export class CurrentSamplePath {
   readonly idle: Uint8Array;
   private readonly branchNow: Int32Array;
   /**
-   * A one-element array that holds 1 once load balancing must be simulated on this path, because load
-   * balancing has caused an outage or the branch runs to the horizon.
+   * A one-element array that holds 1 if load balancing must be simulated on this sample path. It is set once
+   * load balancing has caused an outage, or if the branch runs to the horizon.
    */
   private readonly balancing: Uint8Array;
   private readonly ratioNow: Float64Array;

@@ -7,9 +7,9 @@ import type { UndoJournal } from "../../kernel/journal.ts";
 import { NONE } from "../../kernel/none.ts";
 
 /**
- * The most items (such as instances) that a sparse tally may count. A tally with many places (such as hosts)
- * and so few items stores only the occupied places, because a short linear search is cheaper than a counter
- * for every place.
+ * The maximum number of items, such as instances, in a sparse tally. A tally is sparse if it has many places,
+ * such as hosts, and at most this many items. It then stores only the occupied places, because a short linear
+ * search is cheaper than a counter for every place.
  */
 const SPARSE_ITEMS_MAX = 32;
 
@@ -111,9 +111,9 @@ export class PlacementTallies {
   }
 
   /**
-   * Returns the index in `counts` of one counter, such as the number of instances that placement rule `tally`
-   * has in rack `place`. A sparse tally has no counter assigned to an empty rack. In that case, the result is
-   * the index of a spare counter, which holds 0.
+   * Returns the index in `counts` of the counter for `tally` and `place`, such as a placement rule's count of
+   * instances in one rack. A sparse tally has no counter for an empty place, so the result is then the index
+   * of a spare counter, which holds 0.
    */
   private indexOf(tally: number, place: number): number {
     if (this.isSparse[tally] === 0) return this.firstPlace[tally] + place;

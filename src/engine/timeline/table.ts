@@ -30,9 +30,9 @@ export interface TimelineEventDefinition {
   /** The kind of component that the event concerns. */
   readonly subject?: ComponentRef["kind"] | "datastore";
   /**
-   * The name of the `Events` method that adds the row. Its arguments are the subject's index among components
-   * of its kind and, optionally, a second component. If the subject is an instance, the second component
-   * defaults to its host.
+   * The name of the `Events` method that adds this event's row to the timeline. The method's first argument
+   * is the index of the subject among components of its kind. An optional second argument is another
+   * component, which defaults to the subject's host if the subject is an instance.
    */
   readonly on?: string;
   /**

@@ -17,7 +17,7 @@ export interface ObjectListing {
    * a file with several documents.
    */
   readonly envelope: RawMap;
-  /** The documents of the file, each with its own envelope. */
+  /** The documents of the file, each with its own wrapper object (see `envelope`). */
   readonly pages: readonly ListingPage[];
 }
 
@@ -45,8 +45,8 @@ export function listingOf(file: string, text: string, documents: readonly Parsed
     return page;
   });
   if (pages.length === 1) return { file, items: pages[0].items, envelope: pages[0].envelope, pages };
-  // The combined list has no envelope, so each item that lacks a kind gets it from its own document's
-  // envelope, such as NodeList.
+  // The combined list has no envelope, so each item without a `kind` takes its kind from the envelope of its
+  // own document, such as a NodeList.
   for (const { envelope, items } of pages) {
     const kind = kindOfItem({}, envelope);
     if (kind !== undefined) for (const item of items) Object.assign(item, { kind: item.kind || kind });

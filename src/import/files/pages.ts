@@ -24,7 +24,10 @@ const PAGE_PARAMETER = /^\$?(offset|limit|page|per_page|marker|start|cursor|cont
 
 interface PagingFacts extends ListingPage, Paging {
   readonly kind?: string;
-  /** Identifies the request that the page answers: its URL without paging, or its resource version. */
+  /**
+   * Identifies the request that the page answers. It is the request's URL without paging parameters, or the
+   * page's resource version.
+   */
   readonly request?: string;
 }
 
@@ -90,7 +93,8 @@ function isSameList(a: PagingFacts, b: PagingFacts): boolean {
   if (a.request !== undefined && b.request !== undefined) return a.request === b.request;
   if (a.total !== b.total && b.total !== 0) return false;
   if (a.kind !== undefined || !hasItems) return true;
-  // Without a kind, the items of one list are recognized by having mostly the same fields.
+  // If the items have no `kind`, two pages belong to the same list if their first items have mostly the same
+  // fields.
   const [keysA, keysB] = [a, b].map(({ items }) => Object.keys(items[0] ?? {}));
   const inB = new Set(keysB);
   return keysA.filter((key) => inB.has(key)).length >= 0.7 * Math.min(keysA.length, keysB.length);

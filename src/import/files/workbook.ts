@@ -170,9 +170,9 @@ interface SheetRow {
 }
 
 /**
- * Removes the cells that are not under one of `headings` from the XML of a sheet, which is several times
- * faster than parsing them. It keeps the top rows, which may hold the header, and any cell whose XML has an
- * unusual form.
+ * Removes the cells that are not under one of `headings` from the XML of a sheet. Removing these cells is
+ * several times faster than parsing them. The function keeps the top rows, which may hold the header, and any
+ * cell whose XML has an unusual form.
  */
 function withOnly(headings: readonly string[], xml: string, texts: readonly string[]): string {
   let end = 0;

@@ -8,7 +8,10 @@ const YAML_MAX = 10e6;
 /** The maximum total number of values that the YAML aliases in one file may expand to. */
 const ALIASED_MAX = 1e6;
 const DEPTH_MAX = 200;
-/** The maximum number of tokens, which bounds the memory for files that are much denser than kubectl's. */
+/**
+ * The maximum number of YAML tokens. It bounds the memory used for files that are much denser than kubectl's
+ * output.
+ */
 const TOKENS_MAX = 2.5e6;
 
 /** Returns the non-empty documents in `text`. Throws a UsageError with the position of the first error. */

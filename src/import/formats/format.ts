@@ -32,9 +32,9 @@ export interface ImportFormat {
    */
   readonly isNamedByFile?: (listing: ObjectListing) => boolean;
   /**
-   * Returns true for a companion item: one that is useful only with this format's main objects, as pods are
-   * with their workloads. The format takes companions from any file, but only if it recognizes at least one
-   * listing of the import.
+   * Returns true for a companion item, which is useful only together with this format's main objects. For
+   * example, pods are companions of their workloads. The format takes companions from any file, but only if
+   * it recognizes at least one listing among the imported files.
    */
   readonly isCompanion?: (item: RawMap, listing: ObjectListing) => boolean;
   /**
@@ -65,8 +65,8 @@ export interface IgnorableInput {
   /** The object types to ignore, matched against an object's `kind`, `$objectType` or `type` field. */
   readonly kinds?: readonly (string | RegExp)[];
   /**
-   * The fields to ignore, as paths within an item without list indexes. A string such as `status.images` also
-   * covers nested fields.
+   * The fields to ignore. Each is a path within an item, written without list indexes. A string such as
+   * `status.images` also covers nested fields.
    */
   readonly fields?: readonly (string | RegExp)[];
 }

@@ -134,8 +134,9 @@ export const govc: ImportFormat = {
         noteIgnored(inventory, config, cluster);
         checkValues(inventory, config, cluster);
         addConfig(config, cluster);
-        // In an imported scenario, HA respects only mandatory rules. So if the cluster's HA respects
-        // anti-affinity rules, make them mandatory. `whatif` models that HA option directly instead.
+        // In an imported scenario, HA respects only mandatory rules. Anti-affinity rules are therefore made
+        // mandatory if the real cluster's HA is set to respect them. `whatif` skips this step, because it
+        // models that HA setting directly.
         if (cluster.keepsApartOnRestart && !inventory.keepsLiveState)
           cluster.rules = cluster.rules.map((rule) =>
             rule.kind === "apart" ? { ...rule, must: true } : rule,
@@ -283,9 +284,10 @@ function inCamelCase(value: unknown): unknown {
 }
 
 /**
- * Finds the cluster that a govc file describes, because the file's content does not name one. Among the
- * clusters that match the file name, or among all if none does, it picks the one that shares the most VM and
- * host IDs with the file. A file without IDs needs a single candidate.
+ * Finds the cluster that a govc file describes, because the file's content does not name one. The candidates
+ * are the clusters that match the file name, or all clusters if none matches. The result is the candidate
+ * that shares the most VM and host IDs with the file. If the file has no IDs, there must be exactly one
+ * candidate.
  */
 function clusterOf(
   { rule, group, dasVmConfig, vsanHostConfig }: Config,
@@ -313,7 +315,8 @@ function clusterOf(
   const best = maxOf(among, shared);
   const found = among.filter((cluster) => shared(cluster) === best);
   if (found.length === 1 && (best > 0 || ids.size === 0)) {
-    // Each vCenter numbers its VMs and hosts independently, so a match can be a coincidence.
+    // Each vCenter numbers its VMs and hosts independently, so the file's IDs can match a cluster of another
+    // vCenter by coincidence.
     const vcenters = new Set(among.filter((cluster) => shared(cluster) > 0).map(vcenterKey));
     addNote(inventory, "ambiguous-govc-files", vcenters.size > 1 ? [{ name: basename(file) }] : []);
     return found[0];

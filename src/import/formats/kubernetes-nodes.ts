@@ -199,8 +199,8 @@ function pagesJoined(lists: readonly ObjectListing[]): NodeFiles[] {
 }
 
 /**
- * Joins the single-node files of one folder into one cluster, unless node names repeat. Adds a note about
- * that assumption, which is a warning if the nodes do not look like one cluster.
+ * Joins the single-node files of one folder into one cluster, unless node names repeat. Adds a note that the
+ * nodes are assumed to form one cluster. The note is a warning if they do not look like one.
  */
 function singlesJoined(
   singles: readonly ObjectListing[],
@@ -220,8 +220,8 @@ function singlesJoined(
   for (const nodes of clusters) {
     if (nodes.length === 1 || nodes.every(({ metadata }) => metadata.annotations[CLUSTER_NAME])) continue;
     const voters = nodesOf(nodes).filter(({ role }) => role === "control-plane" || role === "etcd-member");
-    // The nodes of one cluster have distinct pod CIDRs. A cluster also normally has workers and an odd number
-    // of etcd members.
+    // The nodes may not form exactly one cluster if a pod CIDR repeats, because the nodes of one cluster have
+    // distinct pod CIDRs. A cluster also normally has workers and an odd number of etcd members.
     const isDoubtful =
       repeats(nodes.map(({ spec }) => spec?.podCIDR)) ||
       voters.length === nodes.length ||

@@ -1,4 +1,7 @@
-/** Runs the checks of KubeVirt on a running VM: whether it migrates and restarts, and which nodes take it. */
+/**
+ * Runs KubeVirt's checks on a running VM. They determine whether the VM can migrate and restart, and which
+ * nodes can take it.
+ */
 import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { type InventoryCluster, maxOf, type Vm } from "../inventory.ts";
 import type { KubernetesNode } from "../node.ts";

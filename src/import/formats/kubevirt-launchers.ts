@@ -54,8 +54,8 @@ export function launcherNeedsOf({ vm, guest: { spec, status } }: RunningGuest): 
  * exported pod.
  */
 export function launcherNeedsFromPod({ metadata }: PodManifest, spec: PodTemplateSpec): LauncherNeeds {
-  // A migration can add a one-time node selector to the pod, such as the target's name. For a migrated pod,
-  // keep only KubeVirt's own labels.
+  // A migration can add a one-time node selector to the pod, such as one for the target node's name. For a
+  // migrated pod, keep only the selectors on KubeVirt's own labels.
   const hasMigrated = "kubevirt.io/migrationJobUID" in metadata.labels;
   const labels = Object.entries(spec.nodeSelector).filter(
     ([key]) => !hasMigrated || key.includes("kubevirt.io/"),

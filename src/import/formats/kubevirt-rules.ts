@@ -46,7 +46,10 @@ interface SharedTerm {
 
 const NAMESPACE_LABEL = "kubernetes.io/metadata.name";
 const ZONE_LABEL = /^(topology|failure-domain\.beta)\.kubernetes\.io\/zone$/;
-/** The maximum number of VMs that are compared pairwise for mutual anti-affinity when their terms differ. */
+/**
+ * The maximum number of VMs that are compared pairwise for mutual anti-affinity. The comparison is needed
+ * when the VMs have different anti-affinity terms.
+ */
 const PAIRWISE_MAX = 50;
 
 /** The settings that affect where or whether a VM restarts, but that the import does not convert. */
@@ -112,8 +115,9 @@ export function kubevirtRules(
 }
 
 /**
- * Adds notes about the VM settings that could not be checked against the nodes, because
- * `recordKubevirtVmRestrictions` needs the VM's current node and its labels.
+ * Adds notes about the VM settings that could not be checked against the nodes.
+ * `recordKubevirtVmRestrictions` can check them only if the VM's current node and that node's labels are
+ * known.
  */
 function leaveOutUnchecked({ running, nodes, leaveOut }: RuleSource): void {
   const labelsOf = new Map<string | undefined, ListedNode["labels"]>(
@@ -154,7 +158,8 @@ function apartRules(source: RuleSource): InventoryRule[] {
   const indices = new Map(source.running.map((member, i) => [member, i]));
   const rules = new Map<string, InventoryRule>();
   for (const { name, term, must, owners, targets } of terms) {
-    // The scheduler enforces a term in both directions, so it suffices that one VM of a pair has it.
+    // The scheduler enforces an anti-affinity term in both directions, so two VMs are kept apart even if only
+    // one of them has the term.
     const avoids = (a: RunningGuest, b: RunningGuest) =>
       termsByOwner
         .get(a)
@@ -196,7 +201,10 @@ function labelValues(nodes: readonly ListedNode[], key: string): Map<string, str
   return new Map(nodes.flatMap(({ name, labels }) => (key in labels ? [[name, labels[key]]] : [])));
 }
 
-/** Returns the `podAffinity` rules. Only VMs that all require each other on one host are simulated. */
+/**
+ * Returns the `podAffinity` rules. A rule is simulated only if all its VMs require each other to be on the
+ * same host.
+ */
 function togetherRules(source: RuleSource): InventoryRule[] {
   return sharedTerms(source, "unmatched-pod-affinity", ({ spec }) => termsOf(spec.affinity.podAffinity)).map(
     ({ name, term, must, owners, targets }) => {
@@ -319,7 +327,10 @@ function isHarvesterDefault({ labelSelector }: GuestPodAffinityTerm): boolean {
   return Boolean(labelSelector?.matchExpressions.some(({ key }) => key === "harvesterhci.io/creator"));
 }
 
-/** Returns the rules that bind VMs to the hosts that match both their node selector and required affinity. */
+/**
+ * Returns the rules that restrict each VM to the hosts that match both the VM's node selector and its
+ * required node affinity.
+ */
 function nodeRules({ running, nodes, cluster, leaveOut }: RuleSource): InventoryRule[] {
   const constraintOf = ({ guest: { spec } }: RunningGuest) => ({
     selector: exactLabelRequirements(spec.nodeSelector),

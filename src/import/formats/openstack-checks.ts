@@ -1,6 +1,6 @@
 /**
- * Applies the conditions under which OpenStack refuses to place or move a server to the exported servers,
- * server groups and aggregates.
+ * Checks the exported servers, server groups and aggregates for conditions under which OpenStack refuses to
+ * place or move a server.
  */
 import { refusalForLackOf, refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
@@ -97,8 +97,9 @@ export function recordCapacityHeldByOtherServers(
     const own = serversOn.get(host) ?? [];
     const { "vCPUs Used": vcpus = 0, "Memory MB Used": mebibytes = 0 } = hypervisors.get(host) ?? {};
     const unlisted = (kind: "cpu" | "memory", reported: number): number => {
-      // If a running server's size is unknown, it cannot be subtracted from the reported usage and would be
-      // counted twice. In that case, assume that there is no unlisted usage.
+      // If a running server's size is unknown, the server cannot be subtracted from the host's reported
+      // usage, so it would be counted twice. In that case, assume that the listed servers account for all of
+      // the usage.
       const isComparable = own.every(({ vm, runs }) => !runs || vm[kind] !== undefined);
       return isComparable ? Math.max(0, reported - sumBy(own, ({ vm }) => vm[kind])) : 0;
     };
@@ -175,7 +176,8 @@ export interface HostAggregate {
 }
 
 /**
- * Matches the properties by which Nova's filters select tenants, flavors, images or traits, or limit hosts.
+ * Matches the host aggregate properties that Nova's filters use to select tenants, flavors, images or traits,
+ * or to set limits on hosts.
  */
 const FILTERED_PROPERTY =
   /^(filter_tenant_id|trait:|instance_type$|max_|(os|hw|img)_|force_metadata_check)|_allocation_ratio$/;
@@ -183,8 +185,9 @@ export const AGGREGATE_SPEC_PREFIX = "aggregate_instance_extra_specs:";
 
 /**
  * Records which hosts certainly accept each running server. Such a host has the aggregate properties that the
- * server's flavor asks for, and shares with the server's current host the same set of aggregates that Nova
- * may filter on. Whether any other host accepts the server depends on the scheduler's configuration.
+ * server's flavor asks for. Among the aggregates that Nova may filter on, it also belongs to exactly the same
+ * ones as the server's current host. Whether any other host accepts the server depends on the scheduler's
+ * configuration.
  */
 export function restrictHostsByAggregates(
   cluster: InventoryCluster,
@@ -233,8 +236,9 @@ export function restrictHostsByAggregates(
 }
 
 /**
- * Applies the restrictions of a mandatory server group that a placement rule cannot express. Affinity ties
- * servers to the group's current hosts, and anti-affinity also counts stopped members.
+ * Applies those restrictions of a mandatory server group that a placement rule cannot express. An affinity
+ * group confines its servers to the group's current hosts. An anti-affinity group counts its stopped members
+ * as well as its running ones.
  */
 export function applyServerGroupRestrictions(
   cluster: InventoryCluster,

@@ -1,6 +1,6 @@
 /**
- * Keeps servers off hosts where OpenStack's Placement service would refuse their disks for lack of space,
- * even on shared storage.
+ * Keeps servers off hosts where OpenStack's Placement service would refuse their disks for lack of space. The
+ * check also applies to hosts with shared storage.
  */
 import { refusalForState } from "../../catalog/checks/refusal.ts";
 import { sumBy } from "../../statistics/sum.ts";
@@ -10,8 +10,9 @@ import { restrictVmHosts } from "../restrictions.ts";
 import type { ComputeNodeInventory } from "./openstack-inventories.ts";
 
 /**
- * Keeps each server off the hosts that lack space for its disks. If a host has room for the server but not
- * for all servers from the same source host, its eligibility is recorded as unknown.
+ * Keeps each server (VM) off the hosts that lack space for its disks. If a host has room for the server, but
+ * not for all servers on that server's current host, it is recorded as unknown whether the host can take the
+ * server.
  */
 export function restrictHostsByDiskSpace(
   cluster: InventoryCluster,

@@ -1,4 +1,4 @@
-/** Runs the checks of Proxmox VE on the guests of a cluster. */
+/** Checks the guests of a Proxmox VE cluster for restrictions that the platform places on them. */
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster, Vm } from "../inventory.ts";
@@ -64,7 +64,8 @@ export function recordGuestMigrationObstacles({ facts }: InventoryCluster, vm: V
 
 /**
  * Restricts each guest to the nodes that have the same storages as its current node. The export does not say
- * which storage a guest uses, so the restriction is certain only if the cluster has just one storage.
+ * which storage a guest uses, so the restriction is certain only if the cluster has just one storage. Local
+ * storages restrict nothing if any shared storage exists.
  */
 export function restrictNodesByStorage(cluster: InventoryCluster, storages: readonly NodeStorage[]): void {
   const byName = groupByKey(storages, ({ storage }) => storage);

@@ -9,7 +9,7 @@ import { isPoweredOn } from "./rvtools-vms.ts";
 
 export interface RvtoolsClusterRows {
   readonly hostRows: HostRows;
-  /** The rows in vInfo of the VMs on each host, including those that do not run. */
+  /** For each host, the vInfo rows of its VMs, including VMs that are not running. */
   readonly vmRows: ReadonlyMap<InventoryHost | undefined, readonly SheetRowReader<"vInfo">[]>;
   readonly clusterRow: SheetRowReader<"vCluster"> | undefined;
 }
@@ -39,9 +39,9 @@ function checkHost(
   // as disconnected.
   else if (vms.length > 0 && vms.every((vm) => /^disconnected$/i.test(vm.text("connection") ?? "")))
     host.state = "disconnected";
-  // Check whether the export lists fewer running VMs than the host reports. If it lists enough VMs once
-  // stopped ones are counted, the user probably lacks permission to see a hosting provider's VMs, so the
-  // doubt is only a remark. Otherwise, rows were filtered out of the export.
+  // Check whether the export lists fewer running VMs than the host reports. If the running and stopped VMs
+  // together reach the reported count, the user probably lacks permission to see a hosting provider's VMs, so
+  // the mismatch is recorded only as a remark. If they do not reach it, rows were filtered out of the export.
   const reported = Number(row?.text("vmCount"));
   const running = vms.filter(isPoweredOn).length;
   if (!(running < reported)) return;

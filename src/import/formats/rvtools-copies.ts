@@ -17,7 +17,10 @@ export interface VmWithStorageRow {
   cluster: InventoryCluster | undefined;
 }
 
-/** The raw space per byte of data under vSAN's policies: mirrors, RAID-6, and RAID-5 as 3+1 or 4+1. */
+/**
+ * The bytes of raw space per byte of data under vSAN's storage policies, in this order: mirrors with 4, 3 and
+ * 2 copies, RAID-6, RAID-5 as 3+1, and RAID-5 as 4+1.
+ */
 const FACTORS = [4, 3, 2, 1.5, 4 / 3, 1.25];
 const MIRRORED = 2;
 /**
@@ -33,7 +36,8 @@ const TOLERANCE = 0.96;
 const RAW_SHARE = 0.7;
 
 /**
- * Reduces the disk size of each VM on vSAN to the size of its data, and records the remainder as its copies.
+ * Splits the disk size of each VM on vSAN into two parts. `disk` keeps the size of the VM's data, and
+ * `copies` gets the remainder, which is the space that vSAN's redundant copies use.
  */
 export function separateVsanCopiesFromDiskSize(
   inventory: Inventory,
@@ -73,8 +77,8 @@ function usualFactor(vms: readonly VmWithStorageRow[], details: VmDetailsReader)
     return sumBy(vms, ({ row }) => row.number("disk")) > RAW_SHARE * used ? MIRRORED : undefined;
   }
   const median = factors[(factors.length - 1) >> 1];
-  // A factor of 4 can also mean two copies and a snapshot, which doubles the provisioned space. It therefore
-  // counts as four copies only in a stretched cluster.
+  // A factor of 4 (raw space per byte of data) can mean four copies, or two copies and a snapshot that
+  // doubles the provisioned space. The factor therefore counts as four copies only in a stretched cluster.
   const isStretched = new Set(cluster?.hosts.map(({ faultDomain }) => faultDomain)).size === 2;
   return median === 4 && !isStretched ? MIRRORED : median;
 }

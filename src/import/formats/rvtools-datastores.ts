@@ -67,8 +67,9 @@ export class DatastoreChecks {
 
   /**
    * Returns a requirement that accepts only the hosts that mount the datastore `name`. If the export does not
-   * identify these hosts, it records the missing input and returns undefined. In that case it also records a
-   * doubt if fewer hosts mount the datastore than the cluster has.
+   * identify these hosts, the method records the missing input and returns undefined. If the export also
+   * shows that fewer hosts mount the datastore than the cluster has, the VM gets a `doubt` or `migration
+   * doubt` restriction.
    */
   mountTest(
     { row, vm, cluster }: RvtoolsVm,

@@ -46,8 +46,8 @@ function checkVendor({ vm, cluster }: RvtoolsVm, hostRows: HostRows): void {
 
 function checkEvcMode({ row, vm, cluster }: RvtoolsVm, hostRows: HostRows): void {
   const required = row.text("evcMode")?.toLowerCase();
-  // A VM gets the CPU features of the host on which it starts. It may have started on an older host, so its
-  // current host's mode is only an upper bound.
+  // If the export gives no EVC mode for the VM, use its current host's. A VM keeps the CPU features of the
+  // host on which it started, which may have been older, so it may need fewer features than this mode has.
   const mode = required ?? evcModeOf(hostRows.get(vm.host));
   if (mode === undefined) return;
   restrictVmHosts(cluster, vm, {

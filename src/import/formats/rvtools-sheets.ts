@@ -271,7 +271,8 @@ export function sheetOf({ file, sheet, header }: Head): RvtoolsSheet | undefined
     marks.every((headings) => findColumnIndex(header, headings) >= 0),
   );
   const byName = sheetCalled(basename(file));
-  // The sheets of CD, floppy and USB devices have nearly the same columns, so their file names decide.
+  // The sheets for CD, floppy and USB devices have nearly the same columns, so they are identified by file
+  // name.
   if (sheet === undefined && byName?.isDetail) return byName;
   return sheetCalled(sheet ?? "") ?? byColumns ?? (/tabv/i.test(basename(file)) ? byName : undefined);
 }

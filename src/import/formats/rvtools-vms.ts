@@ -93,7 +93,7 @@ export class VmDetailsReader {
     return [...new Set(datastores.map(kindOf))].sort();
   }
 
-  /** Returns the MiB that are in use on a VM's datastore. */
+  /** Returns the total used space of the datastore that holds the VM, in MiB. */
   datastoreUse(row: SheetRowReader<"vInfo">): number | undefined {
     return this.datastoreRows(row).at(0)?.number("used");
   }

@@ -13,7 +13,10 @@ const EVC_CHAINS = [
   ["amd-zen", "amd-zen2", "amd-zen3", "amd-zen4", "amd-zen5"],
 ];
 
-/** Returns whether a host with the mode `offered` can run a VM with `required`, or undefined if not known. */
+/**
+ * Returns whether a host with the EVC mode `offered` can run a VM that needs the EVC mode `required`. Returns
+ * undefined if that is not known.
+ */
 export function coversEvcMode(offered: string, required: string): boolean | undefined {
   if (offered === required) return true;
   if (offered.split("-")[0] !== required.split("-")[0]) return false;

@@ -48,8 +48,8 @@ const WITHOUT_VCLS_RELEASE = 900;
 
 /**
  * Records that DRS does not work, because the cluster has no running VM of vSphere Cluster Services (vCLS).
- * `cause` is a clause that says why. It does nothing for a cluster on a recent release, which does not need
- * vCLS.
+ * `cause` is a clause that says why no such VM runs. The function does nothing for a cluster on a recent
+ * release, which does not need vCLS.
  */
 export function recordDrsOutageWithoutVcls(cluster: InventoryCluster, cause: string): void {
   // The need for vCLS depends on the vCenter release, which is at least as new as the newest host's ESXi

@@ -57,7 +57,8 @@ function addOsdReserves(
     messageSuffix: `stops its I/O, because fewer than ${COPIES_MIN} hosts keep working OSDs${already}`,
   });
   // The number of further hosts that can safely be lost. Losing more makes the verdict unknown rather than
-  // unsafe, because the pools' sizes and CRUSH rules decide whether those hosts hold copies of the same data.
+  // unsafe. The exports lack the pools' sizes and CRUSH rules, which decide whether the lost hosts hold
+  // copies of the same data.
   const spare = COPIES - COPIES_MIN - impaired.length;
   facts.reserves.push({
     check: "data-copies",

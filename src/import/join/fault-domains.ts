@@ -29,8 +29,8 @@ interface VsanFaultDomain {
 const ABOVE_RACK = ["zone", "site", "room", "row"] as const;
 
 /**
- * Adds the fault domains to the hosts' locations. Returns the levels above the rack that no host had before,
- * and that therefore can only come from fault domains.
+ * Adds the vSAN fault domains to the hosts' locations. Returns the location levels above the rack that no
+ * host had before this call. Any location at those levels therefore comes from a fault domain.
  */
 export function joinFaultDomains(inventory: Inventory): Set<LocationLevel> {
   const hosts = inventory.clusters.flatMap((cluster) => cluster.hosts);
@@ -85,8 +85,9 @@ function keyOf({ name, hosts: [{ place }] }: VsanFaultDomain): string {
 }
 
 /**
- * Prefixes the names of fault domains that recur in several datacenters or vCenters. Each two-node cluster
- * counts as a datacenter, because such clusters serve branch offices and all have the same default names.
+ * Adds a distinguishing prefix to each fault domain name that occurs in several datacenters or vCenters. Each
+ * two-node cluster counts as its own datacenter, because such clusters serve branch offices and their fault
+ * domains all have the same default names.
  */
 function separateNamesakes(domains: readonly VsanFaultDomain[]): void {
   const twoNode = [...new Set(domains.map(({ cluster }) => cluster))].filter(isTwoNode);
@@ -114,8 +115,9 @@ function isTwoNode({ witness, hosts }: InventoryCluster): boolean {
 }
 
 /**
- * Turns each fault domain of one cluster into a location that contains its racks, at a level that the
- * location data does not use. Returns that level, or undefined if no new location is needed or possible.
+ * Turns each fault domain of one cluster into a location that contains the fault domain's racks. The new
+ * locations take a level (site, room or row) that the location data does not use. Returns that level, or
+ * undefined if no new location is needed or possible.
  */
 function enclose(
   domains: readonly VsanFaultDomain[],
@@ -179,8 +181,8 @@ function pathOf({ place }: InventoryHost, level: LocationLevel): string {
 }
 
 /**
- * Returns true if different racks have the same name. The estate tells such racks apart by a prefix, which a
- * new enclosing row would change.
+ * Returns true if different racks have the same name. The estate tells such racks apart by a name prefix,
+ * which would change if the racks were put in a new row.
  */
 function hasRepeatedRackNames(hosts: readonly InventoryHost[]): boolean {
   return groupByKey(hosts, ({ place }) => place.rack?.toLowerCase()).some(
@@ -189,8 +191,8 @@ function hasRepeatedRackNames(hosts: readonly InventoryHost[]): boolean {
 }
 
 /**
- * Adds a note about the racks in the location data that have no site or room and hold hosts of several
- * datacenters.
+ * Adds a note about each rack that holds hosts of several datacenters and has no site or room in the location
+ * data.
  */
 function noteSharedRacks(inventory: Inventory): void {
   const racked = inventory.clusters.flatMap(({ hosts, scope }) =>

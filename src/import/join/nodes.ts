@@ -72,8 +72,8 @@ function noteSchedulingState(kubernetes: InventoryKubernetesCluster, inventory: 
 }
 
 /**
- * Assigns a host to a zone if all Kubernetes nodes on that host, or all nodes in the host's cluster, are in
- * that zone.
+ * Assigns a zone to each host that has none. The host takes the zone that all Kubernetes nodes in its cluster
+ * share, or else the zone that all nodes on the host share.
  */
 function addZones({ hosts, vms }: InventoryCluster): void {
   const nodes = vms.filter(({ node, zone }) => node !== undefined && zone !== undefined);

@@ -32,8 +32,8 @@ export function assignHostLocations(inventory: Inventory): InventoryHost[] {
   for (const { host: name, place } of inventory.places) {
     const names = spellings(name);
     let matches = names.flatMap((spelling) => named.get(spelling) ?? []);
-    // vSphere hosts that share a name are different machines. The record applies to the one whose datacenter
-    // has the same name as the record's site.
+    // vSphere hosts that share a name are different machines. This entry of `inventory.places` applies to the
+    // host whose datacenter has the same name as the entry's site.
     if (names.length > 1 || matches.filter((host) => scopeOf.get(host)).length > 1) {
       const site = place.site?.toLowerCase();
       matches = matches.filter((host) => site && scopeOf.get(host)?.datacenter?.toLowerCase() === site);
@@ -75,7 +75,8 @@ export function noteIncompleteHostLocations(
 ): void {
   const hosts = inventory.clusters.flatMap((cluster) => cluster.hosts);
   const skipped = new Set(omitted);
-  // Missing zones are reported only if there are several, because a single zone is not modeled.
+  // Report hosts without a zone only if the other hosts span several zones, because a single zone is not
+  // modeled.
   const hasZones = new Set(hosts.flatMap(({ place }) => place.zone?.toLowerCase() ?? [])).size > 1;
   const levels = [...(hasZones ? ["zone" as const] : []), ...NESTED_LOCATION_LEVELS].filter(
     (level) => !inferred.has(level),

@@ -1,4 +1,7 @@
-/** Records the real sizes that decide whether a VM is too large for a host. */
+/**
+ * Records the real sizes of hosts, and the smallest host size that each VM needs. These decide whether a VM
+ * is too large for a host.
+ */
 import { refusalForLackOf } from "../../catalog/checks/refusal.ts";
 import { type HostSize, hostSizeRefusal, minimumHostSizeForVm } from "../../model/host-size.ts";
 import type { Inventory, InventoryCluster, InventoryHost, Vm } from "../inventory.ts";

@@ -73,8 +73,10 @@ function needsWitness(cluster: InventoryCluster, witnesses: ReadonlySet<Inventor
 }
 
 /**
- * Returns the hosts that could be witnesses, by the strength of the evidence: `named` like one, `likely`
- * because they are virtual or as small as the appliance, or merely `idle` and outside any cluster.
+ * Returns the hosts that could be witnesses, in three lists from the strongest evidence to the weakest:
+ * - `named`: hosts that are named like a witness.
+ * - `likely`: hosts that are virtual, or as small as the witness appliance.
+ * - `idle`: other hosts that run no VMs and are outside any cluster.
  */
 function candidatesIn(
   clusters: readonly InventoryCluster[],
@@ -82,7 +84,8 @@ function candidatesIn(
   const [named, likely, idle]: InventoryHost[][] = [[], [], []];
   for (const { name, hosts, vms, isStandalone, scope } of clusters) {
     const busy = new Set(vms.map(({ host }) => host));
-    // A witness does not belong in a cluster, but an edited export may list it beside the two fault domains.
+    // A witness host does not belong in a cluster, but an edited export may list it in a cluster that has two
+    // fault domains. The witness is then in neither fault domain.
     const canBeWitness = ({ faultDomain }: InventoryHost) =>
       isStandalone ||
       (vms.length === 0 && hosts.length === 1) ||
@@ -145,7 +148,7 @@ function assignWitnesses(
   witnesses: readonly StorageWitness[],
 ): void {
   const free = new Set(witnesses);
-  // Longer names go first, so that the cluster edge1 does not take the witness of edge10.
+  // Match clusters with longer names first, so that the cluster edge1 does not take the witness of edge10.
   for (const cluster of clusters.toSorted((a, b) => b.name.length - a.name.length)) {
     cluster.witness = [...free].find(({ name }) =>
       normalizeHeading(name).includes(normalizeHeading(cluster.name)),

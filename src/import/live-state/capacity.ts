@@ -1,6 +1,6 @@
 /**
  * Gives hosts their real capacity and VMs their real reservations. The imported scenario has only mean sizes
- * and assumed limits, which suit a yearly estimate but not one drain.
+ * and assumed limits. These are good enough for a yearly estimate, but not for simulating one specific drain.
  */
 import type { LiveSite } from "../../analysis/whatif/site.ts";
 import { PAGE_TABLE_OVERHEAD_SHARE } from "../../catalog/platforms/kubevirt.ts";
@@ -36,8 +36,9 @@ interface Claims {
 interface Capacity {
   readonly cautious: Claims;
   /**
-   * The more optimistic estimates that are also consistent with the exports, in ascending order of capacity.
-   * `unless` is the condition under which an estimate applies, worded to follow "unless".
+   * The estimates that are more optimistic than `cautious` but still consistent with the exports, in
+   * ascending order of capacity. `unless` is the condition under which an estimate applies, worded to follow
+   * the word "unless" in a message.
    */
   readonly lenient?: readonly (Claims & { readonly unless: string })[];
   /** Describes a host without room, in words that follow "is", such as "too full by real memory use". */
@@ -182,8 +183,8 @@ function byMemoryUse({ source: { vms, facts } }: ClusterDraft): Capacity {
 
 /**
  * Returns the capacity of an OpenStack cluster. A host without a Placement inventory has unknown allocation
- * ratios. For such hosts, the cautious estimate uses the highest current ratio of allocated to offered
- * resources among them, but at least 1.
+ * ratios. The cautious estimate computes each such host's current ratio of allocated to offered resources. It
+ * applies the highest of these ratios, or 1 if that is higher, to all such hosts.
  */
 function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capacity {
   const vmsOn = new Map(groupByKey(source.vms, ({ host }) => host));
@@ -204,8 +205,8 @@ function byAllocationRatios(model: Model, { source, hosts }: ClusterDraft): Capa
   const at = (ratios: Required<CpuAndMemory>): Claims => ({
     ofVm,
     ofHost: (host, modeled) => {
-      // The capacity is at least what is allocated now, because a host keeps its servers when its ratio is
-      // lowered.
+      // The capacity is at least what is allocated now, because a host keeps its VMs when its allocation
+      // ratio is lowered.
       const capacityOf = (kind: keyof CpuAndMemory): number =>
         Math.max(
           offeredBy(host, modeled, kind) * (host.allocationRatios ?? ratios)[kind],
@@ -257,8 +258,8 @@ function byRequests(model: Model, { source, index }: ClusterDraft): Capacity {
     }),
   };
   if (!source.facts.missingInputs.has("pods")) return { cautious: exact };
-  // If the exports omit the other pods, the cautious capacity deducts the reserve that the imported scenario
-  // assumes for them.
+  // The exports omit the pods that run beside the VMs, so their requests are unknown. The cautious estimate
+  // of a host's capacity therefore deducts the reserve that the imported scenario assumes for those pods.
   const ofHost: Claims["ofHost"] = (host, modeled) => {
     const { cores = 0, memory = 0 } = exact.ofHost(host, modeled);
     return { cores: Math.min(cores, modeled.cores), memory: Math.min(memory, modeled.memory) };

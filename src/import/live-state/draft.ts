@@ -29,7 +29,7 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import type { InventoryCluster, InventoryHost, Vm } from "../inventory.ts";
 import type { NoteObjectType } from "../notes/definition.ts";
 
-/** A cluster of hypervisors, with the indexes that it, its hosts and its VMs have in the model. */
+/** A cluster of hypervisors, with the model indexes of the cluster, its hosts and its VMs. */
 export interface ClusterDraft {
   readonly source: InventoryCluster;
   readonly index: number;
@@ -135,8 +135,8 @@ export class LiveSiteDraft implements LiveSite {
   }
 
   /**
-   * Registers the service that the estate calls `written`, so that an interruption of it is reported as a
-   * finding under its real `name`.
+   * Registers the service whose name in the estate is `written`. An interruption of that service is then
+   * reported as a finding under its real name, `name`.
    */
   addService(written: string | undefined, name: string): void {
     const service = this.serviceNamed(written);

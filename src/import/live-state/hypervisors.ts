@@ -44,8 +44,9 @@ export function addHypervisorLiveState(
     table: PLATFORM_CHECK_TABLES[source.platform],
     name: source.name,
     missingInputs: missingInputsOf(source),
-    // The migration order is known only on platforms that overcommit memory without a limit. There, the
-    // imported scenario already lists the VMs in the order that DRS or HA uses.
+    // The order in which VMs migrate off a host is known only on platforms that overcommit memory without a
+    // limit. On those platforms, the imported scenario already lists the VMs in the order that DRS or HA
+    // uses.
     isOrderUnknown: platformDefaultsOf(source.platform).overcommit.memory < Infinity,
     ...addDatastoreReplicas(draft, cluster),
     ...addCapacityEstimates(draft, cluster),
@@ -54,8 +55,9 @@ export function addHypervisorLiveState(
 }
 
 /**
- * Returns the checks whose inputs the exports lack. If any host has a Kubernetes `node`, the cluster was
- * exported without its pods. Nearly every check needs the pods, so all checks but `fields` are then returned.
+ * Returns the checks whose inputs are missing from the exports. If any host has a Kubernetes `node`, the
+ * cluster was exported without its pods. Nearly every check needs the pods, so the result is then every check
+ * except the one named `fields`.
  */
 function missingInputsOf({ platform, hosts, facts }: ClusterDraft["source"]): ReadonlySet<string> {
   if (!hosts.some(({ node }) => node !== undefined)) return facts.missingInputs;
@@ -132,7 +134,10 @@ function addClusterFacts(draft: LiveSiteDraft, { source, hosts }: ClusterDraft):
   });
 }
 
-/** Returns the number of average hosts that the reservations of a cluster's VMs fill, and at least one. */
+/**
+ * Returns the number of average-sized hosts needed to hold the reservations of a cluster's VMs. The result is
+ * at least 1.
+ */
 function hostsForReservations({ vms }: InventoryCluster, hosts: readonly InventoryHost[]): number {
   const shares = [
     sumBy(vms, ({ reserved }) => reserved?.cpu) / sumBy(hosts, ({ cores }) => cores),

@@ -10,8 +10,8 @@ import type { InventoryRule } from "../inventory.ts";
 import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
 /**
- * The condition under which a VM-VM rule of vSphere would not hold. DRS enforces such rules during
- * maintenance although the API calls them optional, but VMware does not document this.
+ * The condition under which a VM-VM rule of vSphere would not hold. The API calls such rules optional, but
+ * DRS enforces them during maintenance. VMware does not document this enforcement.
  */
 const UNLESS_DRS_YIELDS = "DRS or an administrator breaks the rule";
 const UNLESS_HA_YIELDS =
@@ -56,7 +56,9 @@ function assumeSeparateRestarts(draft: LiveSiteDraft, { source, index }: Cluster
   });
 }
 
-/** Adds what the estate does not say about a VM-host rule: its name and its priorities. */
+/**
+ * Adds the name and the host priorities of a VM-host rule to `instances`, because the estate records neither.
+ */
 function describeHostRule(
   draft: LiveSiteDraft,
   cluster: ClusterDraft,
@@ -102,7 +104,8 @@ function addAntiAffinity(
     const rules = site.model.rules.map((other) => (other === rule ? { ...rule, must: false } : other));
     return { ...site, model: { ...site.model, rules } };
   };
-  // If HA is known to keep the rule, the assumption about DRS can change only whether a drain is blocked.
+  // If HA is known to obey the rule on restarts, the assumption that DRS obeys it too affects only whether a
+  // drain is blocked.
   const mustUnblock = source.keepsApartOnRestart;
   if (isAssumed) assumptions.push({ check: "rules", unless: UNLESS_DRS_YIELDS, lift, mustUnblock });
   if (isLimitUnknown)

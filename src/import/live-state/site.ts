@@ -53,8 +53,8 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
 }
 
 /**
- * Merges the two targets of each KubeVirt machine into one. The model has each such machine twice: as a
- * hypervisor for its VMs, and as a node for its pods.
+ * Merges the two entries that each KubeVirt machine has in `draft.targets` into one. The model has each such
+ * machine twice: as a hypervisor for its VMs, and as a node for its pods.
  */
 function joinNodesToHypervisors(draft: LiveSiteDraft, { hosts }: ClusterDraft, podCluster: number): void {
   const nodes = new Map(draft.model.clusters[podCluster].hosts.map((node) => [draft.hosts[node].name, node]));

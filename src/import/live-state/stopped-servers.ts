@@ -1,4 +1,7 @@
-/** Assumes that the stopped servers of a failed OpenStack host are evacuated first, as Masakari may do. */
+/**
+ * Assumes that the stopped servers of a failed OpenStack host are evacuated before its running ones, as
+ * Masakari may do.
+ */
 import type { Cluster } from "../../model/clusters.ts";
 import type { Model } from "../../model/model.ts";
 import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";

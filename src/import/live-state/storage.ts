@@ -17,7 +17,10 @@ export function hostReplicatedDataPredicate(
   return ({ cluster, store }) => cluster === index && stores[store]?.kind === "replicated";
 }
 
-/** Returns `site` with the data of the matching groups on storage that never fails. */
+/**
+ * Returns a copy of `site` in which the groups that `isMoved` selects keep their data on storage that never
+ * fails.
+ */
 export function withNeverFailingStorage(
   site: LiveSite,
   isMoved: (group: InstanceGroup) => boolean,
@@ -40,8 +43,8 @@ export function addDatastoreReplicas(
   const isOnHosts = hostReplicatedDataPredicate(model, index);
   if (!model.groups.some(isOnHosts)) return { movesCopies: false };
   const lift = (site: LiveSite): LiveSite => withNeverFailingStorage(site, isOnHosts);
-  // The exports say where the copies really are, and `facts.reserves` limits how many of those hosts may be
-  // down. The simulated placement of copies is therefore turned off.
+  // The exports say which hosts really hold the copies, and `facts.reserves` limits how many of those hosts
+  // may be down. The simulated placement of copies is therefore turned off.
   if (source.facts.areCopiesLocated) {
     model.groups = [...lift(draft).model.groups];
     return { movesCopies: false };

@@ -11,9 +11,9 @@ import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 export type NoteHeading = "check" | "assumed" | "left out" | "rounded";
 
 /**
- * The type of the objects that a note is about. The type determines which components the gap concerns. If the
- * objects are not components, the gap concerns everything. A `guest` is an OpenStack server or a Proxmox
- * guest. `whatif` looks up a guest among the VMs, but in the estate, a gap about a guest concerns every
+ * The type of the objects that a note is about. It determines which components the note's gap concerns. If
+ * the objects are not components, the gap concerns everything. A `guest` is an OpenStack server or a Proxmox
+ * guest. `whatif` looks up a guest among the VMs. In the estate, however, a gap about a guest concerns every
  * service.
  */
 export type NoteObjectType =
@@ -78,7 +78,7 @@ export interface NoteDefinition {
    */
   readonly remedy: string | null | ((details: never) => string | null);
   /**
-   * Whether the remedy is stored with the gap but not printed by the import, which keeps the import's output
+   * If true, the import stores the remedy with the gap but does not print it. This keeps the import's output
    * short.
    */
   readonly isRemedyUnprinted?: boolean;

@@ -1,4 +1,7 @@
-/** Defines the notes on the parts of the input that no format reads. Each format has a gap of its own. */
+/**
+ * Defines the notes on the parts of the input that no format reads. The unused input of each format is
+ * reported as a separate gap.
+ */
 import type { NoteDefinition, NoteDefinitions } from "./definition.ts";
 
 export interface UnusedInput {

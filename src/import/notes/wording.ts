@@ -30,7 +30,10 @@ export function noteSentencesOfKind(
   );
 }
 
-/** Returns the problem, followed by the remedy if the import prints it. */
+/**
+ * Returns the sentence that states the problem of `note`, followed by the note's remedy, if it has one and
+ * `isRemedyUnprinted` is not set.
+ */
 export function noteProblemAndRemedy(note: ImportNote, subject: string): string {
   const remedy = note.definition.isRemedyUnprinted ? null : remedyOf(note);
   return remedy === null
@@ -38,7 +41,7 @@ export function noteProblemAndRemedy(note: ImportNote, subject: string): string 
     : `${noteProblemSentence(note, subject)} ${remedy}`;
 }
 
-/** Returns the sentence of a note that states the problem. `subject` names its objects. */
+/** Returns the sentence that states a note's problem. `subject` names the objects that the note is about. */
 export function noteProblemSentence({ definition, details }: ImportNote, subject: string): string {
   // `createNote` has checked the details against the type that the entry declares.
   return definition.text(subject, details as never);

@@ -98,11 +98,12 @@ export function writeCluster(context: ClusterWriteContext, isFirst: boolean): Wr
 /**
  * Returns the host groups that can run instances, as `open`. Some platforms reserve controller hosts for the
  * control plane, so those hosts are normally left out. `hasControllers` is true if `open` includes them
- * anyway, which happens in two cases:
+ * anyway, which happens in three cases:
  * - The imported data shows VMs on a controller.
  * - The imported data does not say which hosts are controllers, so the platform will pick three hosts from
  *   `open`.
- * For `whatif`, the taints and labels of KubeVirt's nodes decide instead.
+ * - The import is for `whatif` on KubeVirt, where the taints and labels of the nodes decide which hosts can
+ *   run instances.
  */
 function eligibleHosts(
   { cluster, keepsLiveState }: ClusterWriteContext,

@@ -23,8 +23,9 @@ function isInEstate({ unless, only }: HostExclusion): boolean {
 }
 
 /**
- * Returns a function that gives the `open` hosts that can run a VM, or undefined if all of them can. If none
- * seems able to, the function also gives undefined, because the exports show that the VM does run.
+ * Returns a function that lists the hosts among `open` that can run a given VM. That function returns
+ * undefined if all of them can. It also returns undefined if none seems able to, because the exports show
+ * that the VM does run.
  */
 export function compatibleHostFinder(
   open: readonly InventoryHost[],
@@ -45,9 +46,9 @@ export function compatibleHostFinder(
 }
 
 /**
- * Returns `member` with the VM's restrictions applied: its compatible hosts, and no migration if it is
- * immovable. If none of the `compatible` hosts satisfies the VM's rule or zone, that rule or zone is kept
- * unchanged.
+ * Returns `member` with the VM's restrictions applied: the VM is limited to the `compatible` hosts, and
+ * cannot migrate if it is immovable. If no `compatible` host satisfies the VM's rule or zone, the VM is
+ * limited only by that rule or zone.
  */
 export function withVmRestrictions(
   member: ClassifiedVm,

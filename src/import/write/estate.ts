@@ -53,7 +53,7 @@ export interface Estate {
   readonly missing: MissingDomains;
   /** The clusters, in the order in which `text` lists them. */
   readonly clusters: readonly InventoryCluster[];
-  /** The names in `text` of the clusters that run VMs. */
+  /** The names that `text` gives to the clusters that run VMs. */
   readonly hypervisors: readonly string[];
   readonly services: readonly string[];
   /** The services that were generated for Kubernetes workloads, with the calls between them. */
@@ -198,8 +198,8 @@ export function writeEstate(inventory: Inventory, titles: readonly string[], isA
 }
 
 /**
- * Assigns names to the hosts and to the VMs that are Kubernetes nodes with workloads. Returns the names of
- * such nodes without their trailing numbers.
+ * Assigns names to all hosts, and to the VMs that are Kubernetes nodes with workloads. Returns the names of
+ * the nodes with workloads, both hosts and VMs, without their trailing numbers.
  */
 function nameMachines(
   names: EstateNameAllocator,

@@ -1,4 +1,7 @@
-/** Writes `exported`: the exact totals of the exports, including the VMs that are not simulated. */
+/**
+ * Writes the estate's `exported` section, which holds the exact totals from the exports. The totals include
+ * the VMs that are not simulated.
+ */
 
 import { vmwareAppliancePredicate } from "../../catalog/appliances.ts";
 import { isMap, type RawMap } from "../../scenario/paths.ts";

@@ -7,8 +7,8 @@ import { distinctNames } from "./names.ts";
 import type { GeneratedKubernetesCluster } from "./workloads.ts";
 
 /**
- * The maximum length of a list in a gap, which keeps the estate within its size limits. A gap with a longer
- * scope concerns every service instead.
+ * The maximum number of names in each list of a gap's scope. The limit keeps the estate within its size
+ * limits. A gap with a longer list concerns every service instead.
  */
 const SCOPE_MAX = 1000;
 
@@ -45,8 +45,9 @@ export class GapScopeResolver {
   }
 
   /**
-   * Returns the components that a group of similar notes concerns. Services that the notes state explicitly
-   * take precedence over the notes' objects.
+   * Returns the components that a group of similar notes concerns. If the notes list services explicitly, the
+   * result holds those services. Otherwise, it is derived from the inventory objects that the notes are
+   * about.
    */
   of(notes: readonly ImportNote[]): GapScope {
     const services = this.#serviceNames(notes, "services");

@@ -80,8 +80,8 @@ function publicNames(gaps: readonly ImportNote[]): Map<ImportNote, string> {
 function fieldLines(same: readonly ImportNote[], scopes: GapScopeResolver, isAnonymous: boolean): string[] {
   const [first] = same;
   const { isSubject, ...scope } = scopes.of(same);
-  // If the text names exactly the affected components, it gets a placeholder for them, so that a later
-  // command can name only those that the user has not yet fixed.
+  // If the gap's text would name exactly the affected components, write a placeholder instead of their names.
+  // A later command can then name only the components that the user has not yet fixed.
   const subject = isSubject ? IMPORT_GAP_NAMES_PLACEHOLDER : describeNoteObjects(same, isAnonymous);
   const objects = isSubject || isAnonymous ? [] : same.flatMap(({ names }) => names.map(sanitizeForDisplay));
   const texts = {

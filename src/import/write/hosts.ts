@@ -22,13 +22,16 @@ export interface HostGroup extends WrittenGroup {
   /** The capacity that each host of the group offers to instances, after the platform's reservation. */
   readonly room: CpuMemorySize;
   /**
-   * The stopped servers that hold capacity on each host. Any usage that the exports do not explain is added
-   * as one more server.
+   * For each host, the sizes of the stopped VMs that still hold capacity on it. Any usage that the exports do
+   * not explain is added as one more stopped VM.
    */
   readonly stopped: ReadonlyMap<InventoryHost, readonly CpuAndMemory[]>;
 }
 
-/** The largest share of a node that an estate reserves for pods. */
+/**
+ * The largest share of a KubeVirt node's allocatable CPU or memory that an estate reserves for pods that do
+ * not run VMs.
+ */
 const POD_SHARE_MAX = 0.99;
 
 export function hostGroups(context: ClusterWriteContext): HostGroup[] {
@@ -81,8 +84,8 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
       reserved: isUnusual
         ? { cpu: kept.cpu || undefined, memory: formatGib(kept.memory, Math.floor) }
         : undefined,
-      // An assumed controller gets no disk space, which keeps the VMs that are confined to its zone from
-      // running on it.
+      // A controller that the import only assumed gets no disk space. This keeps VMs that are confined to the
+      // controller's zone from running on the controller.
       disk: first.isAssumed && first.isController && hosts.some(({ place }) => place.zone) ? "0B" : disk,
       network: first.network && `${first.network}Gbps`,
       needs: scalarOrList(domains.needsOf(first)),
@@ -105,8 +108,9 @@ export function hostGroups(context: ClusterWriteContext): HostGroup[] {
 }
 
 /**
- * Returns the mean CPU or memory per host that KubeVirt nodes withhold from VMs: what is not allocatable, and
- * the requests of other pods. For `whatif`, the live site counts those pods on each node instead.
+ * Returns the mean CPU or memory per host that KubeVirt nodes withhold from VMs. This is the capacity that is
+ * not allocatable, plus the requests of pods other than VMs. If `keepsLiveState` is set, as for `whatif`, the
+ * requests are omitted, because the live state counts those pods on each node.
  */
 function withheldFromVms(
   hosts: readonly InventoryHost[],
@@ -116,7 +120,7 @@ function withheldFromVms(
   const withheld = sumBy(hosts, ({ cores = 0, memory = 0, allocatable, podRequests }) => {
     const whole = kind === "cpu" ? cores : memory;
     const offered = allocatable?.[kind] ?? whole;
-    // A scenario's host must leave some room for instances.
+    // Cap the pods' requests, because a host in a scenario must have some capacity left for instances.
     const requested = keepsLiveState ? 0 : Math.min(podRequests?.[kind] ?? 0, POD_SHARE_MAX * offered);
     return whole - offered + requested;
   });
@@ -124,8 +128,9 @@ function withheldFromVms(
 }
 
 /**
- * Returns the bytes that OpenStack hosts seem to reserve beyond the default: the smallest unexplained usage
- * among `hosts`, but at most half of their `memory`. Returns 0 if a Placement inventory states the reserve.
+ * Returns the bytes of memory that OpenStack hosts seem to reserve beyond the default. This is the smallest
+ * memory usage among `hosts` that the listed servers do not explain, but at most half of `memory`. Returns 0
+ * if a Placement inventory states the reserve.
  */
 function extraReserveOf(hosts: readonly InventoryHost[], memory: number): number {
   if (hosts[0].allocationRatios) return 0;
@@ -138,8 +143,8 @@ function stoppedOn({ stopped = [], unlisted = {} }: InventoryHost, extraReserve:
 }
 
 /**
- * Returns the cluster setting `stopped`, which lists the sizes of each host's stopped servers, or an empty
- * list if there are none.
+ * Returns the cluster setting `stopped`, which lists the sizes of each host's stopped VMs. Returns an empty
+ * list if no host has a stopped VM.
  */
 export function stoppedSettingOf(
   { names }: ClusterWriteContext,

@@ -32,8 +32,8 @@ export interface WrittenInstanceGroup extends WrittenGroup {
   readonly vms: readonly Vm[];
   readonly size: CpuMemorySize;
   /**
-   * True if the group is confined to certain hosts only because the current hosts differ from each other. New
-   * hosts need not have that restriction.
+   * True if the group is confined to certain hosts only because the other current hosts cannot run its VMs.
+   * The restriction need not apply on new hardware.
    */
   readonly isOnlyLimited: boolean;
 }
@@ -82,8 +82,8 @@ export function instanceGroups(
         b.sizeClass[1] - a.sizeClass[1],
     );
   noteSplitRules(context, new Map(groups.map((same) => [same[0].apart, same.length])));
-  // When restrictions split a group, the unrestricted part is named first, so that it keeps the plain name.
-  // If all parts are restricted, the largest keeps it.
+  // When restrictions split a group, the part without restrictions is named first, so that it keeps the
+  // group's plain name. If all parts have restrictions, the largest part keeps that name.
   const rank = (same: readonly ClassifiedVm[]): number =>
     restrictedGroupLabelOf(same[0]) ? 1 / same.length : 0;
   const written = new Map(
@@ -95,9 +95,10 @@ export function instanceGroups(
 }
 
 /**
- * Orders the VMs for a drain, which moves the last VM first. If the platform overcommits memory without a
- * limit, they are sorted by ascending memory use, so that large VMs find room first, as with a load balancer.
- * Guests under Proxmox VE's HA move before all others, in the text order of their IDs.
+ * Returns the VMs in reverse drain order, because a drain moves the last VM first. The order changes only if
+ * the platform overcommits memory without a limit. The VMs are then sorted by ascending memory use, so that
+ * large VMs find room first, as with a load balancer. Guests that Proxmox VE's HA manages move before all
+ * others, in the text order of their IDs.
  */
 function inDrainOrder({ cluster }: ClusterWriteContext, members: ClassifiedVm[]): ClassifiedVm[] {
   if (platformDefaultsOf(cluster.platform).overcommit.memory < Infinity) return members;
@@ -251,8 +252,8 @@ function sizeOf(
     memory: roundToThreeDigits(mean(vms, ({ memory }) => memory) / GIB) * GIB,
   };
   const fitting = shrinkToFitHost(whole, hosts);
-  // A Proxmox VE container runs on any host, if necessary with fewer cores. Its CPU is capped at the cores of
-  // the smallest host, because the engine would otherwise keep it off that host.
+  // A Proxmox VE container runs on any host, if necessary with fewer cores. Cap the container's CPU at the
+  // cores of the smallest host, because the engine would otherwise keep the container off that host.
   const runsAnywhere = vms.every(({ minimumHost }) => minimumHost?.threads === 0);
   const narrowest = Math.min(...hosts.map(({ room }) => roundToThreeDigits(room.cpu, Math.floor)));
   const size = runsAnywhere ? { ...fitting, cpu: Math.min(fitting.cpu, narrowest) } : fitting;

@@ -73,9 +73,10 @@ export function overcommitSettingsOf(
 }
 
 /**
- * Returns the overcommit limit for `kind`: the lowest Nova allocation ratio among the hosts, but at least the
- * current ratio, `used`. For a host without an allocation ratio, the limit is the platform's default
- * (`usual`) if the VMs fit within it, and otherwise the first of `RATIOS` that leaves headroom.
+ * Returns the overcommit limit for `kind`. The limit is the lowest Nova allocation ratio among the hosts, but
+ * at least the current overcommit ratio, `used`. A host without an allocation ratio is assumed to have the
+ * platform's default, `usual`. If `used` exceeds that default, the host is assumed to have the first of
+ * `RATIOS` that leaves headroom.
  */
 function overcommitLimitOf(
   { hosts }: InventoryCluster,

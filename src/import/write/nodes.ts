@@ -21,7 +21,7 @@ export interface NodeGroup {
   /** The allocatable CPU and memory of each node. */
   readonly size: CpuMemorySize;
   readonly written: RawMap;
-  /** The hosts of a group of physical nodes. */
+  /** The hosts that correspond to the group's nodes, if those nodes are physical machines. */
   readonly hosts?: readonly InventoryHost[];
 }
 

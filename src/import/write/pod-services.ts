@@ -63,8 +63,8 @@ export class WorkloadServiceWriter {
     );
     const namesakes = new Map(groupByKey(first, ({ name }) => name));
     for (const { id, name } of first) {
-      // The service takes its workload's original name, such as `worker`, even if the workload itself had to
-      // be renamed because of nodes such as `worker-1`.
+      // The service takes its workload's original name, such as `worker`. This holds even if the workload
+      // itself was renamed because that name clashed with node names such as `worker-1`.
       const isOwn = !names.isAnonymous && !impliedGroupNameOf(name) && namesakes.get(name)?.length === 1;
       const wanted = prefix + (isOwn ? names.verbatim("workload", name) : pods.of([id]));
       this.#names.set(
@@ -152,8 +152,8 @@ export class WorkloadServiceWriter {
 
   /**
    * Returns the value of a service's `application` key. An imported entry point gets an application of its
-   * own. It already lists the calls that it is assumed to make, and a shared application would add further
-   * assumed calls.
+   * own, because the entry point already lists the calls that it is assumed to make. A shared application
+   * would add further assumed calls.
    */
   #applicationsOf(service: InventoryService, name: string): string | readonly string[] | undefined {
     const { names, prefix } = this.#context;

@@ -6,7 +6,10 @@ import type { EstateDomains } from "./domains.ts";
 import { yamlEntryLines } from "./lines.ts";
 import { type EstateNameAllocator, sortByName } from "./names.ts";
 
-/** The largest number of sites of one cluster for which a link between each pair is proposed. */
+/**
+ * The maximum number of sites that a cluster can span for the import to propose a link between every pair of
+ * them.
+ */
 const MESH_MAX = 4;
 
 /** Collects the witnesses, arrays and links that stretched storage adds to the estate's domains. */
@@ -18,7 +21,10 @@ export class StretchedStorageDomains {
    * `domains`.
    */
   readonly #entries = new Map<string, string[]>();
-  /** The name of each pair of arrays, by its sites. Clusters that span the same sites share the arrays. */
+  /**
+   * The name of each pair of storage arrays, keyed by the pair's two sites. Clusters that span the same sites
+   * share the arrays.
+   */
   readonly #pairs = new Map<string, string>();
   /** The YAML lines that declare each link, keyed by the names of its two ends. */
   readonly #links = new Map<string, string[]>();
@@ -33,8 +39,8 @@ export class StretchedStorageDomains {
   readonly #witnessPlaces = new Map<string, string>();
 
   /**
-   * Names the witnesses of `clusters` before any group is named, so that the witness keeps its name if the
-   * two clash.
+   * Names the witnesses of `clusters` before any group is named, so that a witness keeps its name if a group
+   * would get the same one.
    */
   constructor(clusters: readonly InventoryCluster[], domains: EstateDomains, names: EstateNameAllocator) {
     this.#domains = domains;
@@ -56,9 +62,9 @@ export class StretchedStorageDomains {
   }
 
   /**
-   * Declares a witness and returns its name. A host of the estate needs no declaration. Any other witness
-   * becomes a rack without hosts if it shares a location with hosts of the estate, and otherwise a site
-   * without hosts.
+   * Declares a witness and returns its name. A witness that is a host of the estate needs no declaration. Any
+   * other witness is declared as a failure domain without hosts. That domain is a rack if the witness shares
+   * a location with hosts of the estate, and otherwise a site.
    */
   witness(witness: StorageWitness | InventoryHost, remark: string): string {
     const name = this.#names.of(witness);

@@ -34,7 +34,10 @@ export function noteUnsimulatedVmRestrictions(context: ClusterWriteContext): voi
   );
 }
 
-/** Returns the checks that can block the drain of a host, whichever VMs it has. */
+/**
+ * Returns the checks that can block the drain of a host in the cluster, regardless of which VMs run on that
+ * host.
+ */
 function clusterChecksOf({ facts, hosts }: InventoryCluster): PlatformCheckName[] {
   const hasPods = hosts.some(({ podRequests }) => podRequests !== undefined);
   return [...facts.reserves.map(({ check }) => check), ...(hasPods ? (["pods"] as const) : [])];

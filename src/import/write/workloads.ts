@@ -282,7 +282,10 @@ function settingsOf(
   };
 }
 
-/** Returns the groups and nodes on which a workload may run, or an empty list if it may run on all. */
+/**
+ * Returns the names of the node groups and individual nodes on which a workload may run, or an empty list if
+ * it may run on every node.
+ */
 function affinityOf(eligible: readonly KubernetesNode[], groups: readonly NodeGroup[]): string[] {
   if (eligible.length === sumBy(groups, ({ nodes }) => nodes.size)) return [];
   const allowed = new Set(eligible);
@@ -293,9 +296,9 @@ function affinityOf(eligible: readonly KubernetesNode[], groups: readonly NodeGr
 }
 
 /**
- * Returns the initial placement as a list of maps from node names to replica counts, which apply to the
- * replicas in order. A new map starts when a node recurs, because a key cannot occur twice in one map. A
- * replica without a node starts anywhere in `cluster`.
+ * Returns the initial placement as a list of maps from node names to replica counts. The entries apply to the
+ * replicas in order. A new map starts when a node recurs after a different node, because a key cannot occur
+ * twice in one map. A replica without a node starts anywhere in `cluster`.
  */
 function initialNodesOf(
   { placement, count }: InventoryWorkload,

@@ -34,8 +34,9 @@ const REPAIR_WAIT_MIN = 900;
 const STANDBY_FAILED_AFTER = 300;
 
 /**
- * The downtime that is proportional to one product of scalings (assumed rates and times). Products form a
- * tree in which each edge is a scaling, so a node's factors are the edges on its path from the root.
+ * A node in a tree of products of scalings (assumed rates and times). It holds the downtime that is
+ * proportional to its product. Each edge of the tree is a scaling, and the node's product consists of the
+ * scalings on the path from the root.
  */
 class Product {
   seconds = 0;
@@ -53,8 +54,8 @@ class Product {
   }
 
   /**
-   * Returns the node for this product multiplied by all of `scalings`. Sorts `scalings` in place first, so
-   * that equal products share a node.
+   * Returns the `Product` that results from multiplying this one by all of `scalings`. Sorts `scalings` in
+   * place first, so that equal products are represented by the same object.
    */
   timesAll(scalings: AssumptionScalingIndex[]): Product {
     let product: Product = this;
@@ -73,26 +74,30 @@ class Product {
   }
 }
 
-/** The scalings that apply to one incident, as derived from its chain of causes. */
+/**
+ * Describes how one incident's frequency and duration scale with the assumed values. It is derived from the
+ * incident's chain of causes.
+ */
 interface TracedIncident {
-  /** The failure mode that determines how long the incident lasts. */
+  /** The scalings of the failure mode that determines how long the incident lasts. */
   readonly failure: FailureScalings;
   readonly frequencies: readonly AssumptionScalingIndex[];
   /**
-   * The recovery scalings of the first instance in the chain that went down with its host. Undefined if there
-   * is no such instance.
+   * How the recovery from a host loss scales with assumptions. It describes the first instance in the chain
+   * of causes that went down with its host, and is undefined if there is no such instance.
    */
   readonly recovery: RecoveryScalings | undefined;
   /**
-   * The assumed value that determines how long the incident keeps the last component of its chain down,
-   * taking restarts into account.
+   * The scaling of the time for which the incident keeps the last component of its causal chain down. It is
+   * the failure's duration, unless an instance in the chain restarts elsewhere. An automatic restart makes it
+   * `NONE`, and a manual restart replaces the duration with the operators' response time.
    */
   readonly exposure: AssumptionScalingIndex;
   readonly restore: AssumptionScalingIndex;
   readonly isOfHost: boolean;
   /**
-   * The scalings of the chain's first data-holding service. Such a service has its own scalings because
-   * responders recover it differently from a single VM.
+   * The scalings of the first service in the chain that holds data. Such a service has its own scalings,
+   * because responders do not recover it as they would a single VM.
    */
   readonly data: ServiceDataScalings | undefined;
 }
@@ -124,8 +129,9 @@ export class AssumptionDowntimeAccumulator {
   readonly #cascades: ReadonlyMap<number, CascadeScalings>;
   readonly #withData: ReadonlyMap<number, ServiceDataScalings>;
   /**
-   * How each scaling depends on the assumed values, as the model defines it. `#raceOf` appends an entry for
-   * each kind of outage that ends with either a repair or a manual failover, whichever comes first.
+   * For each `AssumptionScalingIndex`, the dependence on the assumed values that the model defines. `#raceOf`
+   * appends an entry for each kind of outage that ends with either a repair or a manual failover, whichever
+   * comes first.
    */
   readonly #dependences: SettingDependence[];
   readonly #races = new Map<ServiceDataScalings, Map<FailureScalings["times"], AssumptionScalingIndex>>();
@@ -208,8 +214,9 @@ export class AssumptionDowntimeAccumulator {
   }
 
   /**
-   * Attributes each phase of an outage to the product of scalings that it is proportional to. The incident in
-   * the second parameter started the outage while the `earlier` ones were still ongoing.
+   * Attributes the duration of each phase of an outage to the product of scalings to which that duration is
+   * proportional. The second parameter is the incident that started the outage, and `earlier` holds the
+   * incidents that were still ongoing at that time.
    */
   #addPhases(
     frequency: Product,
@@ -226,8 +233,8 @@ export class AssumptionDowntimeAccumulator {
       remaining -= seconds;
     };
     const waiting = repairWaitSeconds(outages, row);
-    // The wait for a repair scales with the full durations of the `earlier` incidents, because such a wait
-    // means that no restart has ended their effect.
+    // The downtime spent waiting for a repair scales with the full durations of the `earlier` incidents,
+    // because such a wait means that no restart has ended the effect of those incidents.
     if (waiting > 0)
       add(
         frequency.timesAll(earlier.map((incident) => incident.failure.duration)).times(failure.repair),
@@ -268,8 +275,8 @@ export class AssumptionDowntimeAccumulator {
   }
 
   /**
-   * Derives an incident's scalings from its causal chain, which leads from the incident to the service and
-   * occupies rows `first` to `end` (exclusive).
+   * Determines which assumed rates and durations an incident's downtime scales with. It follows the causal
+   * chain from the incident to the service, which occupies rows `first` to `end` (exclusive).
    */
   #trace({ cause, part }: ColumnsOf<typeof CAUSAL_CHAINS_TABLE>, first: number, end: number): TracedIncident {
     const { firstInstance, recoveryOf, recoveries, firstQuorum, restores } = this.#assumptions;

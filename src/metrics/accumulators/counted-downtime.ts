@@ -11,7 +11,10 @@ import { CategoryTotalsAccumulator } from "./breakdown.ts";
 import { NumberList } from "./number-list.ts";
 import type { PlannedDowntime, SimulatedOutageStore } from "./outage-log.ts";
 
-/** The shortest unplanned part of an outage, in seconds. Anything shorter is a rounding error. */
+/**
+ * The shortest unplanned downtime within an outage that counts, in seconds. Anything shorter is a rounding
+ * error.
+ */
 const UNPLANNED_MIN = 1e-5;
 
 export class SloDowntimeAccumulator {
@@ -109,16 +112,19 @@ export function sloDowntimeSpansByReplication(
   });
 }
 
-/** An episode whose weight is transferred to longer episodes as further outages follow it. */
+/**
+ * An episode whose weight can decrease. When a further outage follows it, weight moves to a copy of the
+ * episode that also contains that outage.
+ */
 interface GrowingEpisode extends WeightedEpisode {
   weight: number;
 }
 
 /**
- * Returns the episodes that end with `outage`, dividing the outage's weight among them. The outage is
- * appended to each of the `earlier` episodes of its chain, latest first, and weight moves from that episode
- * to the extended copy. Any weight that remains goes to a new episode with only this outage. Every outage
- * thus keeps its total weight.
+ * Returns the episodes that end with `outage`, and divides the outage's weight among them. `earlier` holds
+ * the previous episodes of the outage's chain, latest first. Each of them is copied with the outage appended,
+ * and weight moves from the original to the copy until the outage's weight is used up. Any remaining weight
+ * goes to a new episode with only this outage. Every outage thus keeps its total weight.
  */
 function extended(earlier: Iterable<GrowingEpisode>, outage: WeightedEpisode): GrowingEpisode[] {
   const episodes: GrowingEpisode[] = [];

@@ -43,8 +43,8 @@ export const sumDowntimeReducer: OutageReducer = (downtime, duration) => downtim
 
 /**
  * Returns an `OutageReducer` for an SLO's limits, which are in seconds. An outage longer than `longest` makes
- * the total Infinity. Any other outage adds its duration if `downtime` is defined, and otherwise adds 0. The
- * value of `downtime` is not used.
+ * the total Infinity. Any other outage adds its duration to the total only if the SLO has a `downtime` limit.
+ * The size of that limit does not matter here.
  */
 export function reducerForOutageLimits(longest: number, downtime?: number): OutageReducer {
   const limit = longest * (1 + DURATION_RELATIVE_TOLERANCE);
@@ -74,16 +74,16 @@ export function forEachPeriodSliceOfOutage(
 }
 
 /**
- * The relative rounding error by which an outage that is censored at the end of a period may appear to extend
- * into the next one.
+ * A relative tolerance for rounding errors. Without it, an outage that is censored at the end of a period
+ * could appear to extend into the next period.
  */
 const ROUNDING = 1e-12;
 
 /**
  * The time after an episode's last outage during which no new episode can start, as a multiple of the mean
  * gap between an episode's outages. The value is a compromise between 1 gap for a single point of failure and
- * 2 gaps for a k-of-n group. The group needs one gap until its last repair, and another until the next
- * episode's second failure.
+ * 2 gaps for a k-of-n group. For such a group, one gap passes until the episode's last repair, and another
+ * passes until the second failure of the next episode.
  */
 const TAIL_GAPS = 1.5;
 
@@ -149,9 +149,9 @@ export function episodeTotalsOfBranches(
       },
     );
   }
-  // `tail` is the time after an episode during which no new episode can start. It is capped at (later outages
-  // per episode) * (mean time between episodes). If episodes seldom have a second outage, `tail` is thus
-  // short, however long the gaps between outages are.
+  // `tail` is the time after an episode during which no new episode can start. It is capped at (mean number
+  // of outages after an episode's first one) * (mean time between episodes). If episodes seldom have a second
+  // outage, `tail` is thus short, however long the gaps between outages are.
   const tail = links === 0 ? 0 : Math.min((TAIL_GAPS * gaps) / links, (span * links * periods) / chains ** 2);
   const episodes = {
     amounts: amounts.values(),

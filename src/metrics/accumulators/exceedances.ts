@@ -31,8 +31,8 @@ export class ExceedanceAccumulator {
    */
   readonly branched = new NumberList();
   /**
-   * Returns the share of time in which an episode with an exceedance is in progress, and so prevents another
-   * one from starting.
+   * Returns the share of time in which an episode with an exceedance is in progress. No other such episode
+   * can start during that time.
    */
   blockedShare = (): number => 0;
   readonly #limit: number;

@@ -33,9 +33,9 @@ export interface ComponentImportanceSums {
   directDown: number;
   /**
    * This component's `critical` downtime in seconds, split into two entries per parameter sample. Each entry
-   * covers half of that sample's replications: replication r adds to entry r % HALVES. Comparing the two
-   * halves separates sampling noise from the effect of the parameters. Present only if the model has
-   * uncertain parameters.
+   * covers half of that sample's replications. The array has `PARAMETER_SAMPLE_HALF_COUNT` entries in total,
+   * and replication r adds to entry r modulo that number. Comparing a sample's two entries separates sampling
+   * noise from the effect of the parameters. Present only if the model has uncertain parameters.
    */
   criticalByHalf?: Float64Array;
 }

@@ -42,7 +42,7 @@ export class DataLossAccumulator {
   readonly replicationIndexes = new NumberList();
   /** The number of replications whose losses are stored, including those without a loss. */
   storedReplications = 0;
-  /** The largest loss, in seconds. */
+  /** The size of the largest data loss, in seconds of writes. */
   largest = 0;
   readonly #lossesMax: number;
 

@@ -42,7 +42,10 @@ export class SimulatedOutageStore {
   readonly previous = new NumberList();
   readonly warmUp: number;
   readonly #outagesMax: number;
-  /** The planned time of the outages that have any, by the index of the outage. */
+  /**
+   * Maps the index of an outage to the time during which it was due only to planned work. Outages without
+   * such time have no entry.
+   */
   readonly #planned = new Map<number, PlannedDowntime>();
   #replications = 0;
   readonly #replicationsMin: number;
@@ -52,8 +55,8 @@ export class SimulatedOutageStore {
 
   /**
    * `warmUp` is the time at which observation begins in each replication, in seconds. If `replicationsMin` is
-   * given, the outages in branches are thinned and reweighted, so that the log holds roughly that many
-   * replications or more.
+   * given, only a reweighted sample of the outages in branches is stored. Roughly `replicationsMin` or more
+   * replications then fit within the limit of `outagesMax` outages.
    */
   constructor(warmUp: number, outagesMax = OUTAGES_MAX, replicationsMin = 0) {
     this.#replicationsMin = replicationsMin;

@@ -85,9 +85,9 @@ export interface ModelSummary {
   readonly softwareCauses?: readonly number[];
   readonly sources?: readonly FailureClass[];
   /**
-   * For each of `causes`, its failure probability if it has wear-out or follows a schedule, and otherwise 0.
-   * For wear-out, the probability is per component and year. For a schedule, it is per rollout or per
-   * scheduled demand.
+   * For each of `causes`, its failure probability, or 0 if the cause neither wears out nor follows a
+   * schedule. For wear-out, the probability is per component and year. For a schedule, it is per rollout or
+   * per scheduled demand.
    */
   readonly regularChances?: readonly number[];
   /**
@@ -114,8 +114,8 @@ export interface ModelSummary {
   readonly isMetricsOnly?: true;
   readonly assumptions?: Model["assumptions"];
   /**
-   * Creates the accumulator of the downtime that the model's default manual recoveries save. Absent if the
-   * model assumes no such recovery.
+   * Creates the accumulator for the downtime that is saved by the manual recoveries that the model assumes by
+   * default. Absent if the model assumes no such recovery.
    */
   readonly createSavings?: () => RecoverySavingsAccumulator;
   /**
@@ -139,8 +139,8 @@ export interface PlacementRuleSummary {
 }
 
 /**
- * Returns the summary of `model`. `findings` are the lasting effects that were found while planning the run,
- * if it has a plan.
+ * Returns the summary of `model`. `findings` holds the lasting effects that were found while planning the
+ * run's importance sampling. It is empty if the run has no such plan.
  */
 export function summarizeModel(
   model: Model,

@@ -92,9 +92,10 @@ export class ServiceAccumulator {
    */
   hasBranches = false;
   /**
-   * For each root cause, its failure probability if it has wear-out or follows a schedule, and otherwise 0.
-   * For wear-out, the probability is per component and year. For a schedule, it is per rollout or per
-   * scheduled demand.
+   * For each root cause, its failure probability:
+   * - For a cause with wear-out, the probability is per component and year.
+   * - For a cause that follows a schedule, it is per rollout or per scheduled demand.
+   * - For any other cause, the entry is 0.
    */
   regularChances: readonly number[] = [];
   readonly shareLimits: readonly PoolingTolerance[];
@@ -118,8 +119,8 @@ export class ServiceAccumulator {
   readonly #createUnforced: () => ServiceAccumulator;
   #unforced: ServiceAccumulator | undefined;
   /**
-   * Links the latest replication's outages in branches to their predecessors. Undefined until the first such
-   * outage.
+   * Links each outage in a branch of the latest replication to the outage that preceded it. Undefined until
+   * the first outage in a branch.
    */
   #chains: OutageChainBuilder | undefined;
 
@@ -239,8 +240,8 @@ export class ServiceAccumulator {
   }
 
   /**
-   * An accumulator that treats the nominal paths as replications without importance sampling. It has their
-   * outages and breaches, but its per-replication totals are 0.
+   * An accumulator that treats the nominal paths as replications without importance sampling. It holds the
+   * outages and SLO breaches of the nominal paths, but its per-replication totals are 0.
    */
   get unforced(): ServiceAccumulator {
     this.#unforced ??= this.#createUnforced();

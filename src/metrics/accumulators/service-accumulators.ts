@@ -38,8 +38,9 @@ export interface ModelForServiceEstimates {
 }
 
 /**
- * The maximum number of SLOs with their own error budget for which histories are synthesized at full effort.
- * If a model has more such SLOs, each gets the fraction FULL_EFFORT_SLOS / (number of SLOs) of that effort.
+ * The maximum number of SLOs for which histories are synthesized at full effort. Only SLOs with their own
+ * error budget count. If a model has more such SLOs, each gets the fraction `FULL_EFFORT_SLOS` / (number of
+ * SLOs) of that effort.
  */
 const FULL_EFFORT_SLOS = 8;
 

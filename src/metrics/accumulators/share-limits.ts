@@ -1,21 +1,21 @@
 /**
- * Defines the error that synthesized years may have when they are used to judge an SLO that must be met in a
- * given share of years or windows. Such years are built by pooling the episodes from importance sampling into
- * a Poisson process.
+ * Some SLOs must be met in a given share of years or windows. This module defines how much error is tolerated
+ * when such an SLO is judged from synthesized years. Those years are built by pooling the episodes from
+ * importance sampling into a Poisson process.
  */
 import { secondsWithinHours } from "../../model/hours.ts";
 import type { ErrorBudgetSlo } from "../../model/services.ts";
 import { YEAR } from "../../text/units.ts";
 
 /**
- * Synthesized years may miscount an SLO's breaches by at most this fraction of the breaches that the SLO
- * allows.
+ * The tolerated error in the number of SLO breaches that synthesized years show, as a fraction of the number
+ * of breaches that the SLO allows.
  */
 const TOLERATED_SHARE = 0.1;
 
 /**
- * The error that synthesized years may have for an SLO that must be met in a given share of years or windows.
- * Two outages together can breach such an SLO, although neither does so alone.
+ * The tolerated error when synthesized years are used to judge an SLO that must be met in a given share of
+ * years or windows. Two outages together can breach such an SLO, although neither does so alone.
  */
 export interface PoolingTolerance {
   /** The error budget of one year or window, in seconds. */
@@ -29,8 +29,8 @@ export interface PoolingTolerance {
    */
   readonly leastChance: number;
   /**
-   * The weighted downtime in branches from the causes whose probability exceeds `leastChance`, with each
-   * outage capped at `budget`.
+   * The weighted downtime in branches, in seconds, from causes with wear-out or a fixed schedule whose yearly
+   * probability exceeds `leastChance`. Each outage is capped at `budget`.
    */
   regular: number;
 }

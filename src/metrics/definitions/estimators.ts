@@ -60,8 +60,8 @@ export function estimateShareOfTotal(
 }
 
 /**
- * Widens the interval `pooled` to include parameter uncertainty. `pooled` estimates the `probability`
- * quantile of the durations in `pooled.observations` replications.
+ * Widens the interval `pooled` to include parameter uncertainty. `pooled` estimates a quantile of the
+ * durations from `pooled.observations` replications, and `probability` is the level of that quantile.
  */
 export function quantileWithUncertainty(
   pooled: Interval,

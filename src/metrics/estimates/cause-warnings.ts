@@ -13,8 +13,8 @@ import type { RunAccumulator } from "../accumulators/run-accumulator.ts";
 /** The share of a service's downtime that rebalancing must exceed to trigger a warning. */
 const REBALANCER_SHARE_MIN = 0.5;
 /**
- * A manual recovery that the model assumes by default triggers a warning if a service's downtime could be
- * higher by more than this share without that recovery.
+ * The threshold for a warning about a manual recovery that the model assumes by default. The warning appears
+ * if, without that recovery, a service's downtime could rise by more than this share.
  */
 const SAVED_SHARE_MIN = 0.1;
 

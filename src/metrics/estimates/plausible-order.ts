@@ -15,8 +15,8 @@ import {
 import { groupByKey } from "../../text/format/grouped.ts";
 
 /**
- * The number of standard errors within which two designs' amounts of downtime count as equal. It applies to
- * amounts that depend on the same assumed values.
+ * Two designs' amounts of downtime count as equal if they differ by at most this many standard errors. Only
+ * amounts that depend on the same assumed values are compared in this way.
  */
 const NOISE = 2;
 

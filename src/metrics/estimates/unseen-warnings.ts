@@ -63,7 +63,10 @@ export function describeWorstUnseenFailure(
   };
 }
 
-/** Returns one warning for each cause, with the figures of the service that it could harm the most. */
+/**
+ * Returns one warning for each cause of unseen failures. The warning quotes the figures of the service that
+ * the cause could harm the most.
+ */
 export function unseenFailureWarnings(
   findings: readonly WorstUnseenFailure[],
   { method, designs }: Pick<UnseenFailureFigures, "method" | "designs">,

@@ -16,9 +16,9 @@ export function isSloWithinPlausibleRange(
   if (measure !== "downtime" || reached === undefined || range === undefined) return false;
   const counted = 1 - reached.estimate;
   // Converts an overall availability into the unavailability that the SLO counts. If the SLO excludes
-  // maintenance, that downtime is subtracted, because it does not depend on assumed values. If the SLO
-  // applies only in certain hours, the unavailability is scaled, because the SLO counts a share of every
-  // cause.
+  // maintenance, a fixed amount is subtracted, because maintenance downtime does not depend on assumed
+  // values. If the SLO applies only in certain hours, the unavailability is scaled instead, because such an
+  // SLO counts a share of the downtime from every cause.
   const countedAt = (availability: number): number =>
     budget?.hours === undefined
       ? counted + range.estimate - availability

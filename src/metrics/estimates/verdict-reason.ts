@@ -73,9 +73,9 @@ function adviceFor(needed: number | undefined): string {
 }
 
 /**
- * Returns the number of replications needed for a verdict if all replications so far gave the same value and
- * that value meets the SLO. The distance of the confidence bound from that value is then inversely
- * proportional to the number of replications.
+ * Returns the number of replications needed for a verdict on an SLO. It applies only if all replications so
+ * far gave the same value and that value meets the SLO. The distance from that value to its confidence bound
+ * is then inversely proportional to the number of replications. Returns undefined in other cases.
  */
 function neededForBound({ reached, limit }: SloWithVerdict): number | undefined {
   if (reached === undefined || !(reached.estimate === 1 || hasQualifier(reached, "unvarying")))

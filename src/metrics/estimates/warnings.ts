@@ -22,13 +22,13 @@ import { identicalServiceSets } from "./sets.ts";
 /** The minimum number of replications with outages for a reliable estimate. */
 const REPLICATIONS_WITH_OUTAGES_MIN = 10;
 /**
- * If fewer replications than this account for half of all downtime, the run warns that a few long outages
- * dominate the estimate. In a short run, the limit is lowered to a third of the replications.
+ * The run warns that a few long outages dominate the estimate if half of all downtime comes from fewer than
+ * this many replications. In a short run, this limit is lowered to a third of the replications.
  */
 const HALF_OF_DOWNTIME_IN = 10;
 /**
- * The largest share of a service's downtime that the outages after a single forced failure may make up.
- * Beyond this share, a run with importance sampling warns.
+ * A run with importance sampling warns if the outages after a single forced failure make up at least this
+ * share of a service's downtime.
  */
 const LARGEST_SHARE_MAX = 0.05;
 /**

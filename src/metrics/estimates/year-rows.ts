@@ -35,8 +35,8 @@ function quantilePoints(years: PeriodDowntimeEstimators): YearPoint[] {
   const withoutOutage = years.upTo(0)?.estimate ?? 0;
   const points = QUANTILES.flatMap((quantile) => {
     const mark = MARKS.get(quantile) ?? null;
-    // Skip unmarked quantiles that fall among the years without an outage, because the "no outage" row covers
-    // them.
+    // Skip a quantile that falls among the years without an outage, because the "no outage" row covers it.
+    // Quantiles with a label in `MARKS` are not skipped.
     const downtime_s = mark === null && quantile <= withoutOutage ? undefined : years.quantileAt(quantile);
     return downtime_s === undefined ? [] : { quantile, downtime_s, mark };
   });
@@ -44,8 +44,8 @@ function quantilePoints(years: PeriodDowntimeEstimators): YearPoint[] {
 }
 
 /**
- * Returns the point of the distribution that marks the service's smallest annual error budget, among the SLOs
- * that count all downtime. The result is empty if there is no such SLO.
+ * Returns the point on the distribution of annual downtime that marks the service's smallest annual error
+ * budget. Only SLOs that count all downtime are considered. The result is empty if there is no such SLO.
  */
 function budgetPoints(
   service: ServiceObjectives,

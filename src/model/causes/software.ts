@@ -14,8 +14,8 @@ export interface SoftwareExposure {
    */
   readonly critical: readonly string[];
   /**
-   * The software faults of the service's redundant components, whose loss alone does not take the service
-   * down.
+   * The software faults of the service's redundant components. The loss of one such component does not take
+   * the service down.
    */
   readonly redundant: readonly SoftwareFault[];
   /**
@@ -28,7 +28,7 @@ export interface SoftwareExposure {
 interface SoftwareFault {
   /** The name of the root cause or of the rollout. */
   readonly name: string;
-  /** The behavior of the fault as text, without any names. */
+  /** The fault's settings as text, without any names, so that faults can be compared by their behavior. */
   readonly description: string;
 }
 

@@ -10,12 +10,12 @@
  */
 export const HARMLESS_OUTAGE_MAX = 5;
 
-/** The shortest outage that a report includes in a blast radius. */
+/** The shortest outage that a report includes in a blast radius, in seconds. */
 export const BLAST_RADIUS_OUTAGE_MIN = 10;
 
 /**
- * The longest outages of a VM and of a service that `whatif` accepts while a datastore waits for a lost
- * replica to time out, in seconds. A running VM survives a pause up to the default disk timeout of Linux,
+ * The longest outages, in seconds, that `whatif` accepts for a VM and for a service while a datastore waits
+ * for a lost replica to time out. A running VM survives a pause up to the default disk timeout of Linux,
  * whereas the clients of a service give up sooner.
  */
 export const STORAGE_PAUSE_MAX = { vm: 30, service: 10 };

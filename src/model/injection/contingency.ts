@@ -125,8 +125,8 @@ function isRandom(failure: { readonly chance: number } | undefined): boolean {
 }
 
 /**
- * The highest probabilities in a model that a restart or a cold start fails. A contingency analysis does not
- * simulate such failures.
+ * The highest probability in a model that a restart fails, and the highest that a cold start fails. A
+ * contingency analysis does not simulate such failures.
  */
 export interface FailedStartChances {
   readonly restart: number;
@@ -143,9 +143,9 @@ export function failedStartChances({ groups, processes }: Model): FailedStartCha
 }
 
 /**
- * Returns whether a common-cause failure (one event that fails other components) hits a generator or battery
- * at random. The analysis removes these from the model, because it tests standby power explicitly, by failing
- * it after another component.
+ * Returns whether a common cause fails a generator or battery at random. The analysis removes such common
+ * causes from the model, because it tests standby power explicitly: it fails the generator or battery after
+ * another component.
  */
 function isRandomStandbyFailure(
   { processes, domains }: Model,

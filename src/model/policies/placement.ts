@@ -7,7 +7,10 @@ export interface PlacementPolicy {
    * satisfied soft placement rules, each scaled to 0..1.
    */
   readonly strategy: "most-free" | "weighers";
-  /** Whether "most-free" counts the CPU that instances demand at their daily peak, instead of their vCPUs. */
+  /**
+   * Whether the strategy "most-free" counts each instance's CPU demand at its daily peak, instead of its
+   * number of vCPUs.
+   */
   readonly countsDemand?: boolean;
   /** Whether a host must have at least as many CPU threads as an instance has vCPUs. */
   readonly needsHostThreads?: boolean;

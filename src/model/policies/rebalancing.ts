@@ -21,7 +21,9 @@ export interface RebalancingPolicy {
    * - "above-mean": one host's load minus the mean load.
    */
   readonly deviation: number;
-  /** The share by which a move of the "relative-deviation" strategy must lower the imbalance. */
+  /**
+   * The minimum fraction by which a move must lower the imbalance under the "relative-deviation" strategy.
+   */
   readonly margin: number;
   /** The load above which the "overload" and "low-utilization" strategies move instances off a host. */
   readonly above: number;

@@ -1,6 +1,6 @@
 /**
- * Lists, for each component, the k-of-n requirements (of hosts, failure domains, datastores, quorums and
- * services) that the component helps to satisfy.
+ * Lists, for each component, the k-of-n requirements that it helps to satisfy. These requirements belong to
+ * hosts, failure domains, datastores, quorums and services.
  */
 import { NONE } from "../../kernel/none.ts";
 import { componentOfStorageSide } from "../arbitration.ts";

@@ -36,7 +36,7 @@ export function withUniformFailureRates(model: Model): Model {
 
 /**
  * Returns whether a failure occurs at a random time. A failure at a fixed age occurs in every replication or
- * in none, so it belongs to the structure.
+ * in none, so it counts as part of the model's structure.
  */
 function isRandom(lifetime: Distribution, aged?: Distribution): boolean {
   return !isNever(lifetime) && (lifetime.kind !== FIXED || aged !== undefined);

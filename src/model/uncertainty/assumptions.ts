@@ -47,7 +47,10 @@ export interface AssumedRecovery {
   readonly turnedOffBy: string;
 }
 
-/** How the time that a service with data waits for responders scales with assumptions. */
+/**
+ * For a service with data, describes how the time spent waiting for responders scales with the assumed
+ * values.
+ */
 export interface ServiceDataScalings {
   /** The component number of the service. */
   readonly part: number;
@@ -64,7 +67,7 @@ export interface ServiceDataScalings {
  */
 export type AssumptionScalingIndex = number;
 
-/** How the incidents of one failure mode scale with assumptions. */
+/** How the assumed values scale the incidents of one failure mode. */
 export interface FailureScalings {
   /** The cause of the incidents, as an index into `Model.causes`. */
   readonly cause: number;
@@ -103,7 +106,9 @@ export interface CascadeScalings {
   readonly failure: FailureScalings;
 }
 
-/** How the recovery of one group's instances from the loss of their host scales with assumptions. */
+/**
+ * Describes how the assumed values affect the recovery of one group's instances after the loss of their host.
+ */
 export interface RecoveryScalings {
   /** Who restarts an instance on another host. */
   readonly by: "automatic" | "operator" | "nobody";

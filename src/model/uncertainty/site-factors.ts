@@ -8,7 +8,10 @@ import type { Model } from "../model.ts";
 export interface SiteFactors<Factor = number> {
   /** Multiplies the rates of spontaneous failures, and the chances that a change fails. */
   readonly rates: Factor;
-  /** Multiplies the times in which people notice, respond and repair. Automatic recovery keeps its times. */
+  /**
+   * The multiplier on the times that people take to notice a failure, respond and repair. It does not apply
+   * to automatic recovery.
+   */
   readonly times: Factor;
 }
 

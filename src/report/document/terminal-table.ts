@@ -140,8 +140,8 @@ function split([first, ...others]: readonly Measured[], width: number): Measured
 
 /**
  * Returns the width of each column. Columns start at their narrowest. They are widened first to unwrap their
- * cells and then to unwrap their headings, starting with the column that needs the least. Columns that still
- * wrap share any width left.
+ * cells and then to unwrap their headings. In each step, the column that needs the least extra width goes
+ * first. Columns that still wrap share any width left.
  */
 function fittedWidths(columns: readonly Measured[], width: number): number[] {
   const widths = columns.map((column) => column.widths.wrappedCells);

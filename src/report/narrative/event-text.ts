@@ -204,7 +204,7 @@ function isImplied({ event, part, at, duration }: ReplayedEvent, now: Instant): 
   }
 }
 
-/** Chooses the wording of `event`, which depends on the other events at the same instant. */
+/** Chooses the wording of `event`. The wording depends on the other events at the same instant. */
 function withPhrase(event: ReplayedEvent, now: Instant): PhrasedEvent {
   const kind = kindOf(event, now);
   return { phrase: TIMELINE_PHRASES[kind], kind, note: noteOf(event, now), event };
@@ -352,7 +352,10 @@ function pluralSentence(phrased: readonly PhrasedEvent[], lost: number): string 
   return `${count} ${what}${names === "" ? "" : ` (${names})`}`;
 }
 
-/** Lists the affected components. Instances that were already named are repeated only if there are few. */
+/**
+ * Lists the affected components. If the event concerns instances that an earlier event has already named,
+ * their names are repeated only if there are few.
+ */
 function namesOfMany({ phrase, kind }: PhrasedEvent, events: readonly ReplayedEvent[]): string {
   const names = namesOf(events);
   const isFirst = phrase.noun !== "instances" || FIRST_MENTIONS.includes(kind);

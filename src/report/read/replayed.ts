@@ -17,8 +17,8 @@ import type { NarrativeLine, ReportDataFromReplay, RunReportData } from "./run-d
 type CompiledRun = ReturnType<typeof readStoredRunReusingModel>;
 
 /**
- * Takes a snapshot of the topology and reads the worst outage's timeline. If no timeline is stored, it
- * simulates one, and uses that only if it reproduces the stored outage.
+ * Takes a snapshot of the topology and reads the worst outage's timeline. If no timeline is stored, the
+ * function simulates one. The simulated timeline is used only if it reproduces the stored outage.
  */
 export async function replayForReport(run: RunReportData): Promise<ReportDataFromReplay> {
   const compiled = compiledRun(run);

@@ -81,9 +81,9 @@ function neededBy(
       const key = `${domain} ${isRedundant}`;
       if (seen.has(key)) continue;
       seen.add(key);
-      // Also collect this domain's own dependencies, unless the domain is drawn as a box and is either
-      // storage (`isBelow`) or redundant. In that case, the dependencies are collected for the hosts inside
-      // that box.
+      // Also collect this domain's own dependencies. The exception is a domain that is drawn as a box and is
+      // either storage (`isBelow`) or redundant. The dependencies of such a domain are collected for the
+      // hosts inside its box instead.
       if (!boxes.has(domain) || !(isBelow || isRedundant))
         for (const further of domains[domain].requirements) visit(further, needed);
     }

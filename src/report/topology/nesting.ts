@@ -112,7 +112,9 @@ function encloseRoots(model: Model, parentOfDomain: number[], domainOfHost: read
   }
 }
 
-/** Returns, for each domain, the domains that all of its hosts need in order to run. */
+/**
+ * Maps each domain that is drawn as a box to the domains that every host in that box needs in order to run.
+ */
 function neededByAll(
   { hosts }: Model,
   parentOfDomain: readonly number[],

@@ -44,7 +44,10 @@ export interface TopologyLayout {
   readonly parentOfDomain: readonly number[];
 }
 
-/** Up to `ROWS_MAX` physical hosts are drawn as rows, and up to `TILES_MAX` as uncollapsed tiles. */
+/**
+ * The maximum number of physical hosts that are drawn as rows. More hosts are drawn as tiles, which are
+ * collapsed if there are more than `TILES_MAX` hosts.
+ */
 const ROWS_MAX = 60;
 const TILES_MAX = 400;
 

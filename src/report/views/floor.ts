@@ -20,8 +20,8 @@ import { type Blocks, type Cell, withExactCells } from "../document/document.ts"
 const ABOVE_FLOOR = `> ${Math.floor(1e8 * (1 - ANNUAL_DOWNTIME_FLOOR / YEAR)) / 1e6} %`;
 
 /**
- * Applies the floor to a downtime per year, or to a change in it. Returns a bound such as `< 1 s` if the
- * value is below the floor and `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
+ * Formats a downtime per year, or a change in it. Returns a bound such as `< 1 s` if the value is below
+ * `ANNUAL_DOWNTIME_FLOOR` and `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
  */
 export function downtimeCellOrUnderOneSecond(
   { estimate, lower, upper }: Estimate,
@@ -65,8 +65,8 @@ export function flooredDowntimeRange(range: Estimate, keepsDigits: boolean): Cel
 }
 
 /**
- * Applies the floor to an availability. Hides the digits if the corresponding downtime is below the floor and
- * `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
+ * Formats an availability, but hides its digits if the corresponding downtime is below
+ * `ANNUAL_DOWNTIME_FLOOR` and `keepsDigits` is false. Otherwise returns `exact`, the fully formatted cell.
  */
 export function flooredAvailability(
   availability: Estimate,
@@ -78,8 +78,8 @@ export function flooredAvailability(
   if (keepsDigits || !isBelow) return exact;
   if ((1 - lower) * YEAR < ANNUAL_DOWNTIME_FLOOR || exact.interval === "")
     return { estimate: ABOVE_FLOOR, interval: "", exact };
-  // The confidence interval extends below the availability in `ABOVE_FLOOR`, which reads as a lower bound.
-  // Show "nearly 100 %" instead.
+  // The text `ABOVE_FLOOR` reads as a lower bound, but the confidence interval extends below the availability
+  // that it states. Show "nearly 100 %" instead.
   const { interval } = formatAvailability({ estimate: 1, lower, upper: 1 });
   return { estimate: "nearly 100 %", interval, exact };
 }
@@ -94,7 +94,7 @@ export function flooredNines({ estimate, lower }: Estimate, exact: Cell): Cell {
   return isAbove ? { estimate: `> ${Math.floor(100 * most) / 100}`, interval: "", exact } : exact;
 }
 
-/** Returns whether an SLO of the service allows less downtime than the floor. */
+/** Returns whether an SLO of the service allows less downtime per year than `ANNUAL_DOWNTIME_FLOOR`. */
 export function hasSloBelowDowntimeFloor({ thresholds }: Pick<ServiceEstimates, "thresholds">): boolean {
   return thresholds.some(({ availability }) => isBelowDowntimeFloor(availability));
 }
@@ -104,7 +104,10 @@ export function isBelowDowntimeFloor(availability: number | undefined): boolean 
   return availability !== undefined && (1 - availability) * YEAR < ANNUAL_DOWNTIME_FLOOR;
 }
 
-/** Restores the digits that the downtime floor hides, if the user passed `--full` or `--precision`. */
+/**
+ * Restores the digits that are hidden for downtime below `ANNUAL_DOWNTIME_FLOOR`, if the user passed `--full`
+ * or `--precision`.
+ */
 export function withExactCellsIfRequested(blocks: Blocks, runs: readonly Result[], isFull = false): Blocks {
   return isFull || runs.some(({ run }) => hasExplicitPrecision(run)) ? withExactCells(blocks) : blocks;
 }

@@ -20,8 +20,8 @@ export interface WarningOccurrence {
  */
 const SEPARATE_MAX = 3;
 /**
- * The maximum number of components that a merged warning names for the similar warnings, after it quotes one
- * warning in full.
+ * A merged warning quotes one warning in full, and then names the components of the similar warnings. This is
+ * the maximum number of those names.
  */
 const PARTS_MAX = 3;
 
@@ -65,7 +65,7 @@ function bySubject(similar: WarningOccurrence[]): WarningOccurrence[][] {
 
 /** A warning of one or several scenarios. */
 export interface MergedWarning {
-  /** The formatted list of scenarios that have exactly the warning quoted at the start of `text`. */
+  /** The formatted list of the scenarios whose warning is identical to the one that `text` begins with. */
   readonly scope: string;
   readonly text: string;
 }

@@ -22,8 +22,8 @@ export interface HasMetrics {
 }
 
 /**
- * Applies the downtime floor to the formatted cell `exact` if the metric `name` is an availability, a
- * downtime or a number of nines.
+ * Applies the display floor of one second of downtime per year to the formatted cell `exact`. The floor
+ * applies only if the metric `name` is an availability, a downtime or a number of nines.
  */
 function floored(name: string, value: Interval, exact: Cell, { thresholds = [] }: HasMetrics): Cell {
   if (hasSloBelowDowntimeFloor({ thresholds })) return exact;

@@ -187,8 +187,9 @@ function peopleCell(row: DisasterRecoveryRow): string | undefined {
 }
 
 /**
- * Returns a sentence for each RTO and RPO that is exceeded in any replication. For each simulated loss, the
- * sentence names the first disaster case that exceeds the limit.
+ * Returns a sentence for each RTO and RPO that is exceeded in any replication. The loss of a component can be
+ * simulated in several cases, such as "down" or "destroyed". For each loss, the sentence names only the first
+ * case that exceeds the limit.
  */
 function breachesIn({ rows, services }: DisasterRecoveryTable, duration: number): string[] {
   const rowsOf = new Map(groupByKey(rows, ({ service }) => service));

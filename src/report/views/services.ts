@@ -40,13 +40,12 @@ const ROLES = ["entry", undefined, "internal"];
 export const SERVICES_ON_SCREEN = 4;
 
 /**
- * Returns at most `most` services in display order:
- * 1. Services with an SLO, those that miss it first.
+ * Returns at most `most` services. A set of identical services is represented by its worst member. The
+ * display order is:
+ * 1. Services with an SLO, starting with those that miss it.
  * 2. Entry points.
- * 3. The rest, by descending downtime.
- * In a scenario without roles, services without an SLO keep their original order. They are still sorted by
- * downtime if no service has an SLO and there are too many for one screen. A set of identical services is
- * represented by its worst member.
+ * 3. The rest, by descending downtime. In a scenario without roles, they keep their original order instead,
+ *    unless no service has an SLO and there are too many for one screen.
  */
 export function servicesInDisplayOrder({ services, sets, run }: Result, most = Infinity): ServiceResult[] {
   const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));

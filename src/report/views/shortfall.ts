@@ -37,7 +37,7 @@ export interface PrecisionShortfall {
   readonly unseen: number;
   /** The total number of replications that the most demanding service needs, if that is known. */
   readonly replications?: number;
-  /** The replications to add, as a multiple of the finished ones. */
+  /** The number of additional replications needed, divided by the number already finished. */
   readonly effort?: number;
   /**
    * The expected wall time of the additional replications, in seconds, if this command measured its
@@ -49,8 +49,8 @@ export interface PrecisionShortfall {
 
 const WITHOUT_SLO: WarningCode = "imprecise-without-slo";
 /**
- * The codes of warnings that a run hit its limit before reaching the target precision. They concern only the
- * services that determine the number of replications.
+ * The codes of the warnings that are raised when a run hits its limit before it reaches the target precision.
+ * These warnings concern only the services that determine the number of replications.
  */
 const AT_LIMIT: readonly WarningCode[] = ["precision-not-reached", "default-limit-reached"];
 const ANY: readonly WarningCode[] = [...AT_LIMIT, WITHOUT_SLO];
@@ -153,9 +153,9 @@ function remedyText(
 
 /**
  * Returns the `resume` options that reach the target precision. `--precision` adjusts the number of
- * replications as it runs, but it targets the total downtime of every service and stops at a maximum. If
- * either limitation matters, `--replications` is used instead, except in a batch, whose scenarios need
- * different numbers.
+ * replications during the run, but it targets the total downtime of every service and stops at a maximum
+ * number of replications. If either limitation matters, the options use `--replications` instead. A batch
+ * always gets `--precision`, because its scenarios need different numbers of replications.
  */
 function resumeOptions(
   runs: readonly Result[],

@@ -48,8 +48,8 @@ export const AT_ASSUMED_RATES_SUFFIX = " at the assumed rates";
 export const CHART_TONE_BY_VERDICT = { met: "good", missed: "bad", undecided: "undecided" } as const;
 
 /**
- * Returns an SLO's target in a few words, or undefined if the SLO sets the share of windows or years that
- * must comply.
+ * Returns an SLO's target in a few words. Returns undefined for an SLO that must be met in a given share of
+ * windows or years.
  */
 export function shortSloTargetText({
   measure,
@@ -184,8 +184,8 @@ export function metSloLine(services: readonly ServiceEstimates[]): TextLine | un
 }
 
 /**
- * Returns a sentence for each windowed SLO, RTO and RPO that is met, because the verdict alone would hide how
- * often it is breached.
+ * Returns a sentence for each windowed SLO, RTO and RPO whose verdict is "met". The sentence says how often
+ * the objective is breached, which the verdict alone would hide.
  */
 export function metSloBreachFrequencyLines(
   services: readonly ServiceEstimates[],
@@ -311,9 +311,9 @@ function breachClause({ estimates, measure, budget = {} }: SloWithVerdict): stri
   const [window, year] = [estimates?.windowBreach, estimates?.yearBreach].map(breachChanceCell);
   if (window === undefined)
     return `the chance of a breach is unknown without a whole ${formatSloWindow(budget)}`;
-  // The verdict already states the share that the SLO limits. So omit the chance per year if the SLO limits
-  // breached years. Omit the chance per window if it limits breached windows and the chance per year is
-  // known.
+  // The verdict already states the share that the SLO limits, so do not repeat it. If the SLO limits breached
+  // years, omit the chance per year. If the SLO limits breached windows, omit the chance per window, provided
+  // that the chance per year is known.
   const chances = [
     ...(measure === "windows" && year ? [] : [`${joinEstimateAndInterval(window)} per window`]),
     ...(measure === "years" || !year ? [] : [`${joinEstimateAndInterval(year)} in a year`]),

@@ -72,8 +72,8 @@ export function isAssumedRecoveryWarning({ code }: Warning): boolean {
 }
 
 /**
- * Returns warnings that say that the downtime of the `shown` services depends on an assumed recovery: one
- * line for restores and one for restarts. A management plane is included only if it has an SLO.
+ * Returns at most two warning lines, one for restores and one for restarts. Each says that the downtime of
+ * services in `shown` depends on an assumed recovery. A management plane is included only if it has an SLO.
  */
 export function assumedRecoveryLines(runs: readonly Result[], shown?: readonly string[]): TextLine[] {
   const withSlo = new Set(runs.flatMap(({ run }) => run.objectives.map(({ service }) => service)));

@@ -1,4 +1,7 @@
-/** The checks behind an answer of `whatif`: a footer in the terminal, and a table in a change ticket. */
+/**
+ * Lists the checks on which an answer of `whatif` is based. They appear as a footer in the terminal, and as a
+ * table in a change ticket.
+ */
 import type { WhatIfAnswer, WhatIfCheck } from "../../analysis/whatif/answer.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { joined } from "../../text/format/joined.ts";
@@ -36,8 +39,8 @@ export function whatifChecksView(
 }
 
 /**
- * Names the checks that were skipped for lack of input, in table order. Those that do not fit
- * `MISSING_LENGTH_MAX` characters are only counted.
+ * Names the checks that were skipped for lack of input, in the order of `checks`. If the sentence would
+ * exceed `MISSING_LENGTH_MAX` characters, the last checks are counted instead of named.
  */
 function missingInputsText(checks: readonly WhatIfCheck[]): string {
   const missing = checks.filter(({ result }) => result === "no input");

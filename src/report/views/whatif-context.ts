@@ -1,4 +1,7 @@
-/** Formats single findings of `whatif`, and the lines on the options and the age of the export. */
+/**
+ * Formats individual findings of `whatif`, the suggested next steps, and caveats such as the age of the
+ * export.
+ */
 import {
   isUnsafeFinding,
   type WhatIfAcceptance,

@@ -156,8 +156,9 @@ function readBlock(
   );
   if (!isValid) throw damagedCheckpointError(block.path);
   const batches = tables.map((table, i) => rowsOfReplicationRange(stored[i], table, from, to));
-  // A checkpoint stores only the total event count of its replications. Divide it evenly among them in whole
-  // numbers, so that the counts of any split add up to that total.
+  // A checkpoint stores only the total event count of its replications. Divide that total evenly among the
+  // replications, in whole numbers, so that the counts still add up to it however the replications are split
+  // into ranges.
   const eventsBefore = (end: number) =>
     Math.floor((block.events * (end - block.from)) / (block.to - block.from));
   return { from, to, batches, events: eventsBefore(to) - eventsBefore(from), pilotStatistics: [], busy: 0 };

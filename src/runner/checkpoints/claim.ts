@@ -34,8 +34,8 @@ export class WorkClaim {
 
   /**
    * Takes the claim unless another live process holds it, and returns whether it succeeded. After success,
-   * the caller must call `release`. `now` is this process's own clock in milliseconds, so the hosts' clocks
-   * need not agree.
+   * the caller must call `release`. `now` is the time on this process's own clock, in milliseconds. No other
+   * clock is used, so the clocks of different machines need not agree.
    */
   tryTake(now: number = performance.now()): boolean {
     const latest = Math.max(0, ...this.#numbers());
@@ -57,7 +57,10 @@ export class WorkClaim {
     return true;
   }
 
-  /** Removes this process's claim, if it holds one, and the abandoned claims before it. */
+  /**
+   * Removes this process's claim file, and the abandoned claim files with lower numbers. Does nothing if this
+   * process holds no claim.
+   */
   release(): void {
     if (this.#held === undefined) return;
     clearInterval(this.#held.timer);

@@ -13,7 +13,7 @@ export function defaultWorkerCount(cores = availableParallelism(), root = "/"): 
     try {
       return readFileSync(join(root, path), "utf8");
     } catch {
-      // A system without control groups, or one that hides them, sets no known limit.
+      // If the system has no control groups or hides them, no CPU quota is known.
       return "";
     }
   };

@@ -22,8 +22,9 @@ export class OutagePrescanCache {
   readonly #durationRatio: number | undefined;
 
   /**
-   * With `durationRatio`, designs also share a prescan if their durations differ by less than that factor.
-   * The result then depends on the order of the designs, so only a sweep may set it.
+   * If `durationRatio` is given, designs also share a prescan when their mean durations differ by less than
+   * that factor. The result then depends on the order of the designs, so only a sweep may set
+   * `durationRatio`.
    */
   constructor(durationRatio?: number) {
     this.#durationRatio = durationRatio;

@@ -28,7 +28,7 @@ export interface Progress {
   readonly expected?: number;
   /** Estimates the share of the whole command that is done, across its phases and designs. */
   readonly overall?: () => number;
-  /** Returns the provisional result as short lines, or none if there is none yet. */
+  /** Returns the provisional result as short lines, or an empty list if there is no result yet. */
   readonly provisional?: () => readonly string[];
 }
 

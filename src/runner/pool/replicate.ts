@@ -11,7 +11,8 @@ import { BatchSizer } from "./batch-size.ts";
 import { runConcurrentlyInOrder } from "./in-order.ts";
 
 /**
- * The number of undelivered tasks per worker. One is running, and the others keep the worker from going idle.
+ * The number of tasks per worker whose results have not been delivered yet. One task is running, and the
+ * others keep the worker from going idle.
  */
 const TASKS_PER_WORKER = 4;
 

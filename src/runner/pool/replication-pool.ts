@@ -110,8 +110,8 @@ export class ReplicationPool extends WorkerPool<
 }
 
 /**
- * Runs the outage prescan for a model that has no importance sampling `plan`. Returns an empty list if there
- * is a plan or the run is interrupted.
+ * Runs the outage prescan, which finds the outages that the model's failures can cause. Returns an empty list
+ * if the model has an importance sampling `plan` or the run is interrupted.
  */
 export async function prescanIfPlainMonteCarlo(
   runner: Pick<PooledRunner, "prescan">,

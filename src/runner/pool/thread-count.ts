@@ -16,9 +16,9 @@ import type { Model } from "../../model/model.ts";
 export const WORK_PER_THREAD = 2_000_000;
 
 /**
- * The number of instances that adds one unit to the cost of each event (measured with 1,000 pods). In events
- * of a small model:
- * cost = 1 + instances in the cluster / INSTANCES_PER_COST_UNIT
+ * Each event takes longer in a large cluster. This many instances add the cost of one event of a small model
+ * (measured with 1,000 pods). In that unit, one event costs:
+ * 1 + instances in the cluster / INSTANCES_PER_COST_UNIT
  */
 const INSTANCES_PER_COST_UNIT = 300;
 
@@ -76,8 +76,8 @@ export class ThreadCountEstimator {
   /** Returns the total number of threads worth running, given the work still to do, including `task`. */
   wantedFor(task: ReplicationTaskWithModelIndex): number {
     const { first, count } = task.range ?? { first: task.from, count: task.to - task.from };
-    // Also count the work that follows this range: the remaining models or, during a pilot, one run for every
-    // model.
+    // Also count the work that follows this range. During a pilot, that is the main run of every model.
+    // Otherwise it is the same number of replications for each remaining model.
     const later = task.isTuning
       ? RUN_COST_SHARE * REPLICATIONS_MIN * this.#models.length
       : count * (this.#models.length - 1 - task.model);

@@ -81,14 +81,14 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   }
 
   /**
-   * Runs `task` on a thread. An error loses its class when sent between threads. So if the task throws, this
-   * method creates an error of the right class and throws that. `ports` are the task's message ports, typed
-   * loosely because the library's declarations must compile without those of Node.
+   * Runs `task` on a worker thread and transfers `ports` to it. If the task throws, the error is rebuilt with
+   * the right class, because errors lose their class between threads. `ports` is `object[]` rather than
+   * `MessagePort[]` so that quorate's .d.ts files compile without @types/node.
    */
   async run(task: Task, ports?: readonly object[]): Promise<Value> {
     this.checkOpen();
     const { options } = this.#piscina;
-    // piscina reads this limit whenever a task has to wait.
+    // The pool library, piscina, reads `maxThreads` whenever a task has to wait.
     options.maxThreads = Math.max(options.maxThreads, Math.min(this.workers, this.threadsWanted(task)));
     TASKS.publish({ task });
     const result = await this.#piscina

@@ -1,4 +1,7 @@
-/** Finds the blocked drains and long waits of rollouts in a timeline, which a replay shows by default. */
+/**
+ * Searches a timeline for the blocked drains and long waits of rollouts. A replay shows these delays by
+ * default.
+ */
 import type { TimelineColumns } from "../../engine/timeline/names.ts";
 import { TIMELINE_EVENTS } from "../../engine/timeline/table.ts";
 

@@ -21,8 +21,8 @@ export { type SamplePath, samplePathEndTime } from "../../../workers/sample-path
 type SampledRun = Pick<StoredRun, "model" | "seed" | "plan">;
 
 /**
- * Returns the request to replay one replication of a run, or its branch number `branch`, using the uncertain
- * parameter values drawn for that replication.
+ * Returns the request to replay one replication of a run or, if `branch` is given, that branch of the
+ * replication. The replay uses the values of the uncertain parameters that were drawn for the replication.
  */
 export function samplePathRequest(
   { model, seed, plan }: SampledRun,

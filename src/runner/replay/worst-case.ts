@@ -1,5 +1,6 @@
 /**
- * Replays the worst sample path of a run for one service and collects the events around its longest outage.
+ * Replays a run's worst case for one service, and collects the events around that service's longest outage.
+ * The worst case is the worst replication or, under importance sampling, the worst outage.
  */
 
 import {
@@ -32,7 +33,8 @@ const EVENTS_MAX = 50_000;
  */
 const CONTRIBUTING_MAX = 20;
 /**
- * How long after the end of an outage its events are still collected, as a fraction of the outage's duration.
+ * The time after the end of an outage for which events are still collected, as a fraction of the outage's
+ * duration.
  */
 const AFTERMATH_FRACTION = 0.1;
 
@@ -55,7 +57,10 @@ export interface WorstSamplePath extends SamplePath {
    * shortly after the outage ends.
    */
   readonly events: readonly ReplayedEvent[];
-  /** The time in seconds from which events are missing because there were more than `EVENTS_MAX`. */
+  /**
+   * The time in seconds at which `events` was cut off because it reached `EVENTS_MAX` entries, or undefined
+   * if it was not cut off.
+   */
   readonly cutAt: number | undefined;
 }
 

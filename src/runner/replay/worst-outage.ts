@@ -20,9 +20,9 @@ import type { StoredRun } from "../stored/stored-run.ts";
  */
 const RETURN_PERIOD = 1000 * YEAR;
 /**
- * The outage reported as the worst must be among the longest tenth (1 / this value) of a service's outages.
- * Without this limit, a service that fails only about once per return period (1,000 years) would report a
- * typical outage as its worst.
+ * The outage reported as the worst must be among the longest 1 / `OUTAGES_LEAST` of a service's outages.
+ * Without this limit, a typical outage would be reported as the worst for a service that fails only about
+ * once per `RETURN_PERIOD` (1,000 years).
  */
 const OUTAGES_LEAST = 10;
 
@@ -75,8 +75,8 @@ export type RunWithOutages = SampledRun &
   ((StoredRunSource & Pick<StoredRun, "lacksOutages">) | { readonly lacksOutages: true });
 
 /**
- * The event budget for recovering the outages of a run that stored none. Its first replications are simulated
- * again until they have used this many events.
+ * The event budget for reproducing the outages of a run that did not store them. The run's first replications
+ * are simulated again until they have used this many events.
  */
 const REPEATED_EVENTS = 1_000_000;
 

@@ -80,8 +80,8 @@ function mirrorProblem(
 
 /**
  * Models the single storage array `array` as a mirror with one side, if an inter-site link separates the
- * array from any host of the cluster. During a partition, its volumes are then available only on the array's
- * side. Returns undefined if no link separates the array from a host.
+ * array from any host of the cluster. During a partition, the array's volumes are then available only on its
+ * side of the link. Returns undefined if no link separates the array from a host.
  */
 export function compileRemoteArray(
   compilation: Compilation,
@@ -111,9 +111,9 @@ export function compileRemoteArray(
 }
 
 /**
- * Returns the arbitration rules of a replicated datastore, or undefined if it has neither monitors nor two
- * sides and a witness. `holders` are the hosts that store its replicas, which are kept in different domains
- * of the kind `apart`.
+ * Returns the arbitration rules of a replicated datastore. The datastore needs either monitors, or a witness
+ * and replicas in exactly two places. Otherwise the result is undefined. `holders` are the hosts that store
+ * the replicas. `apart` is the kind of domain across which the replicas are spread.
  */
 export function datastoreArbitrationOf(
   compilation: Compilation,
@@ -157,8 +157,8 @@ export function datastoreArbitrationOf(
 }
 
 /**
- * Returns the monitors that the scenario names. If `monitors` is a number, it instead chooses that many of
- * the `holders` hosts, spread as evenly as possible across locations.
+ * Returns the monitors that the scenario names. If `monitors` is a number, it instead chooses that many hosts
+ * from `holders`, spread as evenly as possible across locations.
  */
 function monitorsOf(
   compilation: Compilation,

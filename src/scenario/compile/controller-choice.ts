@@ -87,9 +87,9 @@ function candidatesOf(
 }
 
 /**
- * Sorts hosts by name, or nested hosts by their VM, and moves `count` evenly spaced hosts to the front.
- * Scripts written for earlier releases expect those hosts to be the controllers of a cluster of identical
- * hosts.
+ * Sorts `members` by host name, or by backing VM if they are nested hosts. Then moves `count` evenly spaced
+ * hosts to the front. In a cluster of identical hosts, scripts written for earlier releases expect these
+ * hosts to be the controllers.
  */
 function withEvenlySpacedFirst({ hosts }: Compilation, members: readonly number[], count: number): number[] {
   const sorted = members.toSorted((a, b) => {

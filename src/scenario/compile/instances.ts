@@ -114,7 +114,8 @@ export function addInstances(
  * model stores them with the instance group.
  *
  * How long a guest crash lasts depends on `resetsAfter`, the delay before the platform resets the guest. That
- * delay is omitted if the group sets `recovery`, because that key turns automatic recovery off.
+ * delay is omitted if the group sets `recovery`, because that key turns automatic recovery off. It is also
+ * omitted if the group's `runStrategy` is Manual or Once.
  */
 function addFailures(
   compilation: Compilation,
@@ -376,9 +377,9 @@ export function addRealVms({ scenario, names, instances }: Compilation): void {
 }
 
 /**
- * Sets the initial host of each real VM that a service refers to. That is the VM's host in the export, if its
- * cluster still has that host. If the scenario has a script, all VMs get their real hosts, because a script
- * fails particular hosts.
+ * Starts each real VM that a service refers to on the host that the export shows for it, if its cluster still
+ * has that host. If the scenario has a script, this applies to all real VMs, because a script fails
+ * particular hosts.
  */
 export function placeVmsOnRealHosts({ scenario, names, instances, groups, clusters }: Compilation): void {
   const hasScript = (scenario.script?.lines.length ?? 0) > 0;

@@ -19,8 +19,8 @@ export interface HostOrDomainMember {
 
 /**
  * Expands a group of `count` hosts or domains into its members. `nameOf` names a member by its number,
- * counted from 1. If `places` gives a count or a list of names for each location (such as a rack), those
- * override `count`, and listed names override `nameOf`.
+ * counted from 1. `places` can give a count or a list of names for each location, such as a rack. In that
+ * case `count` is ignored, and `nameOf` is used only for the locations that have a count.
  */
 export function expandHostOrDomainGroup(
   count: number,

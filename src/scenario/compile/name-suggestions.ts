@@ -32,8 +32,8 @@ export interface NameSuggestionCandidates {
    */
   membersOf(name: string): readonly string[];
   /**
-   * Returns whether `names` together would be a valid value for the scenario key that is getting a
-   * suggestion. `hasAmount` is true if an amount such as `1 of` precedes them.
+   * Returns whether `names` together would be a valid value for the scenario key whose error message will
+   * suggest them. `hasAmount` is true if an amount such as `1 of` precedes them.
    */
   accepts(names: readonly string[], hasAmount: boolean): boolean;
   /** Returns whether the components that `name` refers to can be members of a quorum. */
@@ -106,8 +106,8 @@ export function correctedPhraseNames(
 function nearName(name: string, candidates: NameSuggestionCandidates): string {
   const near = corrected(name, candidates);
   if (near !== undefined) return `did you mean ${JSON.stringify(near)}?`;
-  // For an unknown name such as `rack-9`, list the individual racks. Suggesting the group `rack` would mean
-  // all of them.
+  // For an unknown name such as `rack-9`, list the individual racks. Do not suggest the group name `rack`,
+  // because it refers to all racks at once.
   const group = mostSimilarName(name.replace(NUMBERED, ""), candidates.all);
   const members = group === undefined ? [] : candidates.membersOf(group);
   const valid = members.filter((member) => candidates.accepts([member], false));

@@ -306,8 +306,8 @@ export class ScenarioNameTable {
    */
   needOf({ amount, path }: ComponentReference, total: number): number {
     if (amount === undefined) return total;
-    // The epsilon keeps a product that is slightly too large in floating point from being rounded up to the
-    // next integer.
+    // Subtract 1e-9 so that a floating-point error in `amount.value * total` does not round the result up to
+    // the next integer.
     const need = amount.isShare ? Math.ceil(amount.value * total - 1e-9) : amount.value;
     if (need > total)
       this.#reporter.report(

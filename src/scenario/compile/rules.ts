@@ -218,8 +218,8 @@ function allowedHosts(
     return allowed;
   }
   for (const place of places) for (const host of requireHostsAt(compilation, scope, place)) allowed[host] = 1;
-  // A host affinity rule can allow instances on a dedicated controller. The exception is a controller without
-  // disks, such as those that `translate` adds.
+  // A host affinity rule can allow instances on a dedicated controller, but only if that controller has
+  // disks. The controllers that `translate` adds, for example, have none.
   for (const host of closed) if (compilation.hosts[host].disk === 0) allowed[host] = 0;
   return allowed;
 }

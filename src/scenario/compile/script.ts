@@ -176,9 +176,10 @@ function processesOfMode(
  * Returns the dependencies along which a scripted failure spreads. Calls `addProcess` to give each affected
  * host a failure mode, except for `namedHosts`, which the script affects directly.
  *
- * For example, the script cuts off a room. `inside` lists the dependencies on that room. Their hosts get the
- * scripted effect and are cut off too. `outside` lists the dependencies of hosts elsewhere on equipment in
- * the room, such as a storage array. Those hosts stall, as if the array had failed.
+ * For example, suppose that the script cuts off a room. `inside` lists the dependencies on that room. The
+ * hosts with those dependencies get the scripted effect and are cut off too. `outside` lists the dependencies
+ * that hosts outside the room have on equipment in it, such as a storage array. Those hosts stall, as if the
+ * array had failed.
  */
 function pathsOf(
   { inside, outside }: ScriptedDomainEffects,

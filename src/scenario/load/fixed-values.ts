@@ -1,6 +1,4 @@
-/**
- * Marks the resolved values of a scenario whose paths the user cannot set, either in a file or with `--set`.
- */
+/** Marks the values of a resolved scenario that the user cannot set, either in a file or with `--set`. */
 
 import { parse } from "yaml";
 import { formatKeyPath, parseKeyPath, valueAt } from "../paths.ts";
@@ -11,7 +9,10 @@ import { ScenarioError } from "./problems.ts";
 export interface ValueWithUnsettableFlag extends ExplainedValue {
   /** True if the path cannot be set, either in a scenario file or with `--set`. */
   readonly fixed?: true;
-  /** If `fixed` is set, the path of another key that controls this value, if there is one. */
+  /**
+   * The path of the key that controls this value instead. It is set only if `fixed` is true and such a key
+   * exists.
+   */
   readonly setWith?: string;
 }
 
@@ -44,7 +45,10 @@ export function valuesWithUnsettableFlags(resolved: ResolvedScenario): ValueWith
   });
 }
 
-/** Returns whether `path` leads to a parameter of the engine, which the platform's options determine. */
+/**
+ * Returns whether `path` leads to an engine parameter under the `policies` of a cluster or its storage. The
+ * platform's options determine these parameters.
+ */
 export function isEngineParameterPath(path: string): boolean {
   if (!path.includes(".policies.")) return false;
   const [section, , inner, next] = parseKeyPath(path);

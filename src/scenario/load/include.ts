@@ -13,7 +13,10 @@ import { withHostListsMatchingCounts } from "./resized-hosts.ts";
 export interface ParsedScenarioFile {
   readonly file: ScenarioSource;
   readonly data: RawMap;
-  /** The data of the included file alone, if `data` has been merged over it. */
+  /**
+   * If this file includes another, the data of the included file alone, before this file's keys were merged
+   * over it to give `data`.
+   */
   readonly included?: RawMap;
 }
 
@@ -74,9 +77,9 @@ export function withIncludedFiles(
 }
 
 /**
- * Returns the text of the file `name`, which the scenario refers to at `path`. It looks in the outermost
- * scenario's folder first. If the reference is in an included file, it then tries the folder of each file in
- * `includes`, ending with the file that contains the reference.
+ * Returns the text of the file `name`, which the scenario refers to at the key `path`. The search starts in
+ * the outermost scenario's folder. If the reference is in an included file, the search continues with the
+ * folder of each file in `includes`, up to the file that contains the reference.
  */
 export function readFileViaIncludeFolders(
   name: string,

@@ -225,9 +225,9 @@ export function readScenario(
     written,
     raw: legacy === undefined ? context.raw : oldScenarioWithDefaults(legacy, values),
     values,
-    // Merge `read` and `values`, with `values` winning for the same path. They differ only for a 0.1.0
-    // scenario. There, `values` has the extra 0.1.0 settings, but if several clusters share a hosted control
-    // plane, only `read` lists all of them.
+    // Merge `read` and `values`, with `values` winning for the same path. The two lists differ only for a
+    // 0.1.0 scenario, where both are needed. Only `values` has the extra 0.1.0 settings. Only `read` lists
+    // all the clusters that share a hosted control plane.
     assumed: [...new Map([...read, ...values].map((value) => [value.path, value])).values()].filter(
       ({ range }) => range !== undefined,
     ),

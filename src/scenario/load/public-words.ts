@@ -1,4 +1,7 @@
-/** Lists the words that an error about an included file may show, even though the file contains them. */
+/**
+ * Lists the words that need not be redacted from an error about an included file, even if the file contains
+ * them.
+ */
 import { isMap } from "../paths.ts";
 import { DOMAIN_KINDS } from "../schema/kinds.ts";
 import { scenarioJsonSchema } from "../schema/scenario.ts";

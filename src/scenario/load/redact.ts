@@ -12,8 +12,8 @@ const BEFORE_INVALID = /^there is no [^";]*$/;
 /** The minimum length of a word to redact. Shorter words, such as "of" or "2", can occur in any message. */
 const REDACTED_LENGTH_MIN = 4;
 /**
- * The maximum number of keys and values to scan at the position of an error. No message is long enough to
- * quote more.
+ * The maximum number of keys and values to scan at the position of an error. No error message is long enough
+ * to quote more than this number.
  */
 const NEAR_MAX = 200;
 
@@ -59,9 +59,9 @@ export function redactIncludedText(
 }
 
 /**
- * Returns the words in all values of `document`. The `title` and `gaps` keys are skipped, because errors
- * about other settings never quote them. Keys inside a node with a YAML anchor are included, because an alias
- * can reuse that node as a value.
+ * Returns the words in all values of `document`. The values of `title` and `gaps` are skipped, because errors
+ * about other settings never quote them. Inside a node with a YAML anchor, the words of keys are included
+ * too, because an alias can reuse that node as a value.
  */
 function valuesOf(document: Document): ReadonlySet<string> {
   const words = new Set<string>();

@@ -6,8 +6,8 @@ import { isPodServiceName, isSharedWorkloadTagName } from "./imported-names.ts";
 
 /**
  * Returns `written` without its calls and start dependencies on removed services. A service is removed if it
- * is set to `none` or a variant has deleted it from `base`. An entry point that has only calls and no SLO is
- * also removed if its backend is. The backend is the last service under its key `calls`.
+ * is set to `none`, or if a variant has deleted it from `base`. An entry point that has only calls and no SLO
+ * is also removed if its backend is removed. Its backend is the last service under its key `calls`.
  */
 export function withoutRemovedServices(written: RawMap, base: RawMap): RawMap {
   const services = asMap(written.services);

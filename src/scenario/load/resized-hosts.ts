@@ -19,9 +19,9 @@ type Listing = [place: string, hosts: (string | undefined)[]][];
 
 /**
  * Returns `written` with each host group's list of hosts extended or shortened to match its `count`.
- * `originals` holds versions of the scenario from before the changes. A group is resized only if one of them
- * has the same list but a different count. Instances lose their initial placement on removed hosts, and the
- * stopped VMs of those hosts are dropped.
+ * `originals` holds versions of the scenario from before the changes. A group is resized only if it has the
+ * same list but a different `count` in one of the `originals`. Instances lose their initial placement on
+ * removed hosts, and the stopped VMs of those hosts are dropped.
  */
 export function withHostListsMatchingCounts(written: RawMap, originals: readonly RawMap[]): RawMap {
   if (!isMap(written.clusters)) return written;
@@ -37,8 +37,8 @@ export function withHostListsMatchingCounts(written: RawMap, originals: readonly
     const changed = earlier.filter((groups) => JSON.stringify(groups) !== JSON.stringify(hosts));
     if (changed.length === 0) return { ...cluster, hosts };
     const kept = new Set(listedHostNames(hosts));
-    // A group without a list of names gets numbered host names, such as `esx-03`. A host that is no longer
-    // listed still exists if its name is one of these.
+    // The hosts of a group without a list of names get numbered names, such as `esx-03`. A host that is no
+    // longer listed therefore still exists if its name is one of these numbered names.
     const isNumbered = (host: string): boolean => {
       const [, key = "", number] = /^(.*)-(\d\d+)$/.exec(host) ?? [];
       const group = valueAt(hosts, [key]);

@@ -1,7 +1,8 @@
 /**
  * Builds the `quorate explain` rows for the default time that a responder takes to react to a failover or
- * restore. A cluster gets one if the team sets no `response`, and the cluster's operator time is `never` or
- * is stated for restarts.
+ * restore. There are rows only if the team sets no `response`. A cluster then gets a row if its
+ * `recovery.operator` time is `never`, or if the scenario states how long responders take to restart its
+ * instances.
  */
 import { RESPONDER_TIMES } from "../../catalog/platforms/server.ts";
 import { isNever } from "../../kernel/distributions.ts";

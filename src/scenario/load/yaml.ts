@@ -29,8 +29,8 @@ const TOKENS_MAX = 1_000_000;
 /** The limit on lexical tokens, formatted for error messages. */
 export const YAML_TOKENS_MAX_TEXT = `${TOKENS_MAX.toLocaleString("en-US")} YAML tokens`;
 /**
- * The maximum number of keys and values after aliases are expanded. Every `CHARACTERS_PER_VALUE` characters
- * of a scalar count as one more.
+ * The maximum number of keys and values after aliases are expanded. A scalar counts as one additional value
+ * for every `CHARACTERS_PER_VALUE` characters of its length.
  */
 const VALUES_MAX = 500_000;
 const CHARACTERS_PER_VALUE = 50;

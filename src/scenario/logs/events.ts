@@ -50,8 +50,8 @@ export function findStartOrEndColumn(
       if (!isDated && part !== undefined) (event.isStart ? failed : repaired).add(table.peek(row, part).text);
     }
     if (starts.size === 0 || ends.size === 0) return false;
-    // A table of lifetimes also has the words "failed" and "ok" next to numbers. Reject such a table, which
-    // has only one row for each component, unlike a log of events.
+    // A table of lifetimes also has the words "failed" and "ok" next to numbers, but it is not a log of
+    // events and must be rejected. Unlike a log of events, it has only one row for each component.
     if (!isDated && ![...failed].some((name) => repaired.has(name)) && !starts.has("start")) return false;
     if (hasDurations) return [...ends].some((word) => WORKING.test(word) || word === "end");
     const isTicketStatus = /stat/i.test(table.names[column]) && /creat|open/i.test(table.names[time]);
@@ -120,8 +120,8 @@ export function pairEventsIntoOutages(table: OutageLogTable, events: readonly Ou
     const overlap = starts.length * 2 <= fault.length && starts.every(({ word }) => ADDS_FAULT.test(word));
     const open: OutageEvent[] = [];
     for (let i = 0; i < fault.length; i++) {
-      // If no outage is in progress, put a start before an end at the same time, so that they form a
-      // zero-length outage.
+      // If no outage is in progress and a start and an end have the same time, process the start first. The
+      // two then form a zero-length outage.
       if (
         open.length === 0 &&
         !fault[i].isStart &&
@@ -148,7 +148,7 @@ export function pairEventsIntoOutages(table: OutageLogTable, events: readonly Ou
 }
 
 /**
- * Returns whether `column` identifies faults: most of its values in end events must also occur in a start
+ * Returns whether `column` holds fault IDs. It does if most of its values in end events also occur in a start
  * event of the same component.
  */
 function identifies(table: OutageLogTable, column: number, events: readonly OutageEvent[]): boolean {

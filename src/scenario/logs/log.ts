@@ -27,9 +27,9 @@ export interface ParsedOutageLog {
    */
   readonly watched?: ReadonlyMap<string, UpAndDownPeriods>;
   /**
-   * Messages about skipped rows and open outages. The field `assumed` lists the assumptions made in parsing
-   * the log. If the log's path came from a scenario, both lists quote only column and component names from
-   * the log.
+   * Messages about skipped rows and open outages. The next field, `assumed`, lists the assumptions made in
+   * parsing the log. If a scenario gave the log's path, the only text that either list quotes from the log is
+   * column and component names.
    */
   readonly notes: readonly string[];
   readonly assumed: readonly string[];

@@ -11,12 +11,12 @@ import { periodAt, subtractPeriods, totalPeriodDuration, unionOfPeriods } from "
 const LOOKBACK = 300;
 
 /**
- * Combines several sources of samples of one component, taken `step` seconds apart. The component is up while
- * any source is up, and down while a source is down and none is up.
+ * Combines several sources of samples of one component. The samples are `step` seconds apart. The component
+ * is up while any source reports it up, and down while a source reports it down and none reports it up.
  *
- * As an exception, a down period is unobserved if no source went down during it or up to `max(step,
- * LOOKBACK)` seconds before it. This happens when an exporter has long been down and the series that showed
- * the host to be up merely stops.
+ * As an exception, a down period counts as unobserved if no source changed to down during that period or up
+ * to `max(step, LOOKBACK)` seconds before it. This happens when an exporter has long been down and the series
+ * that showed the host to be up merely stops.
  */
 export function combineMonitoredStates(sources: readonly UpAndDownPeriods[], step: number): UpAndDownPeriods {
   if (sources.length === 1) return sources[0];
@@ -75,8 +75,8 @@ export function missingSampleNotes(
   const sampled = periodsWithSamples(log.watched?.values() ?? []);
   const gaps = subtractPeriods([{ from: log.first, until: log.last }], sampled);
   const sampledTime = totalPeriodDuration(sampled);
-  // Ignore less than one step of missing time, because series of raw samples begin and end at different
-  // moments within a step.
+  // Ignore missing time that is shorter than one sampling interval, because series of raw samples begin and
+  // end at different moments within an interval.
   const missing = components
     .map((states) => sampledTime - totalPeriodDuration(states.up) - totalPeriodDuration(states.down))
     .filter((time) => time > log.resolution - 0.001);

@@ -83,8 +83,9 @@ export function outagesByComponent<Part>(
       merged++;
     }
   }
-  // Join adjacent outages only after merging overlapping ones. An open ticket that starts when a closed one
-  // ends must extend the closed outage, and would otherwise be merged as a duplicate.
+  // Join adjacent outages only after merging overlapping ones. An open ticket that starts when a closed
+  // ticket ends must extend the closed outage. In the opposite order, the open ticket would be merged as a
+  // duplicate.
   for (const [part, outages] of byPart) {
     const joined = withoutTouching(outages);
     merged += outages.length - joined.length;

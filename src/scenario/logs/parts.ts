@@ -41,7 +41,10 @@ export class RowComponentReader {
   readonly #unsplit: string[] = [];
   #cellTexts: Set<string> | undefined;
 
-  /** `services` are the columns to read for a row that has no name in `columns`. */
+  /**
+   * `columns` are the columns that name a row's components. If a row has no name in them, the columns in
+   * `services` are read instead.
+   */
   constructor(
     table: OutageLogTable,
     columns: readonly number[],

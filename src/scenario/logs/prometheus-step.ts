@@ -13,8 +13,8 @@ export const SAMPLE_GAP_THRESHOLD_STEPS = 1.5;
 
 /**
  * The longest query step that is inferred from sparse samples, in milliseconds. A longer spacing may come
- * from a daily schedule or from chance. A step over an hour is unlikely, because hourly steps can cover a
- * year, so it needs at least `LONG_STEP_TIMES` distinct timestamps as evidence.
+ * from a daily schedule or from chance. A step over an hour is unlikely, because a query with hourly steps
+ * can already cover a year. Such a step is inferred only from at least `LONG_STEP_TIMES` distinct timestamps.
  */
 const LONG_STEP_MAX = 6 * HOUR_MS;
 const LONG_STEP_TIMES = 8;
@@ -92,8 +92,8 @@ function sparseStep(
   if (grid === 0 || grid > longest) return undefined;
   if (grid === usual) return grid;
   const isQueryGrid = grid >= SECOND_MS && (last - first) / grid <= STEPS_MAX;
-  // Fall back on the usual interval between samples. Raw samples and merged responses share no common step,
-  // but each series is still sampled regularly.
+  // The timestamps of raw samples, or of several merged responses, do not lie on one common grid. Each series
+  // is still sampled regularly, so the usual interval between samples can serve as the step.
   const hasRhythm =
     usual !== undefined &&
     usual <= longest &&

@@ -90,7 +90,7 @@ export class TicketStatusClassifier {
     return this.#causes.some(isFalseAlarm) ? "no outage" : status;
   }
 
-  /** Adds the notes about numeric and unknown statuses, and about planned work, to the table. */
+  /** Adds notes to the table about numeric statuses, unknown statuses and planned work. */
   finish(rows: readonly number[], namedBy: OutageLogPathOrigin): void {
     const table = this.#table;
     if (this.#usesCodes)

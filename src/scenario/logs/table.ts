@@ -72,7 +72,7 @@ export class OutageLogTable {
     for (const column of rows.used ?? []) this.#isRead[column] = 1;
   }
 
-  /** Returns a cell whose value is used, and marks its column as read. */
+  /** Returns a cell and marks its column as read. Call this when the cell's value will be used. */
   read(row: number, column: number): OutageLogTableCell {
     this.#isRead[column] = 1;
     return this.#rows.cell(row, column);
@@ -83,7 +83,7 @@ export class OutageLogTable {
     return this.#rows.cell(row, column);
   }
 
-  /** Returns the first values of a column that are not empty, without marking it as read. */
+  /** Returns the first non-empty values of `column`, without marking the column as read. */
   sample(column: number): readonly string[] {
     let values = this.#samples.get(column);
     if (values !== undefined) return values;

@@ -238,9 +238,9 @@ function entriesOfEvents(reading: Reading): { entries: OutageLogEntry[]; times: 
 }
 
 /**
- * Returns a predicate that tests whether a row has a component and a time. A row of totals can have its label
- * in the component column and sums in the time columns. A plain number therefore counts as a time only if a
- * component is named outside the first column.
+ * Returns a predicate that tests whether a row has a component and a time. The test must reject a row of
+ * totals, which can have its label in the component column and sums in the time columns. A plain number
+ * therefore counts as a time only if the row names a component in a column other than the first.
  */
 function recordTest({ table, layout }: Reading): (row: number) => boolean {
   const timeColumns = layout.start.length > 0 ? layout.start : layout.end;

@@ -83,7 +83,7 @@ export class OutageLogTimeReader {
     return this.#isCounted;
   }
 
-  /** Extends `last` and `resolution` to cover an outage that lasted `duration` and ended at `end`. */
+  /** Updates `last` and `resolution` for an outage that lasted `duration` and ended at `end`. */
   include(end: number, duration: number): void {
     this.last = Math.max(this.last, end);
     if (duration % DAY !== 0) this.resolution = Math.min(this.resolution, duration % 60 === 0 ? 60 : 1);

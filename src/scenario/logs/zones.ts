@@ -61,9 +61,9 @@ export function timeZoneOfTimestampSuffix(name: string): TimeZone | undefined {
 }
 
 /**
- * Converts a time to seconds since the Unix epoch. `zone` applies unless the time has its own. In the hour
- * that repeats when daylight saving time ends, it picks the first occurrence unless that is before
- * `notBefore`.
+ * Converts a time to seconds since the Unix epoch. `zone` applies unless the time specifies its own zone.
+ * When daylight saving time ends, an hour repeats. A time in that hour is read as its first occurrence,
+ * unless that occurrence is before `notBefore`.
  */
 export function zonedTimeToEpoch(
   { seconds, hasZone }: IsoTime,

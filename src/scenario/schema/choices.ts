@@ -44,8 +44,8 @@ export interface SelectedChoice {
   /**
    * Translates the selected platform, recovery method or rebalancer into the parameters that the simulation
    * engine uses. `tuned` holds the settings under the cluster's `platform` key, by name. `storage` holds
-   * engine parameters from the cluster's datastore. They override the selected alternative's fixed
-   * parameters, but not those that its options set.
+   * engine parameters from the cluster's datastore. The parameters in `storage` override the selection's
+   * fixed parameters, and the selection's options override both.
    */
   readonly policies: (tuned: RawMap, storage?: DefaultTree) => DefaultTree;
 }

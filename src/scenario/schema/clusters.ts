@@ -333,8 +333,8 @@ function defaultChoices({ recovery, rebalancing }: Platform): DefaultTree {
 }
 
 /**
- * Returns the platform that a node names. Throws an InvalidValueError with suggestions if it is missing or
- * unknown.
+ * Returns the platform that a node of the scenario file names. Throws an InvalidValueError with suggestions
+ * if the name is missing or unknown.
  */
 function platformIn({ written }: ConfigNode): Platform {
   const platformName = isMap(written) ? Object.keys(written)[0] : written;

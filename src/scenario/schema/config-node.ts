@@ -264,8 +264,8 @@ export class ConfigNode {
   }
 
   /**
-   * Counts `count` names that a range such as `esx03..esx09` is about to expand to. Throws an
-   * InvalidValueError if the scenario's total is too high.
+   * Adds `count` to the scenario's total of names from ranges such as `esx03..esx09`, before a range is
+   * expanded. Throws an InvalidValueError if the total exceeds `EXPANDED_NAMES_MAX`.
    */
   countExpandedNames(count: number): void {
     this.#context.expandedNames += count;

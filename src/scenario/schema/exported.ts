@@ -44,13 +44,13 @@ export interface ExportedVmTotal {
   readonly onArrays?: number;
   /** The number of VMs whose disk size is missing from the exports. */
   readonly unknownDisks?: number;
-  /** For `largest` and `widest`, the name of the VM. */
+  /** The name of the VM, if this total is of the kind `largest` or `widest`. */
   readonly name?: string;
   /** For `copies`, the raw space that vSAN uses for each byte of data. */
   readonly factor?: number;
   /**
-   * For `limited`, the hosts that can run each instance group, as the import listed them under the group's
-   * `in` key.
+   * Used only in the entry `limited`. Maps each instance group to the hosts that can run it, as the import
+   * listed them under the group's `in` key.
    */
   readonly groups?: Readonly<Record<string, readonly string[]>>;
   /** False if these VMs will not be migrated, so that sizing leaves them out. */

@@ -247,8 +247,8 @@ function failureOf(kind: string): SchemaType<FailureModeSpec> {
         return pauseFrom(node, values, effect);
       if (kind === "instance" && isAtStart)
         refuse(node, ["effect"], "does not apply to a failure at instance startup; remove it");
-      // A failure that can destroy the instance's disks is not a guest crash, because a reset does not
-      // restore them.
+      // A failure that can destroy the instance's disks is not a guest crash, because resetting the instance
+      // does not restore its disks.
       const isCrash =
         kind === "instance" &&
         !isAtStart &&

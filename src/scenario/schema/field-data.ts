@@ -82,8 +82,8 @@ function failuresFrom(node: ConfigNode, source: unknown, kind: string): ConfigNo
   const times = parseMultiplier(multiplier);
   const isDefault = times !== undefined && name === source;
   // Choose the default failure modes to keep alongside the data set. Domains and services keep only their
-  // failed-start mode, which data sets do not cover. Instances keep every mode except that one, and hosts
-  // keep none.
+  // failed-start mode, which data sets do not cover. Instances keep every mode except the failed-start mode.
+  // Hosts keep none.
   const { [START_FAILURE_MODE_NAME]: noStart, ...others } = (node.defaults ?? {}) as DefaultTree;
   const kept =
     kind === "instance"

@@ -103,7 +103,8 @@ export function parseMoney(
 
 function missingCurrencyMessage(value: number, kind: AcceptedCostRecurrence, currency = "USD"): string {
   if (value < 0) return `${value} must not be negative`;
-  // Pad three decimals to four, or the suggestion would be rejected as having a thousands separator.
+  // A value with exactly three decimals gets a trailing zero. Otherwise the suggested amount would be
+  // rejected, because its decimal point would look like a thousands separator.
   const amount = `${String(value).replace(/\.\d{3}$/, "$&0")} ${currency}`;
   if (!AMOUNT.test(amount)) return `${value} has no currency`;
   const perTime = kind === "any" ? `${amount}/y, or ${amount} for a one-time cost` : `${amount}/h`;

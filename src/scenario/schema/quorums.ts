@@ -252,8 +252,9 @@ export function readServiceQuorums(
   const entries = names.map((name): [string, QuorumSpec] => {
     const kind = lastDomainKindWordInName(name, Object.keys(QUORUM_DEFAULTS_BY_KIND));
     const quorum = node.at("quorum").at(name);
-    // Only a user-defined quorum with etcd's parameters hangs with its host. A built-in control plane keeps
-    // its log on the hosts' boot disks, which a datastore stall does not affect.
+    // A member that is a host stalls with that host's storage only in a user-defined quorum with etcd's
+    // parameters. A built-in control plane keeps its log on the hosts' boot disks, which a datastore stall
+    // does not affect.
     const hangsWithHost = kind === undefined && quorum.defaults === undefined;
     const isEtcd = /etcd/i.test(name) || (hangsWithHost && !KRAFT_QUORUM_NAME_PATTERN.test(name));
     const defaults = {

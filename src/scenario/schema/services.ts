@@ -61,8 +61,9 @@ export interface ServiceSpec extends Omit<SchemaValueOf<typeof keys>, "quorum"> 
 export const serviceType: SchemaType<ServiceSpec> = {
   ...keys,
   read: (node) => {
-    // If the user wrote a single value instead of a map, validate the suggested fix against `serviceType`.
-    // Validating against `keys` alone would also suggest keys that are valid only with a quorum.
+    // If the user wrote a single value instead of a map, the error suggests a fix. Validate that fix against
+    // `serviceType`, because `keys` alone would also allow suggestions of keys that are valid only with a
+    // quorum.
     rejectSingleValue(node, serviceType);
     const values = keys.read(withServiceDataDefaults(node));
     if (node.at("quorum").isAbsent)

@@ -11,7 +11,7 @@ export interface ListedVm {
   readonly folder?: string;
   readonly tags?: readonly string[];
   /**
-   * The CPU count of a VMware appliance, whose size also includes `memory` and `disk`. When `translate`
+   * The CPU count of a VMware appliance. `memory` and `disk` give the rest of its size. When `translate`
    * removes the appliance for another platform, it uses these three fields to correct the mean VM size of the
    * appliance's group.
    */

@@ -46,7 +46,7 @@ export function reservePlatformOverheads(draft: TranslationDraft, compact: reado
       ([, { cpu }]) => mostCores > 0 && Number(cpu) > mostCores,
     )) {
       // A real VM can use every hardware thread, but a simulated VM is limited to its host's unreserved cores
-      // (`mostCores`). Shrink a VM to that limit, but skip one that has more than twice as many vCPUs.
+      // (`mostCores`). Shrink a larger VM to that limit, unless its vCPU count is more than twice the limit.
       if (Number(group.cpu) > 2 * mostCores) continue;
       const nodes = expandCountShorthandEntries(draft.scenario, "clusters")
         .flatMap(([, other]) => expandCountShorthandEntries(other, "hosts"))

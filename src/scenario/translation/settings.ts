@@ -99,9 +99,9 @@ function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platfor
 }
 
 /**
- * Translates a `recovery` setting that disables HA to the target platform. `autostart` says whether a
- * recovered host starts its VMs automatically. Its value comes from the scenario or the source platform's
- * default, not from the target's default.
+ * Returns the target platform's equivalent of a `recovery` setting that disables HA. `autostart` says whether
+ * a recovered host starts its VMs automatically. The value of `autostart` comes from the scenario or the
+ * source platform's default, not from the target's default.
  */
 function withoutHa(recovery: unknown, source: Platform | undefined, target: Platform): unknown {
   const name = choiceName(recovery);

@@ -68,9 +68,9 @@ function lawsOf(written: ReloadableScenario): (LifetimeLaw | undefined)[] | unde
   const [middle, other] = [resolved, readScenario(written, { levelOf })].map(compileAtChosenValues);
   const restOf = (model: Model): string =>
     JSON.stringify(model, (key, value) => (key === "lifetime" && value.kind === EXPONENTIAL ? 0 : value));
-  // Give up if the models differ in more than their lifetimes, or if clusters may share a team of responders.
-  // A shared team's load depends on the failure rates, and that load determines which clusters are sampled
-  // together.
+  // Give up if the two models differ in anything but the lifetimes of their failure processes, or if clusters
+  // may share a team of responders. A shared team's load depends on the failure rates, and that load
+  // determines which clusters are sampled together.
   if ((middle.clusters.length > 1 && middle.crews.length > 0) || restOf(middle) !== restOf(other))
     return undefined;
   const probed = candidates.map((law) => law.at(levelOf(law.input)));

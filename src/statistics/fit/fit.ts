@@ -88,7 +88,10 @@ export function hasBoundedLikelihood(data: LifetimeSample): boolean {
   return ended.length > 0 && ended[0] < longestLifetime(data) * (1 - EQUAL);
 }
 
-/** Returns the maximum likelihood estimate of the family's parameters, or undefined if `data` has none. */
+/**
+ * Returns the maximum likelihood estimate of the family's parameters, or undefined if no such estimate exists
+ * for `data`.
+ */
 export function maximumLikelihoodEstimate(
   family: DistributionFamily,
   data: LifetimeSample,

@@ -15,7 +15,7 @@ export interface FittedDistributionGrid {
   readonly byLocation: Float64Array;
   /** The derivative of the log cumulative hazard with respect to `LogScaleParameters.spread`. */
   readonly bySpread: Float64Array;
-  /** The share of the survivors that is censored at the end of the interval. */
+  /** For each interval, the share of the lifetimes still at risk at its end that are censored there. */
   readonly censoring: Float64Array;
 }
 
@@ -86,8 +86,8 @@ function boundaries(data: LifetimeSample, hazardAt: CumulativeHazard): Float64Ar
     { length: INTERVALS },
     (_, i) => (observed * (1 - cosineOfTurns((i + 1) / (2 * INTERVALS)))) / 2,
   );
-  // If the longest observation is a failure, continue the grid beyond it, because the longest lifetimes of a
-  // bootstrap sample are then never censored.
+  // If the longest observation is a failure, continue the grid beyond it. In that case, the longest lifetimes
+  // of a bootstrap sample are never censored.
   if (censored.at(-1) !== longest) {
     const steps = Math.ceil((1 - observed) / TAIL_STEP);
     for (let i = 0.5; i < steps; i++) shares.push(observed + ((1 - observed) * i) / steps);

@@ -173,8 +173,8 @@ export function plausibleDowntimeRange(
 }
 
 /**
- * Returns the downtime in each joint sample, divided by the downtime at the assumed values. The ratios are
- * sorted in ascending order.
+ * Returns one ratio for each joint sample of the errors in the assumed values: the downtime with those
+ * errors, divided by the downtime without them. The ratios are sorted in ascending order.
  */
 export function sampledToAssumedDowntimeRatios(
   response: DowntimeFormula,
@@ -189,9 +189,9 @@ export function sampledToAssumedDowntimeRatios(
 const RATE_FACTOR_MAX = 1e6;
 
 /**
- * Returns the factor by which every assumed rate, and the odds of every assumed probability, must be
- * multiplied to multiply the downtime by `ratio`. Returns undefined if the factor is outside the range that
- * `RATE_FACTOR_MAX` sets.
+ * Returns the factor on the assumed values that makes the downtime `ratio` times as large. The factor applies
+ * to every assumed rate, and to the odds of every assumed probability. Returns undefined if the factor is
+ * outside the range that `RATE_FACTOR_MAX` sets.
  */
 export function rateFactorForDowntimeRatio(response: DowntimeFormula, ratio: number): number | undefined {
   const exceeds = (factor: number): boolean =>
@@ -212,7 +212,7 @@ export type DowntimeTermSampler = (terms: readonly DowntimeTerm[]) => Float64Arr
 
 /**
  * Returns a function that evaluates a sum of downtime terms in every joint sample of the assumptions. The
- * samples of each dependence are computed once and cached.
+ * samples of each `SettingDependence` are computed once and cached.
  */
 export function downtimeTermSampler(
   { settings, dependences }: Omit<DowntimeFormula, "terms">,

@@ -137,8 +137,8 @@ export class UncertainPeriodDowntimeEstimator {
 
 /**
  * Splits a run's downtime results into smaller data sets. Each parameter sample's replications form two
- * halves, and `halves` is the number of halves in one data set. Thus 2 gives one data set per sample, and 1
- * gives two.
+ * halves, and `halves` is the number of halves in one data set. A value of 2 gives one data set per sample,
+ * and a value of 1 gives two data sets per sample.
  *
  * Use these data sets only for point estimates. Their outages keep the replication numbers of the whole run,
  * but confidence intervals need numbers that start at 0 in each data set.

@@ -72,7 +72,8 @@ const MEDIUM_FROM = 1 / 8;
 const INCLUSION_MAX = 0.999;
 /**
  * The largest mean of a single Poisson draw. A larger mean is split over several draws. `EpisodePool.draw`
- * then ignores its minimum count `least`, because a total below 2 is too improbable to matter.
+ * then ignores its minimum count `least`, which is at most 2, because a total below 2 is too improbable to
+ * matter.
  */
 const MANY = 30;
 
@@ -131,8 +132,8 @@ function groupShares(
         const breaches = windows.breaches(history);
         shares.windows[i] += (probability / rounds) * breaches.windows;
         shares.years[i] += (probability / rounds) * breaches.years.length * perYear;
-        // Each round tests a different subset of the episodes, so that no single synthesized history affects
-        // the influence of every episode.
+        // Each round measures the extra breaches that a different subset of the episodes adds to the
+        // synthesized history. No single history then affects the estimated influence of every episode.
         for (let turn = round * tests; turn < (round + 1) * tests; turn++)
           for (let at = turn % rounds; at < own.length; at += rounds) {
             const added = addedBreaches(windows, history, breaches, own[at].spans);
@@ -236,7 +237,7 @@ class EpisodePool {
    * keeps exp(-mean) from underflowing.
    */
   readonly #parts: number;
-  /** The probability of drawing 0 from one of the `#parts` Poisson variables. */
+  /** The probability that any given one of the `#parts` Poisson variables is 0. */
   readonly #none: number;
   readonly #episodes: readonly WeightedEpisode[];
   readonly #cumulativeRates: Float64Array;

@@ -44,9 +44,9 @@ export function whyFolderCannotHoldBatch(folder: string): string | undefined {
 }
 
 /**
- * Returns the names of the tables that a batch writes now, but that the SHA256SUMS of the finished batch in
- * `folder` does not list, because an earlier release of quorate did not write them. An existing file with
- * such a name does not belong to the batch and must not be overwritten.
+ * Returns the names of the batch tables that are missing from the SHA256SUMS of the finished batch in
+ * `folder`. They are missing if an earlier release of quorate, which did not write those tables, produced the
+ * batch. An existing file with such a name does not belong to the batch and must not be overwritten.
  */
 function unlistedTables(folder: string): string[] {
   if (![RUN_MANIFEST_FILE, CHECKSUMS_FILE].every((file) => entryExists(join(folder, file)))) return [];

@@ -71,9 +71,9 @@ export const PLANNED_TIME_COLUMNS = [
 ] as const satisfies readonly ColumnDefinition[];
 
 /**
- * The column that names the earlier incident, if any, that left instances placed in violation of a placement
- * rule before their loss began the outage. That incident is not part of the outage's cut set. The column was
- * added in format 5.
+ * The column that names an earlier incident that left instances placed in violation of a placement rule. It
+ * is set only if the loss of those instances began the outage. The earlier incident is not part of the
+ * outage's cut set. The column was added in format 5.
  */
 export const DISPLACED_BY_COLUMN = {
   name: "displaced_by",

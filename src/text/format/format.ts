@@ -255,7 +255,7 @@ function decimalsFor(halfWidth: number): number {
 }
 
 /**
- * Returns the rounding step for `value`, which is a power of ten. The step is the place of the first digit of
+ * Returns the power of ten to which `value` is rounded. This step is the place value of the first digit of
  * the interval's `halfWidth`: 1234 ± 56 gives 10. Without a half-width, the step keeps three significant
  * digits. The step never exceeds a nonzero value, which could otherwise round to "0" as if nothing had been
  * observed.

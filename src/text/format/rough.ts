@@ -162,8 +162,8 @@ export function formatBoundsRange({ lower, upper }: Estimate, scale: UnitScale):
 export const DECIMAL_CHANCE_MIN = 0.0001;
 
 /**
- * Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. If `width`, the width of its confidence
- * interval, is large, only one digit is shown.
+ * Formats a probability as `64 %` or `0.3 %`, never as 0 or 100 %. Only one significant digit is shown if the
+ * probability is below 1 %, or if `width`, the width of its confidence interval, is large.
  */
 export function formatRoughChance(chance: number, width = 0): string {
   if (chance < DECIMAL_CHANCE_MIN) return "< 0.01 %";

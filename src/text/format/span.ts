@@ -1,8 +1,8 @@
 import { DAY, YEAR } from "../units.ts";
 
 /**
- * Periods shorter than this (one month, in seconds) are never shown in years. Between a month and a year,
- * whole days are shown as days ("90 days"), and other periods as years ("0.5 years").
+ * Periods shorter than this (one month, in seconds) are never shown in years. Between a month and a year, a
+ * period that is a whole number of days is shown in days ("90 days"), and any other in years ("0.5 years").
  */
 const YEARS_FROM = YEAR / 12;
 

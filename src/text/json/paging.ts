@@ -73,8 +73,8 @@ export function pagingOf(envelope: JsonFields, count: number): Paging {
 
 /**
  * Checks whether `pages`, which hold `count` items in all, make up the complete list. Returns undefined if
- * they do. Otherwise it returns `{ total }` if a page reports more than `count` items in the list, and `{}`
- * if none does.
+ * they do. Otherwise returns an object, whose `total` is the list's length if a page reports a length above
+ * `count`.
  */
 export function detectIncompletePaging(
   pages: readonly Paging[],

@@ -20,9 +20,9 @@ import { type ClusterWithWorkloads, type PodGroup, workloadKeysOf } from "./pod-
 import { VmMoveAnalyzer } from "./vm-moves.ts";
 
 /**
- * The maximum number of a workload's nodes that are assumed to end up on one hypervisor. It is rare for more
- * nodes to do so. The limit does not apply if the workload has its own constraint on hypervisors, because the
- * workload then evidently relies on its nodes being separated.
+ * The maximum number of a workload's nodes that are assumed to end up on one hypervisor, because more nodes
+ * rarely do. The limit does not apply if the workload has its own placement constraint across hypervisors.
+ * Such a workload evidently relies on its nodes being separated.
  */
 const NODES_THAT_MEET = 2;
 const PLACEMENTS = 4;
@@ -78,8 +78,9 @@ export function replicaColocationRiskWarnings(
 }
 
 /**
- * Returns whether VM moves can bring enough pods onto one hypervisor that its loss takes down the redundant
- * group `of`. The moves must obey the hard placement rules, and at most `limit` nodes may end up together.
+ * Returns whether moving node VMs can put so many pods of the redundant group `of` on one hypervisor that
+ * losing the hypervisor takes the group down. The moves must obey the hard placement rules, and at most
+ * `limit` nodes may share a hypervisor.
  */
 function canConverge(
   moves: VmMoveAnalyzer,

@@ -13,7 +13,10 @@ import { instanceGroupPaths } from "../placement.ts";
 /** A Kubernetes workload, such as a Deployment or StatefulSet, with its replicas and its allowed nodes. */
 export interface PodGroup {
   readonly group: number;
-  /** The workload's key in the scenario. Copies for each service (scenario key `per`) share it. */
+  /**
+   * The workload's key in the scenario. If the scenario key `per` copies the workload for each service, all
+   * copies have the same `key`.
+   */
   readonly key: string;
   readonly path: KeyPath;
   readonly workload: Workload;

@@ -83,8 +83,8 @@ function keyThatUses({ clusters }: Scenario, { path, key }: PodGroup, label: str
 }
 
 /**
- * Returns the host or domain that `host` cannot run without in `placement` and that belongs to `family`, or
- * -1 if there is none. `family` is a kind of domain, such as "rack", or the index of a cluster of hosts.
+ * Returns the host or domain in `family` on which `host` depends as a single point of failure in `placement`,
+ * or -1 if there is none. `family` is a kind of domain, such as "rack", or the index of a cluster of hosts.
  */
 function pointOf(
   points: SinglePointFinder,
@@ -97,9 +97,10 @@ function pointOf(
 }
 
 /**
- * Returns what a topology label physically stands for: a kind of domain, such as "rack", or the hosts of a
- * cluster, given as the cluster's index. A kind of domain with the same name as the label is preferred. Any
- * other result must group the nodes exactly as the label does in every sampled initial placement.
+ * Returns the physical counterpart of a topology label. The result is either a kind of domain, such as
+ * "rack", or the index of a cluster whose hosts the label stands for. A kind of domain with the same name as
+ * the label is preferred. Any other counterpart must group the nodes exactly as the label does, in every
+ * sampled initial placement.
  */
 function familyBehind(
   model: Model,
@@ -114,8 +115,8 @@ function familyBehind(
       topologyDomainOfNode(model, topology, node, placements[0]) !== NONE,
   );
   if (labeled.length === 0) return undefined;
-  // The list starts with the node itself, which is skipped. The hosts and domains that the node depends on
-  // are tried from the outermost inward, with locations before other dependencies.
+  // `points.of` lists the node itself first, so that entry is skipped. The hosts and domains that the node
+  // depends on are tried from the outermost inward, with locations before other dependencies.
   const [, ...around] = points.of({ kind: "host", index: labeled[0] }, placements[0], false);
   const families = around
     .toReversed()

@@ -19,8 +19,8 @@ export function startCycleWarnings(model: Model, { workloads }: ClusterWithWorkl
 }
 
 /**
- * Finds the workloads that need a DaemonSet to start, but name a service that needs the DaemonSet instead of
- * the DaemonSet itself. Such a dependency ignores which nodes the DaemonSet's pods run on.
+ * Finds the workloads whose `needsToStart` refers to a DaemonSet only indirectly, through a service that
+ * needs the DaemonSet. Such a dependency ignores which nodes the DaemonSet's pods run on.
  */
 export function daemonSetViaServiceWarnings(
   { groups, services, instances }: Model,

@@ -99,8 +99,8 @@ export function noFreeTopologyDomainWarnings(
     for (const { topology } of required) counts[topology] ??= mostDomains(model, topologies[topology], nodes);
     return Math.min(Infinity, ...required.map(({ topology }) => counts[topology]));
   };
-  // Select the workloads with exactly as many replicas as domains. One with more replicas is reported for its
-  // pending pods instead.
+  // Select the workloads with exactly as many replicas as topology domains. A workload with more replicas
+  // gets a warning about its pending pods instead.
   const full = workloads.filter((each) => each.replicas.length === domainsFor(each));
   const updated = new Set([
     ...model.changes.flatMap(({ stages }) =>

@@ -49,8 +49,9 @@ export class VmMoveAnalyzer {
   }
 
   /**
-   * Returns a phrase such as `DRS, maintenance or HA` for what can move a VM of `group`, or undefined if
-   * nothing can. If `placeOf` gives the domain of each host, only moves between domains count.
+   * Returns a phrase that lists what can move a VM of `group`, such as `DRS, maintenance or HA`, or undefined
+   * if nothing can. By default, any move between hosts counts. If `placeOf` maps each host to a domain, only
+   * moves between domains count.
    */
   moversOf(group: number, placeOf: (host: number) => number = (host) => host): string | undefined {
     const { groups, clusters, changes, script } = this.#model;

@@ -174,8 +174,8 @@ function spreadDomains(model: Model, needed: NeededInstancesAndClusters, site: S
   const isPlace = (domain: number) => Number(model.domains[domain].isPlace ?? false);
   const found = new Set<number>();
   for (const places of partitions(model, needed)) {
-    // Skip a partition with fewer than two places, or with only one host in each place. The single-host
-    // failures already cover the loss of such a host.
+    // Skip a partition that divides the hosts into fewer than two places (such as racks), or that has only
+    // one host in each place. The single-host failures already cover the loss of such a host.
     if (places.length < 2 || places.every(({ length }) => length === 1)) continue;
     const covered = groupByKey(
       [...new Set(places.flat())].flatMap((host) => site.domainsOf[host]),
@@ -196,8 +196,8 @@ function spreadDomains(model: Model, needed: NeededInstancesAndClusters, site: S
 }
 
 /**
- * Returns each partition of the hosts that a placement rule or topology constraint defines for the needed
- * instances. A partition is a list of places, such as racks, and each place is a list of hosts.
+ * Returns each partition of the hosts that a placement rule or topology constraint defines for `instances`. A
+ * partition is a list of places, such as racks, and each place is a list of hosts.
  */
 function partitions(model: Model, { instances }: NeededInstancesAndClusters): number[][][] {
   const rules = model.rules.filter((rule) => rule.instances.some((instance) => instances.has(instance)));

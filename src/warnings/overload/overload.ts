@@ -36,8 +36,8 @@ const SMALL = { components: 500, placements: 3 };
 /**
  * Returns the first tested case in which one of `services` is down or degraded for lack of capacity, or
  * undefined if there is none. Normal operation is tested first, and then the failures from largest to
- * smallest. The loss of `spare` hosts is tested even without admission control. The result depends only on
- * the model.
+ * smallest. `spare` is a number of hosts whose loss is tested even if the cluster has no admission control.
+ * The result depends only on the model.
  */
 export function findFirstOverload(
   original: Model,

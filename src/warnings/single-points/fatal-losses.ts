@@ -27,8 +27,8 @@ export interface RedundantGroup extends ServiceRequirement {
 }
 
 /**
- * A single point of failure in every placement: losing the host or domain `point` takes down `lost`
- * components of the redundant group `of`, more than that group tolerates.
+ * A host or domain that is a single point of failure in every placement. Losing `point` takes down more
+ * components of the redundant group `of` than the group tolerates. `lost` is the number of those components.
  */
 export interface CertainSinglePoint {
   readonly point: HostOrDomainId;
@@ -56,8 +56,8 @@ interface PointTally {
   readonly lost: number;
   varies: boolean;
   /**
-   * True if the point is worth reporting. Several points can take down the same members, and this is set if,
-   * in at least one placement, this point is the smallest of them.
+   * True if this single point of failure is worth reporting. Several points can take down the same members. A
+   * point is worth reporting if it is the smallest of those points in at least one placement.
    */
   isDistinct: boolean;
 }
@@ -101,9 +101,10 @@ function findLosses(model: Model, points: SinglePointFinder): SinglePointsByCert
     for (const [, sameKind] of groupByKey(tallies, ({ point }) => points.familyOf(point))) {
       const isAlways = ({ fatalIn }: PointTally) => fatalIn.length === placements.length;
       const varies = sameKind.some((tally) => isAlways(tally) && tally.varies);
-      // A point that takes down the group in every placement is normally a certain loss. The exception is if
-      // the number of lost members varies and other points of this kind take down the group in only some
-      // placements. All points of the kind are then reported together as one possible loss.
+      // A failure point that takes down the group in every placement is normally reported as a certain loss.
+      // However, all points of one kind are reported together as one possible loss if both of these hold:
+      // - The number of members lost with such a point varies between placements.
+      // - Other points of that kind take down the group in only some placements.
       const isCertain = (tally: PointTally) => (varies ? sameKind.every(isAlways) : isAlways(tally));
       for (const { point, lost, isDistinct } of sameKind.filter(isCertain))
         if (isDistinct) certain.push({ point, of, lost: varies ? minMembersLostToFail(of) : lost, varies });
@@ -164,8 +165,9 @@ function talliesOf(
   const tallies = new Map<HostOrDomainId, PointTally>();
   for (const [number, placement] of placements.entries()) {
     const fatal = fatalPointsOf(of, points, placement);
-    // Of several points that take down the same members, only the smallest is reported, and a location such
-    // as a rack is preferred to a dependency such as a power feed. Each storage array is reported.
+    // If several single points of failure take down the same members, only the smallest is reported. A
+    // location, such as a rack, takes precedence over a dependency, such as a power feed. Storage arrays are
+    // exempt from this rule, so each one is reported.
     const keyOf = ([point, members]: [HostOrDomainId, number[]]) =>
       points.isArray(point) ? point : `${members}`;
     for (const [, same] of groupByKey(fatal, keyOf)) {

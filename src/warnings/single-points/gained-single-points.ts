@@ -13,8 +13,9 @@ import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 const PLACEMENTS = 32;
 
 /**
- * The minimum increase in the share of sampled placements that have a single point of failure, for that point
- * to be reported as new. A smaller increase could be due to chance.
+ * The minimum increase in the share of sampled placements in which a single point of failure occurs. Below
+ * this increase, that single point of failure is not reported as new, because the increase could be due to
+ * chance.
  */
 const SHARE_MIN = 0.25;
 

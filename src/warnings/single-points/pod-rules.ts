@@ -95,7 +95,8 @@ export class PodRuleAdvisor {
         forPods === undefined ? forVms : `${forVms}. Or set ${forPods}, ${UNTIL_MOVED}`,
       );
     if (forPods !== undefined) return adviceToSetRules(`${forPods}, ${UNTIL_MOVED}`);
-    // The nodes cover too few domains for a rule on the pods, so the VMs must be spread first.
+    // The nodes are in too few domains for a rule on the pods to help, so the nodes' VMs must be spread over
+    // more domains first.
     const withSpread = this.#podRule(group, key, Math.min(available, nodes.length));
     if (vmGroups.length > 1 || withSpread === undefined || this.#words.sizeOf(vms as number) > nodes.length)
       return undefined;
@@ -127,8 +128,8 @@ export class PodRuleAdvisor {
   }
 
   /**
-   * Returns how many hosts or domains of the same kind as `point` are occupied by `nodes`. The result is the
-   * minimum over the sampled initial placements.
+   * Returns the number of distinct hosts or domains that contain the Kubernetes `nodes`, counting only those
+   * of the same kind as `point`. The result is the minimum over the sampled initial placements.
    */
   #fewestCovered(nodes: readonly number[], point: HostOrDomainId): number {
     const points = this.#points;
@@ -164,8 +165,9 @@ export class PodRuleAdvisor {
   }
 
   /**
-   * Returns the text of the rules that spread a workload's pods over nodes, and the nodes' VMs over hosts or
-   * domains of the same kind as `point`. Returns undefined if these rules would not suffice or already exist.
+   * Returns the text of the suggested placement rules. One rule spreads a workload's pods over nodes. The
+   * other spreads the nodes' VMs over hosts or domains of the same kind as `point`. Returns undefined if
+   * these rules would not suffice, or if both already exist.
    */
   #vmRules(
     group: number,

@@ -18,9 +18,11 @@ import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
 import { storageSinglePointWarnings } from "./storage-single-points.ts";
 
 /**
- * Returns warnings about the single points of failure at the start of a replication. Hosts and domains that
- * would take down a quorum or service in every placement come first, then those that would in some
- * placements, and then those of storage.
+ * Returns warnings about the single points of failure at the start of a replication. The warnings are in this
+ * order:
+ * - Hosts and domains whose loss would take down a quorum or service in every placement.
+ * - Hosts and domains whose loss would do so in some placements.
+ * - Single points of failure in storage.
  */
 export function singlePointWarnings(model: Model): Warning[] {
   const points = new SinglePointFinder(model);
@@ -152,7 +154,8 @@ function podFigures(
     .join(" and ");
   return {
     ...(!of.isQuorum && { member_kind: "pod", workload }),
-    // Give no advice for a storage array, because no rule on pods protects them from its loss.
+    // Give no advice for a storage array, because no placement rule can protect pods from the loss of the
+    // array.
     ...(points.isArray(point) ? { advice: undefined, fix: undefined } : rules.adviceFor(of, point)),
     ...(areVms && !sharesNode && points.isPlace(point) && { nodes: "different" as const }),
   };

@@ -20,7 +20,8 @@ export function storageSinglePointWarnings(model: Model, points: SinglePointFind
   return model.stores.flatMap((store): WarningFinding[] => {
     const { sides, witness } = votersOf(store);
     if (sides.length !== 2) return [];
-    // Points that take down the whole cluster are ignored, because they are not a weakness of the storage.
+    // Single points of failure that take down the whole cluster are ignored, because they are not a weakness
+    // of the storage.
     const ofCluster = sharedBy(asHosts(model.clusters[store.cluster].hosts));
     const commonTo = (a: readonly ComponentRef[], b: readonly ComponentRef[]): HostOrDomainId | undefined => {
       const shared = sharedBy([...a, ...b]).filter((point) => !ofCluster.includes(point));

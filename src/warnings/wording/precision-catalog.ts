@@ -12,7 +12,7 @@ import { YEAR } from "../../text/units.ts";
 export interface ImprecisionFigures {
   /** The target precision. */
   readonly precision: number;
-  /** The precision of the least precise service. Absent if it is unknown for all of them. */
+  /** The precision of the least precise service. Absent if the precision of every service is unknown. */
   readonly reached?: number;
   /**
    * The number of replications needed for all these services to reach the target precision. Absent if it
@@ -99,7 +99,7 @@ export interface UnseenFailureFigures {
   readonly unseen: "all outages" | "long outages";
   /** The number of causes other than `cause` that contribute a large share of `downtime_per_year_s`. */
   readonly other_causes: number;
-  /** The mean time between the unseen outages from the cause. */
+  /** The mean time between the unseen outages from `cause`, in seconds. */
   readonly interval_s: number;
   /** An upper bound on the downtime from all unseen failures. */
   readonly downtime_per_year_s: number;

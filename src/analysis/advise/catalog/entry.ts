@@ -41,7 +41,7 @@ export interface ChangeProposal {
   readonly option?: string;
   /** The title of the change for this subject, in the imperative. */
   readonly title: string;
-  /** Overrides the kind of the entry. */
+  /** The kind of this change, if it differs from the `kind` of the catalog entry that proposes it. */
   readonly kind?: ChangeKind;
   readonly patch: Patch;
   readonly setting: ChangeInstructions;

@@ -1,4 +1,7 @@
-/** Defines the events that several changes can make worse, such as an outage of the management network. */
+/**
+ * Defines the hazards that several changes share. A hazard is an event that a change can make worse, such as
+ * an outage of the management network.
+ */
 import type { HazardScript } from "./entry.ts";
 import type { CatalogDesignView, SiteCluster } from "./site.ts";
 

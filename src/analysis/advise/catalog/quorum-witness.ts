@@ -27,8 +27,8 @@ export const quorumWitness: ChangeCatalogEntry = {
     groupByKey(findTwoLocationQuorums(site), ({ places }) => places.join()).flatMap(([, quorums]) => {
       const within = quorums.map((quorum) => inOwnCluster(site, quorum));
       const written = quorums.filter(({ path }) => path !== undefined);
-      // Several quorums get one shared witness server in a single proposal, because a service that needs them
-      // all gains nothing until each has a witness.
+      // Several quorums get one shared witness server in a single proposal, because a service that needs all
+      // of these quorums gains nothing until every quorum has a witness.
       const isShared =
         written.length > 1 || written.some((quorum) => within[quorums.indexOf(quorum)] === undefined);
       return isShared ? onServer(site, written) : within.flatMap((proposal) => proposal ?? []);

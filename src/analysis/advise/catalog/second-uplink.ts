@@ -1,4 +1,4 @@
-/** Doubles an uplink on which services, hosts or locations depend without redundancy. */
+/** Proposes a second uplink where services, hosts or locations depend on a single one. */
 import { valueAt } from "../../../scenario/paths.ts";
 import { procedureInstructions } from "./commands/settings.ts";
 import type { ChangeCatalogEntry } from "./entry.ts";

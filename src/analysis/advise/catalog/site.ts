@@ -65,7 +65,10 @@ export interface SiteGroup extends Omit<InstanceGroup, "cluster"> {
    * together.
    */
   readonly label: string;
-  /** The hosts and domains to which `in` confines the group. It is empty if the group may run anywhere. */
+  /**
+   * The hosts and domains to which the scenario key `in` confines the group. The list is empty if the group
+   * may run anywhere.
+   */
   readonly affinity: readonly unknown[];
   /** The initial placements listed under the group's scenario key `in`. */
   readonly initialPlacements: readonly unknown[];
@@ -132,7 +135,7 @@ export class CatalogDesignView {
     return this.groups.filter(({ workload }) => workload === undefined);
   }
 
-  /** The members of `allWorkloads` that can affect a service that gets advice or has an SLO. */
+  /** The members of `allWorkloads` that can affect an advised service or a service with an SLO. */
   get workloads(): SiteGroup[] {
     return this.allWorkloads.filter(({ matters }) => matters);
   }
@@ -187,7 +190,7 @@ export function catalogViewOf(design: PatchedDesign): CatalogDesignView {
   return site;
 }
 
-/** Returns whether the services can do without some instances of `group`. */
+/** Returns whether the services can stay up after losing at least one instance of `group`. */
 export function isRedundant({ areMembers, areNodes, need, instances }: SiteGroup): boolean {
   return instances.length > 1 && (areMembers || areNodes || (need > 0 && need < instances.length));
 }
@@ -251,8 +254,8 @@ function groupsOf({ model, resolved, estate }: PatchedDesign, clusters: readonly
     const localName = localNames[index];
     const path = [...cluster.path, "instances"];
     const keys = Object.keys(valueAt(written, path) ?? {});
-    // A group with `per` has one copy for each service, and the name of each copy starts with the name of
-    // that service.
+    // A group with `per` has one copy for each service. The name of a copy starts with the name of its
+    // service, and ends with a hyphen and the group's key.
     const isCopyOf = (key: string): boolean =>
       valueAt(written, [...path, key, "per"]) !== undefined && localName.endsWith(`-${key}`);
     const key = keys.includes(localName) ? localName : keys.find(isCopyOf);

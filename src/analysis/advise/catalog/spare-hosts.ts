@@ -1,4 +1,4 @@
-/** Buys one more host for a cluster, or one for each of its locations. */
+/** Proposes buying one more host for a cluster, or one for each of the cluster's locations. */
 import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { procedureInstructions } from "./commands/settings.ts";
 import type { ChangeCatalogEntry } from "./entry.ts";

@@ -54,8 +54,8 @@ export function findTwoLocationQuorums(site: CatalogDesignView): TwoLocationQuor
 }
 
 /**
- * Returns the locations among `all` in which a component can run. If `atStart` is true, an instance is
- * limited to its initial placement, where it has one.
+ * Returns the locations among `all` in which a component can run. If `atStart` is true and an instance has
+ * initial hosts (`beginsOn`), only those hosts count.
  */
 function placesOf(
   model: Model,

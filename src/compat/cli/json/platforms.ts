@@ -16,8 +16,8 @@ interface SettingEntry {
   readonly platforms?: readonly string[];
   readonly defaults?: readonly object[];
   /**
-   * The default entries that this setting had in release 0.1.0, if its current default is an empty list. They
-   * are printed after the current default and labeled with that release.
+   * The default entries that this setting had in release 0.1.0. Present only if the current default is an
+   * empty list. They are printed after the current default and labeled with that release.
    */
   readonly withdrawn?: readonly object[];
 }

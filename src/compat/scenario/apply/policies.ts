@@ -31,8 +31,8 @@ const CLOCK = 2.5e9;
 const SHARES = { low: 500, normal: 1000, high: 2000 } as const;
 
 /**
- * Returns the settings of a 0.1.0 cluster that can be copied directly, because a policy of the simulation
- * engine has a field of the same name.
+ * Returns the settings of a 0.1.0 cluster that can be copied directly into an engine policy. A setting
+ * qualifies if the policy has a field of the same name.
  */
 export function directlyCopyablePolicyValues(
   spec: OldCluster,

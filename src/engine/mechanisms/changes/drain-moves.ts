@@ -67,9 +67,10 @@ export class DrainMigrationRequester {
   }
 
   /**
-   * Makes `instance` occupy a migration slot if no host can take it, as an unschedulable KubeVirt migration
-   * does until it times out. KubeVirt starts migrations in no fixed order. A drain assumes the slowest order,
-   * and so calls this method before it requests any migration.
+   * Makes `instance` occupy a migration slot if no host can take the instance. An unschedulable KubeVirt
+   * migration likewise holds its slot until it times out. KubeVirt starts migrations in no fixed order, so a
+   * drain assumes the slowest order, in which the unschedulable migrations come first. The drain therefore
+   * calls this method before it requests any migration.
    */
   holdSlotIfUnschedulable(instance: number): void {
     const { migrations, placement, preemptions, lostTargets, unschedulable } = this.deps;

@@ -247,8 +247,8 @@ export class HostStageRunner implements Mechanism, StageRunner {
     // `closed` counts the hosts that accept no new instances. The cluster is degraded if more hosts are
     // closed than are under maintenance.
     if (totals.closed[cluster] > this.deps.maintenance.busyIn(cluster)) return true;
-    // A Kubernetes cluster does not count as degraded while pods are missing, because only disruption budgets
-    // make its drains wait for them.
+    // Missing pods do not make a Kubernetes cluster count as degraded, because its drains wait for such pods
+    // only if a disruption budget requires it.
     if (this.context.model.clusters[cluster].kubernetes !== undefined) return false;
     return totals.ofCluster(cluster, INSTANCE_STARTING) + totals.ofCluster(cluster, INSTANCE_LOST) > 0;
   }

@@ -361,8 +361,8 @@ export class Maintenance implements Mechanism {
     const { cluster } = model.hosts[host];
     const { retries, retryAfter } = model.clusters[cluster].maintenance;
     const obstacle = this.obstacle[host] as MaintenanceObstacle | typeof NONE;
-    // Count the retry only if the management plane is up, because no attempt is possible without it, and only
-    // once the initial backoff has ended.
+    // A retry counts only if the management plane is up and the initial backoff has ended. No attempt is
+    // possible without the management plane.
     if (state.isManaged(cluster) && this.backedOff[host] === retryAfter) {
       this.journal.changing(host);
       this.retries[host]++;

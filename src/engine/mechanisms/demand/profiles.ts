@@ -51,7 +51,7 @@ export class DemandProfiles {
   private readonly seriesStart: Int32Array;
   /** For each demand profile, the number of vCPUs per instance, which is the upper limit of its demand. */
   private readonly maxCores: Float64Array;
-  /** 1 for each demand profile whose noise can push the demand above its vCPUs. */
+  /** For each demand profile, 1 if noise can push an instance's demand above its number of vCPUs. */
   private readonly isCapped: Uint8Array;
   /** For each demand profile and hour of the day, the demand without noise, in cores. */
   private readonly baseDemand: Float64Array;

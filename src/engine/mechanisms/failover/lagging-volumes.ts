@@ -17,7 +17,7 @@ export class UnreplicatedWriteFinder {
    * `points` and in the arrays below.
    */
   private readonly copyOf: ReadonlyMap<number, number>;
-  /** For each copy, the host on which its instance failed, or -1. */
+  /** For each remote copy, the host on which the volume's instance failed, or -1. */
   private readonly lostOn: Int32Array;
   /** For each remote copy, how far it lagged behind when its instance became unavailable, in seconds. */
   private readonly age: Float64Array;

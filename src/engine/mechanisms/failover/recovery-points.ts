@@ -16,7 +16,7 @@ export interface DataCopySpec {
   readonly replication: DataReplicationMode;
 }
 
-/** The value of `since` for a copy whose stream is not running. */
+/** The value of `since` for a copy whose replication stream is not running. */
 const STOPPED = Infinity;
 
 export class RecoveryPointTracker {
@@ -63,7 +63,7 @@ export class RecoveryPointTracker {
     return this.since[copy] !== STOPPED;
   }
 
-  /** Starts or stops the stream of `copy`. */
+  /** Starts or stops the replication stream to `copy`. */
   setRunning(copy: number, isRunning: boolean): void {
     if (isRunning === this.isRunning(copy)) return;
     const { now } = this.engine.queue;
@@ -80,8 +80,8 @@ export class RecoveryPointTracker {
   }
 
   /**
-   * Returns the time, in seconds, at which the stream of `copy` stopped, or the current time if it is still
-   * running.
+   * Returns the time, in seconds, at which the replication stream of `copy` stopped, or the current time if
+   * the stream is still running.
    */
   ranUntil(copy: number): number {
     return this.isRunning(copy) ? this.engine.queue.now : this.stopped[copy];
@@ -99,7 +99,10 @@ export class RecoveryPointTracker {
     return this.specs[copy].replication.mode === "periodic" && this.pointOf(copy) < this.lastDelivery(copy);
   }
 
-  /** Returns the time of the last write that an uninterrupted stream would have delivered, in seconds. */
+  /**
+   * Returns the time, in seconds, of the last write that `copy` would have received if its replication had
+   * never been interrupted.
+   */
   private lastDelivery(copy: number): number {
     const { queue, streams } = this.engine;
     const { replication } = this.specs[copy];

@@ -78,7 +78,7 @@ const STOPPING = 2;
 const CALLED = 3;
 /**
  * The seconds of writes that the primary discarded during its own recovery. Those writes count as lost only
- * if this member keeps or resumes the primary role.
+ * if the same member keeps or resumes the primary role.
  */
 const OWN_LOSS = 4;
 /** The time at which the database of the primary last failed on a working node. */

@@ -53,8 +53,8 @@ export class SharedStorageLoss {
   }
 
   /**
-   * Destroys the unnamed shared storage of each cluster that needs no array and whose hosts have all lost
-   * their disks in the current incident.
+   * Destroys a cluster's unnamed shared storage if all of the cluster's hosts have lost their disks in the
+   * current incident. This applies only to clusters whose hosts depend on no array.
    */
   destructionSpread(): void {
     const { model, state, engine } = this.context;

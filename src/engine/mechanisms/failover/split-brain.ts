@@ -21,8 +21,8 @@ export class SplitBrain {
    */
   private readonly member: Int32Array;
   /**
-   * The time, in seconds, since which the rival has accepted writes that the primary lacks. It is stored in a
-   * one-element array.
+   * The time, in seconds, since which the second primary has accepted writes that the real primary lacks. It
+   * is stored in a one-element array.
    */
   private readonly since: Float64Array;
 

@@ -94,7 +94,7 @@ export class StandbyReplicator {
     }
   }
 
-  /** Records that an empty standby has finished copying the data of `holder`. */
+  /** Records that an empty standby has finished copying the data from the primary, `holder`. */
   seeded(holder: number): void {
     const member = this.firstEmpty(holder);
     if (member !== NONE) this.copies.fill(member);
@@ -133,7 +133,10 @@ export class StandbyReplicator {
     return first !== NONE ? first : this.copies.freshest((member) => this.isCandidate(holder, member));
   }
 
-  /** Returns the first standby that receives the writes of `holder` and could take over from it, or -1. */
+  /**
+   * Returns the standby with the latest data among those that receive the writes of `holder` and could take
+   * over from it. Returns -1 if there is none.
+   */
   follower(holder: number): number {
     const { copies } = this;
     return copies.freshest((member) => copies.points.isRunning(member) && this.isCandidate(holder, member));
@@ -151,7 +154,10 @@ export class StandbyReplicator {
     return member !== holder && this.copies.isUp(member) && this.copies.reach(holder, member);
   }
 
-  /** Returns the first empty standby that `holder` can reach, or -1. */
+  /**
+   * Returns the first standby that has no data, is up and is reachable from the member `holder`, or -1 if
+   * there is none.
+   */
   private firstEmpty(holder: number): number {
     const { copies } = this;
     return copies.members.findIndex((_, member) => !copies.hasData(member) && this.isReached(holder, member));

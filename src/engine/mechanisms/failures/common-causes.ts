@@ -338,9 +338,9 @@ export class CommonCauses implements Mechanism {
    * Returns whether the cascade `cause` may trigger `process`, one failure mode of one component.
    * - If the component is up: yes.
    * - If it was already down before the cascade began: no.
-   * - If it went down later or at the same instant: yes, because a power surge, for example, can both shut
-   *   down a host and damage it. The cascade's own triggering components are exempt, so that they do not fail
-   *   each other in a loop.
+   * - If it went down at or after the start of the cascade: yes, because a power surge, for example, can both
+   *   shut down a host and damage it. However, the answer is no for the components that trigger the cascade,
+   *   so that they do not fail each other in a loop.
    */
   private isInReach(process: number, cause: number, trigger: CascadeTrigger): boolean {
     const { model, state, parts } = this.context;

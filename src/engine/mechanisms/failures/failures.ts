@@ -225,9 +225,9 @@ export class Failures implements Mechanism {
 
   /**
    * Makes `process` either fail now, as in `failNow`, or issue an advance warning. The method `hazard`
-   * returns the combined rate of these two events. The choice uses rejection sampling: a drawn warning is
-   * accepted only if its lead time is no longer than a newly drawn lifetime. Otherwise the choice is drawn
-   * again.
+   * returns the combined rate of these two events. Rejection sampling chooses between them. If a warning is
+   * drawn, its lead time is compared with a newly drawn lifetime. If the lead time is longer, the warning is
+   * rejected and the choice is drawn again.
    */
   failOrWarnNow(process: number, repair: number): void {
     const { model, engine } = this.context;
@@ -394,8 +394,9 @@ export class Failures implements Mechanism {
 
   private warn(process: number): void {
     const { engine, events } = this.context;
-    // Do not emit `sourceFailing` for a warning at the very start of a lifetime. A warning at that exact
-    // instant has a nonzero probability and no finite rate, so importance sampling never forces it.
+    // Do not emit `sourceFailing` for a warning at the very start of a lifetime. That single instant has a
+    // nonzero probability of a warning, so the warning's rate there is not finite. Importance sampling
+    // therefore never forces such a warning.
     if (engine.queue.now > this.lifetimeStart.of(process)) events.sourceFailing(process);
     this.announce(process);
   }

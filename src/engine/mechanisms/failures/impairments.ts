@@ -13,8 +13,8 @@ import type { DomainFailurePropagator } from "./dependencies.ts";
 import type { Failures } from "./failures.ts";
 
 /**
- * The state of a dependency, such as a host's need for a switch, that a scripted slowdown or partition does
- * not affect. The other states are:
+ * The states of a dependency, such as a host's need for a switch, under a scripted slowdown or partition:
+ * - `MET`: the dependency is not affected.
  * - `DELAYED`: the dependency is affected, but the dependent component can still tolerate that for a while.
  * - `IMPAIRED`: that time has run out, so the dependent component is affected too.
  */

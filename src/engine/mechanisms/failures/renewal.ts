@@ -66,8 +66,8 @@ export class SoftwareRejuvenation implements Mechanism {
   }
 
   /**
-   * Ends the failures of the replica `part` that last only as long as its pod (`endsWithPod`), after that pod
-   * has changed.
+   * Handles a change of the pod of the replica `part`. Ends each of the replica's failures that lasts only as
+   * long as the pod (`endsWithPod`).
    */
   podChanged(part: number): void {
     const { start, items } = this.processesOf;

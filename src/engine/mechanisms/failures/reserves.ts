@@ -71,8 +71,8 @@ export class RideThroughReserves {
     else this.used[requirement] += (now - this.since[requirement]) / lasts;
     this.since[requirement] = now;
     // The refill time is proportional to `lasts`, the time for which a full reserve could bridge this outage.
-    // `lasts` is infinite if the outage could be bridged indefinitely, for example by a generator. That would
-    // make the refill time infinite too, so keep the previous one.
+    // `lasts` is infinite if the outage could be bridged indefinitely, for example by a generator. The refill
+    // time would then be infinite too, so keep the previous refill time.
     if (lasts < Number.POSITIVE_INFINITY) this.fills[requirement] = this.recharge[requirement] * lasts;
   }
 }

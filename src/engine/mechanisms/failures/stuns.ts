@@ -1,8 +1,9 @@
 /**
- * Simulates failures that stun an instance, as a snapshot does. The guest and everything nested in it pause,
- * and then continue without a restart. As with a migration, only a noticeable pause counts as downtime, but
- * any pause can depose a quorum leader. An etcd defragmentation also counts as downtime only if it is
- * noticeable, but it pauses only the clients of the etcd members on one host or instance.
+ * Simulates failures that stun an instance, as a VM snapshot does. The guest and everything nested in it
+ * pause, and then continue without a restart. As with a migration, a pause counts as downtime only if clients
+ * notice it, but any pause can depose a quorum leader. This module also simulates etcd defragmentations. A
+ * defragmentation pauses only the clients of the etcd members on one host or instance. It too counts as
+ * downtime only if they notice it.
  */
 import { isNever, sample } from "../../../kernel/distributions.ts";
 import { isNoticeablePause } from "../../../model/effects.ts";

@@ -76,6 +76,6 @@ export class KubernetesEvents {
 
   /** The pod of a replica waits for its volume to be detached from another node. */
   detachAwaited(_replica: number, _node: number): void {}
-  /** The volume of a replica is attached to a node that one of its pods is bound to. */
+  /** The volume of a replica has been attached to a node that one of the replica's pods is bound to. */
   volumeAttached(_replica: number): void {}
 }

@@ -27,8 +27,8 @@ export class Kubectl {
   private readonly order: Int32Array;
   /**
    * For each node, the number of script entries that had begun when `endCordons` was last called for the
-   * node, for example on deletion of its Node object. The cordons of those entries are already lifted, so the
-   * entries must not uncordon the node when they end.
+   * node. That call happens, for example, when the Node object is deleted. It lifted the cordons of those
+   * entries, so they must not uncordon the node when they end.
    */
   private readonly deletedAfter: Int32Array;
   private readonly begun: Int32Array;

@@ -133,7 +133,8 @@ export class UnhealthyMachineReplacer {
   private timedOut(node: number): void {
     this.stage[node] = this.stage[node] === DRAINING ? AWAITING_VM : UNHEALTHY;
     this.unhealthy.set(node, true);
-    // Run the next step after the other timeouts of this instant, so that it counts all unhealthy machines.
+    // Run the next step only after all other timeouts at this instant have fired, so that the step counts all
+    // unhealthy machines.
     this.stepTimers.wake(node);
   }
 

@@ -343,7 +343,7 @@ export class NodeController {
     return best;
   }
 
-  /** Removes the taint of `node`, if it has one, and queues the node for a new taint. */
+  /** If `node` is tainted, removes the taint and queues the node for a new one. */
   private untaint(node: number): void {
     if (this.taintedAt[node] === Infinity) return;
     this.taintedAt[node] = Infinity;

@@ -399,7 +399,10 @@ export class NodeRanking {
       this.scores[i] += TOPOLOGY_WEIGHT * (((MAX_SCORE * (most - raw[i])) / Math.max(1, most - least)) | 0);
   }
 
-  /** Returns whether `workload` has a preferred constraint of the given `kind`, and if so clears `raw`. */
+  /**
+   * Returns whether the workload has a preferred constraint of the given `kind`. If so, resets the
+   * unnormalized scores in `raw` to 0.
+   */
   private beginPlugin({ constraints }: Workload, kind: PodConstraint["kind"]): boolean {
     for (const constraint of constraints) {
       if (constraint.isRequired || constraint.kind !== kind) continue;

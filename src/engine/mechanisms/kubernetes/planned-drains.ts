@@ -1,7 +1,7 @@
 /**
  * Drains a node before planned work stops it: maintenance of the node itself, or a restart or shutdown of its
- * VM. The work waits for the drain, without a limit unless the cluster sets `drainTimeout`. A node that was
- * drained for its VM is uncordoned when it is back.
+ * VM. The work waits for the drain, with no time limit unless the cluster sets `drainTimeout`. A node that
+ * was drained for work on its VM is uncordoned when the node is back.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { nestedHostByInstance } from "../../../model/structure/nesting.ts";

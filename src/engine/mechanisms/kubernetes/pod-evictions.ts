@@ -16,7 +16,10 @@ import type { WorkloadControllers } from "./workloads.ts";
 const COLLECTION_PERIOD = 20;
 /** The time for which the pods of a deleted Node are left alone (quarantineTime), in seconds. */
 const QUARANTINE = 40;
-/** The default terminationGracePeriodSeconds, which Longhorn waits for before it deletes a pod by force. */
+/**
+ * The default `terminationGracePeriodSeconds` of a pod, in seconds. Longhorn waits this long before it
+ * deletes the pod by force.
+ */
 const GRACE_PERIOD = 30;
 
 interface EvictionDeps {
@@ -67,8 +70,8 @@ export class PodEvictions {
   }
 
   /**
-   * Schedules the removal of the pods of a deleted Node. The garbage collector notices them on one run, and
-   * removes them on its first or second run after the `QUARANTINE` period.
+   * Schedules the removal of the pods of a deleted Node. One run of the garbage collector notices the pods.
+   * The first or second run after the `QUARANTINE` period removes them.
    */
   nodeDeleted(node: number): void {
     this.collectAfter(node, QUARANTINE, 2);

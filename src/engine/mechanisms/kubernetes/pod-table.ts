@@ -30,7 +30,7 @@ export class PodTable {
   readonly status: Uint8Array;
   /** For each pod, the node that it is bound to, or -1. */
   readonly node: Int32Array;
-  /** For each pod, the version of its template. A negative version never becomes ready. */
+  /** For each pod, the version of its template. A pod with a negative version never becomes ready. */
   readonly version: Int32Array;
   /** For each pod, 1 once its containers have been started. Until then, its phase is Pending. */
   readonly hasStarted: Uint8Array;
@@ -165,7 +165,7 @@ export class PodTable {
     return counts;
   }
 
-  /** Returns an unused entry for a pod of `replica`, or -1 if it has none left. */
+  /** Returns an unused entry for a pod of `replica`, or -1 if all of the replica's entries are in use. */
   freeEntry(replica: number): number {
     for (let pod = PODS_PER_REPLICA * replica; pod < PODS_PER_REPLICA * (replica + 1); pod++)
       if (this.status[pod] === NO_POD) return pod;

@@ -1,8 +1,9 @@
 /**
  * Preemption as in kube-scheduler (pkg/scheduler/framework/preemption). On each node that could take the pod,
- * all pods of lower priority are assumed gone, and as many as possible are then spared: first those that a
- * disruption budget protects, and then the rest by descending priority. The node whose victims have the
- * lowest `cost` is chosen, so budgets influence the choice but do not prevent preemption.
+ * the scheduler first assumes that all pods of lower priority are gone. It then spares as many of them as
+ * possible: first those that a disruption budget protects, and then the rest by descending priority. It
+ * chooses the node whose victims have the lowest `cost`, so budgets influence the choice but do not prevent
+ * preemption.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { WorkloadSet } from "../../../model/kubernetes.ts";

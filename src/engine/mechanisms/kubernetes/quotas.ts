@@ -9,9 +9,10 @@ import type { MechanismContext } from "../context.ts";
 import { type PodTable, replicaOfPod } from "./pod-table.ts";
 
 /**
- * The value of `ResourceQuotaAdmission.charge` for a pod that uses no quota. `EXPORTED` marks a pod that
- * existed at time 0, which uses the amount `exported` in `PodQuota.users`. `LATER` marks a pod created
- * afterward, which uses the amount `later`.
+ * The values of `ResourceQuotaAdmission.charge`:
+ * - `NOTHING`: the pod uses no quota.
+ * - `EXPORTED`: the pod existed at time 0, and uses the amount `exported` in `PodQuota.users`.
+ * - `LATER`: the pod was created afterward, and uses the amount `later`.
  */
 const NOTHING = 0;
 const EXPORTED = 1;

@@ -10,8 +10,8 @@ import type { InstanceLifecycle } from "../instances.ts";
 import { NO_POD, POD_RUNNING, POD_STARTING, type PodTable, replicaOfPod } from "./pod-table.ts";
 
 /**
- * The value of `shown` for a pod that was removed from the API, but still runs because its kubelet is
- * disconnected.
+ * The value in `shown` for a replica whose pod was removed from the Kubernetes API, but still runs because
+ * its kubelet is disconnected.
  */
 const ORPHAN = -2;
 
@@ -33,12 +33,17 @@ export class PodReplicaSynchronizer {
     this.shown = context.engine.arrays.int32(context.model.instances.length).fill(NONE);
   }
 
-  /** Makes the instance of `replica` track its current pod, as part of the initial placement. */
+  /**
+   * Makes the instance of `replica` track the replica's current pod. This is part of the initial placement.
+   */
   begin(replica: number): void {
     this.shown[replica] = this.pods.current[replica];
   }
 
-  /** Returns the pod that the instance of `replica` tracks, or -1 if it tracks no pod or an orphan. */
+  /**
+   * Returns the pod that the instance of `replica` tracks. Returns -1 if there is no such pod, or if that pod
+   * is an orphan.
+   */
   podOf(replica: number): number {
     return Math.max(NONE, this.shown[replica]);
   }
@@ -53,16 +58,19 @@ export class PodReplicaSynchronizer {
     if (isUnheard && this.shown[replicaOfPod(pod)] === pod) this.shown[replicaOfPod(pod)] = ORPHAN;
   }
 
-  /** Stops the removed pods that still ran on `node`, which has reconnected or gone down. */
+  /**
+   * Stops the orphans on `node`: the pods that kept running after they were removed from the API. Called when
+   * the node has reconnected or gone down.
+   */
   stopOrphans(node: number): void {
     for (const replica of this.context.state.instancesOn(node))
       if (this.shown[replica] === ORPHAN) this.show(replica, this.pods.current[replica]);
   }
 
   /**
-   * Returns whether the replica's instance tracks `pod` and is waiting for it to start. If so, also makes the
-   * incident that took the replica down the current incident, so that the caller can announce what the pod is
-   * waiting for.
+   * Returns whether the instance of the pod's replica tracks `pod` and is waiting for that pod to start. If
+   * so, the current incident is also set to the one that took the replica down, so that the caller can
+   * announce what the pod is waiting for.
    */
   isAwaited(pod: number): boolean {
     const { state, engine } = this.context;

@@ -83,8 +83,8 @@ export class RollingUpdates implements StageRunner {
   }
 
   /**
-   * Starts to update `replicas` to a new version, as part of the current incident. A broken version gets a
-   * negative number.
+   * Starts to update `replicas` to a new version, as part of the current incident. If `isBroken` is true, the
+   * new version number is negative.
    */
   update(replicas: readonly number[], isBroken: boolean): void {
     const { instances } = this.context.model;
@@ -217,7 +217,7 @@ export class RollingUpdates implements StageRunner {
 
   /**
    * Deletes the outdated pod with the highest ordinal, provided that all pods with higher ordinals are ready.
-   * An ordered StatefulSet requires all its pods to be ready.
+   * In an ordered StatefulSet, no pod is deleted unless all pods are ready.
    */
   private replaceHighest(replicas: readonly number[]): void {
     const { pods } = this;

@@ -149,9 +149,9 @@ export class PodScheduler {
     engine.queue.incident = pods.incident[replica];
     if (this.quotas?.admit(pod) === false) return;
     const hasSiblingFailed = this.failedIn[pods.groupOf(pod)] === this.pass;
-    // Run the search unless another pod of this workload has already found no node in this pass, since the
-    // pods of a workload normally have the same needs. Their needs can differ if a volume ties them to a
-    // location, a constraint counts pods per revision, or the model describes a live cluster.
+    // Search for a node, unless another pod of this workload has already failed to find one in this pass. The
+    // pods of a workload normally have the same needs. Search anyway if their needs can differ: a volume ties
+    // them to a location, a constraint counts pods per revision, or the model describes a live cluster.
     if (
       !hasSiblingFailed ||
       boundTo !== undefined ||

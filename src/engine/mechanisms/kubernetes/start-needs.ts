@@ -21,8 +21,8 @@ export class PodStartGate {
   /** For each component in `positions`, 1 while it is up or bypassed. */
   private readonly isMet: Uint8Array;
   /**
-   * For each component in `positions`, the replica whose start deadlock prompted the latest call for
-   * responders to bypass the component.
+   * For each component in `positions`, the replica that most recently called responders to bypass the
+   * component, because the replica's start was deadlocked.
    */
   private readonly caller: Int32Array;
   private readonly circular: ReadonlySet<PodStartDependency>;

@@ -83,8 +83,8 @@ export class VolumeAttachments {
   }
 
   /**
-   * Checks the volume of `replica` after one of its pods has been bound or removed. A pod that is recreated
-   * on the same node before that check keeps the volume attached.
+   * Schedules a check of the volume of `replica`, because one of the replica's pods has been bound or
+   * removed. The volume stays attached if a pod is recreated on the same node before that check.
    */
   podsChanged(replica: number): void {
     if (this.deps.pods.workloadOf(replica).attachesVolume && !this.checkTimers.isPending(replica))

@@ -15,7 +15,10 @@ export class StuckMigrationTargetTracker implements Mechanism {
   private readonly responders: Responders;
   private readonly timer: number;
   private readonly streams: Int32Array;
-  /** For each instance, the lost host that has the pod of its failed migration, or -1. */
+  /**
+   * For each instance, the lost host on which the target pod of the instance's failed migration is stuck, or
+   * -1.
+   */
   private readonly targetOf: Int32Array;
   /**
    * For each host, the instances that are blocked because the target pod of their failed migration is stuck

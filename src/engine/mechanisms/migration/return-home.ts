@@ -76,8 +76,8 @@ export class HomeHostMigrator implements Mechanism {
   }
 
   /**
-   * Records whether a migrated instance is away from its home host. A move for rebalancing, overload or a
-   * placement rule makes the new host its home.
+   * Records whether a migrated instance is away from its home host. After a move for rebalancing, overload or
+   * a placement rule, the new host becomes the instance's home.
    */
   instanceMoved(instance: number): void {
     if (!this.returnsHome(instance)) return;

@@ -14,7 +14,10 @@ import type { MechanismContext } from "../context.ts";
 export class MigrationSwitchovers {
   private readonly context: MechanismContext;
   private readonly gapTimer: number;
-  /** For each cluster, the random stream of its network gaps, or `NONE` if it has no gaps. */
+  /**
+   * For each cluster, the random stream that draws the length of the network gap after a switchover, or
+   * `NONE` if the cluster has no such gap.
+   */
   private readonly gapStream: Int32Array;
   /** For each instance, the network gap of its current or most recent switchover, in seconds. */
   private readonly gap: JournaledTimes;

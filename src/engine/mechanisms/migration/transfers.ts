@@ -19,8 +19,8 @@ export class MigrationTransfers {
    */
   readonly sent: Float64Array;
   /**
-   * For each transfer, the number of extra memory-copy rounds started under `repeat`, not counting the first.
-   * Rounds repeat when the guest rewrites its memory as fast as it is copied.
+   * For each transfer, the number of memory-copy rounds that `repeat` has added after the first one. Rounds
+   * repeat when the guest rewrites its memory as fast as it is copied.
    */
   readonly repeated: Int32Array;
   /** The size of each transfer's current chunk, in bytes. */

@@ -17,8 +17,8 @@ const IN_SERVICE = -2;
 /** The minimum fraction of its capacity that a host must need at the daily peak to count as crowded. */
 const CROWDED_MIN = 0.85;
 /**
- * To count as crowded, a host must also need more than this multiple of what it would need in an evenly
- * loaded cluster.
+ * To count as crowded, a host must also need a larger fraction of its capacity than it would in an evenly
+ * loaded cluster, by more than this factor.
  */
 const CROWDED_RATIO = 1.1;
 
@@ -102,8 +102,8 @@ export class OverloadCauseFinder {
   }
 
   /**
-   * If hosts of `cluster` are out of service, attributes its overload to the incident that keeps the most of
-   * them out of service.
+   * If hosts of `cluster` are out of service, attributes the cluster's overload to the incident that keeps
+   * the largest number of hosts out of service.
    */
   noteOverload(cluster: number): void {
     if (this.isWhole(cluster) || (this.isStale[cluster] === 0 && this.isDisplaced(cluster))) return;
@@ -138,7 +138,7 @@ export class OverloadCauseFinder {
     return this.peakIncident[cluster];
   }
 
-  /** Ends the incident with the cause "peak load", after the last overload in `cluster` has ended. */
+  /** Ends the incident whose cause is "peak load". Called after the last overload in `cluster` has ended. */
   overloadEnded(cluster: number): void {
     this.peakIncident[cluster] = NONE;
   }

@@ -69,7 +69,10 @@ export class DegradationTracker implements Mechanism {
     this.refresh(part);
   }
 
-  /** Updates `part` and what depends on it, after it has gone up or down or has moved to another host. */
+  /**
+   * Updates whether `part` and the components that depend on it are degraded. Call this after `part` has gone
+   * up or down, or has moved to another host.
+   */
   partChanged(part: number): void {
     if (this.count[0] > 0 && !this.refresh(part)) this.refreshDependents(part);
   }

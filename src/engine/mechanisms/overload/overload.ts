@@ -1,8 +1,8 @@
 /**
  * Computes the CPU and memory that each instance gets on an overloaded host. An instance whose shortfall
- * exceeds the cluster's limits is degraded, or starved and therefore down, but a starved instance keeps
+ * exceeds the cluster's limits is either degraded or starved. A starved instance counts as down, but keeps
  * running and demanding resources. A zero-delay timer assesses each host once for all the changes of one
- * instant, and a host that is never overloaded causes no event.
+ * instant. A host that is never overloaded causes no event.
  */
 import { NONE } from "../../../kernel/none.ts";
 import { StackSet } from "../../../kernel/stack-set.ts";
@@ -41,7 +41,7 @@ export class HostOverloadTracker implements Mechanism {
   private readonly causes: OverloadCauseFinder;
   private readonly relief: ManualRebalancing;
   private readonly timer: number;
-  /** For each cluster, the hosts that must be assessed in this instant. */
+  /** For each cluster, the hosts that must be checked for overload at the current simulated time. */
   private readonly due: StackSet;
   /** For each host, 1 if one of its instances is degraded or starved. */
   private readonly isShort: Uint8Array;
@@ -227,9 +227,9 @@ export class HostOverloadTracker implements Mechanism {
   }
 
   /**
-   * Divides one `resource` (CPU or memory) of `host` among its instances. If an instance lacks a larger
-   * fraction of this resource than `lack` already records, stores that fraction in `lack` and the resource in
-   * `shortage`.
+   * Divides one `resource` (CPU or memory) of `host` among its instances. For each instance, computes the
+   * fraction of its need that is unmet. If that fraction exceeds the instance's entry in `lack`, it replaces
+   * the entry, and `resource` is stored in `shortage`.
    */
   private divide(host: number, resource: number, first: number, end: number): void {
     const { model, state } = this.context;
@@ -260,14 +260,14 @@ export class HostOverloadTracker implements Mechanism {
   }
 
   /**
-   * Stores the starvation and shortage of the instance at index `i` of the scratch arrays, and emits events
-   * for any change.
+   * Stores whether an instance is starved and which shortage affects it, and emits events for any change. `i`
+   * is the instance's index in the scratch arrays.
    */
   private apply(i: number, starved: typeof SUPPLIED | typeof STARVED): void {
     const { state, engine, events } = this.context;
     const instance = this.assessed[i];
     const shortage = this.shortage[i];
-    // Starving another instance earlier in this instant may have caused this instance to stop.
+    // This instance may have stopped because another instance was starved earlier in the same instant.
     if (state.phase[instance] !== INSTANCE_RUNNING) return;
     if (shortage !== NONE) engine.queue.incident = incidentOfShortage(shortage);
     const before = state.starved[instance];

@@ -18,7 +18,7 @@ import type { RestartCoordinator } from "../recovery/restart.ts";
 import type { OverloadCauseFinder } from "./causes.ts";
 import { type HostResourceDemand, RELATIVE_CAPACITY_TOLERANCE } from "./host-claims.ts";
 
-/** The time after which operators look at a cluster again if their work is not done, in seconds. */
+/** The time, in seconds, until responders check a cluster again if they have not finished rebalancing it. */
 const FOLLOW_UP = 600;
 
 export interface ManualRebalancingDeps {
@@ -116,8 +116,8 @@ export class ManualRebalancing {
 
   /**
    * Starts the moves that even out the load of `cluster`, and returns the kind of the first move, or "none".
-   * Instances that cannot migrate are restarted elsewhere, one per visit, and only if their host is
-   * overloaded.
+   * An instance that cannot migrate is restarted elsewhere, but only if its host is overloaded. Responders
+   * restart at most one instance each time they visit the cluster.
    */
   private evenOut(cluster: number): Work {
     const { model, state, parts, events } = this.context;
@@ -155,8 +155,9 @@ export class ManualRebalancing {
   }
 
   /**
-   * Returns the migration (if `isLive`) or restart that relieves `source` most, or undefined if none helps.
-   * Each instance is tried on the first host of `byLoad` that can take it.
+   * Returns the move that most reduces the overload of the host `source`, or undefined if none helps. The
+   * move is a migration if `isLive` is true, and otherwise a restart. For each instance, the target is the
+   * first host in `byLoad` that can take it and makes the move better than the best one so far.
    */
   private bestMove(source: number, byLoad: readonly number[], isLive: boolean): Move | undefined {
     const { model, state } = this.context;

@@ -16,7 +16,10 @@ export class FailoverHosts {
   private readonly flags: Uint8Array | undefined;
   /** The hosts that the scenario names as the only initial host of some instance. */
   private readonly named: ReadonlySet<number>;
-  /** For each cluster with the dedicated policy, its initial hosts that may run instances. */
+  /**
+   * For each cluster whose admission control uses dedicated failover hosts, the hosts that may run instances
+   * and belong to the cluster from the start.
+   */
   private readonly candidates: readonly (readonly number[])[];
 
   constructor(context: MechanismContext) {
@@ -37,7 +40,10 @@ export class FailoverHosts {
     return this.flags !== undefined && this.flags[host] === 1;
   }
 
-  /** Makes `host` a failover host, or an ordinary one. Its cluster must have the dedicated policy. */
+  /**
+   * Makes `host` a failover host or an ordinary host. Its cluster's admission control policy must be
+   * "dedicated".
+   */
   set(host: number, isFailoverHost: boolean): void {
     (this.flags as Uint8Array)[host] = Number(isFailoverHost);
   }

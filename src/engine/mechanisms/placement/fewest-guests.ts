@@ -19,7 +19,7 @@ import type { PlacementOptions } from "./options.ts";
 
 /** The priority of a node that a guest's node affinity does not list. */
 const UNLISTED = -1;
-/** The number of nodes on which HA tries to start a guest. */
+/** The maximum number of nodes on which HA tries to start a guest in one restart. */
 const NODES_PER_RESTART = 2;
 
 /**
@@ -67,7 +67,8 @@ export class FewestGuestsScheduler {
     const { hostPriorities } = model.instances[instance];
     const priorityOf = (host: number): number => hostPriorities?.get(host) ?? UNLISTED;
     const online = model.clusters[state.clusterOf(instance)].hosts.filter((host) => state.isOpen(host));
-    // The nodes are filtered by priority before the rules apply, even if the rules then leave no node.
+    // Only the online nodes with the highest priority are kept. The placement rules apply afterward, even if
+    // they then reject all of those nodes.
     const highest = online.reduce((most, host) => Math.max(most, priorityOf(host)), -Infinity);
     return online
       .filter((host) => priorityOf(host) === highest && admits(host))

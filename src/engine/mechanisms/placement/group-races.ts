@@ -20,7 +20,9 @@ export class AntiAffinityRaces implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
   private readonly placement: HostSelector;
-  /** For each instance that can race, the members of each of its anti-affinity groups. */
+  /**
+   * For each instance whose moves can race with other moves, the members of each of its anti-affinity groups.
+   */
   private readonly groupsOf = new Map<number, (readonly number[])[]>();
   /**
    * For each instance, the time in seconds at which the target host of its latest move performs the late
@@ -78,8 +80,8 @@ export class AntiAffinityRaces implements Mechanism {
   }
 
   /**
-   * Returns whether the race also fails the move of `rival`. It does if `rival` is being evacuated and has
-   * not passed the late anti-affinity check yet.
+   * Returns whether the race for a host also makes the move of the instance `rival` fail. That happens if
+   * `rival` is being evacuated and has not yet passed the late anti-affinity check.
    */
   failsToo(rival: number): boolean {
     return this.context.state.phase[rival] === INSTANCE_STARTING && this.isUnchecked(rival);

@@ -158,7 +158,8 @@ export class HostEligibilityCheck {
   private isExcludedByOldPod(instance: number, host: number): boolean {
     const { model, state } = this.context;
     // If an eviction restarts the VM instead of migrating it, the old pod is deleted first and cannot
-    // conflict with a rule. This case arises because the descheduler also looks for targets for such VMs.
+    // conflict with a rule. Such VMs reach this check because the descheduler also looks for target hosts for
+    // them.
     if (state.groupOf(instance).eviction === "restart") return false;
     const { start, items } = state.rules.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {

@@ -15,8 +15,8 @@ import { type InitialPlacementDependencies, placeAllInstances } from "./initial-
  */
 const ATTEMPTS = 16;
 /**
- * The maximum number of random placements that `findFallback` tries. It searches only if the placement with
- * the hosts in scenario order has a nonzero penalty.
+ * The maximum number of random placements that `findFallback` tries. It tries them only if the placement that
+ * takes the hosts in scenario order has a nonzero penalty.
  */
 const SEARCH_ATTEMPTS = 32;
 
@@ -96,7 +96,10 @@ export class InitialPlacementSampler {
     return { ...best, penalty: penalties.sort((a, b) => a - b)[SEARCH_ATTEMPTS / 4] };
   }
 
-  /** Places all instances with the host order `ranks`, and returns the penalty. */
+  /**
+   * Places all instances with the host order `ranks`. Returns the penalty that `placeAllInstances` computes
+   * for misplaced and unplaced instances.
+   */
   private place(empty: StateArraysSnapshot, ranks: HostOrderKey): number {
     this.context.engine.arrays.restore(empty);
     this.context.state.rankHosts(ranks);

@@ -89,7 +89,10 @@ export class HostSelector implements Mechanism {
     return host === NONE ? this.bestQuarantined(group) : host;
   }
 
-  /** Returns whether HA chooses the host of `instance` by the number of guests, however busy that host is. */
+  /**
+   * Returns whether HA chooses a host for `instance` by the number of guests on each host, regardless of the
+   * hosts' load.
+   */
   isChosenByGuests(instance: number, options: PlacementOptions): boolean {
     return this.fewestGuests.decides(instance, options);
   }
@@ -120,9 +123,10 @@ export class HostSelector implements Mechanism {
   }
 
   /**
-   * Returns the distinct reasons why the other hosts refuse `instance`, in the order of the checks. The list
-   * is empty if some host can take the instance. As an exception, it holds only "not chosen" if Proxmox VE's
-   * HA would choose none of the suitable hosts.
+   * Returns the distinct reasons why the hosts of its cluster refuse `instance`, in the order of the checks.
+   * The host on which it is running is left out. The list is empty if some host can take the instance. The
+   * exception is when Proxmox VE's HA would choose none of the suitable hosts, in which case the list holds
+   * only "not chosen".
    */
   refusalsOf(instance: number, options: PlacementOptions): PlacementRefusal[] {
     const { model, state } = this.context;
@@ -188,8 +192,8 @@ export class HostSelector implements Mechanism {
 
   /**
    * Returns the host that Proxmox VE's HA chooses for the instance, or -1. In `whatif`, the inventory does
-   * not show which scheduler HA uses. There, if the chosen host cannot take the instance, this method returns
-   * another suitable host and, if `isReported` is true, emits `haChoiceRefused`.
+   * not show which scheduler HA uses. If the chosen host cannot take the instance in `whatif`, this method
+   * therefore returns another suitable host. It then also emits `haChoiceRefused` if `isReported` is true.
    */
   private byGuests(group: InstanceGroup, isReported: boolean): number {
     const { model, events } = this.context;

@@ -33,7 +33,10 @@ export class VmPreemptionPlanner {
     );
   }
 
-  /** Returns the best way to make room for `instance`, which no host can take now, if there is one. */
+  /**
+   * Returns the best host and the instances to preempt on it to make room for `instance`, which no host can
+   * take now. Returns undefined if preemption cannot make room.
+   */
   find(instance: number, options: PlacementOptions): VmPreemption | undefined {
     const { model, state } = this.context;
     const { cluster, priority, neverPreempts, numaBound } = state.groupOf(instance);

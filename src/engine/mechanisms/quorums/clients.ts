@@ -25,10 +25,7 @@ export interface QuorumClientCallbacks {
   canVote(member: number): boolean;
   /** Returns whether the member is still running, and is paused or waiting for its disk. */
   isSilent(member: number): boolean;
-  /**
-   * Called when a timer has expired, and the member may therefore have started or stopped blocking its
-   * clients.
-   */
+  /** Called when a timer expires, because `member` may then have started or stopped blocking its clients. */
   blockingChanged(member: number): void;
 }
 
@@ -58,7 +55,7 @@ export class SilentMemberClientTracker {
     this.defragmentations = engine.arrays.int32(count);
   }
 
-  /** Returns the silent member of `group` that is blocking the simulated client, or -1. */
+  /** Returns the unresponsive member of `group` that is blocking the simulated client, or -1. */
   blockerOf(group: number): number {
     for (const member of this.members.of[group]) if (this.status[member] === BLOCKING) return member;
     return NONE;
@@ -114,8 +111,9 @@ export class SilentMemberClientTracker {
   }
 
   /**
-   * Draws whether the simulated client is connected to `member` and, if so, marks the member as blocking and
-   * returns true. The draw excludes members that were already known to be silent.
+   * Decides at random whether the simulated client is connected to `member`. If so, marks the member as
+   * `BLOCKING` and returns true. The client cannot be connected to a member that was already known to be
+   * unresponsive.
    */
   private drawClient(member: number): boolean {
     const group = this.members.groupOf[member];

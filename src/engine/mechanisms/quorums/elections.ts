@@ -66,8 +66,9 @@ export class QuorumElections {
   }
 
   /**
-   * Draws how many seconds a leader can be silent before a follower starts an election. This is the first
-   * timeout of the latest `draw`, minus the random time since the last heartbeat.
+   * Draws how many seconds a leader can be silent before a follower starts an election. This is the shortest
+   * follower timeout from the latest call of `draw` (`firstTimeout`), minus a random time since the last
+   * heartbeat.
    */
   drawTolerance(group: number): number {
     return this.firstTimeout - this.context.model.quorums[group].heartbeat * this.uniform(group);

@@ -39,11 +39,14 @@ export class QuorumGroups implements Mechanism {
   private readonly leader: Int32Array;
   /** For each group, 1 while it has a leader and its clients are not waiting for a silent member. */
   private readonly isServing: Uint8Array;
-  /** For each group that has a leader, the silent member for which its clients are waiting, or -1. */
+  /**
+   * For each group that has a leader, the unresponsive member for which the group's clients are waiting, or
+   * -1.
+   */
   private readonly blocker: Int32Array;
   /**
-   * For each group that currently has no leader, the former leader if it may still resume without an
-   * election, or -1.
+   * For each group without a leader, its former leader if that member may still resume without an election.
+   * Otherwise the entry is -1.
    */
   private readonly incumbent: Int32Array;
   /**
@@ -264,8 +267,8 @@ export class QuorumGroups implements Mechanism {
   }
 
   /**
-   * Updates the group of `member` after the member has gained or lost the ability to vote, including by
-   * losing its disk. It is not called for a member that was already without a disk.
+   * Updates the group of `member` after the member has gained or lost the ability to vote. Losing its disk is
+   * one way to lose that ability. This method is not called for a member that was already without a disk.
    */
   private memberChanged(member: number, up: boolean): void {
     if (up) this.memberReturned(member);

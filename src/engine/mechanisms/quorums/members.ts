@@ -1,4 +1,6 @@
-/** The members of all quorum groups, and whether each is enrolled, is up and has its disk. */
+/**
+ * Tracks the members of all quorum groups: whether each still belongs to its group, is up and has its disk.
+ */
 import { NONE } from "../../../kernel/none.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
 import { majoritySize } from "../../../model/structure/terms.ts";

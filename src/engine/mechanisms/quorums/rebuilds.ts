@@ -46,11 +46,14 @@ export class QuorumRebuilds {
   private readonly streams: Int32Array;
   /** For each group, 1 from the loss of its data until it is restored from backup. */
   private readonly dataLost: Uint8Array;
-  /** For each group, 1 while operators are rebuilding it. */
+  /** For each quorum group, 1 while responders are rebuilding it. */
   private readonly isRebuilding: Uint8Array;
   /** For each group, 1 if its rebuild or restore is complete but no member is up to form the new group. */
   private readonly awaitsMember: Uint8Array;
-  /** For each group, 1 if operators have stopped waiting and will rebuild it once a member returns. */
+  /**
+   * For each group, 1 if responders have given up waiting for its majority to return, and will rebuild the
+   * group as soon as one member returns.
+   */
   private readonly areOperatorsWaiting: Uint8Array;
   /** For each group, the incident in which it last lost its majority. */
   private readonly incident: Int32Array;
@@ -130,10 +133,12 @@ export class QuorumRebuilds {
   }
 
   /**
-   * Handles the return of a voting member. Recovery starts immediately if too few disks remain for a
-   * majority. A manual bootstrap starts once all members are back, or once a majority is back if responders
-   * have already stopped waiting. Otherwise, if the group still cannot elect a leader, responders start to
-   * wait for the other members.
+   * Handles the return of a voting member.
+   * - If too few disks remain for a majority, recovery starts immediately.
+   * - If the group needs a manual bootstrap, the bootstrap starts once all members are back. A majority is
+   *   enough if responders have already stopped waiting for the others.
+   * - In any other case in which the group cannot elect a leader, responders start to wait for the other
+   *   members.
    */
   voterReturned(group: number): void {
     const { engine, model } = this.context;
@@ -149,7 +154,10 @@ export class QuorumRebuilds {
       this.schedule(this.giveUpTimer, group, patience);
   }
 
-  /** Completes a rebuild or restore that was waiting for a member, after a member has gone up or down. */
+  /**
+   * Handles a member of `group` going up or down. Completes any rebuild or restore that was waiting for a
+   * member.
+   */
   memberChanged(group: number): void {
     if (this.awaitsMember[group] === 1) this.restored(group);
     if (this.groups.isCold(group)) this.reportWait(group);
@@ -157,8 +165,9 @@ export class QuorumRebuilds {
   }
 
   /**
-   * Starts the timer that waits for a member with a disk, if members of `group` are up but none of them has
-   * its disk. Otherwise cancels that timer.
+   * Starts the timer that waits for a member with an intact disk to return, if some members of `group` are up
+   * but all of those have lost their disks. Cancels the timer otherwise, or if the group's data is already
+   * lost.
    */
   private awaitSurvivor(group: number): void {
     const { engine, model } = this.context;
@@ -274,8 +283,8 @@ export class QuorumRebuilds {
   }
 
   /**
-   * Completes a rebuild or restore by re-forming `group`, or waits until a member is up. For a rebuild, that
-   * member must also have its disk.
+   * Completes a rebuild or restore by re-forming `group`. If no member is up, the group waits for one
+   * instead. A rebuild needs a member that is up and also has its disk.
    */
   private restored(group: number): void {
     const isRestored = this.isDataLost(group);

@@ -23,9 +23,9 @@ import { EXCLUDED_HOST_LOAD, HostLoads } from "./loads.ts";
 const SHARE_UNITS = 1e10;
 
 /**
- * The largest fraction of a cluster's hosts that `targetsFor` sorts separately. If an instance may run on so
- * few hosts, sorting them by load is faster than scanning the whole cluster. The hosts must also lie in at
- * most `FEW_PLACES` failure domains (or hosts, for a per-host rule).
+ * The largest fraction of a cluster's hosts that `targetsFor` sorts separately. If an instance may run on at
+ * most this fraction of the hosts, sorting just those hosts by load is faster than scanning the whole
+ * cluster. The hosts must also lie in at most `FEW_PLACES` failure domains (or hosts, for a per-host rule).
  */
 const NARROW = 1 / 8;
 const FEW_PLACES = 16;

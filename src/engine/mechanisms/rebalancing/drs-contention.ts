@@ -12,7 +12,10 @@ import type { ClusterLoadView, RebalancingMoveFinder } from "./balance.ts";
 import { toleratedHostUsageDifference } from "./imbalance.ts";
 import { LOAD_TOLERANCE } from "./loads.ts";
 
-/** The usage above which a host lacks a resource, with a tolerance for rounding errors. */
+/**
+ * The used fraction of a host's CPU or memory above which the host is short of that resource. It includes a
+ * tolerance for rounding errors.
+ */
 const FULL = 1 + 1e-9;
 
 export class DrsContentionMoveFinder implements RebalancingMoveFinder {

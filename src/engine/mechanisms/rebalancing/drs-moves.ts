@@ -55,8 +55,8 @@ export class DrsMoveFinder implements RebalancingMoveFinder {
   }
 
   /**
-   * Returns the largest standard deviation of host loads that guarantees both a balanced cluster and that no
-   * host is an outlier.
+   * Returns the largest standard deviation of host loads at which the cluster is certain to be balanced and
+   * to have no outlier host.
    */
   tolerated(): number {
     return toleratedDistanceFromMean(this.balance.policy.threshold) / Math.sqrt(this.balance.loads.count);

@@ -18,7 +18,10 @@ const LOOP_WINDOW = 3600;
 export class DeschedulerEvictions {
   private readonly context: MechanismContext;
   private readonly migrations: Migrations;
-  /** For each instance, the time of its last eviction in seconds, or Infinity once it is exempt. */
+  /**
+   * For each instance, the time of its last eviction in seconds, or Infinity once the instance is exempt from
+   * evictions.
+   */
   private readonly evictedAt: JournaledTimes;
   /**
    * For each cluster, the time spent in eviction loops, in seconds. Each descheduler run that repeats an
@@ -62,9 +65,9 @@ export class DeschedulerEvictions {
   }
 
   /**
-   * Records the eviction of `instance` and returns true. If the instance is in an eviction loop and the
-   * cluster's loops have exceeded `loopLimit`, exempts it from all further evictions and returns false
-   * instead.
+   * Records the eviction of `instance` and returns true. There is one exception: the instance is being
+   * evicted repeatedly, and the cluster has spent longer than `loopLimit` in such eviction loops. The method
+   * then exempts the instance from all further evictions and returns false.
    */
   admit(instance: number): boolean {
     const { model, state, engine } = this.context;

@@ -1,14 +1,14 @@
 /** The formulas of the VMware DRS model: how much load imbalance is tolerated, and how much a move gains. */
 
 /**
- * The amount by which the tolerated distance from the mean load shrinks with each step of the DRS migration
- * threshold.
+ * DRS tolerates a certain difference between a host's load and the mean load. That difference shrinks by this
+ * amount each time the DRS migration threshold rises by 1.
  */
 const STEP = 0.1;
 /**
- * The largest cluster for which VMware published its formula, which dates from vSphere 4. Beyond that size,
- * the tolerated standard deviation is assumed to stay constant. It would otherwise fall below the normal
- * variation of demand, and DRS would migrate without end.
+ * The largest cluster size, in hosts, for which VMware published its formula. The formula dates from vSphere
+ * 4. Beyond that size, the tolerated standard deviation is assumed to stay constant. It would otherwise fall
+ * below the normal variation of demand, and DRS would migrate without end.
  */
 export const DRS_FORMULA_MAX_HOSTS = 32;
 /**

@@ -170,7 +170,10 @@ export class Rebalancing implements Mechanism {
     return wereSatisfied;
   }
 
-  /** Brings together the affinity groups that restarts have separated. Returns true if none was separated. */
+  /**
+   * Moves the instances of each affinity group that restarts have split back together. Returns true if no
+   * group in `cluster` was split.
+   */
   private joinAffinityGroups(cluster: number): boolean {
     const { model, state } = this.context;
     if (model.affinityGroups === undefined) return true;

@@ -1,17 +1,16 @@
 /**
- * Failure detection: decides when a failed or disconnected host is declared dead, and fences that host. The
- * hosts are monitored by one of two kinds of observer:
+ * Failure detection: decides when a failed or disconnected host is declared dead, and fences that host. An
+ * unresponsive host may still be running. Some platforms fence it by a reset before they restart its
+ * instances elsewhere, and others evict it after a toleration period (host-eviction.ts). No host is declared
+ * dead while too few hosts are healthy, because the fault then probably lies elsewhere. If fencing is done by
+ * an add-on that can fail, remediation.ts takes over once the detection timeout has expired. On KubeVirt,
+ * once a host is NotReady, the rest of its eviction timeout runs only while the host has a taint from the
+ * node controller (kubernetes/node-controller.ts). The hosts are monitored by one of two kinds of observer:
  * - A primary host (vSphere HA) declares another host dead when the detection timers expire. If the primary
  *   itself fails, the others elect a successor, and nothing is detected meanwhile. A host that loses its
  *   management network declares itself isolated (isolation.ts).
  * - A management plane (Kubernetes, or a cluster manager with a host quorum) runs the timers only while it is
  *   up, and restarts the timers when it returns.
- * An unresponsive host may still be running. Some platforms fence it by a reset before they restart its
- * instances elsewhere, and others evict it after a toleration period (host-eviction.ts). No host is declared
- * dead while too few hosts are healthy, because the fault then probably lies elsewhere. Where an add-on
- * fences the host and can fail to do so, remediation.ts takes over once the detection timeout has expired.
- * On KubeVirt, the part of an eviction's timeout that follows NotReady runs only while the node controller
- * (kubernetes/node-controller.ts) has tainted the host.
  */
 
 import { BitSet } from "../../../kernel/bit-set.ts";
@@ -236,8 +235,8 @@ export class HostFailureDetection implements Mechanism {
   }
 
   /**
-   * Suspends the countdown to the eviction of `host`, which has become NotReady. The remaining time starts to
-   * run when the node controller taints the host.
+   * Suspends the countdown to the eviction of the pods on `host`, which has become NotReady. The countdown
+   * resumes when the node controller taints the host.
    */
   nodeNotReady(host: number): void {
     const { state, engine } = this.context;
@@ -272,8 +271,8 @@ export class HostFailureDetection implements Mechanism {
   }
 
   /**
-   * Schedules the restart of the instances that an isolated host has powered off, after the platform's
-   * preparation time.
+   * Schedules the restart of the instances that an isolated host has powered off. The restart begins after
+   * the platform's preparation time.
    */
   awaitPreparation(host: number): void {
     const { recovery } = this.clusterOf(host);

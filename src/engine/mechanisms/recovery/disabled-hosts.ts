@@ -1,8 +1,8 @@
 /**
  * Keeps a host disabled after its evacuation, as Masakari does (engine/drivers/taskflow/host_failure.py). The
  * host takes no instances until it is back and responders have enabled it through the management plane.
- * Responders are called when the host returns. They enable it sooner if they arrive earlier for an instance
- * that cannot find a host.
+ * Responders are called when the host returns. If an instance cannot find a host, the responders to that
+ * incident enable the returned host instead, provided that they can do so sooner.
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { sample } from "../../../kernel/distributions.ts";

@@ -11,9 +11,15 @@ const ROUNDING = 1e-9;
 
 export class MinHealthyHostsCheck {
   private readonly context: MechanismContext;
-  /** 1 for each worker of a cluster whose recovery distinguishes workers from other hosts. */
+  /**
+   * For each host, 1 if it is a worker node and its cluster's recovery distinguishes workers from other
+   * hosts.
+   */
   readonly isWorker: Uint8Array;
-  /** For each cluster, the hosts that are not workers. It is empty if recovery makes no distinction. */
+  /**
+   * For each cluster, the hosts that are not workers. The list is empty if the cluster's recovery does not
+   * distinguish workers from other hosts.
+   */
   private readonly others: readonly (readonly number[])[];
 
   constructor(context: MechanismContext) {

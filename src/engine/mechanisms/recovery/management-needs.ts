@@ -1,7 +1,7 @@
 /**
- * Finds the instances of a cluster that its own management plane depends on, directly or through services and
- * quorum groups, such as a vCenter VM. If losing them takes the management plane down, only a person can
- * restart them.
+ * Finds the instances of a cluster, such as a vCenter VM, that the cluster's own management plane depends on.
+ * The dependency may be direct, or through services and quorum groups. If losing these instances takes the
+ * management plane down, only a person can restart them.
  */
 
 import type { Model } from "../../../model/model.ts";

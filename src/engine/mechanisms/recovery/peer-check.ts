@@ -27,7 +27,10 @@ const MAIN = 0;
 const PARTITION = 1;
 const NO_NETWORK = 2;
 
-/** Returns the number of batches in which a host asks `peers` peers (internal/utils/peers.go). */
+/**
+ * Returns the number of batches that a host needs to query its peers, given their number `peers`
+ * (internal/utils/peers.go in medik8s self node remediation).
+ */
 export function peerCheckBatchCount(peers: number): number {
   if (peers <= LEAST_BATCH) return Math.min(peers, 1);
   const rest = peers - LEAST_BATCH;

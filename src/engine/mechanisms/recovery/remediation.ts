@@ -172,8 +172,8 @@ export class HostRemediation implements Mechanism {
     if (recovery.remediation !== "health-check") return undefined;
     if (recovery.pausesForUpgrades && this.isUpgrading(cluster)) return "upgrade";
     if (controllers === undefined || !controllers.includes(host)) return undefined;
-    // Only one control-plane host is remediated at a time. Its remediation blocks the others until the host
-    // is healthy again, even if its step is `DONE` or `ABANDONED`.
+    // Only one control-plane host is remediated at a time. A host under remediation blocks the other
+    // control-plane hosts until it is healthy again, even if its `step` is `DONE` or `ABANDONED`.
     for (const other of controllers) if (other !== host && this.step[other] > HELD) return "controller";
     return undefined;
   }
@@ -206,7 +206,7 @@ export class HostRemediation implements Mechanism {
   private finish(host: number): void {
     const { state, events } = this.context;
     const { whenSilent } = this.policyOf(host);
-    // The reserved host is checked again here, because another failed host may have taken it during the
+    // Check again that a reserved host is available, because another failed host may have taken it during the
     // preparation.
     if (this.reservedHosts.isLackingFor(host)) {
       this.abandon(host, "reserve");

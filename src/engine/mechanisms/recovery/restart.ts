@@ -1,14 +1,15 @@
 /**
- * Decides who restarts each lost instance. Whichever of these acts first does so:
- * - A returning host starts the instances that are still assigned to it, if its platform does that.
- * - The platform restarts the instances of a dead host elsewhere.
- * - Responders start everything else. They are notified once, and keep working on the instance until it
- *   starts.
+ * Decides who restarts each lost instance.
  *
  * A hung guest is reset once its storage is back: by the platform if it monitors guests, or else by
  * responders.
  *
  * The conditions for a start, and its retries, are in starts.ts. Pods are left to the Kubernetes mechanisms.
+ * A lost instance is restarted by whichever of the following acts first:
+ * - A returning host starts the instances that are still assigned to it, if its platform does that.
+ * - The platform restarts the instances of a dead host elsewhere.
+ * - Responders start everything else. They are notified once, and keep working on the instance until it
+ *   starts.
  */
 
 import { NONE } from "../../../kernel/none.ts";

@@ -61,8 +61,8 @@ export class LostInstanceStarter {
   private readonly retryStream: Int32Array;
   private readonly startFailures: StuckStartSampler;
   /**
-   * For each instance, 1 if its cluster's management plane depends on it and restarts in that cluster need
-   * the management plane, which is a circular dependency.
+   * For each instance, 1 if restarting it involves a circular dependency: restarts in its cluster need the
+   * management plane, and the management plane depends on this instance.
    */
   private readonly backsManagement: Uint8Array;
 
@@ -623,8 +623,9 @@ export class LostInstanceStarter {
   }
 
   /**
-   * Returns whether `instance` can be restarted on another host. Its disks must allow that, and either the
-   * platform or an operator must be there to do it.
+   * Returns whether `instance` can be restarted on another host. Its disks must allow that, and the recovery
+   * policy must let the platform or an operator restart it. The policy does not matter if the instance has no
+   * host, or if the cluster's management plane is down and depends on the instance.
    */
   mayStartElsewhere(instance: number): boolean {
     const { state } = this.context;
@@ -671,8 +672,8 @@ export class LostInstanceStarter {
     const { podRemoval, forcedDetach = 0 } = model.clusters[cluster].recovery;
     if (podRemoval === undefined || forcedDetach === 0 || lostOn === NONE || state.isConnected(lostOn))
       return 0;
-    // A VM with shared storage that cannot live-migrate is taken to have a ReadWriteOnce volume, because that
-    // is how a scenario describes one.
+    // A VM that uses shared storage and cannot live-migrate is assumed to have a ReadWriteOnce volume,
+    // because a scenario describes such a volume by those two properties.
     const detach = hangsWithHost && !migratable ? forcedDetach : 0;
     return sample(podRemoval, engine.streams, this.retryStream[instance]) + detach;
   }

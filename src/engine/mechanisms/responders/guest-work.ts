@@ -12,8 +12,8 @@ import type { MechanismContext } from "../context.ts";
 import type { Responders } from "./responders.ts";
 
 /**
- * The code of the task of starting a guest that is off. A responder starts a batch of guests and then watches
- * them, so the start takes effect at the beginning of the task.
+ * The task code for starting a guest that is powered off. A responder starts a batch of guests and then
+ * watches them, so the start takes effect at the beginning of the task.
  */
 export const START_GUEST_TASK = 1;
 /**
@@ -125,7 +125,10 @@ export class GuestTaskQueues {
     return this.responders.teamOfGroup[this.context.model.instances[instance].group];
   }
 
-  /** Schedules the assignment of tasks after the other events of this instant, or for the next shift. */
+  /**
+   * Schedules the assignment of tasks to the responders of `team`. If the team is on duty, the assignment
+   * follows the other events of this instant. Otherwise it waits for the next shift.
+   */
   private wake(team: number): void {
     const { queue } = this.context.engine;
     if (this.firstQueue(team) === NONE || queue.isPending(this.dispatchTimer + team)) return;
@@ -146,7 +149,7 @@ export class GuestTaskQueues {
   }
 
   /**
-   * Assigns a task from the queue with index `first` to `responder`, and returns the time at which the task
+   * Gives `responder` a task from the queue whose index is `first`, and returns the time at which the task
    * ends. The search for an instance starts at a random position, so that the order in the scenario favors no
    * host or group.
    */

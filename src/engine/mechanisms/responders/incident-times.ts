@@ -13,7 +13,7 @@ export class TimeByIncident {
     this.times = arrays.float64(slots).fill(-1);
   }
 
-  /** Returns the time of `incident`, or NaN if none is known. */
+  /** Returns the time that was recorded for `incident`, or NaN if there is none. */
   of(incident: number): number {
     const slot = incident === NONE ? NONE : this.incidents.indexOf(incident);
     return slot === NONE ? Number.NaN : this.times[slot];

@@ -1,7 +1,8 @@
 /**
  * Tracks each instance that responders must start or reset. Responders are notified, arrive, and wait until
- * the instance has a host and storage. If the host or storage has only just returned, they check it first.
- * The instance then waits in the team's work queue (guest-work.ts), after which it may start.
+ * the instance has a host and storage. If the host or storage has only just returned, the responders check
+ * that host or storage first. The instance then waits in the team's work queue (guest-work.ts) before it may
+ * start.
  */
 
 import { sample } from "../../../kernel/distributions.ts";
@@ -102,8 +103,9 @@ export class ManualStartTracker {
   }
 
   /**
-   * Returns whether responders have done the `work` that `instance` needs in order to start. If not, queues
-   * that work. `needsCheck` is true if they must first notice and check a host or storage that has returned.
+   * Returns whether responders have done the `work` that `instance` needs in order to start. If they have
+   * not, but are already working on the instance, queues that work. `needsCheck` is true if they must first
+   * notice and check a host or storage that has returned.
    */
   haveDone(instance: number, work: number, needsCheck: boolean): boolean {
     if (this.stage[instance] === DONE) return true;
@@ -132,8 +134,8 @@ export class ManualStartTracker {
   }
 
   /**
-   * Ends the responders' work on `instance`, or cancels the call to them, because it is starting or the
-   * platform will restart it.
+   * Ends the responders' work on `instance`, or cancels the call to them. Call this when the instance is
+   * starting, or when the platform will restart it.
    */
   release(instance: number): void {
     if (this.stage[instance] === UNASSIGNED) return;
@@ -145,7 +147,10 @@ export class ManualStartTracker {
     this.context.engine.queue.cancel(this.timer + instance);
   }
 
-  /** Returns whether `instance` is reported as waiting for responders who have not arrived yet. */
+  /**
+   * Returns whether `instance` is waiting for responders to arrive, and the `operatorCalled` event has
+   * reported that it needs them.
+   */
   areOnTheirWayTo(instance: number): boolean {
     return this.stage[instance] === NOTIFIED && this.isAnnounced[instance] === 1;
   }
@@ -188,8 +193,8 @@ export class ManualStartTracker {
   }
 
   /**
-   * Returns the time at which `team` finishes checking the returned host or storage of `instance`. Checks
-   * that a team begins at the same time share one duration.
+   * Returns the time at which `team` finishes checking the host or storage of `instance` after it has come
+   * back. Checks that a team begins at the same time share one duration.
    */
   private endOfCheck(instance: number, team: number): number {
     const { model, engine, state } = this.context;

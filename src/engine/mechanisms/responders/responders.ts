@@ -39,7 +39,10 @@ export class Responders implements Mechanism {
   private readonly alarms: Int32Array;
   /** For each crew, the start of the latest outage of its monitoring service, in seconds. */
   private readonly alarmsLost: Float64Array;
-  /** For each crew, the end of the latest outage of its monitoring service, or Infinity while it lasts. */
+  /**
+   * For each crew, the time in seconds at which the latest outage of its monitoring service ended, or
+   * Infinity while that outage lasts.
+   */
   private readonly alarmsBack: Float64Array;
   /** For each crew that depends on monitoring, the times at which it learns of incidents. */
   private readonly alerts: readonly TimeByIncident[];
@@ -165,7 +168,10 @@ export class Responders implements Mechanism {
     return time;
   }
 
-  /** Returns the time at which `crew` learns of a task of `incident` that could be noticed from `since`. */
+  /**
+   * Returns the time at which `crew` learns of a task that belongs to `incident`. `since` is the earliest
+   * time at which the task could be noticed.
+   */
   private alerted(crew: number, incident: number, since: number): number {
     const { model, engine } = this.context;
     const alarms = crew === NONE ? undefined : model.crews[crew].alarms;

@@ -47,8 +47,8 @@ const STOPPED = -2;
 
 /**
  * The state that all arbiters share. Each array has one entry per datastore. `ownerTimer` is the index of the
- * first in a block of timers, one per datastore. Each makes a side that is serving alone the owner of the
- * data.
+ * first in a block of timers, one per datastore. When such a timer fires, the side that is serving alone
+ * becomes the owner of the data.
  */
 export interface ArbiterState {
   readonly ownerTimer: number;

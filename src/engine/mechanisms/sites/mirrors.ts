@@ -21,7 +21,10 @@ export interface MirrorListener {
   readonly forced: (store: number, side: number) => void;
 }
 
-/** The timers of each mirrored datastore. `RESUME` ends the pause of I/O after the loss of an array. */
+/**
+ * The indexes of the timers that each mirrored datastore has. `RESUME` ends the pause of I/O after the loss
+ * of an array.
+ */
 const RESUME = 0;
 const RESYNC = 1;
 const TAKEOVER = 2;

@@ -29,7 +29,10 @@ export class PartitionResolver implements Mechanism {
   readonly map: SiteReachability;
   readonly mirrors: MirroredArrays;
   readonly ghosts: GhostVmStopper;
-  /** For each quorum group, the side on which it continues. */
+  /**
+   * For each quorum group, the side of the partition on which the group continues to run, as a bit mask of
+   * sites.
+   */
   readonly sideOfQuorum: Int32Array;
   private readonly context: MechanismContext;
   private readonly deps: PartitionDependencies;

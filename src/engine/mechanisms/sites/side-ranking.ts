@@ -56,9 +56,9 @@ export class PartitionSideChooser {
   }
 
   /**
-   * Returns the side of the partition on which the hosts of `cluster` stay connected, given that its
-   * datastore votes are counted on the side `voting`. The two sides can differ, because a host must reach the
-   * hosts and arrays on `voting`, but need not reach a witness.
+   * Returns the side of the partition on which the hosts of `cluster` stay connected. `voting` is the side on
+   * which the votes of the cluster's datastores are counted. The result can differ from `voting`, because a
+   * host must reach the hosts and arrays on that side, but need not reach a witness.
    */
   ofHosts(
     cluster: number,

@@ -10,7 +10,10 @@ import type { MechanismContext } from "../context.ts";
 import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 import type { DomainImpairments } from "../failures/impairments.ts";
 
-/** The bit mask of all sites. It is the only side while there is no partition. */
+/**
+ * The bit mask of all sites. While there is no network partition, all sites are on one side, which has this
+ * mask.
+ */
 export const ALL_SITES_MASK = -1;
 
 const WHOLE: readonly number[] = [ALL_SITES_MASK];
@@ -123,7 +126,9 @@ export class SiteReachability {
     return found;
   }
 
-  /** Returns the site in which the host, instance or domain `part` is now, as a mask. */
+  /**
+   * Returns the site in which the host, instance or domain `part` is now, as a bit mask over `linkedSites`.
+   */
   siteOf(part: number): number {
     const { model, state, parts } = this.context;
     if (part >= parts.firstDomain) return this.ofDomain[part - parts.firstDomain];

@@ -1,7 +1,8 @@
 /**
  * Stalls the synchronous writes that cross a slow link between sites. As with a slow host (gray-hosts.ts),
- * volumes stall periodically. The stalled fraction of each period is the fraction of their write load that
- * the link cannot carry:
+ * volumes stall periodically. `speed` is the fraction of the link's bandwidth that remains, and `writeLoad`
+ * is the fraction that the writes need. The stalled fraction of each period equals the fraction of the writes
+ * that the link cannot carry:
  * 1 - speed / writeLoad
  */
 

@@ -37,8 +37,8 @@ export interface ReplicatedDataSets {
   /** For each data set, the number of copies of its data. */
   readonly copies: Int32Array;
   /**
-   * For each data set, the number of replicas or witnesses that may be missing while it stays available. A
-   * striped data set counts the missing hosts or failure domains instead.
+   * For each data set, the number of replicas or witnesses that may be missing while the data set stays
+   * available. For a striped data set, it is the number of hosts or failure domains that may be missing.
    */
   readonly tolerance: Int32Array;
   /**

@@ -29,15 +29,21 @@ export class DiskTimeouts {
   private readonly shortest: Float64Array;
   private readonly stream: Int32Array;
   private readonly members: PackedLists;
-  /** For each instance, 1 while it is stalled and waits for its group's timer to draw its timeout. */
+  /**
+   * For each instance, 1 while its I/O is stalled and its disk timeout has not been drawn yet. The timeout is
+   * drawn when the timer of the instance's group fires.
+   */
   private readonly isDeferred: Uint8Array;
   /** For each group, the number of instances whose draw is deferred. */
   private readonly deferred: Int32Array;
-  /** For each group, the time in seconds at which its deferred instances (see `isDeferred`) stalled. */
+  /**
+   * For each instance group, the time in seconds at which the instances that have `isDeferred` set began to
+   * stall.
+   */
   private readonly deferredAt: Float64Array;
   private readonly journal: UndoJournal;
 
-  /** Creates the timeouts. The caller records in `since` when each instance stalled. */
+  /** `since` holds the time at which each instance stalled. The caller keeps it up to date. */
   constructor(context: MechanismContext, since: JournaledTimes) {
     this.context = context;
     this.since = since;

@@ -35,7 +35,10 @@ export interface GrayFailureCallbacks {
 }
 
 export class StorageGrayFailures {
-  /** For each data set, 1 while a flapping or slow host, or a slow link, stalls its I/O. */
+  /**
+   * For each data set (see data-sets.ts), 1 while its I/O is stalled by a flapping host, a slow host or a
+   * slow link.
+   */
   readonly isHeld: Uint8Array;
   /** For each host, 1 while it is removed from its datastore. */
   readonly isRemoved: Uint8Array;
@@ -43,7 +46,10 @@ export class StorageGrayFailures {
   private readonly responders: Responders;
   private readonly replicas: StorageReplicaTracker;
   private readonly effects: GrayFailureCallbacks;
-  /** For each host, the datastore whose policies apply, or undefined if gray failures are not modeled. */
+  /**
+   * For each host, the replicated datastore that uses the host and whose policies apply to its gray failures.
+   * The entry is undefined if gray failures are not modeled for the host.
+   */
   private readonly storeOf: readonly (ReplicatedDatastore | undefined)[];
   private readonly holdTimer: number;
   private readonly removalTimer: number;
@@ -148,8 +154,8 @@ export class StorageGrayFailures {
   }
 
   /**
-   * Recomputes whether a gray host or a slow link stalls the data set `set`, and returns whether that has
-   * changed.
+   * Recomputes whether a flapping or slow host, or a slow link, stalls the data set `set`. Returns whether
+   * that has changed.
    */
   updateHold(set: number): boolean {
     const { sets, state, hostOf } = this.replicas;
@@ -183,7 +189,10 @@ export class StorageGrayFailures {
     this.setHolding(host, true);
   }
 
-  /** Ends the current stall that `host` causes, or begins the next stall of a slow host. */
+  /**
+   * Ends the I/O stall that `host` is causing. If it is causing none, begins the next of the periodic stalls
+   * that a slow host causes.
+   */
   private toggleHold(host: number): void {
     const { queue } = this.context.engine;
     const store = this.storeOf[host] as ReplicatedDatastore;

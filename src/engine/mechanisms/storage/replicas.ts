@@ -231,7 +231,8 @@ export class StorageReplicaTracker {
    * Returns whether `set` (a volume, or a whole striped datastore) is healthy enough for maintenance to drain
    * the host `beside`. All data replicas must be up to date, reachable and not on a draining host. For a
    * striped datastore, replicas on `beside` are ignored, because the drain takes them out of service anyway.
-   * If its copies are spread over failure domains, all replicas in the domain of `beside` are ignored.
+   * If that datastore spreads its copies over failure domains, all replicas in the domain of `beside` are
+   * ignored.
    */
   isWhole(set: number, beside: number): boolean {
     const { firstReplica, firstWitness, isStriped, store } = this.sets;
@@ -246,7 +247,8 @@ export class StorageReplicaTracker {
   }
 
   /**
-   * Returns whether any part of data set `set` has no up-to-date replica left, even on an unreachable host.
+   * Returns whether some part of data set `set` has lost all of its up-to-date replicas. A replica on an
+   * unreachable host does not count as lost.
    */
   isLost(set: number): boolean {
     return this.slotsWith(set, this.sets.firstWitness[set], this.isBehind) >= this.sets.copies[set];

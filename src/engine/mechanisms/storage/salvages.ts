@@ -68,8 +68,9 @@ export class VolumeSalvageTracker {
   }
 
   /**
-   * Records that data set `set` has enough replicas to be available. If all its replicas had been missing for
-   * longer than the datastore's mean I/O pause (`pause`), decides at random whether it needs a salvage.
+   * Records that the data set `set` has enough replicas to be available. If all its replicas had been missing
+   * for longer than the datastore's mean I/O pause (`pause`), a random draw decides whether the data set
+   * needs a salvage.
    */
   replicasSuffice(set: number): void {
     const lostAt = this.lostAt[set];

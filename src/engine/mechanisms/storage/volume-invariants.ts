@@ -8,8 +8,9 @@ export function checkVolumeInvariants(context: MechanismContext, volumes: Volume
   const { replicas, rebuilds, salvages } = volumes;
   const { model, state, engine } = context;
   const { sets } = replicas;
-  // A replica that fails while I/O continues must be marked stale. But if several fail at the same simulated
-  // time, I/O may stop before any write is missed. So check for this only after the last event at that time.
+  // A replica that fails while I/O continues must be marked stale. However, if several replicas fail at the
+  // same simulated time, I/O may stop before any write is missed. The stale marks are therefore checked only
+  // after the last event at that time.
   const isSettled = engine.queue.peekTime() > engine.queue.now;
   for (let set = 0; set < sets.count; set++) {
     const name = sets.name[set];

@@ -29,8 +29,9 @@ import { BackupRestores } from "./restores.ts";
 import { VolumeSalvageTracker } from "./salvages.ts";
 
 /**
- * The delay before a datastore retries a refused rebuild, in seconds. A datastore refuses while less than the
- * fraction `minIn` of its hosts are "in" (reachable, or not yet given up on).
+ * The delay before a datastore retries a rebuild that it refused, in seconds. A datastore refuses to rebuild
+ * while the fraction of its hosts that are "in" is below `minIn`. A host is "in" if it is reachable, or if
+ * the datastore has not yet given up on it.
  */
 const MARK_OUT_RETRY = 600;
 
@@ -263,8 +264,8 @@ export class Volumes implements Mechanism {
   }
 
   /**
-   * Returns whether the data set `set` has an unreachable replica that is still up to date, which means that
-   * paused I/O is waiting for it.
+   * Returns whether the data set `set` has a replica that is unreachable but still up to date. Paused I/O
+   * waits for such a replica.
    */
   private awaitsReplica(set: number): boolean {
     const { replicas } = this;
@@ -353,9 +354,9 @@ export class Volumes implements Mechanism {
 
   /**
    * Briefly pauses the I/O of a data set (a volume, or all volumes of a striped datastore) that stays
-   * available after losing `replica`. There is no pause if the replica is a witness, which holds no data, or
-   * if its host entered maintenance or was removed by responders. The pause ends early if the replica
-   * returns.
+   * available after losing `replica`. There is no pause if the replica is a witness, which holds no data.
+   * There is also none if the replica's host entered maintenance or was removed by responders. The pause ends
+   * early if the replica returns.
    */
   private pause(set: number, replica: number): void {
     const { queue, streams } = this.context.engine;
@@ -525,8 +526,8 @@ export class Volumes implements Mechanism {
     const { state, events } = this.context;
     const { start, items } = this.sets.instances;
     // Skip the loop if `volumeDown` is already correct for every instance. Instances that share storage gain
-    // or lose I/O together, so checking the first and the last is enough. Both are needed because a listener
-    // can call this again while the loop is partway through.
+    // or lose I/O together, so checking the first and the last is enough. Both checks are needed because a
+    // listener can call `reportChanges` again while the loop is partway through.
     if (this.isReported(set, items[start[set]]) && this.isReported(set, items[start[set + 1] - 1])) return;
     for (let i = start[set]; i < start[set + 1]; i++) {
       if (this.isReported(set, items[i])) continue;

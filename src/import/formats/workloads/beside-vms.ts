@@ -41,8 +41,8 @@ export function restrictVmsByPodsAndVolumes(
   const volumes = new WorkloadStorageResolver(manifests, cluster.nodes ?? [], notes);
   const claims = new Set(manifests.claims.map(({ metadata }) => namespacedKeyOf(metadata)));
   const holdersOf = replicaHostsByVolume(cluster.hosts, manifests);
-  // The KubeVirt reader has marked these two inputs as missing, because it does not see claims and replicas.
-  // They are supplied here.
+  // The KubeVirt reader has marked these two inputs as missing, because it does not read volume claims or
+  // volume replicas. This function supplies both.
   for (const check of ["disks", "replicas"] as const) cluster.facts.missingInputs.delete(check);
   cluster.facts.areCopiesLocated ||= holdersOf.size > 0;
   for (const vm of cluster.vms)

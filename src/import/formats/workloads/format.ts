@@ -173,8 +173,8 @@ function filesByCluster(
     const best = narrowCandidates(nearestInFolderTree(folderOf(listing), likely), [
       ({ name }) => words(basename(listing.file)).includes(words(name)),
     ]);
-    // A file without scheduled pods is assigned to a KubeVirt cluster if, in the folder tree, that cluster's
-    // files are nearer than any candidate Kubernetes cluster.
+    // A file without scheduled pods is assigned to a KubeVirt cluster if that cluster's files are nearer to
+    // it in the folder tree than the files of any candidate Kubernetes cluster.
     const isSure = best.some((cluster) => cluster.files.includes(listing.file) || runsPods(cluster));
     const nearest = nearestInFolderTree(folderOf(listing), [...best, ...kubevirtFolders]);
     if (!isSure && !best.some((cluster) => nearest.includes(cluster)))

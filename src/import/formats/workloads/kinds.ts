@@ -26,7 +26,10 @@ const GATEWAY_API = /^gateway\.networking\./;
 const TRAEFIK = /^traefik\.(io|containo\.us)\//;
 const ISTIO = /^networking\.istio\.io\//;
 
-/** The API groups of the kinds that are read. Operators reuse some of these kinds in their own groups. */
+/**
+ * For each kind of object that the import reads, a pattern for its API group. The group must be checked
+ * because operators reuse some of these kind names in their own API groups.
+ */
 const API_GROUPS: Readonly<Record<string, RegExp>> = {
   ...OPERATOR_KINDS,
   ...GITOPS_RELEASE_KINDS,
@@ -109,8 +112,8 @@ function kindFromFields(item: RawMap): string | undefined {
  */
 export function isWorkload(item: RawMap, listing: ObjectListing): boolean {
   const kind = manifestKindOf(item, listing) ?? "";
-  // A large YAML file is first classified without being parsed. Its listing then has no pages, and its items
-  // have only their kinds.
+  // A large YAML file is classified before it is parsed. At that stage its listing has no pages, and each
+  // item holds only its kind.
   const isOutline = listing.pages.length === 0;
   if (kind === "Pod") {
     const owners = arrayOrEmpty(valueAt(item, ["metadata", "ownerReferences"]));

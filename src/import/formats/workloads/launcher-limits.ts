@@ -34,8 +34,8 @@ export function recordVmQuotaAndBudgetObstacles(
   manifests: Manifests,
   launchers: LauncherPodsByVm,
 ): void {
-  // If the files contain CSINodes, a kind with no objects is taken to be empty rather than missing from the
-  // export. Every cluster has CSINodes, and only the full export command lists them.
+  // Every cluster has CSINodes, and only the full export command lists them. If the files contain CSINodes,
+  // the export is therefore complete, and a kind without objects counts as empty rather than as not exported.
   const isExported = (kind: string): boolean =>
     manifests.rawOf(kind).size + manifests.rawOf("CSINode").size > 0;
   if (isExported("ResourceQuota")) cluster.facts.missingInputs.delete("quotas");

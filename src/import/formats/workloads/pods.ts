@@ -41,7 +41,8 @@ export function podsByWorkload({
         ? selector.length > 0 && meetsLabelRequirements(selector, labels)
         : !owner && isNamesake(workload);
     });
-    // Selectors can overlap, as those of `web` and `web-canary` often do. The longest matching name wins.
+    // Selectors can overlap, as those of `web` and `web-canary` often do. Prefer the workload whose name is
+    // the longest prefix of the pod's name.
     return (
       matching.filter(isNamesake).sort((a, b) => b.metadata.name.length - a.metadata.name.length)[0] ??
       matching[0]

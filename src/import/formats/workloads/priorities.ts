@@ -9,7 +9,8 @@ const SYSTEM_PRIORITIES = new Map([
 
 /**
  * Returns the priority of the pods of `template`, and whether they preempt other pods. `pod` is the spec of a
- * live pod of the workload, if any. `value` is undefined if no class, pod or template gives it.
+ * live pod of the workload, if any. The returned `value` is undefined if no priority class, pod or template
+ * gives a priority.
  */
 export function resolvePriority(
   template: Partial<PodTemplateSpec>,
@@ -17,7 +18,8 @@ export function resolvePriority(
   classes: readonly PriorityClassManifest[],
 ): { value: number | undefined; preempts: boolean } {
   const name = template.priorityClassName;
-  // If several classes are the global default, admission takes the lowest.
+  // If several priority classes are marked as the global default, Kubernetes uses the one with the lowest
+  // value.
   const [found] = classes
     .filter(({ metadata, globalDefault }) => (name ? metadata.name === name : globalDefault))
     .sort((a, b) => (a.value ?? 0) - (b.value ?? 0));

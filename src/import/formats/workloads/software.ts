@@ -53,8 +53,8 @@ export function softwareKindOf(
   const stores = running.filter((container) => startsStore(container) || storePortOf(container));
   if (stores.length === 0 && (named === "store" || servedStorePortOf(workload, services)))
     stores.push(...workload.spec.template.spec.containers.slice(0, 1));
-  // The volumes of containers that are merely named like a store are checked too, because an image that is
-  // identified by its digest does not reveal the software.
+  // A container whose name merely suggests a data store is also checked for persistent data, because an image
+  // that is identified by its digest does not reveal the software.
   const namesakes = running.filter(({ name }) => softwareKindByName(name) === "store");
   if (stores.length > 0)
     return [...stores, ...namesakes].some((store) => keepsData(workload, store))
@@ -67,8 +67,8 @@ export function softwareKindOf(
 }
 
 /**
- * Returns whether clients seem to need one particular pod, because they reach it through the host network, a
- * host port, UDP, SCTP or a local traffic policy.
+ * Returns whether clients seem to need one particular pod. The signs are that they reach the workload through
+ * the host network, a host port, UDP, SCTP or a local traffic policy.
  */
 function isAddressed(workload: WorkloadManifest, services: readonly ServiceManifest[]): boolean {
   const containers = runningContainersOf(workload);
@@ -118,7 +118,8 @@ function storePortOf(container: PodContainer): number | undefined {
 }
 
 /**
- * Returns a typical data store port through which one of `services` reaches a container that is not a proxy.
+ * Returns a port that is typical of a data store and through which one of `services` reaches a container
+ * other than a proxy.
  */
 function servedStorePortOf(
   { spec }: WorkloadManifest,
@@ -137,8 +138,8 @@ function servedStorePortOf(
 }
 
 /**
- * Returns whether a Service carries application requests, as opposed to only metrics. A metrics Service is no
- * evidence that requests may go to any of several pods.
+ * Returns whether a Service carries application requests, as opposed to only metrics. A Service that carries
+ * only metrics does not show that the workload's pods can serve requests interchangeably.
  */
 export function carriesRequests({ metadata, spec }: ServiceManifest): boolean {
   const ports = spec?.ports ?? [];
@@ -193,7 +194,8 @@ function startsStore(container: PodContainer): boolean {
 
 function runsScheduler(container: PodContainer): boolean {
   const words = shellCommandsOf(container).flat();
-  // Options and addresses are skipped, because they can name a scheduler that runs elsewhere.
+  // Command-line options and network addresses are skipped, because they can name a scheduler that runs
+  // elsewhere.
   const names = [imageNameOf(container), ...words.filter((word) => !/^-|=|:[/\d]/.test(word))];
   return (
     names.some((name) => softwareKindByName(name) === "singleton") ||
@@ -260,7 +262,8 @@ export function keepsDataOnHost(workload: WorkloadManifest, services: readonly S
         !readOnly && !AUXILIARY_PATH.test(mountPath) && !SYSTEM_PATH.test(mountPath),
     );
   const isForData = ({ mountPath }: (typeof mounts)[number]): boolean => DATA_PATH.test(mountPath);
-  // Software that is not recognized as a store qualifies only if the mount path suggests data, such as /data.
+  // If the software is not recognized as a store, a mount counts as holding data only if its path suggests
+  // so, as /data does.
   const forData = softwareKindOf(workload, services).endsWith("store")
     ? narrowCandidates(mounts, [isForData])
     : mounts.filter(isForData);

@@ -41,7 +41,10 @@ export interface ClaimFacts {
   readonly volumeName?: string;
   /** The CSI driver of the claim's volume. */
   readonly csiDriver?: string;
-  /** True if the claim has access modes, none of which admits several nodes. */
+  /**
+   * True if the claim lists at least one access mode, and none of its modes lets several nodes use the
+   * volume.
+   */
   readonly isSingleNode?: boolean;
   readonly size: number;
   readonly isExclusive: boolean;

@@ -22,8 +22,8 @@ export function assumeApiIsInitiallyUp(
   if (upAtExportPredicate(draft)({ kind: "service", index: api })) return;
   for (const [{ name, isNotReady }, node] of cluster.nodes) {
     if (!isNotReady || !podsOn.get(name)?.every(isPodReady)) continue;
-    // All hosts of this name are corrected, because the model has a KubeVirt node twice: as a node and as a
-    // hypervisor.
+    // Clear the NotReady fault on every host with this name, because the model has a KubeVirt node twice: as
+    // a node and as a hypervisor.
     for (const [index, host] of draft.hosts.entries())
       if (host.name === name && host.broken === "NotReady")
         draft.hosts[index] = { ...host, broken: undefined, closed: "NotReady", staysClosed: true };

@@ -1,7 +1,7 @@
 /**
- * Gives each pod the disruption budgets that select it now. The number of ready pods that a budget requires
- * comes from its status. Failing that, the number is computed as in the disruption controller
- * (pkg/controller/disruption).
+ * Gives each pod the disruption budgets that currently select it. The number of ready pods that a budget
+ * requires comes from the budget's status. If the status does not give that number, it is computed as in the
+ * Kubernetes disruption controller (pkg/controller/disruption).
  */
 import type { SiteDisruptionBudget } from "../../../analysis/whatif/site.ts";
 import type { DisruptionBudget } from "../../../model/kubernetes.ts";
@@ -59,9 +59,9 @@ export function applyDisruptionBudgets(cluster: LiveCluster): LiveDisruptionBudg
   );
   for (const live of cluster.pods) {
     const count = counts.get(live)?.length ?? 0;
-    // A pod that several budgets select cannot be evicted. Any other pod loses the budget from the estate,
-    // unless an operator manages the pod. Such a pod keeps the budget that its operator is known to create,
-    // in case the exports have none.
+    // A pod that several budgets select cannot be evicted. For any other pod, remove the budget that the
+    // estate gave it, unless an operator manages the pod. An operator-managed pod keeps the budget that its
+    // operator is known to create, in case the exports have none.
     if (count > 1) cluster.vary(live, { workload: { budget: NO_EVICTION_BUDGET } });
     else if (!live.workload.operated) cluster.vary(live, { workload: { budget: undefined } });
   }
@@ -78,8 +78,8 @@ interface BudgetSelection extends Pick<LiveDisruptionBudget, "manifest" | "pods"
 }
 
 /**
- * Applies one budget to its pods, and records the assumptions that this needs. `governed` are the selected
- * pods whose eviction this budget alone decides.
+ * Applies one disruption budget to its pods, and records any assumptions made in doing so. `governed` lists
+ * the selected pods whose eviction depends on no other budget.
  */
 function addBudget(
   cluster: LiveCluster,
@@ -95,8 +95,8 @@ function addBudget(
   const desired =
     (Number.isNaN(stated) ? desiredOf(cluster, selection) : stated) - others.filter(isPodReady).length;
   const ready = pods.filter(({ pod }) => isPodReady(pod)).length;
-  // The API server decides by the budget's status alone, so the status takes precedence if it allows fewer
-  // evictions than the number of ready pods would.
+  // The API server admits an eviction based only on the budget's status. The status therefore takes
+  // precedence if it allows fewer evictions than the number of ready pods would allow.
   const allowed = isCurrent ? Number(status.disruptionsAllowed ?? Infinity) : 0;
   const isStale = !failure && allowed === 0 && ready > desired;
   const byPods: DisruptionBudget = {
@@ -140,8 +140,9 @@ function assume(
 }
 
 /**
- * Returns whether a budget seems to select pods by a role that an operator can move: it selects only some
- * pods of a workload, and there are signs of an operator.
+ * Returns whether a disruption budget seems to select pods by a role that a Kubernetes operator can move
+ * between them. Such a budget selects only some pods of a workload, and the budget or its pods show signs of
+ * an operator.
  */
 function followsRole({ pods }: BudgetSelection, raw: unknown, all: readonly LivePod[]): boolean {
   const [first] = pods;

@@ -25,8 +25,8 @@ export function attachLimitsOf({ read }: Manifests): Map<string, Map<string, num
 }
 
 /**
- * Finds the claims that are being deleted. Such a claim exists only as long as its pod uses it, so an
- * eviction completes the deletion.
+ * Finds the PersistentVolumeClaims that are being deleted. Such a claim exists only as long as its pod uses
+ * it, so evicting the pod completes the deletion.
  */
 export function checkDeletedClaims(cluster: LiveCluster): void {
   for (const live of cluster.movablePods)

@@ -42,8 +42,8 @@ function checkVolumesInUse(cluster: LiveCluster): void {
         hasRemedy: true,
       });
   }
-  // The doubt covers all nodes, because a filter that hid every pod of one node has probably hidden pods on
-  // the others too.
+  // The gap applies to all nodes, because an export filter that hid every pod of one node has probably hidden
+  // pods on the others too.
   if (bare.length > 0)
     draft.gaps.push({
       text: `Volumes are in use on ${formatAbridgedNameList(bare, NAMES_MAX, " and ")}, where the exports have no pods. ${REMEDY}`,

@@ -8,9 +8,9 @@ import type { LiveCluster } from "./live-cluster.ts";
 
 /**
  * Records the simulated locations of data replicas as an assumption, if a pod uses Ceph or the exports omit
- * Longhorn's replicas. Otherwise moves the groups on replicated storage to storage that never fails, because
- * `recordLonghornLastReplicaRisks` covers them. Call this after `recordLonghornLastReplicaRisks`, which
- * detects missing replicas.
+ * Longhorn's replicas. Otherwise moves the instance groups that use replicated storage to storage that never
+ * fails, because `recordLonghornLastReplicaRisks` already covers their risk. Call this after that function,
+ * which detects whether the exports omit the replicas.
  */
 export function addDataReplicaAssumption({ draft, index, pods, missingInputs }: LiveCluster): void {
   const isOnNodes = hostReplicatedDataPredicate(draft.model, index);

@@ -53,8 +53,8 @@ function checkWebhook(cluster: LiveCluster, webhook: RequiredWebhook): void {
   if (pods.length === 0 || clientConfig?.service === undefined) return;
   const servers = serversOf(cluster, clientConfig.service);
   const ready = servers.filter(({ pod }) => isPodReady(pod));
-  // The expressions of `matchConditions` are not evaluated, so it is unknown whether an eviction calls a
-  // webhook that has any.
+  // The expressions in `matchConditions` are not evaluated. If a webhook has such conditions, it is therefore
+  // unknown whether an eviction calls the webhook.
   const isConditional = matchConditions.length > 0;
   const need = `Evictions ${isConditional ? "may " : ""}need the webhook ${metadata.name}`;
   if (ready.some((server) => outlastsDrains(cluster, server))) return;

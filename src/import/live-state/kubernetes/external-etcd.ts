@@ -12,9 +12,9 @@ const LOOPBACK = ["localhost", "127.0.0.1", "[::1]"];
 
 /**
  * For a control plane without etcd pods, records the assumption that etcd runs on the control plane's nodes.
- * Such an etcd is either external or a system service of the nodes, as with Talos and Kubespray. No
- * assumption is needed if one of the `apiServers` lists a node as an etcd member. `api` is the index of the
- * API's service.
+ * Without pods, etcd is either external or a system service of the nodes. Talos and Kubespray use a system
+ * service. No assumption is needed if one of the `apiServers` lists a node as an etcd member. `api` is the
+ * index of the API's service.
  */
 export function assumeStackedEtcd(
   { draft, nodes }: LiveCluster,

@@ -9,7 +9,7 @@ import { TAINT_EFFECTS } from "../../formats/kubernetes-taints.ts";
 export interface UnsimulatedField {
   /** The words that follow the workload's name in the message, such as "has a custom scheduler". */
   readonly messageSuffix: string;
-  /** Returns false for the values that change nothing. `owner` is the object that has the field. */
+  /** Returns false if this value of the field has no effect. `owner` is the object that has the field. */
   readonly applies?: (value: unknown, owner: JsonFields) => boolean;
 }
 
@@ -20,8 +20,8 @@ export interface UnsimulatedField {
 export interface FieldClassification {
   readonly simulated?: string;
   /**
-   * Maps each field that holds an object to the name of the type under which that object's fields are
-   * classified.
+   * For each field whose value is an object, the name of that object's API type. The object's own fields are
+   * classified under that type.
    */
   readonly nested?: Readonly<Record<string, string>>;
   /**

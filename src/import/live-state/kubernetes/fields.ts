@@ -12,15 +12,18 @@ import { CLASSIFIED_KINDS, KUBERNETES_FIELDS, splitFieldList } from "./field-cla
 import type { LiveCluster, LivePod } from "./live-cluster.ts";
 
 /**
- * A field that an object sets. A field that can affect a drain has a `messageSuffix`, and an unknown field
- * has none.
+ * A field that is set in a Kubernetes object. `messageSuffix` is present if the field can affect a drain, and
+ * absent if the field is unknown.
  */
 interface FoundField {
   readonly path: string;
   readonly messageSuffix?: string;
 }
 
-/** The simulated and the harmless fields of each type, which are never reported. */
+/**
+ * For each type of Kubernetes object, the fields that are either simulated or harmless. These fields are
+ * never reported.
+ */
 const SETTLED = new Map(
   Object.entries(KUBERNETES_FIELDS).map(([type, { simulated, harmless = {} }]) => [
     type,

@@ -1,4 +1,4 @@
-/** A Kubernetes cluster whose nodes and pods are being given their live state. */
+/** Holds a Kubernetes cluster while the import applies the live state to its nodes and pods. */
 import type { InstanceCheckFinding, LiveSite, SiteGap, SiteInstance } from "../../../analysis/whatif/site.ts";
 import type { PlatformCheckName } from "../../../catalog/checks/index.ts";
 import type { Instance, ReplicaOverrides } from "../../../model/instances.ts";
@@ -23,8 +23,8 @@ export interface SuccessorPod {
   /** The unparsed pod or template that `spec` mainly comes from. */
   readonly raw: unknown;
   /**
-   * The pod specs that restrict the successor's nodes. The node selectors and node affinities of all of them
-   * apply.
+   * The pod specs that restrict the nodes on which this pod can run. The node selectors and node affinities
+   * of all these specs apply.
    */
   readonly selecting: readonly PodTemplateSpec[];
 }
@@ -99,7 +99,7 @@ export class LiveCluster {
     return this.rawOf("Namespace", { metadata: { name, namespace: undefined } });
   }
 
-  /** Returns what the exports say about each claim of `pod`, by its name. */
+  /** Returns what the exports say about each volume claim of `pod`, keyed by the claim's name. */
   claimsOf(pod: PodManifest): Map<string, ClaimFacts> {
     const names =
       pod.spec?.volumes.flatMap(({ persistentVolumeClaim: claim }) => claim?.claimName ?? []) ?? [];
@@ -113,8 +113,8 @@ export class LiveCluster {
 
   /**
    * Marks the input of `check` as missing if the exports have neither an object of `kind` nor a CSINode.
-   * Every cluster has CSINodes, but only the full export command requests them. Exported CSINodes therefore
-   * show that an absent `kind` is really absent from the cluster.
+   * Every cluster has CSINodes, but only the full export command requests them. If the exports have a CSINode
+   * but no object of `kind`, the cluster therefore has no such object.
    */
   requireKind(check: PlatformCheckName, kind: string): void {
     const { rawOf } = this.manifests;

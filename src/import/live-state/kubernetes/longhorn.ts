@@ -15,7 +15,7 @@ const DEFAULT_COPIES = 3;
 
 /**
  * Records which drains and failures would remove the last replica of a Longhorn volume. If `hasVms` is true,
- * the claims that no pod uses are left to the KubeVirt checks.
+ * the volume claims that no pod uses are skipped, because the KubeVirt checks cover them.
  */
 export function recordLonghornLastReplicaRisks(cluster: LiveCluster, hasVms: boolean): void {
   const { draft, manifests } = cluster;

@@ -57,8 +57,9 @@ function sharedClaims({ claims }: Manifests, podsIn: PodsByNamespace): SiteGap[]
 }
 
 /**
- * Finds the pods whose successors need a ConfigMap that the exports lack. A namespace with no exported
- * ConfigMaps is skipped: Kubernetes gives every namespace at least one, so the export must have omitted them.
+ * Finds the pods whose replacements need a ConfigMap that the exports lack. A namespace with no exported
+ * ConfigMaps is skipped. Kubernetes gives every namespace at least one ConfigMap, so the export must have
+ * omitted that namespace's ConfigMaps.
  */
 function missingConfigMaps({ read }: Manifests, podsIn: PodsByNamespace): SiteGap[] {
   return groupByKey(read("ConfigMap", CONFIG_MAP), ({ metadata }) => namespaceOf(metadata)).flatMap(

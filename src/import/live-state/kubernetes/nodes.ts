@@ -40,8 +40,9 @@ export function addNodeLiveState(cluster: LiveCluster): void {
       resource.startsWith(VOLUME_ATTACHMENT_PREFIX)
         ? attachedOf(cluster, own, resource)
         : sumBy(real, (requests) => requests?.get(resource));
-    // The model omits some pods and gives others the size of their successors. Adjusting the capacity by the
-    // difference leaves the scheduler the same free resources as in the exports.
+    // The model omits some pods and gives others the size of their replacements. Adjust the node's capacity
+    // by the difference between the modeled and the real requests, so that the scheduler sees the same free
+    // resources as in the exports.
     const capacityOf = (resource: string): number =>
       offered(resource) - usedOf(resource) + sumBy(own, (pod) => modeled.get(pod)?.get(resource));
     draft.model.hosts[host] = {

@@ -27,8 +27,9 @@ function schedulingGaps({ successor: { spec }, imported: { label, near }, worklo
   const gaps: string[] = [];
   const template = workload.spec.template.spec;
   const required = template.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-  // The simulation differs from Kubernetes in two cases. Either the import could not convert a term into
-  // `near`, or there are several terms. Kubernetes then requires a single pod to match all of them.
+  // The simulation differs from Kubernetes in two cases:
+  // - The import could not convert a term into `near`.
+  // - There are several terms, in which case Kubernetes requires a single pod to match all of them.
   if (required.length > near.length || required.length > 1)
     gaps.push(`The pod affinity of ${label} is not simulated in full.`);
   const simulated = new Set(requiredRulesOf(template));

@@ -48,8 +48,9 @@ function missingPodsOf({ manifests, pods }: LiveCluster): MissingPod[] {
 }
 
 /**
- * Checks whether the limit that `quota` sets on `resource` can reject a successor. `pods` are the existing
- * pods in the scope of the quota, and `waiting` are the pods in its scope that have yet to be created.
+ * Checks whether the limit that `quota` sets on `resource` can reject the replacement for a pod. `pods` are
+ * the existing pods in the scope of the quota, and `waiting` are the pods in its scope that have yet to be
+ * created.
  */
 function checkResource(
   cluster: LiveCluster,

@@ -1,5 +1,6 @@
 /**
- * Finds the revision from which a controller would create the replacement of a pod, and checks that it can.
+ * Finds the revision from which a controller would create the replacement of a pod, and checks that the
+ * controller can create the replacement.
  */
 import { valueAt } from "../../../scenario/paths.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
@@ -24,7 +25,7 @@ export interface NextRevision {
   /** True if the workload's current pod template describes this revision. */
   readonly isOfTemplate: boolean;
   /**
-   * Set if this revision differs from the pod's current one. It has the revision's name and its live pods.
+   * The name and the live pods of this revision. Set only if the revision differs from the pod's current one.
    */
   readonly change?: { readonly name: string; readonly pods: readonly PodManifest[] };
 }
@@ -38,8 +39,8 @@ export function nextRevisionOf(
   const raw = cluster.rawOf(workload.kind, workload);
   const status = objectOrEmpty(raw?.status);
   if (workload.kind !== "StatefulSet") {
-    // A ReplicaSet replaces a pod with one of the same revision. The Deployment's template is trusted to
-    // describe that revision only if all pods have the same revision and no update is pending.
+    // A ReplicaSet replaces a pod with a new pod of the same revision. The Deployment's template is assumed
+    // to describe that revision only if all pods have the same revision and no update is pending.
     const hash = pod.metadata.labels[DEPLOYMENT_REVISION];
     const isAlone = pods.every(({ metadata }) => metadata.labels[DEPLOYMENT_REVISION] === hash);
     const isPaused = valueAt(raw, ["spec", "paused"]) === true;

@@ -87,8 +87,8 @@ export function joinRookServices(
   const isOfOsds = ({ manifest }: LiveDisruptionBudget): boolean => manifest.metadata.name.startsWith(OSD);
   for (const { manifest, pods, desired } of ofRook.filter((budget) => !isOfOsds(budget))) {
     const terms = [{ need: Math.min(pods.length, Math.max(1, desired)), parts: pods.map(partOf) }];
-    // The service of each daemon gets the requirement of the whole group, because a client that names one
-    // Ceph monitor can use any of them.
+    // Each daemon's service depends on the whole group of daemons, and not on that daemon alone, because a
+    // client that names one Ceph monitor can use any of them.
     for (const service of pods.flatMap(servicesOf))
       draft.model.services[service] = { ...draft.model.services[service], terms };
     const name = namespacedKeyOf(manifest.metadata).replace(/-pdb$/, "");

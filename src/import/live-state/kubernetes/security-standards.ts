@@ -1,7 +1,7 @@
 /** The controls of the Pod Security Standards, as the admission plugin of Kubernetes 1.34 applies them. */
 import { arrayOrEmpty, type JsonFields, objectOrEmpty } from "../../../text/json/values.ts";
 
-/** The parts of a pod that the controls read. */
+/** The parts of a pod that the controls of the Pod Security Standards check. */
 interface SecuredPod {
   readonly spec: JsonFields;
   readonly annotations: JsonFields;
@@ -12,7 +12,7 @@ interface SecuredPod {
   readonly contexts: readonly JsonFields[];
   /** The security contexts of the pod and of each container. */
   readonly all: readonly JsonFields[];
-  /** The minor version of Kubernetes whose standard applies. */
+  /** The minor version of Kubernetes whose Pod Security Standard applies. */
   readonly version: number;
 }
 

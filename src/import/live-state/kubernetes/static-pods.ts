@@ -114,8 +114,8 @@ function isDown({ draft, nodes }: LiveCluster, node: KubernetesNode): boolean {
 }
 
 /**
- * Returns the Kubernetes node for a quorum member, which is either the node's host or the VM that the node
- * runs in.
+ * Returns the Kubernetes node that corresponds to a quorum member. The member is either the node's host or
+ * the VM in which the node runs.
  */
 function nodeOf({ draft, nodes }: LiveCluster, { kind, index }: ComponentRef): KubernetesNode | undefined {
   const isMember = ([{ name }, host]: [KubernetesNode, number]): boolean =>
@@ -149,8 +149,8 @@ function addMembers(cluster: LiveCluster, api: number, pods: StaticPods): void {
 }
 
 /**
- * Adds a service that needs one healthy static pod of the program `name`. It adds nothing if the program
- * works on every node that serves the API, because the API already needs one of those nodes.
+ * Adds a service that needs one healthy static pod of the program `name`. If the program works on every node
+ * that serves the API, no service is added, because the API already needs one of those nodes.
  */
 function addProgram(cluster: LiveCluster, api: number, name: string, pods: StaticPods): void {
   const { draft } = cluster;

@@ -11,7 +11,10 @@ import { DEFAULT_GRACE_PERIOD } from "../../formats/workloads/convert.ts";
 import { maxOf } from "../../inventory.ts";
 import type { LiveCluster } from "./live-cluster.ts";
 
-/** The longest stop time that is simulated, in seconds. A longer one would make a drain count as blocked. */
+/**
+ * The cap on the simulated time that a pod takes to stop, in seconds. A longer time would make a drain count
+ * as blocked.
+ */
 const STOP_TIME_MAX = HOUR;
 
 export function addPodStopDurations(cluster: LiveCluster): void {

@@ -1,6 +1,7 @@
 /**
- * Predicts the pod that replaces a live one. The template shows what its controller asks for, and a live pod
- * of the same revision shows what admission adds to that: sidecars, selectors, tolerations and overhead.
+ * Predicts the pod that replaces a live one. The pod template shows what the controller asks for. A live pod
+ * of the same revision shows what the admission controllers add: sidecars, selectors, tolerations and
+ * overhead.
  */
 import { valueAt } from "../../../scenario/paths.ts";
 import { objectOrEmpty } from "../../../text/json/values.ts";
@@ -64,9 +65,9 @@ function isResized(raw: unknown): boolean {
 }
 
 /**
- * Returns the requests and limits of a successor's container. `written` is the container's entry in the
- * template, if it has one. If the live container is larger than `written` and was not resized in place,
- * admission enlarged it, so the larger size applies.
+ * Returns the requests and limits of a container in a replacement pod. `written` is the container's entry in
+ * the pod template, if it has one. If the `live` container is larger than `written` and was not resized in
+ * place, an admission controller enlarged it, so the larger size applies.
  */
 function sizeAfterAdmission(
   live: PodContainer,

@@ -96,8 +96,8 @@ export function estimateAssumptionEffects(
     method: `plausible ranges of assumed values, propagated through the ${BY_CAUSES}`,
   });
   const site = between(plausibleDowntimeRange(response, sampleErrorsWithSiteFactor, confidence), confidence);
-  // The error of the assumed values and the sampling error are independent factors, so their logarithms add
-  // in quadrature.
+  // The error of the assumed values and the sampling error are independent, and each multiplies the estimate.
+  // The logarithm of the combined factor is therefore the square root of the sum of their squared logarithms.
   const spread = (a: number, b: number): number => {
     const [x, y] = [a, b].map((bound) => log(Math.max(0, bound) / estimate));
     return exp(Math.sqrt(x * x + y * y));

@@ -127,8 +127,8 @@ function withBlockingMargin(chance: Interval, blocked: number): Interval {
 }
 
 /**
- * Estimates the probability that a window or year is breached. `shares` has the breached share of each
- * replication, and each replication has `periods` windows or years.
+ * Estimates the probability that a window or year breaches the SLO. Each replication has `periods` windows or
+ * years, and `shares` holds the fraction of them that were breached in each replication.
  */
 function chanceInterval(
   shares: Float64Array,

@@ -193,8 +193,8 @@ function usedByCause(
       ? `${DURING_PLANNED_WORK} ${cause}`
       : cause;
   // Scheduled work causes the same downtime in every replication, so there is no variance from which to build
-  // an interval. For such a cause, cap the upper bound at:
-  // downtime share + (`total.upper` - `total.estimate`)
+  // an interval. For such a cause, cap the interval's upper bound at:
+  // the cause's downtime as a share of time + (`total.upper` - `total.estimate`)
   const boundOf = (values: Float64Array): number =>
     values.every((value) => value === values[0]) ? values[0] + total.upper - total.estimate : total.upper;
   return byCause

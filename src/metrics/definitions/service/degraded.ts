@@ -33,8 +33,8 @@ export function unseenOverloadTimeShare(observed: number): number {
 }
 
 /**
- * Estimates the share of time in which a service is degraded, for a verdict. The upper bound allows for an
- * overload that no replication showed, whose probability follows from the rule of three.
+ * Estimates the share of time in which a service is degraded, for an SLO verdict. The upper bound allows for
+ * an overload that occurred in no replication. The rule of three gives the probability of such an overload.
  */
 export function estimateDegradedTimeShare(
   accumulator: ServiceAccumulator,

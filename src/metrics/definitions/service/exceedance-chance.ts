@@ -19,9 +19,9 @@ import type { ExceedanceAccumulator } from "../../accumulators/exceedances.ts";
 import type { ConfidenceIntervalOptions } from "../estimators.ts";
 
 /**
- * The number of replications that must have an event before their weighted mean is trusted. With fewer,
- * events with larger weights may not have appeared yet, so the upper bound is raised to at least the bound
- * for zero events.
+ * The minimum number of replications with an exceedance that is needed to trust their weighted mean. With
+ * fewer, exceedances with larger weights may not have appeared yet. The upper confidence bound is then raised
+ * to at least the bound for zero exceedances.
  */
 export const REPLICATIONS_WITH_EVENTS_MIN = 10;
 
@@ -99,14 +99,17 @@ export function withZeroEventUpperBound(value: Interval, unseen: number): Interv
   );
 }
 
-/** Returns the upper bound of the chance if none of `replications` has an exceedance (the rule of three). */
+/**
+ * Returns an upper bound on the chance of an exceedance within `repeats` replications, given that none of the
+ * `replications` simulated had one (the rule of three).
+ */
 function unseenChance({ repeats }: ExceedanceAccumulator, replications: number, confidence: number): number {
   return repeated(intervalForIdenticalValues(0, replications, confidence).upper, repeats);
 }
 
 /**
- * Returns the number of replications without an exceedance that are needed to confirm, at the level
- * `confidence`, that the chance of an exceedance within `repeats` replications is at most `limit`.
+ * Returns how many replications must pass without an exceedance to confirm a limit at the level `confidence`.
+ * `limit` is the maximum chance that an exceedance occurs within `repeats` replications.
  */
 export function replicationsToConfirmChanceLimit(limit: number, repeats: number, confidence: number): number {
   return Math.ceil((repeats * log1p(-confidence)) / log1p(-limit));

@@ -48,8 +48,8 @@ export function undersampledLastingEffects(accumulator: ServiceAccumulator): Las
 }
 
 /**
- * Returns the margins by which undersampled lasting effects widen the interval of `quantity`, multiplied by
- * `scale`.
+ * Returns the margins by which undersampled lasting effects widen the interval of `quantity`. Each margin is
+ * multiplied by `scale`.
  */
 export function lastingEffectMargins(
   accumulator: ServiceAccumulator,
@@ -96,8 +96,11 @@ export function isWidenedForUnsampledHarm(interval: Interval): boolean {
 }
 
 /**
- * Estimates the share of time that a service is down or degraded. The interval is widened for overcounting,
- * undersampled lasting effects and, for downtime, failures that the run did not sample.
+ * Estimates the share of time that a service is down or degraded, as `measure` selects. The interval is
+ * widened for:
+ * - Time that may be overcounted (`overcountedShare`).
+ * - Lasting effects that the run sampled too rarely.
+ * - Failures that the run did not sample, but only if `measure` is downtime.
  */
 export function estimateWidenedTimeShare(
   accumulator: ServiceAccumulator,

@@ -50,7 +50,9 @@ export interface PeriodDowntimeEstimators {
   readonly upTo: (downtime: number) => Interval | undefined;
   /** Estimates the downtime, in seconds, that a period exceeds with probability `chance`. */
   readonly exceededBy: (chance: number) => Interval | undefined;
-  /** Returns the estimate of `exceededBy(1 - share)`, without the cost of its interval. */
+  /**
+   * Returns the point estimate of `exceededBy(1 - share)`, without spending time on its confidence interval.
+   */
   readonly quantileAt: (share: number) => number | undefined;
   /**
    * Estimates the share of periods in which no outage longer than `duration` seconds starts. If `downtime` is
@@ -135,7 +137,8 @@ function observedYears(
   const { years } = yearly;
   const downtimes = yearly.values();
   let sorted: Float64Array | undefined;
-  // A quantile needs a sample in which at least one year is expected to exceed it.
+  // Returns whether the sample is large enough to estimate the quantile that a year exceeds with probability
+  // `chance`. At least one sampled year must be expected to exceed that quantile.
   const isSeen = (chance: number): boolean => downtimes.length * chance >= 1 - 1e-9;
   return {
     downtimes: () => downtimes,

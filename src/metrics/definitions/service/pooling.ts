@@ -19,25 +19,26 @@ import type { ConfidenceIntervalOptions } from "../estimators.ts";
 import { exceedanceChance } from "./exceedance-chance.ts";
 
 /**
- * The shares of all downtime that regular causes (those that wear out or follow a schedule) may account for.
- * Pooling is unsafe if both limits are exceeded:
+ * The limits on the share of all downtime that is due to regular causes (those that wear out or follow a
+ * schedule). It is unsafe to pool the branches of all replications if both limits are exceeded:
  * - `all`: the limit for all outages from regular causes.
- * - `forced`: the limit for those of their outages that occur in branches.
+ * - `forced`: the limit for only the outages from regular causes that occur in branches.
  */
 const REGULAR_SHARE_MAX = { all: 0.2, forced: 0.01 };
 
 /**
- * The limits on the variance of the branches' downtime between replications. Pooling is unsafe if both
- * conditions hold:
- * - variance > `sampling` * sampling variance
- * - variance - sampling variance > `ofYears` * variance of yearly downtime under a Poisson process
+ * The limits on how much the downtime in branches may vary between replications. Pooling the branches of all
+ * replications is unsafe if both conditions hold. Here V is the variance of that downtime between
+ * replications, and S is the variance expected from sampling error alone.
+ * - V > `sampling` * S
+ * - V - S > `ofYears` * variance of yearly downtime under a Poisson process
  */
 const DISPERSION_MAX = { sampling: 2, ofYears: 0.1 };
 
 /**
- * The yearly rates below which exceedances count as rare. The chance of at least one is then about equal to
- * the rate, however they are spaced. `mean` limits the rate over all replications, and `concentrated` limits
- * the rate in the replications that have exceedances.
+ * The yearly rates below which exceedances (outages or data losses beyond a limit) count as rare. The chance
+ * of at least one in a year is then about equal to the rate, regardless of their spacing. `mean` limits the
+ * rate over all replications, and `concentrated` limits the rate in the replications that have exceedances.
  */
 const RARE_EXCEEDANCES = { mean: 0.02, concentrated: 0.2 };
 
@@ -47,8 +48,8 @@ const known = new WeakMap<
 >();
 
 /**
- * Returns the accumulator of a service's unforced years if its branches cannot be pooled, and otherwise
- * undefined.
+ * Returns the accumulator of a service's unforced years (the years of the nominal paths) if the branches of
+ * all replications cannot be pooled into one Poisson process. Otherwise returns undefined.
  */
 export function unforcedYearsIfPoolingUnsafe(
   accumulator: ServiceAccumulator,
@@ -78,8 +79,8 @@ export function unforcedYearsIfPoolingUnsafe(
 /**
  * Estimates the error in breaches per year that arises because pooling miscounts pairs of outages. With r
  * outages a year:
- * - Pooling adds r^2 / 2 pairs for a regular cause.
- * - Pooling misses Var(r) / 2 pairs, where Var(r) is the variance between replications.
+ * - Pooling counts r^2 / 2 pairs too many for a cause that wears out or follows a schedule.
+ * - Pooling counts Var(r) / 2 pairs too few, where Var(r) is the variance between replications.
  * - A pair breaches the SLO if each outage uses half the budget, so r = 2 * capped downtime / `budget`.
  */
 function pairError(
@@ -94,8 +95,8 @@ function pairError(
 }
 
 /**
- * Returns two variances of the branches' downtime, with outages capped at `cap`. They are scaled so that
- * their ratio applies to one year.
+ * Returns two variances of the branches' downtime, with each outage capped at `cap` seconds. The variances
+ * are scaled so that their ratio applies to one year.
  * - `poisson`: the variance of one replication under a Poisson process.
  * - `excess`: the variance added by differences between replications with the same parameters, or 0 if
  *   sampling error explains those differences.
@@ -167,8 +168,9 @@ export function isFromUnforcedYears(figure: Interval | undefined): boolean {
 }
 
 /**
- * Returns the exceedances of the unforced years if the pooled exceedances are unreliable, and otherwise
- * undefined. `pick` selects which exceedances to read from an accumulator.
+ * Returns the exceedances of the years without forced failures, as a fallback for when the exceedances pooled
+ * from the branches are unreliable. Otherwise returns undefined. `pick` selects which exceedances to read
+ * from an accumulator.
  */
 export function fallbackUnforcedExceedances(
   accumulator: ServiceAccumulator,

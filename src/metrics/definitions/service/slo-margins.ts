@@ -28,9 +28,10 @@ function perSlo(source: ServiceEstimatorInput, figure: "sitesWithin" | "rateFact
   return slosOf(source).flatMap(({ words, measure, limit, budget }) => {
     if (measure !== "downtime" || assumptions === undefined) return [];
     const counted = 1 - (budgetEstimates.get(words)?.availability?.estimate ?? 1 - total);
-    // Convert the SLO's limit into a limit on total unavailability. If the SLO excludes maintenance, add that
-    // downtime to the limit, because it does not depend on assumed values. If the SLO applies only in certain
-    // hours, scale the limit instead, because the SLO counts a share of every cause.
+    // Convert the SLO's limit into a limit on total unavailability. If the SLO excludes maintenance, add the
+    // maintenance downtime to the limit, because that downtime does not depend on assumed values. If the SLO
+    // applies only in certain hours, scale the limit instead, because the SLO then counts a share of the
+    // downtime from every cause.
     const allowed = budget?.hours === undefined ? total + limit - counted : (total * limit) / counted;
     const value = assumptions[figure](allowed);
     return value === undefined

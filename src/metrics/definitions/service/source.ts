@@ -19,7 +19,10 @@ export interface ErrorBudgetEstimates {
   readonly used: Interval | undefined;
   /** The expected share of the error budget that each root cause uses, largest first. */
   readonly usedBy: readonly MetricFamilyValue[];
-  /** The chance that a window is breached. Undefined without a window, or if no window was observed. */
+  /**
+   * The probability that the SLO is breached in one window. Undefined if the SLO has no window, or if no
+   * window was observed.
+   */
   readonly windowBreach: Interval | undefined;
   /** The chance of at least one breach in a year. Undefined if no year was observed. */
   readonly yearBreach: Interval | undefined;

@@ -43,8 +43,9 @@ export interface Slo extends Partial<YearlySlo> {
 /** One SLO and its verdict. */
 export interface SloWithVerdict extends Slo {
   /**
-   * One minus the estimate of the SLO's `measure`: the availability, the share of windows or years that
-   * comply, or the share of time not degraded. Undefined if there is too little data.
+   * The level that the service achieved, which is 1 minus the estimate of the SLO's `measure`. It is the
+   * availability, the share of windows or years that comply, or the share of time not degraded. Undefined if
+   * there is too little data.
    */
   readonly reached: Interval | undefined;
   readonly verdict: SloVerdict;

@@ -18,7 +18,8 @@ import type { ServiceAccumulator } from "../../accumulators/service-accumulator.
 export interface UnseenFailure {
   readonly cause: number;
   /**
-   * True if the run did have outages from this cause, but only much shorter ones, such as leader elections.
+   * True if the run did have outages from this cause, but all were much shorter than those in the prescan.
+   * Leader elections are an example.
    */
   readonly hasShorterOutages: boolean;
   /** The expected number of unseen outages from this cause per replication. */
@@ -33,7 +34,8 @@ export interface UnseenFailure {
  */
 const LENGTH_RATIO = 2;
 /**
- * The largest plausible expected number of outages of a kind that a run never observed (the rule of three).
+ * The largest expected number of outages that is still plausible for a kind of outage that a run never
+ * observed (the rule of three).
  */
 const UNSEEN_OUTAGES_MAX = 3;
 /**
@@ -72,7 +74,7 @@ export function unseenDowntimeShareBound(failures: readonly UnseenFailure[]): nu
 }
 
 /**
- * Returns the number of replications in which the unseen failure is expected to cause
+ * Returns the number of replications needed for the unseen failure to cause an expected total of
  * `HARMFUL_FAILURES_PER_RUN_MIN` outages.
  */
 export function replicationsToSampleFailure({ outages }: UnseenFailure): number {
@@ -88,8 +90,8 @@ export function isSignificantWidening(added: number, estimate: number, margin: n
 }
 
 /**
- * Adds the share of time that unseen failures could cause, multiplied by `scale`, to the upper bound of
- * `interval`. Returns `interval` unchanged if that share is negligible.
+ * Raises the upper bound of `interval` by `scale` times the share of time that unseen failures could keep the
+ * service down. Returns `interval` unchanged if the increase is negligible.
  */
 export function widenedForUnseenFailures(
   interval: Interval,

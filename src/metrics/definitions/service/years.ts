@@ -61,8 +61,8 @@ export const SLO_ROUNDING_TOLERANCE = 1e-12;
 
 /**
  * Estimates the share of years that reach `availability` and have no outage longer than `longest` seconds.
- * Set `isJudged` if an SLO verdict depends on the result. If it is set and the years synthesized from forced
- * failures are unreliable, only the years of the nominal paths are used.
+ * Set `isJudged` if an SLO verdict depends on the result. If `isJudged` is set and the years synthesized from
+ * forced failures are unreliable, only the years of the nominal paths are used.
  */
 export function compliantYearShare(
   { accumulator, years: all }: Pick<ServiceEstimatorInput, "accumulator" | "years">,

@@ -78,7 +78,7 @@ export function LiveTopology({
 
 /** The maximum number of instances whose moves are animated at once. More would be hard to follow. */
 const ANIMATED_MOVES_MAX = 40;
-/** The playback rate, in simulated seconds per second, at which move animations are turned off. */
+/** The playback rate, in simulated seconds per real second, at or above which moves are not animated. */
 const RATE_MAX = 900;
 const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 

@@ -151,8 +151,8 @@ function alternativesBlock({ alternatives, plan }: Advice): Blocks {
 }
 
 /**
- * Returns sentences about the rejected changes. They name inconclusive and harmful changes by their titles.
- * They name changes with little or no gain by their catalog entries.
+ * Returns sentences about the rejected changes. Inconclusive and harmful changes are named by their titles.
+ * Changes with little or no gain are named by their catalog entries.
  */
 function rejectedSentences({ plan, alternatives, rejected }: Advice, isBrief: boolean): string[] {
   const harmful = rejected.filter(({ status, stops_work }) => status === "harmful" && !stops_work);

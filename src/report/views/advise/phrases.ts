@@ -42,8 +42,8 @@ export function adviceEstimateText(amount: AdviceEstimate, scale: UnitScale = DU
 }
 
 /**
- * Formats a saving of downtime. A negative saving is worded as "adds ..." or "nothing", and a fraction of a
- * second as "< 1 s" or "nothing".
+ * Formats a saving of downtime. A negative saving is worded as "adds ...", and a saving of under a second as
+ * "< 1 s". Either becomes "nothing" if the confidence interval does not confirm its sign.
  */
 export function formatSaving(saving: AdviceEstimate): FormattedEstimate {
   const { estimate, lower, upper } = saving;

@@ -97,8 +97,8 @@ export function unbeatenVariants(
 }
 
 /**
- * Returns a sentence for each unbeaten variant in `ranking` in which `service` is degraded longer than in
- * another variant.
+ * Returns a sentence for each variant that is unbeaten in `ranking`, but leaves `service` degraded for longer
+ * than another variant does.
  */
 function degradedCaveats(
   ranking: VariantRanking,

@@ -125,7 +125,8 @@ function lossText(differences: readonly Difference[], variant: string, other: st
 /**
  * Returns text that says whether spending `extra` pays off. `avoided` is the downtime cost saved, which is
  * the break-even price. `chance` is the probability of paying off, or NaN if no parameter is uncertain.
- * `isPartial` limits the verdict to downtime, because the variants also differ in degraded time or data loss.
+ * `isPartial` means that the variants also differ in degraded time or data loss, so the text says that its
+ * verdict covers only downtime.
  */
 function breakEvenPrice(
   extra: number,
@@ -145,7 +146,8 @@ function breakEvenPrice(
 }
 
 /**
- * States the hourly downtime cost at which the `extra` price pays off, given the `hours` of downtime saved.
+ * States the cost of an hour of downtime at which a design breaks even. The design costs `extra` more and
+ * saves `hours` of downtime.
  */
 function breakEvenRate(extra: number, hours: Estimate, service: string, scale: UnitScale): string {
   if (!(hours.lower > 0)) return ` and does not significantly reduce the downtime of ${service}.`;

@@ -23,12 +23,15 @@ export interface RebalancingRecommendation {
 }
 
 /**
- * The share of a variant's harm up to which a difference between variants is immaterial. With the `floor` and
- * `ceiling` of a `HarmMeasure`:
+ * The tolerance for a difference between variants, as a share of a variant's harm, such as its downtime. A
+ * difference within the tolerance is immaterial. With the `floor` and `ceiling` of a `HarmMeasure`:
  * tolerance = max(floor, MATERIAL_SHARE * best harm, min(ceiling, MATERIAL_SHARE * worst harm))
  */
 const MATERIAL_SHARE = 0.05;
-/** The floor and ceiling of the tolerance for downtime plus degraded time, in seconds per year. */
+/**
+ * The floor and ceiling of the tolerance within which a difference in downtime plus degraded time is
+ * immaterial, in seconds per year. See `MATERIAL_SHARE`.
+ */
 const TIME_LIMITS = { floor: 60, ceiling: 3600 };
 /** The floor and ceiling of the tolerance for the unmet share of CPU demand. */
 const UNMET_LIMITS = { floor: 1e-5, ceiling: 1e-4 };
@@ -42,8 +45,8 @@ interface HarmMeasure {
   /** The minimum tolerance. A difference up to this value is always immaterial. */
   readonly floor: number;
   /**
-   * The maximum tolerance. A larger difference is material, unless it is within `MATERIAL_SHARE` of the best
-   * variant's value.
+   * The cap on the part of the tolerance that depends on the worst variant. A difference above this cap is
+   * material, unless it is at most `MATERIAL_SHARE` times the best variant's harm.
    */
   readonly ceiling: number;
   /** Returns whether the variant `a` does significantly less harm than `b`. */

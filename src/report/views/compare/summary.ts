@@ -99,8 +99,8 @@ function assumptionsLine(
 }
 
 /**
- * Returns a sentence for each missed SLO whose target no table shows: an SLO on the share of compliant years,
- * or on degraded time.
+ * Returns a sentence for each missed SLO on the share of compliant years or on degraded time, because no
+ * table shows the targets of such SLOs.
  */
 function missedSloLines(runs: readonly Result[], names: readonly string[]): TextLine[] {
   return runs.flatMap(({ run, services }) => {

@@ -1,7 +1,7 @@
 /** Merges the minor root causes into one row. */
 import type { MetricFamilyValue } from "../../../metrics/definitions/metric.ts";
 
-/** A cause is minor if it has less than this share of the total. */
+/** A root cause is minor if its share of the total over all causes is below this value. */
 export const MINOR_CAUSE_SHARE_MAX = 0.01;
 
 /** Replaces two or more minor causes by their sum. The summed bounds give a conservative interval. */

@@ -28,8 +28,8 @@ import { assumedValueText } from "./assumed-value-text.ts";
 /** The smallest share of a service's downtime that must depend on assumed values for them to be mentioned. */
 const SHARE_MIN = 0.005;
 /**
- * The maximum number of further services that the summary names, after it describes one service whose SLO
- * lies within its plausible range.
+ * The summary describes one service whose SLO lies within the plausible range of its downtime. This is the
+ * maximum number of other such services that the summary names.
  */
 const NAMED_MAX = 2;
 
@@ -68,7 +68,8 @@ export function plausibleRangeLine(result: Result, isFull = false): Exclude<Text
 }
 
 /**
- * Builds a section that states the SLO margin of each run in which an SLO lies within the plausible range.
+ * Builds a section that states the SLO margins. It lists only the runs in which an SLO lies within the
+ * plausible range.
  */
 export function sloMarginsSection(runs: readonly Result[]): Section | undefined {
   const lines = runs
@@ -82,9 +83,9 @@ export function sloMarginsSection(runs: readonly Result[]): Section | undefined 
 }
 
 /**
- * Formats the share of the error budget used, which `plausibleRangeLine` states in place of the verdict
- * sentence. Returns undefined unless the run has exactly one SLO, and that SLO is long-run, met and a close
- * call (see `isSloCloseCall`).
+ * Formats the share of the error budget that is used. `plausibleRangeLine` prints this text in place of the
+ * verdict sentence. Returns undefined unless the run has exactly one SLO. That SLO must also be a long-run
+ * target, be met, and be a close call (see `isSloCloseCall`).
  */
 export function closeCallErrorBudgetText(result: Result): string | undefined {
   const [service, ...others] = result.services.filter(({ thresholds }) => thresholds.length > 0);
@@ -170,10 +171,10 @@ function dependentServices(result: Result): ServiceResult[] {
 }
 
 /**
- * Returns the share of a service's downtime that depends on assumed values, and the plausible range in
- * seconds per year. If the relevant SLO excludes planned maintenance and applies at all hours, both figures
- * exclude maintenance too and `isUnplanned` is true. The relevant SLO is the one within the plausible range,
- * or else the first downtime SLO.
+ * Returns the share of a service's downtime that depends on assumed values, and the plausible range of its
+ * downtime in seconds per year. One SLO decides whether planned maintenance counts: the SLO whose verdict
+ * depends on assumed values, or else the first downtime SLO. If that SLO excludes maintenance and applies at
+ * all hours, both figures also exclude maintenance, and `isUnplanned` is true.
  */
 function countedRangeOf(service: ServiceResult): {
   share: Interval;
@@ -205,9 +206,10 @@ function closeSlo(service: ServiceResult): SloWithVerdict | undefined {
 }
 
 /**
- * For the SLO whose verdict depends on assumed values, returns two sentences: how much failure rates must
- * change to flip it, and how many plausible sites meet it. Returns undefined if the result lacks these
- * figures, as older ones do.
+ * Returns two sentences about the SLO whose verdict depends on assumed values. The first says how much the
+ * failure rates must change to flip the verdict. The second says what share of sites meet the SLO if the
+ * assumed values vary within their plausible ranges. Returns undefined if the result lacks these figures, as
+ * older results do.
  */
 function marginSentences(service: ServiceResult, used: string | undefined): string[] | undefined {
   const { name, thresholds } = service;

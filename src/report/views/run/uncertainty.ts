@@ -36,7 +36,7 @@ export function measurementAdviceLines(
 
 /**
  * Says what the confidence intervals cover. Returns undefined if no parameter is uncertain and
- * `plausibleRangeLine` already says that they omit assumed values.
+ * `plausibleRangeLine` already says that the intervals omit the uncertainty of assumed values.
  */
 export function intervalCoverageNote(
   result: Result,

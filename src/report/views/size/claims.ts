@@ -25,8 +25,8 @@ const OUTCOMES: Readonly<Record<NonNullable<FailureTestOutcome["cause"]>, string
 };
 
 /**
- * Warns about each capacity check that today's estate does not pass even with all hosts up, which suggests
- * that the designs are too large.
+ * Warns about each capacity check that today's estate fails even with all hosts up. Such a result suggests
+ * that the proposed designs are too large.
  */
 export function currentEstateCapacityWarnings({ today_fails: failed = [] }: Sizing): Blocks {
   return text(

@@ -1,4 +1,4 @@
-/** The downtime of each service in each design, and the main cause of each change. */
+/** Shows the downtime of each service in each design, and the main cause of each change in downtime. */
 import {
   type ComparedDowntime,
   isSignificantDowntimeChange,
@@ -35,7 +35,10 @@ function causeText({ main_cause: main, change_s_per_year: change }: ComparedDown
   );
 }
 
-/** Returns a sentence for each platform on why the downtime of an average VM changes. */
+/**
+ * Returns a sentence for each platform that names the main reason why an average VM's downtime would change
+ * on that platform.
+ */
 export function averageVmDowntimeReasons({ designs }: Sizing): Blocks {
   return text(
     ...designs.map(

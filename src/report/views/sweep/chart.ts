@@ -35,7 +35,10 @@ const ROWS_MAX = 40;
 /** The axis is logarithmic if the downtimes differ by more than this factor. */
 const LINEAR_RATIO_MAX = 30;
 
-/** The error budget is left off the axis if it exceeds the largest upper bound by more than this factor. */
+/**
+ * The error budget is left off the axis if it exceeds the largest upper confidence bound of the downtimes by
+ * more than this factor. Each type of axis has its own factor.
+ */
 const BUDGET_RATIO_MAX = { linear: 2, logarithmic: 30 };
 
 /** A heading with the designs below it, and the parameter whose value they share, if there is one. */
@@ -125,8 +128,8 @@ function drawDesigns(
 }
 
 /**
- * Chooses a linear or logarithmic axis for `downtimes`. `reach` is the largest error budget that can be drawn
- * without compressing the downtimes too much.
+ * Chooses a linear or logarithmic axis for `downtimes`. In the result, `reach` is the largest error budget
+ * that can be drawn without compressing the downtimes too much.
  */
 export function chooseDowntimeAxis(
   downtimes: readonly Estimate[],

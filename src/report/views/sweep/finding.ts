@@ -15,8 +15,8 @@ import { mostInfluentialParameterSentence, rankSweepParameters } from "./sensiti
  */
 const MINOR_SHARE = 0.05;
 /**
- * A sentence gives the downtime for every value of a parameter that has at most this many values. Otherwise
- * it gives only the best and the worst.
+ * If a parameter has at most this many values, the sentence about it gives the downtime for each value.
+ * Otherwise, the sentence gives only the best and the worst.
  */
 const VALUES_MAX = 4;
 

@@ -148,9 +148,9 @@ export function sweepWarningLine(warning: Warning): TextLine {
 }
 
 /**
- * Returns the warning lines that fit one screen, starting with all that make the comparison unfair. Warnings
- * about a single point of failure or an assumed recovery take priority if they affect only some designs,
- * because they explain differences between the designs.
+ * Returns the warning lines that fit on one screen. All warnings that the comparison is unfair come first.
+ * Warnings about a single point of failure or an assumed recovery take priority if they affect only some
+ * designs, because they explain differences between the designs.
  */
 export function sweepWarningLinesForOneScreen(data: SweepReportData, service: number): TextLine[] {
   const all = sweepWarningsExceptImportGaps(data);

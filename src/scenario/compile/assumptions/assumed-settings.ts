@@ -21,7 +21,7 @@ const QUANTILES = 200;
 
 const meanOf = (amount: Summand[0]): number => (typeof amount === "number" ? amount : mean(amount));
 
-/** Returns the quantiles of `amount`, or only its mean if they are not known. */
+/** Returns the quantiles of `amount`. If the quantiles cannot be computed, the result holds only the mean. */
 function quantilesOf(amount: Summand[0]): Float64Array {
   if (typeof amount === "number") return Float64Array.of(amount);
   const quantiles = Float64Array.from({ length: QUANTILES }, (_, i) =>
@@ -55,8 +55,8 @@ export class AssumedSettingIndexer {
   }
 
   /**
-   * Returns the `AssumptionScalingIndex` of a sum, which records each assumed setting's share of the total.
-   * Infinite terms, such as a repair that never ends, are left out.
+   * Returns the `AssumptionScalingIndex` for the sum of `summands`. The indexed entry records each assumed
+   * setting's share of that sum. Infinite terms, such as a repair that never ends, are left out.
    */
   ofSum(...summands: readonly Summand[]): AssumptionScalingIndex {
     const terms = summands
@@ -73,8 +73,8 @@ export class AssumedSettingIndexer {
   }
 
   /**
-   * Converts a sum of durations into one of the two rivals in `CompetingDurations`: a list of its nonzero
-   * terms, longest first, each with its assumed setting, mean and quantiles.
+   * Converts a sum of durations into the form that `CompetingDurations` uses for each of its two durations.
+   * The result lists the nonzero terms, longest first, each with its assumed setting, mean and quantiles.
    */
   timesOf(...summands: readonly Summand[]): SettingScaledDuration[] {
     return summands

@@ -274,8 +274,8 @@ class AssumptionCompiler {
       const isCascade = spec.trigger
         ? !this.#model.changes.some(({ name }) => name === spec.trigger?.when.name)
         : spec.atStart && processes[members[0]].owner === "service";
-      // Failures of instances are left out, because in a causal chain they look the same as an instance that
-      // went down with its host.
+      // Failures of instances are left out. In a causal chain, an instance that failed by itself looks the
+      // same as one that went down with its host.
       if (!isCascade || processes[members[0]].owner === "instance") return [];
       const failure = this.#scalingsOf(processes[members[0]], path);
       return members.map((member) => ({

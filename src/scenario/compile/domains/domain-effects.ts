@@ -44,8 +44,9 @@ export interface ScriptedDomainEffects {
 }
 
 /**
- * Returns how a script line affects the `named` domains and their dependents: which domains fail, which stay
- * up but pass on `effectSpec`, and which dependencies are affected.
+ * Returns how a script line affects the `named` domains and their dependents. The result lists the domains
+ * that fail, the domains that stay up but pass the effect `effectSpec` on to their dependents, and the
+ * dependencies that this effect reaches.
  */
 export function scriptedDomainEffects(
   compilation: Compilation,
@@ -88,10 +89,10 @@ export function scriptedDomainEffects(
       needs.flatMap((requirement) => requirement.domains),
     ),
   );
-  // Find all domains inside the unreachable location. `inUse` holds those that must stay up, because a host
-  // in the location depends on them or a host elsewhere would stop without them. Mark the rest as down. For
-  // example, a domain may hold only a quorum witness and no hosts. Marking it as down takes away the
-  // witness's vote.
+  // Find all domains inside the unreachable location, and mark those that are not in `inUse` as down. A
+  // domain in `inUse` must stay up, because a host in the location depends on it or a host elsewhere would
+  // stop without it. For example, a domain that holds only a quorum witness and no hosts is marked as down,
+  // so the witness loses its vote.
   const contained = reachableFrom(impaired, (domain) =>
     dependents[domain]
       .filter(({ owner, requirement }) => owner === "domain" && requirement.isIn)

@@ -204,9 +204,9 @@ function addNeeds(compilation: Compilation, { name, spec, hosts, indices }: Decl
 }
 
 /**
- * Returns whether `domain` is a sensible location or dependency for the scenario entry `spec`. It is used to
- * filter the names suggested after a typo. `effects` lists what losing the domain may do to its dependents,
- * such as "down" or "stall". An entry's own domains are never suggested.
+ * Returns whether `domain` is a sensible location or dependency for the scenario entry `spec`. This filters
+ * the names that are suggested after a typo. The effect of losing `domain` must be one of `effects`, such as
+ * "down" or "stall". The domains that `spec` itself declares are never suggested.
  */
 function canDependOn(
   { domainSpecs }: Compilation,

@@ -63,9 +63,9 @@ export function checkLinkEnds(compilation: Compilation, links: readonly number[]
 }
 
 /**
- * Returns a host's requirements on inter-site links. There is one for each requirement in `needs` whose
- * storage or network exists only at another site. Losing the links has the same effect as losing that storage
- * or network.
+ * Returns a host's requirements on inter-site links. It returns one for each of the host's `needs` whose
+ * storage or network exists only at another site. Losing the links to that site has the same effect as losing
+ * the storage or network.
  */
 export function interSiteLinkRequirements(
   { domains, sites }: Compilation,

@@ -84,9 +84,9 @@ function resolveTrigger(compilation: Compilation, when: NameAtPath): NameMatch |
 }
 
 /**
- * Returns the instances in a service's own copy of the instance group `name`, such as `tenant-1-db` for `db`.
- * The scenario key `per` creates these copies. The service is the owner of the failure process with the index
- * `process`. Returns an empty list if the owner is not a service.
+ * Looks up the service that owns the failure process with the index `process`. Returns the instances in that
+ * service's own copy of the instance group `name`, such as `tenant-1-db` for `db`. The scenario key `per`
+ * creates these copies. Returns an empty list if the owner of the process is not a service.
  */
 function perService(
   { names, processes, services }: Compilation,

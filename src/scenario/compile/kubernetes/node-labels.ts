@@ -39,7 +39,10 @@ export class TopologyCollector {
     return this.#ends(key).some((end) => end !== undefined) ? this.#indexOf(key) : NONE;
   }
 
-  /** Returns the index of the topology `key`. Reports an error if it is unknown, or some node lacks it. */
+  /**
+   * Returns the index of the topology `key`. Reports an error if no node has a value for `key`. Unless `key`
+   * is a node label, also reports an error if only some nodes have a value.
+   */
   require({ name: key, path }: NameAtPath): number {
     const compilation = this.#compilation;
     const ends = this.#ends(key);
@@ -106,9 +109,9 @@ export class TopologyCollector {
   }
 
   /**
-   * Maps each node of the cluster to its value for the topology `key`, or to undefined if it has no value. If
-   * a nested node has no value and `key` is not a node label, the map lists the hosts that can run the node's
-   * VM instead of the node.
+   * Maps each node of the cluster to its value for the topology `key`, or to undefined if it has none. If
+   * `key` is not a node label, a nested node without a value is replaced in the map by the hosts that can run
+   * its VM.
    */
   #sources(key: string): Map<number, string | number | undefined> {
     const valueAt = this.#valuesOf(key);

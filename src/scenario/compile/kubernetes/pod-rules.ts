@@ -72,9 +72,9 @@ export class PodRuleCompiler {
   }
 
   /**
-   * Applies disruption budgets and anti-affinity rules to the other workloads that they select. Anti-affinity
-   * is symmetric: a running pod keeps away the pods that it would itself avoid
-   * (satisfyExistingPodsAntiAffinity in kube-scheduler).
+   * Applies each workload's disruption budget and anti-affinity rules to the other workloads that the budget
+   * or rule selects. Anti-affinity is symmetric: a running pod keeps away the pods that it would itself avoid
+   * (`satisfyExistingPodsAntiAffinity` in kube-scheduler).
    */
   share(): void {
     const { groups } = this.#compilation;

@@ -3,7 +3,10 @@ import type { Service } from "../../../model/services.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { reachableFrom } from "../reach.ts";
 
-/** The maximum number of assumed calls for one entry point. An import uses the same limit. */
+/**
+ * The maximum number of other services that one entry point is assumed to call. An import uses the same
+ * limit.
+ */
 const ASSUMED_MAX = 100;
 
 /**

@@ -36,8 +36,8 @@ export function needsAllListedServices({ need, parts }: ServiceRequirement): boo
 }
 
 /**
- * Returns `services` with each required call added to the caller's requirements (`terms`). A cycle of calls
- * is merged into one lead service.
+ * Returns `services` with each required call added to the caller's requirements (`terms`). If services call
+ * each other in a cycle, one of them, the lead, takes on the requirements of all.
  */
 export function withCallsAsRequirements(
   compilation: Compilation,

@@ -42,8 +42,8 @@ export function compileObjectives(
 }
 
 /**
- * The minimum observed time of a replication, as a multiple of the longest RTO. A margin is needed because
- * the horizon cuts short the outages that begin late.
+ * The minimum observed time of a replication (the horizon minus the warm-up), as a multiple of the longest
+ * RTO. A margin is needed because the horizon cuts short the outages that begin late.
  */
 const RTOS_PER_HORIZON = 10;
 
@@ -90,9 +90,9 @@ function horizonProblem({ scenario }: Compilation, slo: ErrorBudgetSlo): string 
 }
 
 /**
- * If all failures are scripted, returns `model` with its windowed SLOs judged by the worst window, and its
- * RTOs and RPOs by whole replications. A script does not say how often its faults occur, so a mean over the
- * horizon would be arbitrary.
+ * If all failures are scripted, returns a copy of `model` whose SLOs are judged differently. A windowed SLO
+ * is judged by its worst window, and RTOs and RPOs are judged per replication instead of per year. A script
+ * does not say how often its faults occur, so a mean over the horizon would be arbitrary.
  */
 export function withSlosAdaptedToScriptedRun(model: Model): Model {
   const isAffected = ({ window, windows, years }: ErrorBudgetSlo): boolean =>

@@ -121,7 +121,7 @@ export function kubectlScaleCommand(
   return `${kubectl} scale ${object} \\\n  --current-replicas=${current} --replicas=${replicas}`;
 }
 
-/** Returns the command that sets the field at `path`. It fails if the field has a value. */
+/** Returns the command that sets the field at `path`. The command fails if the field already has a value. */
 export function kubectlSetIfAbsentCommand(target: KubectlTarget, path: string, value: unknown): string {
   return kubectlPatchCommand(target, "json", [
     { op: "test", path, value: null },

@@ -1,4 +1,4 @@
-/** Deploys Masakari, which evacuates the servers of a failed OpenStack host. */
+/** Proposes to deploy Masakari, which evacuates the servers of a failed OpenStack host. */
 import { patchAt } from "../../patch.ts";
 import { sh, shellInstructions } from "../commands/settings.ts";
 import type { ChangeCatalogEntry } from "../entry.ts";

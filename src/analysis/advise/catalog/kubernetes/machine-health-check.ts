@@ -1,5 +1,6 @@
 /**
- * Fences a lost Kubernetes node and releases its pods: with Cluster API on VMs, and with medik8s on servers.
+ * Proposes a health check that fences a lost Kubernetes node and releases its pods. It uses Cluster API for
+ * nodes that are VMs, and medik8s for nodes that are physical servers.
  */
 
 import { patchAt } from "../../patch.ts";

@@ -19,7 +19,10 @@ const EMPTY_HOSTS_NOTE = [
   "# host that has servers. Skip the aggregates that exist.",
 ];
 
-/** Returns a proposal for each kind of location, unless a rule already places the group by location. */
+/**
+ * Returns a proposal to spread `group` over each kind of location, such as racks. Returns none if a rule
+ * already places the group by location.
+ */
 export function locationSpreadProposals(site: CatalogDesignView, group: SiteGroup): ChangeProposal[] {
   const levels = ["apart", "spread"].map(
     (key) => site.at(group.path, key, "over") ?? site.at(group.path, key),

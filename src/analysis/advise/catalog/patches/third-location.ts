@@ -42,7 +42,7 @@ function linksTo(site: CatalogDesignView, name: string, places: readonly string[
 
 /**
  * Returns a witness location of the kind `level` outside `places`, and the patch that adds it. All witnesses
- * of a plan share this location, so the patch is empty if it already exists.
+ * of a plan share this location, so the patch is empty if the location already exists.
  */
 export function proposeWitnessLocation(
   site: CatalogDesignView,

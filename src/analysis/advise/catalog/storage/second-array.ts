@@ -1,4 +1,4 @@
-/** Mirrors a storage array to a second one, with a witness. */
+/** Proposes mirroring a storage array to a second array, with a witness. */
 
 import { siteOfDomain } from "../../../../model/sites.ts";
 import { asMap, isMap, type KeyPath, valueAt } from "../../../../scenario/paths.ts";
@@ -42,8 +42,8 @@ export const secondArray: ChangeCatalogEntry = {
       const { level: kind, places } = locationsFor(site, index);
       const witness = proposeWitnessLocation(site, kind, places);
       const { count: _, per: __, in: ___, ...like } = asMap(site.at(["domains", key]));
-      // An array on a shared network cannot use `mirrored` storage. Its hosts instead depend on either of the
-      // two arrays, and switch between them without a pause.
+      // An array on a shared network cannot use `mirrored` storage. Instead, the hosts that use the array
+      // need only one of the two arrays to be up, and switch between them without a pause.
       const isOnNetwork =
         site.model.hosts.some(({ requirements }) =>
           requirements.some(

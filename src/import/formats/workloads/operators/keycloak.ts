@@ -50,8 +50,8 @@ export const keycloak: OperatorReader = {
         },
         resources: resources ?? DEFAULT_RESOURCES,
         pod: {
-          // The operator's default spread over zones and nodes is not added, because it is only a preference,
-          // like the scheduler's own.
+          // The operator's default topology spread over zones and nodes is not added. Like the scheduler's
+          // default spread, it is only a preference.
           ...scheduling,
           ...statedFields(unsupported?.podTemplate?.spec),
           containers: [

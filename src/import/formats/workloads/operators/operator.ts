@@ -68,7 +68,7 @@ export interface OperatedClusterContext {
    * the input files.
    */
   readonly operator: () => InventoryService | undefined;
-  /** Adds an internal service for a part of the cluster. */
+  /** Adds an internal service for one part of the database or other cluster that the operator manages. */
   readonly addPart: (suffix: string, define: ServiceKeysBuilder) => InventoryService;
 }
 

@@ -54,8 +54,8 @@ export function requiredServicePredicate(
 
 /**
  * Adds assumed calls from each entry point to the services that no known call reaches. The candidates are the
- * services in the same Helm release as the entry point's backends or, if a release is unknown, in the same
- * namespace.
+ * services in the same Helm release as the entry point's backends. If a release is unknown, the candidates
+ * are the services in the same namespace.
  */
 export function addAssumedCalls(
   graph: ServiceGraph,
@@ -98,8 +98,9 @@ export function addAssumedCalls(
       if (!isBackend && !hidesSettings) continue;
       for (const { service, workload } of inNamespace.get(caller.namespace) ?? []) {
         const other = helmReleaseOf(workload);
-        // A database is often installed as a separate Helm release, and its address reaches the application
-        // in a Secret that the import cannot read. Such a store counts as a possible callee.
+        // A database is often installed as a separate Helm release, and the application reads its address
+        // from a Secret that the import cannot read. A data store therefore counts as a possible callee,
+        // unless its release has an entry point.
         const isHidden = hidesSettings && workload.purpose === "store" && !published.has(other ?? "");
         if (isHidden || (isBackend && (release === undefined || other === undefined)))
           sources.set(service, "same namespace");
@@ -132,9 +133,9 @@ function mayHideAddresses({ purpose, usesSecret, lacksConfigMap }: GraphWorkload
 }
 
 /**
- * Sets the field `applications` of each service in one namespace, grouping the services by Helm release as
- * `addAssumedCalls` does. A scenario later uses these groups to assume calls from an entry point that the
- * user names. `published` holds the releases that already have an entry point.
+ * Sets `applications` on each service in one namespace. An application is a group of services that share a
+ * Helm release, as in `addAssumedCalls`. If the user later names an entry point, the scenario uses these
+ * groups to assume which services it calls. `published` holds the releases that already have an entry point.
  */
 function assignApplications(
   members: readonly { service: InventoryService; workload: GraphWorkload }[],

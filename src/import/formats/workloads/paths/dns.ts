@@ -13,9 +13,9 @@ export function clusterDnsOf(
 }
 
 /**
- * Makes every service that has a required or assumed call to another workload also require cluster DNS. Only
- * `whatif` does this; in an estate, only entry points call DNS. The `webhooks` and their callees are exempt.
- * Otherwise they and new DNS pods would wait for each other forever.
+ * Adds a required call to cluster DNS to every service that has a required or assumed call to another
+ * workload. Only `whatif` does this; in an estate, only entry points call DNS. The `webhooks` and their
+ * callees are exempt, because they and new DNS pods would otherwise wait for each other forever.
  */
 export function addInternalDnsCalls(
   graph: ServiceGraph,

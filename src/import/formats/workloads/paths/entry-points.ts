@@ -78,8 +78,8 @@ function controllersIn(read: Manifests["read"], index: WorkloadIndex): Controlle
   });
   const ofClass = (name: string | undefined): number[] => {
     const { controller, controllerName } = classNamed(name)[0]?.spec ?? {};
-    // If no class is named, all ingress controllers match, provided that they are the same product. Cilium is
-    // then ignored, because it usually provides only the pod network.
+    // If no ingress class is named, all ingress controllers except Cilium match, provided that they are the
+    // same product. Cilium is left out because it usually provides only the pod network.
     const likely = controllers.filter(({ classes }) =>
       name ? classes.test(controller ?? controllerName ?? name) : !classes.test("cilium"),
     );

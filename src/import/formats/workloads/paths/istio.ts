@@ -1,4 +1,7 @@
-/** Reads the VirtualServices that Istio's gateways publish, and its external authorization. */
+/**
+ * Reads the VirtualServices that Istio's gateways publish. Also reads Istio's settings for external
+ * authorization.
+ */
 import { parseDocument } from "yaml";
 import { z } from "zod";
 import { LENIENT_KUBERNETES_LABELS, optionalList } from "../../kubernetes.ts";

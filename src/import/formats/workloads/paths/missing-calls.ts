@@ -62,8 +62,8 @@ interface CallersWithGap {
 }
 
 /**
- * Finds the calling services that have a workload for which `applies` is true, and groups them by whether
- * they are in `reached`.
+ * Finds the services that call other services and have a workload for which `applies` is true. Splits them
+ * into those that are in `reached` and those that are not.
  */
 function callersWithGap(
   graph: ServiceGraph,
@@ -105,8 +105,9 @@ function noteUncalled(
     concerns: entries.length > 0 ? entries : undefined,
     callees: unreached,
   });
-  // The import may have missed an entry point's call to two kinds of service: a store that only other entry
-  // points use, and a service other than a store that no entry point uses.
+  // The import may have missed an entry point's calls to two kinds of service. The first is a data store that
+  // only other entry points use. The second is a service that is not a data store and that no entry point
+  // uses.
   const nearby = new Map(
     groupByKey(
       possibleCallees(graph).filter((service) => isStore(service) === isReached(service)),

@@ -65,8 +65,8 @@ export function addObservedCalls(
     .filter((service) => graph.isCaller(service))
     .flatMap((service) => service.members.map((id) => ({ id, service })));
   const servicesOf = new Map(groupByKey(memberships, ({ id }) => id));
-  // The observed calls of an ingress controller are skipped, because it serves many routes, and each route
-  // needs only its own backends.
+  // The observed calls from an ingress controller are skipped. The controller serves many routes, and each
+  // route needs only its own backends.
   const routers = new Set(entries.flatMap(({ front }) => front?.members ?? []));
   for (const { caller, callee } of observed) {
     const [callers, callees] = [
@@ -139,9 +139,9 @@ function matches(
 }
 
 /**
- * Pairs the candidate callers with the candidate callees in the same namespace. If no namespace has both,
- * they are paired across namespaces, unless the callees are in several namespaces, in which case the call
- * stays unmatched.
+ * Pairs each candidate caller with the candidate callees in its namespace. If that gives no pairs and all
+ * callees are in one namespace, every caller is paired with every callee. If it gives no pairs and the
+ * callees are in several namespaces, the call stays unmatched.
  */
 function pairsOf(callers: readonly KnownParty[], callees: readonly KnownParty[]): [KnownParty, KnownParty][] {
   const inNamespace = new Map(groupByKey(callees, ({ metadata }) => metadata.namespace));

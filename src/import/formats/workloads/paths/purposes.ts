@@ -95,10 +95,11 @@ export interface CallEvidence {
   /** The name of the environment variable, flag or file that holds the address. */
   readonly setting: string;
   /**
-   * True if the caller imports or mounts a whole ConfigMap, most of which may be meant for other workloads.
+   * True if the address comes from a ConfigMap that the caller imports or mounts as a whole. Most of that
+   * ConfigMap may be meant for other workloads.
    */
   readonly isWholesale?: boolean;
-  /** True if the caller is a reverse proxy that forwards only to telemetry. */
+  /** True if the caller is a reverse proxy that forwards only to telemetry services. */
   readonly isFrontOfTelemetry?: boolean;
 }
 

@@ -37,8 +37,9 @@ export function buildRequestPaths(
   const entries = keepApplicationEntryPoints(graph, proposed);
   if (entries.length === 0 && index.workloads.length > 1) addGeneralNote(notes, "no-entry-point");
   const applications = entries.filter((entry) => hasApplicationBackend(graph, entry));
-  // Assumed calls go only to services that no known call reaches. They are added before observed calls, so
-  // that a call observed behind one entry point does not suppress an assumed call from another entry point.
+  // A call is assumed only to a service that no known call reaches. Assumed calls are added before the
+  // observed ones. Otherwise, a call observed behind one entry point would suppress an assumed call from
+  // another entry point.
   addAssumedCalls(graph, applications, new Set([...webhooks.values()].flat()));
   addObservedCalls(graph, manifests, proposed, observed);
   demoteAlternatives(services);
@@ -52,8 +53,8 @@ export function buildRequestPaths(
 }
 
 /**
- * Marks a workload's own service as internal if the workload shares a Service with others, and nothing calls
- * it individually.
+ * Marks the service of a single workload as internal if the workload shares a Kubernetes Service with other
+ * workloads, and nothing calls that workload individually.
  */
 function demoteAlternatives(services: readonly InventoryService[]): void {
   const shared = new Set(services.flatMap(({ members }) => (members.length > 1 ? members : [])));

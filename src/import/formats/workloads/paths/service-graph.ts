@@ -112,9 +112,9 @@ export class ServiceGraph {
 
   /** Returns whether `service` inherits the calls that its workloads make. */
   isCaller(service: InventoryService): boolean {
-    // An operator-managed database names other services only as targets for backups or reports, which are not
-    // dependencies. A single pod's service needs no calls of its own, because it calls the service of its
-    // whole workload.
+    // The settings of an operator-managed database name other services only as targets for backups or
+    // reports, which are not dependencies. A service that represents a single pod (`namesLast`) needs no
+    // calls of its own, because it calls the service of the pod's whole workload.
     return !this.backends.clusters.has(service) && !service.namesLast;
   }
 
@@ -176,8 +176,8 @@ export class ServiceGraph {
   }
 
   /**
-   * Returns the service of a single pod if `addresses` name exactly one pod, and otherwise `whole`. Several
-   * named pods are treated as alternatives.
+   * Returns the service of a single pod if `addresses` name exactly one pod, and otherwise `whole`. If they
+   * name several pods, those pods count as alternatives to each other, so the result is also `whole`.
    */
   #narrowest(whole: InventoryService, addresses: readonly ServiceAddress[]): InventoryService {
     const [replica, another] = new Set(
@@ -187,9 +187,9 @@ export class ServiceGraph {
   }
 
   /**
-   * Returns a map whose keys are the proposed services behind the Kubernetes Services that `isWanted`
-   * accepts. Each value is a function that returns the service to call: that of a single pod if those
-   * Services select only that pod, and otherwise the key itself.
+   * Returns a map with one key for each proposed service behind the Kubernetes Services that `isWanted`
+   * accepts. Each value is a function that returns the service to call. If those Kubernetes Services select
+   * only one pod, the function returns that pod's service. Otherwise it returns the key.
    */
   targets(isWanted: (service: ServiceManifest) => boolean): Map<InventoryService, () => InventoryService> {
     const served = [...this.#targets].flatMap(([service, whole]) =>

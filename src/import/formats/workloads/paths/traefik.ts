@@ -55,7 +55,10 @@ export interface TraefikRoute extends NamedObject {
 export class TraefikRouting {
   readonly routes: readonly TraefikRoute[];
   readonly #middlewares: (name: string, namespace?: string) => z.infer<typeof MIDDLEWARE>[];
-  /** The middlewares by the name that other providers use, such as shop-login@kubernetescrd. */
+  /**
+   * The middlewares, keyed by the name under which other Traefik providers refer to them, such as
+   * `shop-login@kubernetescrd`.
+   */
   readonly #qualified: ReadonlyMap<string, z.infer<typeof MIDDLEWARE>>;
 
   constructor(read: ObjectReader) {

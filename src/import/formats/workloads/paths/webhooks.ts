@@ -17,7 +17,10 @@ type WebhookConfiguration = z.infer<typeof WEBHOOK_CONFIGURATION>;
 export type RequiredWebhook = WebhookConfiguration["webhooks"][number] &
   Pick<WebhookConfiguration, "metadata">;
 
-/** The entries in a webhook rule's `resources` that match pods or evictions (apiserver, predicates/rules). */
+/**
+ * The entries in a webhook rule's `resources` that match pods or evictions. The source is `predicates/rules`
+ * in the Kubernetes API server.
+ */
 const SPELLINGS = {
   pods: ["pods", "pods/*", "*", "*/*"],
   evictions: ["pods/eviction", "pods/*", "*/eviction", "*/*"],
