@@ -230,3 +230,11 @@ describe("a command that takes one value in --set", () => {
     expect((await command(`run single.yaml --set title=a,b --set ${COUNT}=x`)).stderr).not.toContain("sweep");
   });
 });
+
+test("an error in an included file names the scenario that makes it invalid", async () => {
+  writeFileSync(inFolder("base.yaml"), base(2).replace("1 of host", "2 of host"));
+  writeFileSync(inFolder("one.yaml"), "include: base.yaml\nclusters: {site: {hosts: {host: {count: 1}}}}\n");
+  const { code, stderr } = await swept("pair.yaml one.yaml");
+  expect(code).toBe(2);
+  expect(stderr).toMatch(/^base\.yaml:6:.*\nAn included file is invalid as part of one\.yaml\.\n$/);
+});

@@ -46,6 +46,7 @@ export async function readScenarios(
   const { parseVariant } = await import("../../scenario/load/single-variant.ts");
   const read: CompiledInputScenario[] = [];
   const errors: InstanceType<typeof ScenarioError>[] = [];
+  const includers: string[] = [];
   for (const file of files) {
     try {
       const text = readScenarioText(file);
@@ -58,6 +59,7 @@ export async function readScenarios(
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       errors.push(error);
+      if (error.problems.some(({ included }) => included)) includers.push(file);
     }
   }
   if (errors.length === 0) return read;
@@ -65,7 +67,16 @@ export async function readScenarios(
   await refuseMultiValueSettings(set, problems);
   // Remove duplicate problems, because several files can include the same invalid file.
   const distinct = new Map(problems.map((problem) => [formatScenarioProblems([problem]), problem]));
-  throw new UsageError(formatScenarioProblems([...distinct.values()]));
+  const message = formatScenarioProblems([...distinct.values()]);
+  throw new UsageError(
+    files.length > 1 && includers.length > 0 ? `${message}\n${includersSentence(includers)}` : message,
+  );
+}
+
+/** Names the files in which an included file is invalid. That file may be valid alone, or in the others. */
+function includersSentence([first, ...others]: readonly string[]): string {
+  const more = others.length > 0 ? ` and ${others.length} more` : "";
+  return `An included file is invalid as part of ${first}${more}.`;
 }
 
 /**
