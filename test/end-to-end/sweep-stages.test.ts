@@ -53,7 +53,10 @@ ciTest("the second stage follows the merge of shards, and gives the same files",
 });
 
 ciTest("--precision is relative for each design, in the command, resume and the library", async () => {
-  await swept("--precision 2%");
+  const { stdout } = await swept("--precision 2%");
+  const range = [Math.min(...counts()), Math.max(...counts())].map((count) => count.toLocaleString("en-US"));
+  expect(Math.min(...counts())).toBeGreaterThan(runIn("out").replications.per_point);
+  expect(stdout.replace(/\s+/g, " ")).toContain(`; ${range.join(" to ")} replications`);
   const rows = rowsIn(inFolder("out", "sweep.arrow"));
   const widths = rows.map(
     (row) => (row.downtime_per_year_s_upper - row.downtime_per_year_s_lower) / 2 / row.downtime_per_year_s,

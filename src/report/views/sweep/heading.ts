@@ -46,8 +46,10 @@ export function sweepSetupText({ run, designs }: SweepReportData): string {
   }[design.kind];
   const isCommon = scenarios.every((each) => each.variant === scenario.variant);
   const variant = scenario.variant === undefined || !isCommon ? "" : ` of variant ${scenario.variant}`;
-  const most = Math.max(replications.per_point, ...designs.map((each) => each.replications));
-  const least = most > replications.per_point ? `${formatCount(replications.per_point)} to ` : "";
+  const counts = designs.map((each) => Math.max(replications.per_point, each.replications));
+  const most = Math.max(replications.per_point, ...counts);
+  const fewest = Math.min(most, ...counts);
+  const least = fewest < most ? `${formatCount(fewest)} to ` : "";
   const each = `${selection === undefined ? least : "up to "}${formatCountWithNoun(most, "replication")}`;
   return `${formatCountWithNoun(design.points, "design")}${variant} (${method}); ${each} of ${formatPeriodLength(run.horizon_s - run.warm_up_s)} per design; seed ${run.seed}`;
 }
