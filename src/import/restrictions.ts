@@ -67,8 +67,8 @@ export function restrictMigrationTargets(
 }
 
 /**
- * Returns the limits that `test` produces in a cluster: one for the hosts that fail it, and one for the
- * undecided hosts. The result is cached, because thousands of VMs can have the same test.
+ * Returns up to two exclusions: the hosts that fail `test`, and the hosts for which the exports do not say.
+ * The result is cached, because thousands of VMs can have the same test.
  */
 function limitsOf({ hosts, facts }: InventoryCluster, test: HostRequirement): readonly HostExclusion[] {
   const { check, refusal, accepts, unless, only, key = "" } = test;

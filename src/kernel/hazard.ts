@@ -4,7 +4,7 @@
  */
 
 import { exp, expm1, log } from "../statistics/numerics/elementary.ts";
-import { logNormalSurvival, logUpperGamma } from "../statistics/numerics/incomplete-gamma.ts";
+import { logNormalSurvival, logRegularizedUpperGamma } from "../statistics/numerics/incomplete-gamma.ts";
 import { gammaFunction } from "../statistics/numerics/special-functions.ts";
 import {
   cumulativeHazard,
@@ -63,7 +63,7 @@ export function hazard(d: Distribution, age: number): number {
     case GAMMA: {
       const x = age / d.b;
       const logGamma = log(gammaFunction(d.a));
-      return exp(d.a * log(x) - x - logGamma - logUpperGamma(d.a, log(x), logGamma)) / age;
+      return exp(d.a * log(x) - x - logGamma - logRegularizedUpperGamma(d.a, log(x), logGamma)) / age;
     }
     case PIECEWISE_HAZARD: {
       let i = 0;
@@ -113,7 +113,7 @@ function logSurvival(d: Distribution, age: number): number {
     case LOGNORMAL:
       return logNormalSurvival(log(age / d.a) / d.b);
     case GAMMA:
-      return logUpperGamma(d.a, log(age / d.b), log(gammaFunction(d.a)));
+      return logRegularizedUpperGamma(d.a, log(age / d.b), log(gammaFunction(d.a)));
     case PIECEWISE_HAZARD:
       return -cumulativeHazard(d, 0, age);
     default:

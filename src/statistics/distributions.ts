@@ -6,7 +6,7 @@
  */
 import { exp, expm1, log } from "./numerics/elementary.ts";
 import { betaLogCdf, type LogCdfAndDensityFunction } from "./numerics/incomplete-beta.ts";
-import { logNormalSurvival, logUpperGamma } from "./numerics/incomplete-gamma.ts";
+import { logNormalSurvival, logRegularizedUpperGamma } from "./numerics/incomplete-gamma.ts";
 import { logGamma, normalQuantile as uncheckedNormalQuantile } from "./numerics/special-functions.ts";
 
 /** Returns the standard normal quantile: the z with P(Z <= z) = `probability`, which must lie in (0, 1). */
@@ -95,7 +95,7 @@ function gammaQuantile(probability: number, shape: number): number {
   const [sign, share] = probability > 0.5 ? [-1, 1 - probability] : [1, probability];
   const whole = logGamma(shape);
   const tail: LogCdfAndDensityFunction = (u) => {
-    const upper = logUpperGamma(shape, sign * u, whole);
+    const upper = logRegularizedUpperGamma(shape, sign * u, whole);
     return {
       logShare: sign < 0 ? upper : log(-expm1(upper)),
       logDensity: shape * sign * u - exp(sign * u) - whole,

@@ -23,7 +23,7 @@ export interface ResidualDegradation {
  * Checks, for each branch of one replication, whether services are still degraded a day after the branch
  * ends.
  */
-export class DegradationLookAhead {
+export class ResidualDegradationChecker {
   /** For each service, the total weight of the branches that left it degraded. */
   readonly leftDegraded: Float64Array;
   private readonly simulation: Simulation;

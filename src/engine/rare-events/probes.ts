@@ -44,7 +44,7 @@ export interface ProbeOutcome {
   readonly failed: readonly string[];
   /**
    * For each service, the total weight of the branches that left it degraded. The array is empty unless the
-   * probe uses `DegradationLookAhead`.
+   * probe uses `ResidualDegradationChecker`.
    */
   readonly leftDegraded: Float64Array;
   /**

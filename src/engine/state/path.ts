@@ -24,7 +24,10 @@ export class CurrentSamplePath {
   /** Whether the simulation uses importance sampling. */
   canBranch = false;
   private readonly weightNow: Float64Array;
-  /** For each sector, 1 if its results count on this path. There are never more sectors than clusters. */
+  /**
+   * For each sector (group of clusters), 1 if its results count on this path. The array is sized by the
+   * number of clusters, since there are never more sectors than that.
+   */
   private readonly counted: Uint8Array;
   /**
    * For each cluster, 1 if this branch skips the cluster's routine work, because that work cannot affect any

@@ -15,7 +15,7 @@ import { addVmAffinityRules } from "./rules.ts";
 import { addStoppedServerAssumption } from "./stopped-servers.ts";
 import { addDatastoreReplicas } from "./storage.ts";
 import { addVmLiveState } from "./vms.ts";
-import { addExactHostAndVmSizes } from "./widths.ts";
+import { addHostSizesAndVmMinimums } from "./widths.ts";
 
 export function addHypervisorLiveState(
   draft: LiveSiteDraft,
@@ -35,7 +35,7 @@ export function addHypervisorLiveState(
   };
   addHosts(draft, cluster, names);
   addVmLiveState(draft, cluster);
-  addExactHostAndVmSizes(draft, cluster);
+  addHostSizesAndVmMinimums(draft, cluster);
   addVmAffinityRules(draft, cluster);
   addClusterFacts(draft, cluster);
   addControlPlaneAssumptions(draft, cluster);

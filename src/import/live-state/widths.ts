@@ -5,7 +5,7 @@
 import type { LiveSite } from "../../analysis/whatif/site.ts";
 import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
 
-export function addExactHostAndVmSizes(
+export function addHostSizesAndVmMinimums(
   { model, assumptions }: LiveSiteDraft,
   { hosts, instances }: ClusterDraft,
 ): void {

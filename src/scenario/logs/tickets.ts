@@ -65,8 +65,8 @@ export function outageLogFromRows(
   const reading = { table, layout, options, problems };
   const { entries, times } = layout.event.length > 0 ? entriesOfEvents(reading) : entriesOfTickets(reading);
   problems.check();
-  // Skipped rows may have been outages, so an empty log is accepted only if every skipped row had a status
-  // such as "canceled" or "duplicate".
+  // A row skipped for any reason other than a status such as "canceled" or "duplicate" may have been an
+  // outage. In that case, withhold the period, so that `emptyOutageLog` rejects the log.
   if (entries.length === 0)
     return emptyOutageLog(
       table.omissions(),

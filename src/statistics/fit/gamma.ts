@@ -1,5 +1,5 @@
 /** Maximum likelihood fitting of the gamma distribution to right-censored lifetimes, by Newton's method. */
-import { logUpperGamma } from "../numerics/incomplete-gamma.ts";
+import { logRegularizedUpperGamma } from "../numerics/incomplete-gamma.ts";
 import { digamma, logGamma, trigamma } from "../numerics/special-functions.ts";
 import { sum } from "../sum.ts";
 import type { DistributionFamily, LogScaleParameters } from "./family.ts";
@@ -49,7 +49,7 @@ export const gamma: DistributionFamily = {
     if (!(Math.abs(spread) <= 2 * LOG_SHAPE_MAX)) return logTimes.map(() => -Infinity);
     const shape = Math.exp(spread);
     const logGammaShape = logGamma(shape);
-    return logTimes.map((time) => logUpperGamma(shape, time - location, logGammaShape));
+    return logTimes.map((time) => logRegularizedUpperGamma(shape, time - location, logGammaShape));
   },
   logTimeScale: ({ spread }) => Math.min(1, Math.exp(-spread / 2)),
   logMean: ({ spread, location }) => spread + location,
@@ -96,9 +96,9 @@ function derivatives(
   const logGammas = [logGamma(k - delta), logGamma(k), logGamma(k + delta)];
   for (let i = 0; i < logCensored.length; i++) {
     const logX = logCensored[i] + logShape - logMean;
-    const below = logUpperGamma(k - delta, logX, logGammas[0]);
-    const here = logUpperGamma(k, logX, logGammas[1]);
-    const above = logUpperGamma(k + delta, logX, logGammas[2]);
+    const below = logRegularizedUpperGamma(k - delta, logX, logGammas[0]);
+    const here = logRegularizedUpperGamma(k, logX, logGammas[1]);
+    const above = logRegularizedUpperGamma(k + delta, logX, logGammas[2]);
     const scaled = Math.exp(logX);
     // The hazard per unit of log x, which is -d(log Q) / d(log x), where Q is the gamma survival function and
     // x = t / scale.

@@ -12,7 +12,7 @@ import { exp, log, log1p } from "./elementary.ts";
  * A. H. Morris, ACM TOMS 12 (1986) 377-393. Compared with SciPy, the relative error of Q is below 1e-12 for
  * shapes from 0.05 to 1,000. A call takes about 10 to 50 terms, or 0.1 to 0.3 microseconds.
  */
-export function logUpperGamma(shape: number, logX: number, logGammaShape: number): number {
+export function logRegularizedUpperGamma(shape: number, logX: number, logGammaShape: number): number {
   const x = exp(logX);
   if (x === 0) return 0;
   if (x === Infinity) return -Infinity;
@@ -74,6 +74,6 @@ const LOG_ROOT_PI = 0.5723649429247001;
  */
 export function logNormalSurvival(z: number): number {
   if (z === 0) return -Math.LN2;
-  const outside = logUpperGamma(0.5, log(0.5 * z * z), LOG_ROOT_PI);
+  const outside = logRegularizedUpperGamma(0.5, log(0.5 * z * z), LOG_ROOT_PI);
   return z > 0 ? outside - Math.LN2 : log(1 - 0.5 * exp(outside));
 }

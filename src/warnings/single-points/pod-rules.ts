@@ -18,7 +18,7 @@ import { type HostOrDomainId, SinglePointFinder } from "./single-points.ts";
  * The helper functions that `PodRuleAdvisor` borrows from `PlacementRuleAdvisor`, which gives the advice for
  * VMs.
  */
-export interface RuleAdviceHelpers {
+export interface GroupAndDomainLookups {
   /** Returns the key of an instance group in the scenario. */
   readonly keyOf: (group: number) => string;
   readonly sizeOf: (group: number) => number;
@@ -43,11 +43,11 @@ const UNTIL_MOVED = "which holds only until a VM moves";
  */
 export class PodRuleAdvisor {
   readonly #model: Model;
-  readonly #words: RuleAdviceHelpers;
+  readonly #words: GroupAndDomainLookups;
   readonly #moves: VmMoveAnalyzer;
   readonly #points: SinglePointFinder;
 
-  constructor(model: Model, words: RuleAdviceHelpers) {
+  constructor(model: Model, words: GroupAndDomainLookups) {
     this.#model = model;
     this.#words = words;
     this.#moves = new VmMoveAnalyzer(model);

@@ -92,8 +92,8 @@ export class LegacyCompileContext {
 }
 
 /**
- * Builds a map from each name to the indexes of the components that it covers. `namesOf[i]` lists the names
- * that cover component i, such as the name of its group.
+ * Maps each name to the indexes of the components that it refers to. `namesOf[i]` lists the names that refer
+ * to component i, such as the name of its group.
  */
 export function indexComponentsByName(namesOf: readonly (readonly string[])[]): Map<string, number[]> {
   const sets = new Map<string, number[]>();

@@ -35,7 +35,10 @@ export class DeschedulerMoveFinder implements RebalancingMoveFinder {
   private source = NONE;
   /** For each resource, the amount by which the host `source` exceeds the upper threshold. */
   private readonly excess = new Float64Array(RESOURCES);
-  /** For each resource, how much the underutilized hosts can still take below the upper threshold. */
+  /**
+   * For each resource, how much more the underutilized hosts can accept in total before they reach the upper
+   * threshold.
+   */
   private readonly room = new Float64Array(RESOURCES);
 
   instance = NONE;

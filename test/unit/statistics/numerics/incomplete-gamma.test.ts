@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { logUpperGamma } from "../../../../src/statistics/numerics/incomplete-gamma.ts";
+import { logRegularizedUpperGamma } from "../../../../src/statistics/numerics/incomplete-gamma.ts";
 import { logGamma } from "../../../../src/statistics/numerics/special-functions.ts";
 
 /** Values of log Q(shape, x), computed by mpmath with 40 digits. */
@@ -22,11 +22,11 @@ const VALUES: readonly (readonly [shape: number, x: number, log: number])[] = [
 ];
 
 test.each(VALUES)("logUpperGamma matches mpmath for shape %d at x = %d", (shape, x, log) => {
-  const relative = logUpperGamma(shape, Math.log(x), logGamma(shape)) / log;
+  const relative = logRegularizedUpperGamma(shape, Math.log(x), logGamma(shape)) / log;
   expect(Math.abs(relative - 1)).toBeLessThan(1e-11);
 });
 
 test("logUpperGamma is 0 at x = 0 and -Infinity at infinite x", () => {
-  expect(logUpperGamma(2, -Infinity, 0)).toBe(0);
-  expect(logUpperGamma(2, Infinity, 0)).toBe(-Infinity);
+  expect(logRegularizedUpperGamma(2, -Infinity, 0)).toBe(0);
+  expect(logRegularizedUpperGamma(2, Infinity, 0)).toBe(-Infinity);
 });
