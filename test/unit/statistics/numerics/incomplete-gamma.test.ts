@@ -21,12 +21,12 @@ const VALUES: readonly (readonly [shape: number, x: number, log: number])[] = [
   [1000, 3000, -906.4545069900745],
 ];
 
-test.each(VALUES)("logUpperGamma matches mpmath for shape %d at x = %d", (shape, x, log) => {
+test.each(VALUES)("logRegularizedUpperGamma matches mpmath for shape %d at x = %d", (shape, x, log) => {
   const relative = logRegularizedUpperGamma(shape, Math.log(x), logGamma(shape)) / log;
   expect(Math.abs(relative - 1)).toBeLessThan(1e-11);
 });
 
-test("logUpperGamma is 0 at x = 0 and -Infinity at infinite x", () => {
+test("logRegularizedUpperGamma is 0 at x = 0 and -Infinity at infinite x", () => {
   expect(logRegularizedUpperGamma(2, -Infinity, 0)).toBe(0);
   expect(logRegularizedUpperGamma(2, Infinity, 0)).toBe(-Infinity);
 });
