@@ -45,7 +45,7 @@ function hostTraits(model: Model): (string | number)[][] {
     });
   const replicated = stores.filter((store) => store.kind === "replicated");
   const all = [...hosts.keys()];
-  // Hosts are told apart by their location under each placement rule, replicated datastore and node topology.
+  // Compare the locations of hosts under each placement rule, replicated datastore and node topology.
   // Two equivalent hosts either share that location, are each alone in their own, or both have none.
   const topologies = clusters.flatMap(({ nodes }) => nodes?.topologies ?? []);
   for (const placeOfHost of new Set(

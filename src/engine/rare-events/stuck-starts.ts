@@ -1,7 +1,7 @@
 /**
  * Chooses the instances whose stuck starts importance sampling forces. One failure can restart hundreds of
  * instances. Forcing a stuck start for each would nest branches deeply, and is unnecessary because stuck
- * starts are common among so many instances.
+ * starts are common in a restart of that size.
  */
 import { stuckStartChance } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";

@@ -266,8 +266,8 @@ export const DEEP_EXPLORATION_ROUNDS = { replications: 2, rounds: 4 };
 /**
  * The full event budget for the branches of a replication. It is the larger of `least` events and
  * `perNominalEvent` times the cost of the nominal path. `least` applies to a small model, and is scaled down
- * where events cost more. Branches within a replication are evenly spaced, so many branches in one
- * replication give less variance than the same number spread over several replications.
+ * where events cost more. Branches within a replication are evenly spaced. They therefore give less variance
+ * than the same number of branches spread over several replications.
  */
 export const BRANCH_EVENT_BUDGET = { least: 50_000, perNominalEvent: 2 };
 /**

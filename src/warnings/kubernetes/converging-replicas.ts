@@ -78,9 +78,9 @@ export function replicaColocationRiskWarnings(
 }
 
 /**
- * Returns whether moving node VMs can put so many pods of the redundant group `of` on one hypervisor that
- * losing the hypervisor takes the group down. The moves must obey the hard placement rules, and at most
- * `limit` nodes may share a hypervisor.
+ * Returns whether moving node VMs can make one hypervisor a single point of failure for the pods of the
+ * redundant group `of`. The moves must obey the hard placement rules, and at most `limit` nodes may share a
+ * hypervisor.
  */
 function canConverge(
   moves: VmMoveAnalyzer,
