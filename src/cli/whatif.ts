@@ -76,7 +76,7 @@ Examples:
   quorate whatif . --drain esx-04 --fail worker-1
   quorate whatif . --drain esx-04 --strict
   quorate whatif . --reboot worker-1 --tolerate 60s --force
-  quorate whatif . --roll 'worker-*' --parallel 2 --ignore shop
+  quorate whatif . --roll 'esx-*' --parallel 2 --ignore shop
   quorate whatif .`;
 
 async function whatif(files: readonly string[], options: WhatIfArguments): Promise<void> {

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
-import { commandsIn, examplesIn } from "./help-examples.ts";
+import { commandsIn, examplesIn, exitCodeOf } from "./help-examples.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
@@ -45,6 +45,17 @@ ciTest.each(COMMANDS.map((command) => [command]))(
     }
   },
 );
+
+ciTest("the examples of whatif are safe on the sample, except with --strict", async () => {
+  const examples = examplesIn(await helpOf("whatif"));
+  const codes: unknown[] = [];
+  for (const example of examples) {
+    const [, ...words] = example.replaceAll("'", "").trim().split(" ");
+    codes.push((await quorate(words, inFolder())).code);
+  }
+  expect(codes).toEqual(examples.map(exitCodeOf));
+  expect(codes).toContain(99);
+});
 
 test("the help gives a folder in which the documents that it names exist", async () => {
   const named: string[] = [];

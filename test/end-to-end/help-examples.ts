@@ -14,3 +14,8 @@ export function examplesIn(help: string): string[] {
   const [, block] = /\nExamples:\n((?:.+\n)+)/.exec(help) ?? [];
   return block?.trimEnd().split(/(?<!\\)\n/) ?? [];
 }
+
+/** Returns the exit code of an example. `--strict` answers unknown, because the sample lacks some input. */
+export function exitCodeOf(example: string): number {
+  return /^\s*quorate whatif .* --strict\b/.test(example) ? 99 : 0;
+}

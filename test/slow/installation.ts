@@ -25,7 +25,17 @@ const PATH = (process.env.PATH ?? "")
   .filter((folder) => !existsSync(join(folder, "tsc")) || existsSync(join(folder, "node")));
 
 /** Runs a shell command, which must succeed, and returns its output. */
-export async function shell(command: string, cwd: string, ...bin: string[]): Promise<string> {
+export function shell(command: string, cwd: string, ...bin: string[]): Promise<string> {
+  return shellExiting(0, command, cwd, ...bin);
+}
+
+/** Runs a shell command, which must end with the exit code `expected`, and returns its output. */
+export async function shellExiting(
+  expected: number,
+  command: string,
+  cwd: string,
+  ...bin: string[]
+): Promise<string> {
   const env = {
     ...process.env,
     PATH: [...bin, ...PATH].join(delimiter),
@@ -36,7 +46,7 @@ export async function shell(command: string, cwd: string, ...bin: string[]): Pro
   const { code, stdout, stderr } = await finished(
     spawn("sh", ["-c", command], { cwd, env, stdio: ["ignore", "pipe", "pipe"] }),
   );
-  expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
+  expect(code, `${command}\n${stdout}${stderr}`).toBe(expected);
   return stdout;
 }
 

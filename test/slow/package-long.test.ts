@@ -3,7 +3,7 @@
  * from an installed package.
  */
 import { expect, test } from "vitest";
-import { commandsIn, examplesIn } from "../end-to-end/help-examples.ts";
+import { commandsIn, examplesIn, exitCodeOf } from "../end-to-end/help-examples.ts";
 import { quorate, REPOSITORY } from "../end-to-end/quorate.ts";
 import {
   expectWorking,
@@ -13,6 +13,7 @@ import {
   installed,
   newFolder,
   shell,
+  shellExiting,
   tarball,
 } from "./installation.ts";
 
@@ -31,6 +32,6 @@ test.each(["quorate", ...COMMANDS.map((name) => `quorate ${name}`)])(
     const folder = newFolder();
     const examples = examplesIn(await shell(`${command} --help`, folder, bin));
     expect(examples.length).toBeGreaterThan(0);
-    for (const example of examples) await shell(example, folder, bin);
+    for (const example of examples) await shellExiting(exitCodeOf(example), example, folder, bin);
   },
 );
