@@ -51,8 +51,8 @@ const PLOT = { top: 28, height: 260, inset: 26 };
 const LIMIT_RATIO_MAX = 10;
 
 /**
- * The minimum horizontal distance between points, in pixels. A point that is closer than this to an earlier
- * point moves right in steps of this size.
+ * The step by which a crowded point moves right while the chart has room, in pixels. A point is crowded if an
+ * earlier one is within one step horizontally and half a step vertically. Points with names never move.
  */
 const CLEARANCE = 26;
 

@@ -54,8 +54,8 @@ export interface DesignServiceResult {
   /** The expected degraded time, in seconds per year. Undefined if there was none. */
   readonly degraded: Estimate | undefined;
   /**
-   * The 95th percentile of the recovery time, in seconds. Undefined unless the service has simulated data
-   * loss, an RTO or an RPO.
+   * The 95th percentile of the recovery time, in seconds. Undefined if no service in any design of the sweep
+   * has simulated data loss, an RTO or an RPO.
    */
   readonly recoveryTime?: Estimate;
   /** The chance of losing data in a year. Undefined if data loss is not simulated for the service. */
