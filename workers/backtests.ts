@@ -2,18 +2,11 @@
  * The entry point of a backtest's worker thread. The logic is in backtest-task.ts, so that it can be tested
  * in-process.
  */
-import { workerData } from "node:worker_threads";
-import { BacktestSimulator, type SimulatedOutageLogStatistics } from "./backtest-task.ts";
-import { type TaskFailure, toTaskFailure } from "./task.ts";
+import { type BacktestSetup, BacktestSimulator, type SimulatedOutageLogStatistics } from "./backtest-task.ts";
+import { type TaskHandler, taskHandlerFor } from "./task-handler.ts";
 
-const simulator = new BacktestSimulator(workerData);
-
-export default function backtests(
-  replications: readonly number[],
-): { readonly ok: true; readonly value: SimulatedOutageLogStatistics[] } | TaskFailure {
-  try {
-    return { ok: true, value: simulator.run(replications) };
-  } catch (error) {
-    return toTaskFailure(error);
-  }
+export default function createHandler(
+  setup: BacktestSetup,
+): TaskHandler<readonly number[], SimulatedOutageLogStatistics[]> {
+  return taskHandlerFor(() => new BacktestSimulator(setup));
 }

@@ -32,9 +32,10 @@ export interface DesignTask extends ReplicationTask {
 /** The number of simulations that a thread keeps for reuse. */
 const KEPT = 4;
 
-const simulators = new LruCache<string, Simulator>(KEPT);
-
-function simulatorFor({ key, model, faultless, plan, isTuning }: DesignTask): Simulator {
+function simulatorFor(
+  { key, model, faultless, plan, isTuning }: DesignTask,
+  simulators: LruCache<string, Simulator>,
+): Simulator {
   // Sample the uncertain parameters except in the pilot, which tunes importance sampling with all of them at
   // their medians.
   const isSampled = model.unknowns !== undefined && !isTuning;
@@ -46,5 +47,7 @@ function simulatorFor({ key, model, faultless, plan, isTuning }: DesignTask): Si
   );
 }
 
-export default (task: DesignTask): ReplicationTaskResult =>
-  runReplicationTask(() => simulatorFor(task), task);
+export default function createHandler(): (task: DesignTask) => ReplicationTaskResult {
+  const simulators = new LruCache<string, Simulator>(KEPT);
+  return (task) => runReplicationTask(() => simulatorFor(task, simulators), task);
+}

@@ -2,19 +2,15 @@
  * The entry point of a worker thread for the disaster-recovery table. The logic is in recovery-task.ts, so
  * that it can be tested in-process.
  */
-import { workerData } from "node:worker_threads";
-import { DisasterRecoverySimulator, type DisasterReplicationOutcomes } from "./recovery-task.ts";
-import { type TaskFailure, toTaskFailure } from "./task.ts";
+import {
+  type DisasterRecoverySetup,
+  DisasterRecoverySimulator,
+  type DisasterReplicationOutcomes,
+} from "./recovery-task.ts";
+import { type TaskHandler, taskHandlerFor } from "./task-handler.ts";
 
-let simulator: DisasterRecoverySimulator | undefined;
-
-export default function recoveries(
-  replication: number,
-): { readonly ok: true; readonly value: DisasterReplicationOutcomes } | TaskFailure {
-  try {
-    simulator ??= new DisasterRecoverySimulator(workerData);
-    return { ok: true, value: simulator.run(replication) };
-  } catch (error) {
-    return toTaskFailure(error);
-  }
+export default function createHandler(
+  setup: DisasterRecoverySetup,
+): TaskHandler<number, DisasterReplicationOutcomes> {
+  return taskHandlerFor(() => new DisasterRecoverySimulator(setup));
 }

@@ -101,10 +101,12 @@ export async function runProgram(args: readonly string[]): Promise<void> {
 }
 
 /**
- * Runs one scenario of a batch in a coordinator thread. Those threads load this bundle as their entry point,
- * because they need most of its code.
+ * Returns the handler that runs one scenario of a batch in a coordinator thread. Those threads load this
+ * bundle as their entry point, because they need most of its code.
  */
-export default async function runCoordinatorTask(task: CoordinatorTask): Promise<unknown> {
-  const { runInCoordinator } = await import("../analysis/batch/coordinator.ts");
-  return runInCoordinator(task, async (folder) => (await import("../report/write.ts")).writeReport(folder));
+export default function createCoordinatorHandler(): (task: CoordinatorTask) => Promise<unknown> {
+  return async (task) => {
+    const { runInCoordinator } = await import("../analysis/batch/coordinator.ts");
+    return runInCoordinator(task, async (folder) => (await import("../report/write.ts")).writeReport(folder));
+  };
 }

@@ -50,7 +50,7 @@ export abstract class WorkerPool<Task, Value, Failure extends TaskFailure = Task
   /** The error from a failed thread. Once it is set, all unfinished and later tasks are rejected with it. */
   #failure: WorkerError | undefined;
 
-  /** Starts a thread that runs the default export of the bundle `file`. Each thread receives `setup` once. */
+  /** Starts the first thread. In each thread, the bundle `file` creates a task handler from `setup`. */
   constructor(
     file: string,
     setup: unknown,
