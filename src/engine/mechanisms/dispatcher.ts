@@ -27,10 +27,35 @@ export function hasHandlerFor(subscriber: EventSubscriber, name: EventName): boo
   return subscriber[name] !== undefined && subscriber[name] !== Events.prototype[name];
 }
 
+/**
+ * Returns the listeners that handle each event, in order. It reads the few properties that each listener
+ * defines, because looking up every event in every listener would slow the creation of a simulation.
+ */
+function subscribersByEvent(listeners: readonly EventSubscriber[]): Map<EventName, EventSubscriber[]> {
+  const byEvent = new Map(EVENT_NAMES.map((name) => [name, [] as EventSubscriber[]]));
+  for (const listener of listeners) {
+    for (const name of definedProperties(listener) as Set<EventName>) {
+      const subscribers = byEvent.get(name);
+      if (subscribers !== undefined && hasHandlerFor(listener, name)) subscribers.push(listener);
+    }
+  }
+  return byEvent;
+}
+
+/** Returns the property names of `listener`, except those that it inherits from `Events` or `Object`. */
+function definedProperties(listener: EventSubscriber): Set<string> {
+  const names = new Set<string>();
+  let owner: object | null = listener;
+  while (owner !== null && owner !== Events.prototype && owner !== Object.prototype) {
+    for (const name of Object.getOwnPropertyNames(owner)) names.add(name);
+    owner = Object.getPrototypeOf(owner);
+  }
+  return names;
+}
+
 /** Makes each method of `events` call, in order, the `listeners` that handle that event. */
 export function connectListeners(events: Events, listeners: readonly EventSubscriber[]): void {
-  for (const name of EVENT_NAMES) {
-    const subscribers = listeners.filter((listener) => hasHandlerFor(listener, name));
+  for (const [name, subscribers] of subscribersByEvent(listeners)) {
     const value = (CAN_GENERATE_CODE ? generatedDispatcher : loopingDispatcher)(name, subscribers);
     // Use `defineProperty`, because adding a property for every event by plain assignment would make V8 store
     // the object as a slow hash table.
@@ -41,8 +66,8 @@ export function connectListeners(events: Events, listeners: readonly EventSubscr
 type DispatcherFactory = (...subscribers: EventSubscriber[]) => unknown;
 
 /**
- * Caches the generated factories by source text. Simulations that share a factory also share its optimized
- * code. That matters when each parameter sample has a separate simulation.
+ * Caches the generated factories by event and number of listeners. Simulations that share a factory also
+ * share its optimized code. That matters when each parameter sample has a separate simulation.
  */
 const factories = new Map<string, DispatcherFactory>();
 
@@ -51,15 +76,20 @@ const factories = new Map<string, DispatcherFactory>();
  * can inline. Without this, the machine-repair benchmark is a fifth slower.
  */
 function generatedDispatcher(name: EventName, subscribers: readonly EventSubscriber[]): unknown {
+  const key = `${name} ${subscribers.length}`;
+  const factory = factories.get(key) ?? generateFactory(name, subscribers.length);
+  factories.set(key, factory);
+  return factory(...subscribers);
+}
+
+function generateFactory(name: EventName, listenerCount: number): DispatcherFactory {
   const details = Array.from({ length: Events.prototype[name].length }, (_, index) => `detail${index}`).join(
     ", ",
   );
-  const parameters = subscribers.map((_, index) => `listener${index}`);
+  const parameters = Array.from({ length: listenerCount }, (_, index) => `listener${index}`);
   const calls = parameters.map((listener) => `${listener}.${name}(${details});`).join(" ");
   const source = `return (${details}) => { ${calls} };`;
-  const factory = factories.get(source) ?? (new Function(...parameters, source) as DispatcherFactory);
-  factories.set(source, factory);
-  return factory(...subscribers);
+  return new Function(...parameters, source) as DispatcherFactory;
 }
 
 /**

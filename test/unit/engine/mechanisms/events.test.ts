@@ -47,6 +47,27 @@ test("a listener's method is called with the listener as `this`", () => {
   expect(counter.lost).toBe(2);
 });
 
+test("a listener gets each event once, whether its class defines, inherits or overrides the handler", () => {
+  const received: string[] = [];
+  class Parent extends Listener {
+    override hostLost(): void {
+      received.push("overridden");
+    }
+    override hostReturned(): void {
+      received.push("inherited");
+    }
+  }
+  class Child extends Parent {
+    override hostLost(): void {
+      received.push("own");
+    }
+  }
+  const events = connected(new Child(), { hostLost: undefined });
+  events.hostLost(0);
+  events.hostReturned(0);
+  expect(received).toEqual(["own", "inherited"]);
+});
+
 test("an event without listeners does nothing", () => {
   const events = connected();
   for (const name of EVENT_NAMES) expect(Reflect.apply(events[name], events, [0, 0, 0])).toBeUndefined();
