@@ -31,7 +31,7 @@ export class TableWriter {
   readonly #schema: ArrowSchemaWithDictionaries;
   readonly #file: ArrowFileWriter;
   /** The next record batch, with one array per stored column. Its first `#pendingRows` rows are filled. */
-  readonly #pending: readonly ColumnArray[];
+  #pending: readonly ColumnArray[];
   #pendingRows = 0;
   readonly #rowsPerRecordBatch: number;
   #rows = 0;
@@ -61,7 +61,7 @@ export class TableWriter {
     ];
     const columns = this.#stored.map(({ column }) => column);
     this.#schema = buildArrowSchema({ ...table, columns }, dictionaries, metadata);
-    this.#pending = columns.map(({ type }) => createColumnArray(type, rowsPerRecordBatch));
+    this.#pending = columns.map(({ type }) => createColumnArray(type, 0));
     this.#file = new ArrowFileWriter(path, this.#schema.schema);
   }
 
@@ -73,6 +73,7 @@ export class TableWriter {
       let start = 0;
       while (start < batch.rows) {
         const end = Math.min(batch.rows, start + this.#rowsPerRecordBatch - this.#pendingRows);
+        this.#reserve(this.#pendingRows + end - start);
         for (const [index, { copyOf }] of this.#stored.entries())
           this.#pending[index].set(batch.columns[copyOf].subarray(start, end), this.#pendingRows);
         this.#pendingRows += end - start;
@@ -103,6 +104,17 @@ export class TableWriter {
   /** Discards the unfinished file. A complete file from an earlier run is left in place. */
   abort(): void {
     this.#file.abort();
+  }
+
+  /** Makes room for `rows` pending rows. Most tables are far smaller than a record batch. */
+  #reserve(rows: number): void {
+    if (rows <= this.#pending[0].length) return;
+    const capacity = Math.min(this.#rowsPerRecordBatch, 2 * rows);
+    this.#pending = this.#stored.map(({ column }, index) => {
+      const grown = createColumnArray(column.type, capacity);
+      grown.set(this.#pending[index]);
+      return grown;
+    });
   }
 
   #writePending(): void {
