@@ -26,6 +26,7 @@ export default defineConfig({
     // tests: Vitest makes a call of
     // each use of an import, which slows simulations down.
     globalSetup: ["test/support/build.ts"],
+    setupFiles: ["test/support/setup.ts"],
     alias: [{ find: /^(?:\.\.\/)+((?:src|workers|fuzz)\/.*)\.tsx?$/, replacement: `${BUILT}/$1.js` }],
     server: { deps: { external: [/\/dist\//] } },
     // As many random cases as tests ask for (test/support/cases.ts).

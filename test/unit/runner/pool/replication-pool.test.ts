@@ -8,6 +8,9 @@ import { replayEvents, simulateReplayOverview } from "../../../../src/runner/rep
 import { samplePathRequest } from "../../../../src/runner/replay/sample-path.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { recordSamplePath } from "../../../../workers/sample-paths.ts";
+import { setRealThreads } from "../../../support/in-process-pool.ts";
+
+setRealThreads(true);
 
 const modelWith = (mtbf: string) =>
   compile(
