@@ -9,7 +9,21 @@ const GIB = 2 ** 30;
 
 const ruledOf = ({ vms }) => vms.filter(({ isRuled }) => isRuled);
 
-function vsphere({ hosts, vms, rule, allowed, usedShare }) {
+/** RVTools does not show whether a rule is enforced, so a site with `isEnforced` has govc's output too. */
+function vsphere(site) {
+  const members = ruledOf(site).map(({ name }) => ({ type: "VirtualMachine", value: name }));
+  const val = {
+    dasConfig: {
+      admissionControlEnabled: false,
+      option: [{ key: "das.respectVmVmAntiAffinityRules", value: "true" }],
+    },
+    drsConfig: {},
+    rule: [{ _typeName: "ClusterAntiAffinityRuleSpec", name: "rule", vm: members }],
+  };
+  return { ...rvtoolsOf(site), ...(site.isEnforced && { "prod.json": [{ name: "configurationEx", val }] }) };
+}
+
+function rvtoolsOf({ hosts, vms, rule, allowed, usedShare }) {
   const kind = { apart: "Anti Affinity", together: "Affinity" }[rule];
   const rows = vms.map(({ name, host, cpu, gib, trait, isRuled, isStopped }) =>
     rvtoolsVm(name, 0, {

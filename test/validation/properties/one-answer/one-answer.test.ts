@@ -9,24 +9,27 @@ import { Simulation } from "../../../../src/engine/simulation.ts";
 import { HOST_IN_MAINTENANCE, INSTANCE_RUNNING } from "../../../../src/engine/state/phases.ts";
 import { importEstate } from "../../../../src/import/import.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
+import { nightlyTest } from "../../../support/cases.ts";
 import { useImport } from "../../../unit/import/imported.ts";
 import { EXPORTERS } from "./exports.ts";
 import { randomSite } from "./random-site.ts";
+import { TIGHT_CASES } from "./tight-sites.ts";
 
 const { write } = useImport();
-const CASES = Number(process.env.CASES ?? 100);
+const PLATFORMS = Object.keys(EXPORTERS);
 const REPLICATIONS = 3;
 /** The gaps that excuse the VMs or the rule that they name. */
 const EXCUSES = ["affinity-rules", "softened-rules", "merged-vm-settings"];
 
-/** Returns whatif's outcome, or undefined if it is not certain. */
-function certainOutcome({ drains, findings, unknowns }) {
+/** Returns whatif's outcome, and the reason for doubt if it is not certain. */
+function readAnswer({ drains, findings, unknowns }) {
   const lasting = findings.filter(({ kind, down_s }) => kind === "stranded" || down_s === null);
-  const isUnsure = [...lasting, ...drains].some(({ sometimes, undecided }) => sometimes || undecided);
+  const unsure = [...lasting, ...drains].find(({ sometimes, undecided }) => sometimes || undecided);
+  const finishes = drains[0]?.finishes;
   // No unknown can unblock a drain that is certainly blocked.
-  if (isUnsure || (unknowns.length > 0 && drains[0]?.finishes !== false)) return undefined;
+  const unknown = finishes === false ? undefined : unknowns[0];
   const down = lasting.map(({ subject }) => subject.replace("vms/", "")).filter((name) => /^vm\d/.test(name));
-  return { finishes: drains[0]?.finishes, down: down.sort() };
+  return { outcome: { finishes, down: down.sort() }, doubt: unsure ? JSON.stringify(unsure) : unknown };
 }
 
 /** Returns the estate with the question as its script. */
@@ -69,65 +72,56 @@ function simulatedOutcomes(scenario, { vms, action }) {
   });
 }
 
-async function caseOf(platform, number) {
-  const site = randomSite(`${platform} ${number}`);
+/** Exports `site` to `folder`, and returns the outcomes of both commands, and any reason for doubt. */
+async function outcomesOf(site, platform, folder) {
   const exported = Object.entries(EXPORTERS[platform](site));
-  const files = write(Object.fromEntries(exported.map(([name, content]) => [`${number}/${name}`, content])));
+  const files = write(Object.fromEntries(exported.map(([name, content]) => [`${folder}/${name}`, content])));
   const estate = parse((await importEstate(files)).text);
-  const answer = await whatif(files, { [site.action]: ["h1"] });
+  const { outcome, doubt } = readAnswer(await whatif(files, { [site.action]: ["h1"] }));
   const excuse = EXCUSES.find((gap) => estate.gaps[gap] !== undefined);
-  return { number, site, estate, answer, excuse, expected: excuse ? undefined : certainOutcome(answer) };
+  const simulated = simulatedOutcomes(scenarioOf(estate, site, platform), site);
+  return { whatif: outcome, simulated, doubt: doubt ?? excuse };
 }
 
-/** Describes the cases in which a replication contradicts whatif, after `change` has edited each cluster. */
-function disagreements(cases, platform, change = () => {}) {
-  return cases.flatMap(({ number, site, estate, expected }) => {
-    if (expected === undefined) return [];
-    const changed = structuredClone(estate);
-    for (const cluster of Object.values(changed.clusters)) change(cluster);
-    const outcomes = simulatedOutcomes(scenarioOf(changed, site, platform), site).map((each) =>
-      JSON.stringify(each),
-    );
-    const other = outcomes.find((outcome) => outcome !== JSON.stringify(expected));
-    return other === undefined ? [] : `${number}: whatif ${JSON.stringify(expected)}, simulation ${other}`;
-  });
-}
-
-const without =
-  (key, part = "instances") =>
-  (cluster) => {
-    for (const entry of part === "cluster" ? [cluster] : Object.values(cluster[part])) delete entry[key];
-  };
-
-describe.each([
-  ["vsphere", { migration: without("migration") }],
-  ["openstack", { stopped: without("stopped", "cluster"), reserved: without("reserved", "hosts") }],
-  [
-    "kubevirt",
-    { runStrategy: without("runStrategy"), together: without("together"), apart: without("apart") },
-  ],
-  ["proxmox", { together: without("together"), overcommit: without("overcommit", "cluster") }],
-])("on %s", (platform, removals) => {
-  const known = [];
-  const allCases = async () => {
-    while (known.length < CASES) known.push(await caseOf(platform, known.length));
-    return known;
-  };
-
-  test("the simulation agrees with whatif", async () => {
-    expect(disagreements(await allCases(), platform)).toEqual([]);
-  });
-
-  test("at most a tenth of the cases are undecided or excused", async () => {
-    const open = (await allCases()).filter(({ expected }) => expected === undefined);
-    const reasons = open.map(
-      ({ number, answer, excuse }) =>
-        `${number}: ${answer.unknowns[0] ?? excuse ?? answer.findings.find(({ sometimes }) => sometimes)?.text}`,
-    );
-    expect(open.length, reasons.join("\n")).toBeLessThanOrEqual(CASES / 10);
-  });
-
-  test.each(Object.keys(removals))("an import without %s would disagree", async (key) => {
-    expect(disagreements(await allCases(), platform, removals[key])).not.toEqual([]);
-  });
+const agreementOn = (outcome, doubt?) => ({
+  whatif: outcome,
+  simulated: Array(REPLICATIONS).fill(outcome),
+  doubt,
 });
+
+/** Expects agreement on `count` random sites of each platform. A tenth may be undecided or excused. */
+async function expectAgreementOnRandomSites(platforms, count) {
+  const seeds = platforms.flatMap((platform) =>
+    Array.from({ length: count }, (_, i) => [platform, `${platform} ${i}`]),
+  );
+  const doubts = [];
+  for (const [platform, seed] of seeds) {
+    const outcomes = await outcomesOf(randomSite(seed), platform, seed);
+    if (outcomes.doubt === undefined) expect(outcomes, seed).toEqual(agreementOn(outcomes.whatif));
+    else doubts.push(`${seed}: ${outcomes.doubt}`);
+  }
+  expect(doubts.length, doubts.join("\n")).toBeLessThanOrEqual(seeds.length / 10);
+}
+
+const HARMLESS = { drain: { finishes: true, down: [] }, fail: { down: [] } };
+
+describe.each(PLATFORMS)("on %s", (platform) => {
+  for (const { rule, platforms, undecidedDrainOn, outcomes, site, control } of TIGHT_CASES) {
+    if (!platforms.includes(platform)) continue;
+    test.each(Object.keys(outcomes))(`${rule} decides both outcomes of --%s`, async (action) => {
+      const isUndecided = action === "drain" && platform === undecidedDrainOn;
+      const doubt = isUndecided ? expect.stringContaining('"undecided":true') : undefined;
+      const withRule = await outcomesOf({ ...site, action }, platform, "site");
+      expect(withRule).toEqual(agreementOn(outcomes[action], doubt));
+      const withoutRule = await outcomesOf({ ...control, action }, platform, "control");
+      expect(withoutRule).toEqual(agreementOn(HARMLESS[action]));
+    });
+  }
+
+  nightlyTest("the simulation agrees with whatif on 100 random sites", () =>
+    expectAgreementOnRandomSites([platform], 100),
+  );
+});
+
+test("the simulation agrees with whatif on ten random sites of each platform", () =>
+  expectAgreementOnRandomSites(PLATFORMS, 10));
