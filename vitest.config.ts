@@ -1,5 +1,6 @@
 /**
- * `npm test`: all tests but the `ciTest` and `nightlyTest` cases and test/slow/, which `npm run prove` adds.
+ * All tests but the `ciTest` and `nightlyTest` cases and test/slow/, which `npm run prove` adds. `npm test`
+ * also leaves out the folders that later steps of CI run (package.json).
  */
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";

@@ -6,7 +6,6 @@ import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { DesignWorkerPool } from "../../src/analysis/designs/pool.ts";
 import { type Advice, advise, parseScenario, ScenarioError } from "../../src/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { WEAK_SITES } from "../support/weak-sites.ts";
 import { TEXTBOOK } from "../validation/advise/textbook.ts";
 import { type Finished, finished, quorate, start } from "./quorate.ts";
@@ -81,7 +80,7 @@ describe("advice on a site with one switch per rack", () => {
       expect((await quorate([command, FOLDER], inFolder())).code, command).toBe(2);
   });
 
-  ciTest("is confirmed by compare", async () => {
+  test("is confirmed by compare", async () => {
     const { stdout } = await quorate(
       ["compare", `${FOLDER}/advised.yaml`, "--json", "-q", "--no-report"],
       inFolder(),
@@ -92,7 +91,7 @@ describe("advice on a site with one switch per rack", () => {
     expect(difference.estimate / Number(advice.total?.saving_s_per_year.estimate)).toBeCloseTo(1, 0.7);
   });
 
-  ciTest("is the same from the library, with --json and with more workers", async () => {
+  test("is the same from the library, with --json and with more workers", async () => {
     const { stdout } = await quorate(
       ["advise", "site.yaml", "--json", "-q", "-w", "1", "-o", "again", "--no-report"],
       inFolder(),
@@ -113,7 +112,7 @@ describe("advice on a site with one switch per rack", () => {
     expect(wanted.mock.contexts[0].threads).toBe(3);
   });
 
-  ciTest("has each patch and command in its Markdown", async () => {
+  test("has each patch and command in its Markdown", async () => {
     const { stdout } = await quorate(
       ["advise", "site.yaml", "--markdown", "-q", "-o", "markdown"],
       inFolder(),
@@ -149,7 +148,7 @@ test("the library rejects an unknown option, and writes nothing if it is stopped
   expect(readdirSync(inFolder("stopped"))).toEqual([]);
 });
 
-ciTest("Ctrl-C prints and stores what is known, after a progress line", async () => {
+test("Ctrl-C prints and stores what is known, after a progress line", async () => {
   const child = start(
     ["advise", `${process.cwd()}/scenarios/opencenter-vsphere.yaml`, "-w", "1", "-o", "cut"],
     inFolder(),

@@ -6,7 +6,6 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { ServiceResult } from "../../src/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { execFileSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, twoOfThree, writeScenario } from "./quorate.ts";
@@ -18,7 +17,7 @@ const { compare, loadScenario, parseScenario, run, ScenarioError }: typeof impor
   await import(built);
 const EXAMPLES = join(REPOSITORY, "examples", "programming");
 
-ciTest.each(readdirSync(EXAMPLES))("examples/programming/%s runs", (name) => {
+it.each(readdirSync(EXAMPLES))("examples/programming/%s runs", (name) => {
   // Run the example with fewer replications, from a folder with the same layout as the repository.
   const program = inFolder("examples", "programming", name);
   mkdirSync(inFolder("examples", "programming"), { recursive: true });
@@ -32,7 +31,7 @@ ciTest.each(readdirSync(EXAMPLES))("examples/programming/%s runs", (name) => {
   expect(output).not.toMatch(/NaN|undefined|object Object/);
 });
 
-ciTest("the published types accept correct calls and reject mistakes", () => {
+it("the published types accept correct calls and reject mistakes", () => {
   mkdirSync(inFolder("node_modules"));
   symlinkSync(REPOSITORY, inFolder("node_modules", "quorate"));
   writeFileSync(
@@ -58,7 +57,7 @@ export const none = result.services[0].metrics.downtime_per_month;
 });
 
 describe("the run and compare functions", () => {
-  ciTest("return the same metrics and warnings as the command line", async () => {
+  it("return the same metrics and warnings as the command line", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const result = await run(loadScenario(file), { replications: 3, seed: "x", folder: inFolder("api") });
     const { stdout } = await quorate(["run", file, "-n", "3", "-s", "x", "--json", "-q"], inFolder());
@@ -76,7 +75,7 @@ describe("the run and compare functions", () => {
     expect(readdirSync(inFolder("api"))).toContain("run.json");
   });
 
-  ciTest("store a modified scenario in the results folder, so that it can be replayed", async () => {
+  it("store a modified scenario in the results folder, so that it can be replayed", async () => {
     const changed = parseScenario(twoOfThree(), "small.yaml").with({
       "clusters.site.hosts.host.failures.failure.mttr": "200h",
     });
@@ -88,7 +87,7 @@ describe("the run and compare functions", () => {
     expect(replayed.outages).toBeGreaterThan(0);
   });
 
-  ciTest("compare a scenario with its variants", async () => {
+  it("compare a scenario with its variants", async () => {
     const scenario = parseScenario(
       `${twoOfThree()}variants: {one: {clusters.site.hosts.host.count: 4}}\n`,
       "small.yaml",

@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { list } from "../../bench/inputs/site.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { deployment, NODES, service, statefulSet, withEnv } from "../unit/import/manifests.ts";
 import { quorate } from "./quorate.ts";
@@ -36,7 +35,7 @@ test("the entry point leads the results, followed by the services with most down
   expect(readFileSync(inFolder("run/report.html"), "utf8")).toMatch(/web: [\d.]+.(h|min), calls users-db\./);
 });
 
-ciTest.each([
+test.each([
   [
     "# - A workload's service needs the replicas that its disruption budget requires, or else one replica.",
     0,

@@ -1,6 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { plainSite } from "../unit/analysis/backtest/logs.ts";
 import { range, rangeResponse, series } from "../unit/scenario/logs/prometheus.ts";
@@ -9,7 +8,7 @@ import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 const inFolder = useTemporaryFolder();
 const EXAMPLE = ["examples/backtest/site.yaml", "examples/backtest/tickets.csv"];
 
-ciTest("the example prints one screen with the verdict first, and exits with 99", async () => {
+test("the example prints one screen with the verdict first, and exits with 99", async () => {
   const year = ["--from", "2025-01-01", "--until", "2026-01-01"];
   const { code, stdout, stderr } = await quorate(
     ["backtest", ...EXAMPLE, ...year, "-n", "400", "-q"],
@@ -37,7 +36,7 @@ services: {api: {needs: 1 of esx, failures: {outage: {${mtbf}, mttr: 1h}}}}
   expect(await quorate(["validate", "advised.yaml"], inFolder())).toMatchObject({ code: 0, stderr: "" });
 });
 
-ciTest("the JSON is the same for any number of threads, and its mtbf is valid in a scenario", async () => {
+test("the JSON is the same for any number of threads, and its mtbf is valid in a scenario", async () => {
   writeScenario(inFolder("site.yaml"), plainSite("4d"));
   writeFileSync(inFolder("up.json"), range({ "ESX01.example.com:9100": `1100${"1".repeat(90)}0011` }, 3600));
   const run = (workers: string) =>
@@ -53,31 +52,28 @@ ciTest("the JSON is the same for any number of threads, and its mtbf is valid in
   expect((await quorate(["validate", "fitted.yaml"], inFolder())).code).toBe(0);
 });
 
-ciTest(
-  "with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures",
-  async () => {
-    const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
-    writeScenario(inFolder("site.yaml"), plainSite("1y", services));
-    writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
-    const options = [
-      "--from",
-      "2025-01-01",
-      "--until",
-      "2026-01-01",
-      "--of",
-      "hosts,services",
-      "-n",
-      "200",
-      "-q",
-    ];
-    const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
-    expect(stdout).toMatch(
-      /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
-    );
-    expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
-    expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
-  },
-);
+test("with many subjects, one screen shows those with an alarm and suggests only a lower bound for an MTBF without failures", async () => {
+  const services = Array.from({ length: 6 }, (_, i) => `  one-${i + 1}: {needs: esx-0${i + 1}}\n`).join("");
+  writeScenario(inFolder("site.yaml"), plainSite("1y", services));
+  writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
+  const options = [
+    "--from",
+    "2025-01-01",
+    "--until",
+    "2026-01-01",
+    "--of",
+    "hosts,services",
+    "-n",
+    "200",
+    "-q",
+  ];
+  const { stdout } = await quorate(["backtest", "site.yaml", "log.csv", ...options], inFolder());
+  expect(stdout).toMatch(
+    /^host failures\n +count .* !.*\n[\s\S]*^all outages\n +count .* !.*\n[\s\S]*^7 more groups/m,
+  );
+  expect(stdout.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("suggests an MTBF above 4.2y");
+});
 
 test.each<[string[], RegExp]>([
   [[EXAMPLE[0], "none.csv"], /^none\.csv:1:1 there is no such file/],
@@ -91,7 +87,7 @@ test.each<[string[], RegExp]>([
   expect(stderr).toMatch(message);
 });
 
-ciTest("a runaway simulation is an input error", async () => {
+test("a runaway simulation is an input error", async () => {
   const hosts = "{esx: {count: 2, failures: {failure: {mtbf: 0.0001s, mttr: 0.0001s}}}}";
   writeScenario(inFolder("site.yaml"), `horizon: 1s\nclusters: {site: {platform: plain, hosts: ${hosts}}}\n`);
   writeFileSync(inFolder("log.csv"), "host,start,end\nesx-01,2025-03-01 10:00,2025-03-01 11:00\n");
@@ -100,7 +96,7 @@ ciTest("a runaway simulation is an input error", async () => {
   expect([code, stderr]).toEqual([2, expect.stringMatching(/million events/)]);
 });
 
-ciTest("a script takes the step of alerts from the scenario, and warns of gaps in samples", async () => {
+test("a script takes the step of alerts from the scenario, and warns of gaps in samples", async () => {
   const validate = (log: string, keys: string) => {
     writeFileSync(inFolder("log.json"), log);
     writeScenario(inFolder("site.yaml"), plainSite("1y", `horizon: 1h\nscript: {file: log.json${keys}}\n`));

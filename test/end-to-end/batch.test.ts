@@ -1,10 +1,9 @@
 /** Tests batches: `quorate run` with a folder or several files, and the commands that read the result. */
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
 import { BATCH_METRICS_TABLE, METRICS_TABLE, SLO_VERDICTS_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import {
   checkpointWritten,
@@ -41,7 +40,7 @@ function workspace(name: string, files: Readonly<Record<string, string>> = SCENA
   };
 }
 
-ciTest("a folder gives combined tables, exports and a report", async () => {
+test("a folder gives combined tables, exports and a report", async () => {
   const { path, run, call, verdicts } = workspace("folder");
   const { code, stdout } = await run("in -n 200 --json");
   expect(code).toBe(99);
@@ -76,7 +75,7 @@ ciTest("a folder gives combined tables, exports and a report", async () => {
   expect((await run(batch)).stderr).toContain("contains results, not scenarios");
 });
 
-ciTest("a scenario has the same tables in a batch as by itself", async () => {
+test("a scenario has the same tables in a batch as by itself", async () => {
   const { path, call } = workspace("alone", {
     "in/a.yaml": twoOfThree().replace("2y", "10d"),
     "in/b.yml": twoOfThree().replace("2y", "20d").replace("20h", "5h"),
@@ -87,7 +86,7 @@ ciTest("a scenario has the same tables in a batch as by itself", async () => {
     expect(readFileSync(path("all/b", table)).equals(readFileSync(path("one", table)))).toBe(true);
 });
 
-ciTest("shards and extensions give the bytes of one run", async () => {
+test("shards and extensions give the bytes of one run", async () => {
   const { run, resume, checksums } = workspace("shards");
   await run("in -n 30 --out whole");
   for (const part of ["3/3", "1/3"]) expect((await run(`in -n 30 --shard ${part} --out parts`)).code).toBe(0);
@@ -103,7 +102,7 @@ ciTest("shards and extensions give the bytes of one run", async () => {
 });
 
 for (const signal of ["SIGINT", "SIGKILL"] as const) {
-  ciTest(`after ${signal}, resume finishes a moved batch without its source files`, async () => {
+  test(`after ${signal}, resume finishes a moved batch without its source files`, async () => {
     const slow = twoOfThree().replace("count: 3", "count: 12").replace("2y", "30y");
     const { path, run, resume, checksums } = workspace(signal, { ...SCENARIOS, "in/ab.yaml": slow });
     const child = start(["run", "in", "-n", "400", "--out", "cut", "-w", "1", ...FAST], path());
@@ -122,7 +121,7 @@ for (const signal of ["SIGINT", "SIGKILL"] as const) {
   });
 }
 
-ciTest("several files keep their default folders, and the batch follows their changes", async () => {
+test("several files keep their default folders, and the batch follows their changes", async () => {
   const { path, run, resume, call, verdicts } = workspace("default");
   const { runs, batch_folder: folder } = JSON.parse((await run("in/b.yml in/a.yaml -n 5 --json")).stdout);
   expect([...runs.map((each: { folder: string }) => each.folder), folder]).toEqual(
@@ -139,7 +138,7 @@ ciTest("several files keep their default folders, and the batch follows their ch
   expect(existsSync(path("moved/a/run.json"))).toBe(true);
 });
 
-ciTest("a smaller batch leaves no stale rows and keeps other files", async () => {
+test("a smaller batch leaves no stale rows and keeps other files", async () => {
   const mine = { "out/scenario.yaml": "mine", "out/csv/notes.csv": "mine" };
   const { path, run, call, verdicts } = workspace("smaller", { ...SCENARIOS, ...mine });
   await run("in -n 5 --out out");
@@ -151,7 +150,7 @@ ciTest("a smaller batch leaves no stale rows and keeps other files", async () =>
   for (const file of Object.keys(mine)) expect(readFileSync(path(file), "utf8")).toBe("mine");
 });
 
-ciTest("batches and other results never overwrite each other", async () => {
+test("batches and other results never overwrite each other", async () => {
   const { path, run, call } = workspace("clash", { ...SCENARIOS, "mine/report.html": "mine" });
   await run("in/a.yaml -n 2 --out single");
   await call("compare in/a.yaml in/b.yml -n 2 --out nested/a --method plain --no-report");
@@ -167,7 +166,7 @@ ciTest("batches and other results never overwrite each other", async () => {
   expect(existsSync(path("nested/b"))).toBe(false);
 });
 
-ciTest("scenarios may be named like the files of a batch, and have annual SLOs", async () => {
+test("scenarios may be named like the files of a batch, and have annual SLOs", async () => {
   const text = twoOfThree("{availability: 90%, years: 50%}");
   const names = ["metrics.arrow", "unfinished", "verdicts.arrow"];
   const files = Object.fromEntries(names.map((name) => [`in/${name}.yaml`, text]));
@@ -178,7 +177,7 @@ ciTest("scenarios may be named like the files of a batch, and have annual SLOs",
   );
 });
 
-ciTest("resume turns a folder of separate runs into a batch", async () => {
+test("resume turns a folder of separate runs into a batch", async () => {
   const { run, resume, checksums } = workspace("separate");
   await run("in -n 6 --out whole");
   await run("in/a.yaml -n 3 --out old/a");
@@ -187,7 +186,7 @@ ciTest("resume turns a folder of separate runs into a batch", async () => {
   expect(checksums("old")).toBe(checksums("whole"));
 });
 
-ciTest("every entry of a folder is used or named", async () => {
+test("every entry of a folder is used or named", async () => {
   const { call } = workspace("entries", {
     "in/site.yaml": "include: ./estate.yaml\n",
     "in/estate.yaml": twoOfThree(),
@@ -217,7 +216,7 @@ ciTest("every entry of a folder is used or named", async () => {
   expect(mixed.scenarios.map(({ name }: { name: string }) => name)).toEqual(["a", "estate", "site"]);
 });
 
-ciTest("broken scenarios and empty folders are reported before anything runs", async () => {
+test("broken scenarios and empty folders are reported before anything runs", async () => {
   const { path, run } = workspace("broken", {
     ...SCENARIOS,
     "in/syntax.yaml": "a: [1\n",
@@ -234,7 +233,7 @@ ciTest("broken scenarios and empty folders are reported before anything runs", a
   expect(existsSync(path("results"))).toBe(false);
 });
 
-ciTest("the notice about the 0.1.0 format is not repeated for every file", async () => {
+test("the notice about the 0.1.0 format is not repeated for every file", async () => {
   const old = readFileSync(join(REPOSITORY, "examples/convert/old.yaml"), "utf8");
   const { call } = workspace("notice", { "in/a.yaml": old, "in/b.yaml": old, "in/c.yaml": old });
   const { stderr } = await call("validate in --json");

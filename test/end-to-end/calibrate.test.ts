@@ -2,7 +2,6 @@
 
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -34,43 +33,35 @@ beforeEach(() => {
   write("log.csv", ["service,start,end,severity", ...rows.flat()].join("\n"));
 });
 
-ciTest(
-  "counts each incident once, and writes a scenario that has the log's downtime and the original's variants",
-  async () => {
-    const { outages, factors, services } = await calibrated("");
-    expect(outages).toMatchObject({ observed: 48, timed: 47 });
-    expect(services[0].before.mean_s / 36_000).toBeCloseTo(1, 1);
-    expect(services[0].after.mean_s / (96 * 3600)).toBeCloseTo(1, 1);
-    expect([services[0].before.breach_chance, services[0].after.breach_chance]).toEqual([
-      0,
-      expect.closeTo(1, 1),
-    ]);
-    expect((await run("run site-calibrated.yaml --variant longer -n 200 -q --no-report")).stdout).toMatch(
-      /^api +(3\.[89]|4(\.0)?) d /m,
-    );
-    expect((await calibrated("", "site-calibrated.yaml")).factors).toEqual(factors);
-  },
-  120_000,
-);
+test("counts each incident once, and writes a scenario that has the log's downtime and the original's variants", async () => {
+  const { outages, factors, services } = await calibrated("");
+  expect(outages).toMatchObject({ observed: 48, timed: 47 });
+  expect(services[0].before.mean_s / 36_000).toBeCloseTo(1, 1);
+  expect(services[0].after.mean_s / (96 * 3600)).toBeCloseTo(1, 1);
+  expect([services[0].before.breach_chance, services[0].after.breach_chance]).toEqual([
+    0,
+    expect.closeTo(1, 1),
+  ]);
+  expect((await run("run site-calibrated.yaml --variant longer -n 200 -q --no-report")).stdout).toMatch(
+    /^api +(3\.[89]|4(\.0)?) d /m,
+  );
+  expect((await calibrated("", "site-calibrated.yaml")).factors).toEqual(factors);
+}, 120_000);
 
-ciTest(
-  "--where filters rows, and an empty log is evidence only for a stated period",
-  async () => {
-    expect((await calibrated("--where severity!=minor")).outages.observed).toBe(12);
-    const { factors, notes } = await calibrated("--where severity=fatal");
-    expect(factors.rates[1]).toBeLessThan(0.4);
-    expect(notes.join()).toContain('No row has "fatal"');
-    write("log.csv", "service,start,end\n");
-    expect(await run("calibrate site.yaml log.csv --force")).toMatchObject({
-      code: 2,
-      stderr: expect.stringContaining("--from"),
-    });
-    expect((await run(`backtest site.yaml log.csv ${PERIOD} --of api -n 200 -q`)).code).toBe(99);
-    // The one-sided 95 % bound is a year divided by ln 20.
-    expect((await run(`fit log.csv ${PERIOD} --population 1`)).stdout).toMatch(/121\sd/);
-  },
-  120_000,
-);
+test("--where filters rows, and an empty log is evidence only for a stated period", async () => {
+  expect((await calibrated("--where severity!=minor")).outages.observed).toBe(12);
+  const { factors, notes } = await calibrated("--where severity=fatal");
+  expect(factors.rates[1]).toBeLessThan(0.4);
+  expect(notes.join()).toContain('No row has "fatal"');
+  write("log.csv", "service,start,end\n");
+  expect(await run("calibrate site.yaml log.csv --force")).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining("--from"),
+  });
+  expect((await run(`backtest site.yaml log.csv ${PERIOD} --of api -n 200 -q`)).code).toBe(99);
+  // The one-sided 95 % bound is a year divided by ln 20.
+  expect((await run(`fit log.csv ${PERIOD} --population 1`)).stdout).toMatch(/121\sd/);
+}, 120_000);
 
 test("fit censors an ongoing repair, but leaves out an unknown one", async () => {
   const fitted = async (meaning) =>
@@ -116,7 +107,7 @@ const SIX = [45, 200, 90, 30, 130, 75];
 const PATCHED = `changes: {patch: {to: api, every: 730h, takes: 30m}}
 services: {api: {needs: h, objective: {availability: 99.9%, window: month}}}`;
 
-ciTest("many short outages do not hide a few long ones", async () => {
+test("many short outages do not hide a few long ones", async () => {
   host("mtbf: 73h, mttr: 2h");
   logOf(Array(30).fill([5, 10, 15, 450]).flat());
   const [{ log, after, reproduces_log }] = (await calibrated("")).services;
@@ -124,7 +115,7 @@ ciTest("many short outages do not hide a few long ones", async () => {
   expect(Math.abs(after.mean_s / log.mean_s - 1)).toBeLessThan(0.1);
 });
 
-ciTest("planned work keeps its calendar, and is recognized in the log unless the user objects", async () => {
+test("planned work keeps its calendar, and is recognized in the log unless the user objects", async () => {
   host("mtbf: 10y, repair: 2h", PATCHED);
   logOf(Array(12).fill(30));
   const {
@@ -139,7 +130,7 @@ ciTest("planned work keeps its calendar, and is recognized in the log unless the
   expect((await calibrated("--no-planned")).outages.observed).toBe(12);
 });
 
-ciTest("a log of incidents alone is not explained by planned work", async () => {
+test("a log of incidents alone is not explained by planned work", async () => {
   host("mtbf: 6 months, repair: {median: 1h, p95: 4h}", PATCHED);
   logOf(SIX);
   const { planned, factors } = await calibrated("");
@@ -150,7 +141,7 @@ ciTest("a log of incidents alone is not explained by planned work", async () => 
   );
 });
 
-ciTest("wear gets corrected factors, and a run of the written file agrees with them", async () => {
+test("wear gets corrected factors, and a run of the written file agrees with them", async () => {
   host("lifetime: {weibull: {shape: 3, mean: 2y}}, repair: {median: 1h, p95: 4h}");
   logOf(SIX);
   const {
@@ -168,12 +159,9 @@ ciTest("wear gets corrected factors, and a run of the written file agrees with t
   );
 });
 
-ciTest(
-  "a log that no factor can reproduce gets a warning, as does a period that ends in the future",
-  async () => {
-    logOf(Array(40).fill(60));
-    const { services, notes } = await calibrated("--of api,web --until 2120-01-01");
-    expect(services.map(({ reproduces_log }) => reproduces_log)).toEqual([true, false]);
-    expect(notes.join()).toMatch(/Scaling cannot explain this log.* web\..*ends in the future/);
-  },
-);
+test("a log that no factor can reproduce gets a warning, as does a period that ends in the future", async () => {
+  logOf(Array(40).fill(60));
+  const { services, notes } = await calibrated("--of api,web --until 2120-01-01");
+  expect(services.map(({ reproduces_log }) => reproduces_log)).toEqual([true, false]);
+  expect(notes.join()).toMatch(/Scaling cannot explain this log.* web\..*ends in the future/);
+});

@@ -4,7 +4,6 @@
  */
 import { symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { WEAK_SITES } from "../support/weak-sites.ts";
 import { commandsIn } from "./help-examples.ts";
@@ -52,7 +51,7 @@ test("every command in the help has a call in this file", async () => {
   expect(CALLS.map(([line]) => line.split(" ")[0]).sort()).toEqual(commandsIn(stdout).sort());
 });
 
-ciTest.for(CALLS)("quorate %s works as a process", async ([line, output, code = 0]) => {
+test.for(CALLS)("quorate %s works as a process", async ([line, output, code = 0]) => {
   for (const folder of ["examples", "scenarios"]) symlinkSync(`${REPOSITORY}/${folder}`, inFolder(folder));
   writeScenario(inFolder("site.yaml"), twoOfThree("99%"));
   writeScenario(inFolder("five.yaml"), twoOfThree("99%").replace("count: 3", "count: 5"));

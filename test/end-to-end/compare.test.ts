@@ -2,7 +2,6 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { DIFFERENCES_TABLE, METRICS_TABLE, REPLICATIONS_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -34,7 +33,7 @@ const run = (...args: string[]) =>
   );
 
 describe("quorate compare", () => {
-  ciTest("compares a scenario with its variants and reports which is best", async () => {
+  it("compares a scenario with its variants and reports which is best", async () => {
     const { code, stdout, stderr } = await compare(file(), "--out", "out", "-n", "200", "--full");
     expect(stderr).toBe("");
     expect(code).toBe(0);
@@ -86,7 +85,7 @@ describe("quorate compare", () => {
     expect(columns.replications[matchingRows[0]]).toBe(REPLICATIONS_PER_RUN);
   });
 
-  ciTest("stores each variant as a run that equals a standalone run and can be replayed", async () => {
+  it("stores each variant as a run that equals a standalone run and can be replayed", async () => {
     const path = file();
     await compare(path, "--out", "out");
     await run(path, "--out", "alone");
@@ -115,7 +114,7 @@ describe("quorate compare", () => {
     }
   });
 
-  ciTest("compares several files and prints the whole result as JSON", async () => {
+  it("compares several files and prints the whole result as JSON", async () => {
     const a = file(twoOfThree());
     const b = writeScenario(inFolder("b.yaml"), twoOfThree().replace("20h", "10h"));
     const { stdout, code } = await compare(a, b, "--json");
@@ -132,7 +131,7 @@ describe("quorate compare", () => {
     expect((await compare(file(text), "--out", "out")).code).toBe(99);
   });
 
-  ciTest("replaces an earlier comparison and removes variants that no longer exist", async () => {
+  it("replaces an earlier comparison and removes variants that no longer exist", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     const { stdout, code } = await compare(
       file(VARIANTS.replace("  same: {}\n", "")),
@@ -148,7 +147,7 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("out", "five", "run.json"))).toBe(true);
   });
 
-  ciTest("keeps files that it did not write", async () => {
+  it("keeps files that it did not write", async () => {
     await compare(file(), "--out", "out", "-n", "3");
     writeFileSync(inFolder("out", "same", "notes.txt"), "mine");
     await compare(file(VARIANTS.replace("  same: {}\n", "")), "--out", "out", "-n", "3");
@@ -177,7 +176,7 @@ describe("quorate compare", () => {
     expect(existsSync(inFolder("results"))).toBe(false);
   });
 
-  ciTest("gives the same metrics for a variant as run --variant, which explain also accepts", async () => {
+  it("gives the same metrics for a variant as run --variant, which explain also accepts", async () => {
     const path = file();
     const { stdout } = await quorate(["explain", path, "--variant", "five"], inFolder());
     expect(stdout).toMatch(/count +5 +set by you/);
@@ -190,7 +189,7 @@ describe("quorate compare", () => {
     expect(wrong.stderr).toContain('no variant "six"; its variants are five, same');
   });
 
-  ciTest("writes a folder for which replay lists the variants to choose from", async () => {
+  it("writes a folder for which replay lists the variants to choose from", async () => {
     await compare(file(), "--out", "out", "-n", "2");
     const { code, stderr } = await quorate(["replay", "out", "--worst", "any"], inFolder());
     expect(code).toBe(2);
@@ -205,7 +204,7 @@ describe("quorate compare", () => {
     expect(stderr).toMatch(/small\.yaml:\d+:\d+ variants\.five\./);
   });
 
-  ciTest("forces the same failures in all variants, so that their common downtime cancels out", async () => {
+  it("forces the same failures in all variants, so that their common downtime cancels out", async () => {
     const { stdout } = await compare(file(), "--method", "forced", "--out", "out", "-n", "8", "--json");
     const { differences } = JSON.parse(stdout);
     const differenceOf = (variant: string) =>

@@ -2,7 +2,6 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, describe, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { execFileSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
@@ -116,7 +115,7 @@ describe.each(["bash", "zsh", "fish"] as const)("in %s", (shell) => {
     expect(run(shell, ["-n", "script"])).toEqual([]);
   });
 
-  ciTest("commands, options and names are completed, and files only where they belong", () => {
+  test("commands, options and names are completed, and files only where they belong", () => {
     const expected = [
       ...COMPLETED,
       ...COMPLETED_FILES.map(([line, word]) => [line, shell === "bash" ? FILES : word]),
@@ -125,7 +124,7 @@ describe.each(["bash", "zsh", "fish"] as const)("in %s", (shell) => {
     expect(expected.map(([line], i) => [line, words[i]])).toEqual(expected);
   });
 
-  ciTest("an option's value is completed after =", () => {
+  test("an option's value is completed after =", () => {
     const [word] = complete(["quorate init --platform=nut"]);
     expect(word).toBe(shell === "bash" ? "nutanix" : "--platform=nutanix");
   });

@@ -3,7 +3,6 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { CONTINGENCIES_TABLE, DISASTER_RECOVERIES_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -78,7 +77,7 @@ All sets that cause an outage: out/contingencies.arrow
   expect(election).toMatch(/^[1-5]\.\d s( to [1-5]\.\d s)?$/);
 });
 
-ciTest("writes the same table whatever the number of workers", async () => {
+test("writes the same table whatever the number of workers", async () => {
   writeFileSync(inFolder("small.yaml"), RACKS);
   const tables: Buffer[] = [];
   for (const workers of ["1", "2", "3"]) {
@@ -179,7 +178,7 @@ test("tests only smaller sets if there are fewer components than --size", async 
   expect(stdout).not.toContain("N-2");
 });
 
-ciTest("warns that uncertain parameters are not sampled", async () => {
+test("warns that uncertain parameters are not sampled", async () => {
   writeFileSync(inFolder("small.yaml"), twoOfThree().replace("1000h", "{unknown: 500h..2000h}"));
   const { stdout } = await quorate(["contingency", "small.yaml", "-q", "-w", "1"], inFolder());
   expect(stdout).toContain("! Uncertain parameters are fixed at their medians");
@@ -198,7 +197,7 @@ services:
   reports: {needs: db-02, objective: {rto: 1h}}
 `;
 
-ciTest("prints the disaster-recovery table first, within 80 columns", async () => {
+test("prints the disaster-recovery table first, within 80 columns", async () => {
   writeFileSync(inFolder("sites.yaml"), TWO_SITES);
   const { stdout, code } = await quorate(["contingency", "sites.yaml", "-q", "--size", "1"], inFolder());
   expect(code).toBe(0);
@@ -212,7 +211,7 @@ ciTest("prints the disaster-recovery table first, within 80 columns", async () =
   expect(stdout.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 
-ciTest("writes the same disaster-recovery table to JSON and Arrow, whatever the workers", async () => {
+test("writes the same disaster-recovery table to JSON and Arrow, whatever the workers", async () => {
   writeFileSync(inFolder("sites.yaml"), TWO_SITES);
   const run = async (...more: string[]) =>
     JSON.parse((await quorate(["contingency", "sites.yaml", "-q", "--json", ...more], inFolder())).stdout);

@@ -2,7 +2,6 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -20,7 +19,7 @@ const pair = (
 ) => `clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: {f: {mtbf: 10y, repair: 1h}}}}}}
 services: {api: {needs: 1 of h, objective: ${objective}}}`;
 
-ciTest.each([
+test.each([
   ["run", "99.9%", false],
   ["run", "99.9999999%", true],
   ["run --full", "99.9%", true],
@@ -37,7 +36,7 @@ ciTest.each([
 
 const SWEEP = "sweep --set clusters.c.hosts.h.failures.f.repair=1h,2h";
 
-ciTest.each([
+test.each([
   ["run", "99.9%", false],
   ["run", "99.9999999%", true],
   ["run --precision 10%", "99.9%", true],
@@ -64,7 +63,7 @@ services: {api: {needs: h, failures: software-default}}`;
   expect(await output("run -n 5 --method plain", site)).toContain("omits failed changes and uplink outages.");
 });
 
-ciTest.each([
+test.each([
   ["[feed, rack]", "The order holds across the plausible range"],
   ["feed", "Assumed values could reverse the order of other and site for api"],
 ])("compare judges a rack against %s", async (needs, sentence) => {

@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { RunManifest } from "../../src/metrics/estimates/manifest.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -55,7 +54,7 @@ test("the service with an SLO decides the size, and the output names the other",
   expect(stdout).toMatch(LINE);
 });
 
-ciTest("Markdown and the report name it too, and resume --precision makes it precise", async () => {
+test("Markdown and the report name it too, and resume --precision makes it precise", async () => {
   const { stdout, size } = await run(scenario("90%"), "--markdown");
   const report = readFileSync(inFolder("run/report.html"), "utf8");
   expect(stdout.replaceAll("\\", "")).toMatch(LINE);
@@ -68,7 +67,7 @@ ciTest("Markdown and the report name it too, and resume --precision makes it pre
   expect(stored("run").size).toBeGreaterThan(2 * size);
 });
 
-ciTest.each([
+test.each([
   ["no service has an SLO", scenario(""), "wiki"],
   ["the only SLO is a yearly one", scenario("{availability: 90%, years: 90%}"), "shop"],
   ["a parameter is uncertain", scenario("90%", "{unknown: 50m..70m}"), "shop"],
@@ -76,7 +75,7 @@ ciTest.each([
   expect((await run(text, "--no-report")).method.decided_by).toBe(deciding);
 });
 
-ciTest("a comparison and a batch name the imprecise service once", async () => {
+test("a comparison and a batch name the imprecise service once", async () => {
   writeScenario(inFolder("a.yaml"), scenario("90%"));
   writeScenario(inFolder("b.yaml"), scenario("90%", "30m"));
   for (const command of ["compare", "run"]) {
@@ -88,14 +87,14 @@ ciTest("a comparison and a batch name the imprecise service once", async () => {
   }
 });
 
-ciTest("a service that is never degraded gets the replications that confirm its SLO", async () => {
+test("a service that is never degraded gets the replications that confirm its SLO", async () => {
   // An unseen overload lasts 1 % of a year, so the rule of three needs -ln(0.05) / 0.03 = 99.9 replications.
   const { size, stdout } = await run(scenario("[90%, {degraded: 0.03%}]"), "--no-report");
   expect(size).toBe(100);
   expect(stdout).not.toContain("undecided");
 });
 
-ciTest("the downtime that an SLO excludes does not make a run look precise", async () => {
+test("the downtime that an SLO excludes does not make a run look precise", async () => {
   // Maintenance of five days per month would hide the variance of the crashes, whose repairs have a heavy tail.
   // They are too frequent for importance sampling to remove that variance.
   const text = (objective: string) => `clusters:

@@ -13,7 +13,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { tableFromIPC } from "apache-arrow";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { queryWithDuckDb, quoted } from "../unit/storage/duckdb.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
@@ -66,7 +65,7 @@ async function exportAs(folder: string, format: string): Promise<void> {
   expect([code, stderr]).toEqual([0, ""]);
 }
 
-ciTest("tables have the same rows in Arrow, Parquet, CSV and JSON", async () => {
+test("tables have the same rows in Arrow, Parquet, CSV and JSON", async () => {
   const run = copyRun(inFolder("run"));
   await Promise.all(["parquet", "csv", "json"].map((format) => exportAs(run, format)));
   const services = new Set<unknown>();
@@ -91,7 +90,7 @@ ciTest("tables have the same rows in Arrow, Parquet, CSV and JSON", async () => 
   expect(services).toEqual(new Set(["two-of-three", "any", ...SERVICES]));
 });
 
-ciTest("the metadata of Arrow and Parquet tables identifies their run", async () => {
+test("the metadata of Arrow and Parquet tables identifies their run", async () => {
   const run = copyRun(inFolder("run"));
   await exportAs(run, "parquet");
   const { quorate: version, scenario } = JSON.parse(readFileSync(join(run, "run.json"), "utf8"));

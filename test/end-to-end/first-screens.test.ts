@@ -3,7 +3,6 @@
 import { readFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -24,7 +23,7 @@ domains:
 clusters: {c: {platform: plain, hosts: {h: {count: 2, in: room}}}}
 services: {api: {needs: 1 of h, objective: 99.9%}}`;
 
-ciTest("a report opens with the verdict, the single points of failure and the topology", async () => {
+test("a report opens with the verdict, the single points of failure and the topology", async () => {
   expect(await printed("run s.yaml -n 40 -q -o out", ONE_ROOM)).toContain("room: packet loss");
   const document = page();
   expect([...document.querySelectorAll("h2")].slice(0, 3).map(({ id }) => id)).toEqual([
@@ -69,7 +68,7 @@ services:
   expect(text).toContain("The model of pg omits failed changes");
 });
 
-ciTest("the chart of advice shows the SLO", async () => {
+test("the chart of advice shows the SLO", async () => {
   const site = `
 clusters: {c: {platform: openstack, hosts: {h: {count: 3, cpu: 8, memory: 64GiB}}, instances: {vm: {count: 1, cpu: 1, memory: 1GiB}}}}
 services: {api: {needs: vm, objective: 99.999%}}`;

@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
 
@@ -16,45 +15,40 @@ interface Bounds {
   readonly upper: number;
 }
 
-ciTest(
-  "the intervals for the example log contain the true parameters, and the fitted fragment runs",
-  async () => {
-    const args = ["fit", EXAMPLE, ...WINDOW, "--json", "--fragment", "fragment.yaml"];
-    const { code, stdout, stderr } = await quorate(args, inFolder());
-    expect(stderr).toBe("");
-    expect(code).toBe(0);
-    const { quantities, fragment } = JSON.parse(stdout);
-    const [lifetime, repair] = quantities;
-    expect(lifetime).toMatchObject({ quantity: "lifetime", verdict: "fits", take: "weibull" });
-    expect(repair).toMatchObject({ quantity: "repair", verdict: "fits", take: "lognormal" });
-    const within = (value: number, { lower, upper }: Bounds) => {
-      expect(lower).toBeLessThan(value);
-      expect(upper).toBeGreaterThan(value);
-    };
-    within(0.7, lifetime.families[0].estimates.shape);
-    within(120 * 86_400, lifetime.families[0].estimates.mean_s);
-    within(1.2, repair.families[0].estimates.sigma);
-    within(7200, repair.families[0].estimates.median_s);
-    expect(
-      lifetime.families
-        .map(({ weight }: { weight: number }) => weight)
-        .reduce((a: number, b: number) => a + b),
-    ).toBeCloseTo(1, 9);
-    expect(lifetime.families[0].goodness_of_fit.simulations).toBe(999);
+test("the intervals for the example log contain the true parameters, and the fitted fragment runs", async () => {
+  const args = ["fit", EXAMPLE, ...WINDOW, "--json", "--fragment", "fragment.yaml"];
+  const { code, stdout, stderr } = await quorate(args, inFolder());
+  expect(stderr).toBe("");
+  expect(code).toBe(0);
+  const { quantities, fragment } = JSON.parse(stdout);
+  const [lifetime, repair] = quantities;
+  expect(lifetime).toMatchObject({ quantity: "lifetime", verdict: "fits", take: "weibull" });
+  expect(repair).toMatchObject({ quantity: "repair", verdict: "fits", take: "lognormal" });
+  const within = (value: number, { lower, upper }: Bounds) => {
+    expect(lower).toBeLessThan(value);
+    expect(upper).toBeGreaterThan(value);
+  };
+  within(0.7, lifetime.families[0].estimates.shape);
+  within(120 * 86_400, lifetime.families[0].estimates.mean_s);
+  within(1.2, repair.families[0].estimates.sigma);
+  within(7200, repair.families[0].estimates.median_s);
+  expect(
+    lifetime.families.map(({ weight }: { weight: number }) => weight).reduce((a: number, b: number) => a + b),
+  ).toBeCloseTo(1, 9);
+  expect(lifetime.families[0].goodness_of_fit.simulations).toBe(999);
 
-    const text = readFileSync(inFolder("fragment.yaml"), "utf8");
-    expect(text).toMatch(/^# Fitted by quorate fit to /);
-    expect(parse(text)).toEqual(parse(fragment));
-    const pasted = text.replaceAll(/^(?=.)/gm, "            ");
-    const scenario = `clusters:\n  site:\n    platform: plain\n    hosts:\n      host:\n        failures:\n          crash:\n${pasted}services:\n  s: {needs: site}\n`;
-    const run = await quorate(
-      ["run", writeScenario(inFolder("t.yaml"), scenario), "-n", "3", "--method", "plain", "-q"],
-      inFolder(),
-    );
-    expect(run.stderr).toBe("");
-    expect(run.code).toBe(0);
-  },
-);
+  const text = readFileSync(inFolder("fragment.yaml"), "utf8");
+  expect(text).toMatch(/^# Fitted by quorate fit to /);
+  expect(parse(text)).toEqual(parse(fragment));
+  const pasted = text.replaceAll(/^(?=.)/gm, "            ");
+  const scenario = `clusters:\n  site:\n    platform: plain\n    hosts:\n      host:\n        failures:\n          crash:\n${pasted}services:\n  s: {needs: site}\n`;
+  const run = await quorate(
+    ["run", writeScenario(inFolder("t.yaml"), scenario), "-n", "3", "--method", "plain", "-q"],
+    inFolder(),
+  );
+  expect(run.stderr).toBe("");
+  expect(run.code).toBe(0);
+});
 
 test("the text output has sentences, tables, plots and a fragment, fits the terminal, and is colored only on request", async () => {
   const { code, stdout } = await quorate(["fit", EXAMPLE, ...WINDOW, "--simulations", "19"], inFolder());
@@ -101,7 +95,7 @@ test("reads a UTF-16 export from PowerShell and matches it to the hosts of a sce
   );
 });
 
-ciTest("the same seed gives the same bytes", async () => {
+test("the same seed gives the same bytes", async () => {
   const run = async (seed: string) =>
     (await quorate(["fit", EXAMPLE, "--seed", seed, "--simulations", "19", "--json"], inFolder())).stdout;
   const first = await run("7");
@@ -153,7 +147,7 @@ describe("exits with 2 and explains the problem", () => {
   });
 });
 
-ciTest("fits 20,000 rows of which a third are censored", async () => {
+test("fits 20,000 rows of which a third are censored", async () => {
   const rows = Array.from(
     { length: 20_000 },
     (_, i) => `${(-Math.log((i + 0.5) / 20_000) * 100).toFixed(6)},${i % 3 === 0}`,

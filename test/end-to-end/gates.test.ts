@@ -3,7 +3,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { ciTest } from "../support/cases.ts";
 import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, REPOSITORY, writeScenario } from "./quorate.ts";
@@ -37,7 +36,7 @@ const THRESHOLDS = [
   ["{availability: 99.99%, longest: 45m, years: 57%}", "{availability: 99.99%, longest: 45m, years: 63%}"],
 ];
 
-ciTest.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
+test.each([[["-n", "20"]], [["-n", "8000", "--method", "plain"]]])(
   "every kind of threshold is met just below its exact value and missed just above, with %o",
   async (options) => {
     for (const [side, verdict, exit] of [
@@ -84,29 +83,26 @@ test.each([
   });
 });
 
-ciTest(
-  "the jobs in docs/guides/ci.md pass, and fail with an explanation when two quorum members share a rack",
-  () => {
-    const page = readFileSync(`${REPOSITORY}/docs/guides/ci.md`, "utf8");
-    const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
-      parse(text),
-    );
-    const site = readFileSync(`${REPOSITORY}/examples/gate/site.yaml`, "utf8");
-    const job = (text: string, command: string) => {
-      writeFileSync(inFolder("site.yaml"), text);
-      const script = command.replace("npx quorate run", `node "${PROGRAM}" run -w 1 -n 20 --no-report`);
-      const env = { ...process.env, GITHUB_STEP_SUMMARY: "summary.md" };
-      return spawnSync("bash", ["-eo", "pipefail", "-c", script], { cwd: inFolder(), env }).status;
-    };
-    expect(job(site, gitlab.availability.script.at(-1))).toBe(0);
-    expect(
-      job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
-    ).toBe(99);
-    const quotedLines = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
-    expect(quotedLines).toContain(
-      "- ⚠️ rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.",
-    );
-    for (const line of quotedLines)
-      expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
-  },
-);
+test("the jobs in docs/guides/ci.md pass, and fail with an explanation when two quorum members share a rack", () => {
+  const page = readFileSync(`${REPOSITORY}/docs/guides/ci.md`, "utf8");
+  const [github, gitlab] = [...page.matchAll(/```yaml\n(# \.git[\s\S]*?)```/g)].map(([, text]) =>
+    parse(text),
+  );
+  const site = readFileSync(`${REPOSITORY}/examples/gate/site.yaml`, "utf8");
+  const job = (text: string, command: string) => {
+    writeFileSync(inFolder("site.yaml"), text);
+    const script = command.replace("npx quorate run", `node "${PROGRAM}" run -w 1 -n 20 --no-report`);
+    const env = { ...process.env, GITHUB_STEP_SUMMARY: "summary.md" };
+    return spawnSync("bash", ["-eo", "pipefail", "-c", script], { cwd: inFolder(), env }).status;
+  };
+  expect(job(site, gitlab.availability.script.at(-1))).toBe(0);
+  expect(
+    job(site.replace("rack-1: 1, rack-2: 1,", "rack-1: 2,"), github.jobs.availability.steps.at(-1).run),
+  ).toBe(99);
+  const quotedLines = [...page.matchAll(/^> (- .*)$/gm)].map(([, line]) => line);
+  expect(quotedLines).toContain(
+    "- ⚠️ rack-1 is a single point of failure: it holds 2 of 3 quorum members of etcd.",
+  );
+  for (const line of quotedLines)
+    expect(readFileSync(inFolder("summary.md"), "utf8")).toContain(line.replace(" …", ""));
+});

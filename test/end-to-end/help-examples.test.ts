@@ -4,7 +4,6 @@
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { commandsIn, examplesIn, exitCodeOf } from "./help-examples.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
@@ -13,7 +12,7 @@ const inFolder = useTemporaryFolder();
 const helpOf = async (...command: string[]) => (await quorate([...command, "--help"], REPOSITORY)).stdout;
 const COMMANDS = [[], ...commandsIn(await helpOf()).map((name) => [name])];
 
-ciTest.each(COMMANDS.map((command) => [command]))(
+test.each(COMMANDS.map((command) => [command]))(
   "the examples of %j name existing options and files",
   async (command) => {
     const examples = examplesIn(await helpOf(...command));
@@ -46,7 +45,7 @@ ciTest.each(COMMANDS.map((command) => [command]))(
   },
 );
 
-ciTest("the examples of whatif are safe on the sample, except with --strict", async () => {
+test("the examples of whatif are safe on the sample, except with --strict", async () => {
   const examples = examplesIn(await helpOf("whatif"));
   const codes: unknown[] = [];
   for (const example of examples) {

@@ -1,8 +1,7 @@
 /** Follows the gaps of an import into the output of each command. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { beforeEach, expect } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { list } from "../../bench/inputs/site.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { app, front } from "../unit/import/applications.ts";
 import { NODES } from "../unit/import/manifests.ts";
@@ -27,7 +26,7 @@ beforeEach(async () => {
   );
 });
 
-ciTest.each([
+test.each([
   "validate top.yaml",
   "run top.yaml --method plain -n 20 -o out",
   "compare top.yaml --method plain -n 20 -o out",
@@ -44,7 +43,7 @@ ciTest.each([
   expect([/"gap": ?"assumed-calls"/.test(json), json.includes("missing-dns")]).toEqual([true, false]);
 });
 
-ciTest("the printed line saves the stated share of the downtime", async () => {
+test("the printed line saves the stated share of the downtime", async () => {
   const resultOf = async (file) => JSON.parse(await run(`run ${file} -n 300 --json --no-report`));
   const downtimeOf = ({ metrics }) =>
     metrics.find(({ subject, metric }) => subject === "web-lb" && metric === "downtime_per_year").estimate;

@@ -1,10 +1,9 @@
 /** Imports Kubernetes workloads with the command, and follows their pods through scripted failures. */
 import { readFileSync } from "node:fs";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { list } from "../../bench/inputs/site.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { useImport } from "../unit/import/imported.ts";
 import {
   budget,
@@ -30,7 +29,7 @@ const QUICK = {
 };
 
 // A node is NotReady after about 50 s. A pod starts in 20 s and stops in 2 s. A drain retries every 5 s.
-ciTest.each<[string, object[], object[], Record<string, Series>]>([
+test.each<[string, object[], object[], Record<string, Series>]>([
   [
     "a Deployment's pod is replaced after its toleration, and a StatefulSet's pod waits for its node",
     [deployment("web", QUICK), ...podsOn("web", "n1", "n3"), statefulSet("db"), ...podsOn("db", "n4", "n1")],
@@ -90,7 +89,7 @@ ciTest.each<[string, object[], object[], Record<string, Series>]>([
   expect(disagreements(compile(parseScenario(text, "scenario.yaml")), running)).toEqual([]);
 });
 
-ciTest("the exports in examples/kubernetes give a scenario that runs", async () => {
+test("the exports in examples/kubernetes give a scenario that runs", async () => {
   const imported = await run("import", `${REPOSITORY}/examples/kubernetes`);
   expect(imported.stdout).toContain("6 hosts, 14 VMs, 9 Kubernetes nodes, 3 workloads");
   expect(/# Warnings\n(.*?)\n#\n/s.exec(read("estate.yaml"))[1].match(/^# - .*/gm)).toEqual([
@@ -120,7 +119,7 @@ const secrets = (fault: object = {}) => {
 };
 const SECRET = "kind: Secret\nstringData:\n";
 
-ciTest.each<[string, string, number]>([
+test.each<[string, string, number]>([
   [
     "valid manifests",
     secrets()

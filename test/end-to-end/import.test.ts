@@ -2,7 +2,6 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { CONTROL, list, node } from "../../bench/inputs/site.ts";
-import { ciTest } from "../support/cases.ts";
 import { useImport } from "../unit/import/imported.ts";
 import { quorate } from "./quorate.ts";
 
@@ -40,44 +39,40 @@ test("the first import writes three files and ends with the next command to run"
   expect((await run("validate", "site/mine.yaml")).code).toBe(0);
 });
 
-ciTest(
-  "moving two quorum members into one rack adds its downtime at the scenario's rates, and the scenario file is unchanged",
-  async () => {
-    site("a1", "b1", "c1");
-    await runImport();
-    appendFileSync(inFolder("scenario.yaml"), OVERRIDES);
-    const editedScenario = read("scenario.yaml");
-    expect(await runImport()).toMatchObject({
-      code: 0,
-      stdout: expect.stringMatching(/^Nothing has changed since the last import/),
-    });
+test("moving two quorum members into one rack adds its downtime at the scenario's rates, and the scenario file is unchanged", async () => {
+  site("a1", "b1", "c1");
+  await runImport();
+  appendFileSync(inFolder("scenario.yaml"), OVERRIDES);
+  const editedScenario = read("scenario.yaml");
+  expect(await runImport()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^Nothing has changed since the last import/),
+  });
 
-    site("a1", "a1", "c1");
-    const worse = await runImport("-n", "400");
-    expect(worse.stdout).toContain(
-      "- a1 now holds 2 of 3 quorum members of etcd.\n  - 1 host changed location",
-    );
-    const [, lower, upper] =
-      /kubernetes-api: \+[\d.]+ h \(\+([\d.]+) … \+([\d.]+)\)/.exec(worse.stdout) ?? [];
-    // The printed 95 % interval must contain 2 h and be no wider than ±15 %.
-    expect([Number(lower) <= 2, Number(upper) >= 2, Number(upper) - Number(lower) < 0.6]).toEqual([
-      true,
-      true,
-      true,
-    ]);
-    expect(worse.stdout.replaceAll("\n  ", " ")).toContain(
-      "Check failed: one rack is now a single point of failure for etcd and the expected downtime of kubernetes-api rose by more than 60 s per year.",
-    );
-    expect(worse.code).toBe(99);
-    expect(read("estate.yaml")).toContain("a1: [m1, m2]");
+  site("a1", "a1", "c1");
+  const worse = await runImport("-n", "400");
+  expect(worse.stdout).toContain(
+    "- a1 now holds 2 of 3 quorum members of etcd.\n  - 1 host changed location",
+  );
+  const [, lower, upper] = /kubernetes-api: \+[\d.]+ h \(\+([\d.]+) … \+([\d.]+)\)/.exec(worse.stdout) ?? [];
+  // The printed 95 % interval must contain 2 h and be no wider than ±15 %.
+  expect([Number(lower) <= 2, Number(upper) >= 2, Number(upper) - Number(lower) < 0.6]).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  expect(worse.stdout.replaceAll("\n  ", " ")).toContain(
+    "Check failed: one rack is now a single point of failure for etcd and the expected downtime of kubernetes-api rose by more than 60 s per year.",
+  );
+  expect(worse.code).toBe(99);
+  expect(read("estate.yaml")).toContain("a1: [m1, m2]");
 
-    site("a1", "b1", "c1");
-    const better = await runImport("-n", "100");
-    expect(better.stdout).toMatch(/a1 no longer holds 2 of 3 quorum members[\s\S]*kubernetes-api: −\d/);
-    expect(better.code).toBe(0);
-    expect(read("scenario.yaml")).toBe(editedScenario);
-  },
-);
+  site("a1", "b1", "c1");
+  const better = await runImport("-n", "100");
+  expect(better.stdout).toMatch(/a1 no longer holds 2 of 3 quorum members[\s\S]*kubernetes-api: −\d/);
+  expect(better.code).toBe(0);
+  expect(read("scenario.yaml")).toBe(editedScenario);
+});
 
 test.each([
   ["1m", 99],
@@ -115,7 +110,7 @@ test("files that import did not write are never replaced, and an invalid import 
   expect(readdirSync(inFolder())).toEqual(["nodes.json", "places.csv"]);
 });
 
-ciTest("a scenario that refers to a removed host gets an error at that line", async () => {
+test("a scenario that refers to a removed host gets an error at that line", async () => {
   site("a1", "b1", "c1");
   await runImport();
   writeFileSync(inFolder("scenario.yaml"), "include: ./estate.yaml\nservices: {last: {needs: m3}}\n");
@@ -125,44 +120,41 @@ ciTest("a scenario that refers to a removed host gets an error at that line", as
   expect([code, stderr]).toEqual([2, expect.stringMatching(/^scenario.yaml:2:26 services.last.needs: /)]);
 });
 
-ciTest(
-  "the estate is used by explain, sweep and run, and is stored in the run for replay, report and play",
-  async () => {
-    site("a1", "a1", "b1");
-    await runImport();
-    appendFileSync(inFolder("scenario.yaml"), OVERRIDES.replace("mtbf: 1y", "mtbf: {unknown: 6 months..2y}"));
-    const expectSuccess = async (...args: string[]) => expect(await run(...args)).toMatchObject({ code: 0 });
-    await expectSuccess("explain", "scenario.yaml");
-    await expectSuccess(
-      "sweep",
-      "scenario.yaml",
-      "--set",
-      "clusters.metal.hosts.control-plane-8x31.cpu=4,8",
-      "--method",
-      "plain",
-      "-n",
-      "2",
-      "-q",
-    );
-    await expectSuccess(
-      "run",
-      "scenario.yaml",
-      "-n",
-      "8",
-      "-o",
-      "run",
-      "-q",
-      "--no-report",
-      "--method",
-      "plain",
-    );
-    const estate = read("estate.yaml");
-    rmSync(inFolder("estate.yaml"));
-    expect(JSON.parse(read("run/files.json"))).toEqual({ "estate.yaml": estate });
-    await expectSuccess("replay", "run", "--replication", "1");
-    await expectSuccess("report", "run");
-    await expectSuccess("play", "run", "-o", "site.html");
-    expect(existsSync(inFolder("run/report.html"))).toBe(true);
-    expect(read("site.html")).toContain("control-plane-8x31");
-  },
-);
+test("the estate is used by explain, sweep and run, and is stored in the run for replay, report and play", async () => {
+  site("a1", "a1", "b1");
+  await runImport();
+  appendFileSync(inFolder("scenario.yaml"), OVERRIDES.replace("mtbf: 1y", "mtbf: {unknown: 6 months..2y}"));
+  const expectSuccess = async (...args: string[]) => expect(await run(...args)).toMatchObject({ code: 0 });
+  await expectSuccess("explain", "scenario.yaml");
+  await expectSuccess(
+    "sweep",
+    "scenario.yaml",
+    "--set",
+    "clusters.metal.hosts.control-plane-8x31.cpu=4,8",
+    "--method",
+    "plain",
+    "-n",
+    "2",
+    "-q",
+  );
+  await expectSuccess(
+    "run",
+    "scenario.yaml",
+    "-n",
+    "8",
+    "-o",
+    "run",
+    "-q",
+    "--no-report",
+    "--method",
+    "plain",
+  );
+  const estate = read("estate.yaml");
+  rmSync(inFolder("estate.yaml"));
+  expect(JSON.parse(read("run/files.json"))).toEqual({ "estate.yaml": estate });
+  await expectSuccess("replay", "run", "--replication", "1");
+  await expectSuccess("report", "run");
+  await expectSuccess("play", "run", "-o", "site.html");
+  expect(existsSync(inFolder("run/report.html"))).toBe(true);
+  expect(read("site.html")).toContain("control-plane-8x31");
+});

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { bundledExamples } from "../../src/cli/starters/examples.ts";
 import { loadScenario } from "../../src/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY } from "./quorate.ts";
 
@@ -55,7 +54,7 @@ test("two copies share an input file that has not changed", async () => {
   expect(readdirSync(inFolder()).sort()).toEqual(["a.yaml", "b.yaml", CSV]);
 });
 
-ciTest.each(["site.yaml", CSV])(
+test.each(["site.yaml", CSV])(
   "an existing %s stops the whole copy, unless --force is given",
   async (file) => {
     writeFileSync(inFolder(file), "mine");
@@ -86,7 +85,7 @@ test("a sample is copied byte for byte, and only if none of its files exists or 
   }
 });
 
-ciTest.each([
+test.each([
   ["site.yaml --example kind-latpop", 'did you mean "kind-laptop"?'],
   ["site.yaml --example opencenter", 'did you mean "opencenter-vsphere"?'],
   ["site.yaml --example ../package", "run quorate init --example to list the examples"],

@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { ALL_PLATFORMS } from "../../src/catalog/platforms/index.ts";
 import { expectedOneOfText } from "../../src/text/nearest.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -11,7 +10,7 @@ const PLATFORM_NAMES = ALL_PLATFORMS.map(({ name }) => name);
 const inFolder = useTemporaryFolder();
 const init = (...args: string[]) => quorate(["init", ...args], inFolder());
 
-ciTest("writes a scenario and suggests commands for it that work", async () => {
+test("writes a scenario and suggests commands for it that work", async () => {
   const { code, stdout, stderr } = await init("berlin site.yaml", "--platform", "kind");
   expect([code, stderr]).toEqual([0, ""]);
   const commands = [...stdout.matchAll(/^ {2}quorate (.*)$/gm)].map(([, words]) => words);

@@ -1,7 +1,6 @@
 /** Runs the commands that read a scenario on pods whose nodes are VMs. */
 import { readFileSync } from "node:fs";
-import { expect } from "vitest";
-import { ciTest } from "../support/cases.ts";
+import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -38,20 +37,20 @@ async function output(...args: string[]): Promise<string> {
   return stdout.replaceAll(/\s+/g, " ");
 }
 
-ciTest("validate names the shared hypervisor, and explain the defaults of pods", async () => {
+test("validate names the shared hypervisor, and explain the defaults of pods", async () => {
   const validated = await output("validate", "s.yaml");
   expect(validated).toContain("N-1: if shop loses its largest node (node-01), all pods still fit.");
   expect(validated).toContain("it holds 2 of 2 web pods of front on different nodes");
   expect(await output("explain", "s.yaml")).toMatch(/tolerationSeconds 300 default/);
 });
 
-ciTest("contingency finds the hypervisor as the only single failure with an outage", async () => {
+test("contingency finds the hypervisor as the only single failure with an outage", async () => {
   expect(await output("contingency", "s.yaml", "--size", "1", "-o", "c")).toMatch(
     /Temporary outage: recovers without repair prod\/esx-01 N-1 (all )?6 min/,
   );
 });
 
-ciTest("the report draws pods inside their nodes, and replay follows them", async () => {
+test("the report draws pods inside their nodes, and replay follows them", async () => {
   await output("run", "s.yaml", "-n", "2", "-o", "r");
   expect(readFileSync(`${inFolder()}/r/report.html`, "utf8")).toMatch(
     /title="worker-1 \(node-01\)">worker-1<i class="cell up pod" title="web-1">/,
@@ -59,7 +58,7 @@ ciTest("the report draws pods inside their nodes, and replay follows them", asyn
   expect(await output("replay", "r", "--worst", "front")).toMatch(/esx-01.*node-01.*web-1/);
 });
 
-ciTest("compare and sweep show what a rule and a shorter toleration save", async () => {
+test("compare and sweep show what a rule and a shorter toleration save", async () => {
   expect(await output("compare", "s.yaml", "-n", "2", "--no-report", "-o", "v")).toContain("separate");
   const setting = "clusters.shop.instances.web.tolerationSeconds=0,300";
   expect(await output("sweep", "s.yaml", "--set", setting, "-n", "2", "--no-report", "-o", "w")).toContain(

@@ -1,8 +1,7 @@
 /** Tests that every command keeps what the pilot found out about lasting effects. */
 import { readdirSync, readFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
-import { expect } from "vitest";
-import { ciTest } from "../support/cases.ts";
+import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { modelText } from "../validation/rare-events/beyond-the-branch/run.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -29,27 +28,24 @@ function exactDowntime(years: number): number {
   return ((1 - moved) * 300) / years + moved * 36.5 * 60;
 }
 
-ciTest(
-  "a plan with a lasting class gives the same bytes on one and two threads, and after a resume",
-  async () => {
-    await command(`run s.yaml -o one --workers 1 ${FLAGS} 8`, modelText("crowded-host"));
-    await command(`run s.yaml -o two --workers 2 ${FLAGS} 8`);
-    await command(`run s.yaml -o resumed ${FLAGS} 3`);
-    await command("resume resumed --no-report --replications 8");
-    expect(json("one/branches.json").lasting).toHaveLength(1);
-    const files = readdirSync(inFolder("one")).filter((file) =>
-      /\.arrow$|^(branches|request)\.json$/.test(file),
-    );
-    for (const folder of ["two", "resumed"])
-      for (const file of files)
-        expect(
-          readFileSync(inFolder(`${folder}/${file}`)).equals(readFileSync(inFolder(`one/${file}`))),
-          file,
-        ).toBe(true);
-  },
-);
+test("a plan with a lasting class gives the same bytes on one and two threads, and after a resume", async () => {
+  await command(`run s.yaml -o one --workers 1 ${FLAGS} 8`, modelText("crowded-host"));
+  await command(`run s.yaml -o two --workers 2 ${FLAGS} 8`);
+  await command(`run s.yaml -o resumed ${FLAGS} 3`);
+  await command("resume resumed --no-report --replications 8");
+  expect(json("one/branches.json").lasting).toHaveLength(1);
+  const files = readdirSync(inFolder("one")).filter((file) =>
+    /\.arrow$|^(branches|request)\.json$/.test(file),
+  );
+  for (const folder of ["two", "resumed"])
+    for (const file of files)
+      expect(
+        readFileSync(inFolder(`${folder}/${file}`)).equals(readFileSync(inFolder(`one/${file}`))),
+        file,
+      ).toBe(true);
+});
 
-ciTest("compare follows a class that only a later variant needs, in all variants", async () => {
+test("compare follows a class that only a later variant needs, in all variants", async () => {
   writeScenario(inFolder("relieved.yaml"), modelText("crowded-host").replace("never", "2h"));
   await command(`compare relieved.yaml s.yaml -o out ${FLAGS} 20`, modelText("crowded-host"));
   for (const { folder } of json("out/run.json").variants)
@@ -58,7 +54,7 @@ ciTest("compare follows a class that only a later variant needs, in all variants
   expect(estimate / 157_156).toBeCloseTo(1, 1);
 });
 
-ciTest("compare does not prefer a variant whose lasting effect it has missed", async () => {
+test("compare does not prefer a variant whose lasting effect it has missed", async () => {
   const flaky = modelText("role-on-flaky-25y");
   // This design is down for 24 s a year. The other seems to have 12 s, but has 55 s.
   writeScenario(inFolder("steady.yaml"), flaky.replace("10d", "25y").replace("5m", "10m"));
@@ -68,24 +64,21 @@ ciTest("compare does not prefer a variant whose lasting effect it has missed", a
   expect(verdict).toBe("undecided");
 });
 
-ciTest(
-  "sweep follows a lasting class in designs without a pilot, and warns where it is too frequent",
-  async () => {
-    const years = [2000, 1000, 500, 15, 1];
-    const values = years.map((each) => `${each}y`).join();
-    await command(
-      `sweep s.yaml --set ${GOOD_MTBF}=${values} -o out ${FLAGS} 20`,
-      modelText("role-on-flaky-25y"),
-    );
-    const designs = rows("out/sweep.arrow");
-    for (const point of [0, 1, 2])
-      expect(designs[point].downtime_per_year_s / exactDowntime(years[point])).toBeCloseTo(1, 1);
-    expect(designs[3].downtime_per_year_s_upper).toBeGreaterThan(exactDowntime(15));
-    expect(codes("out")).toContain("lasting-effect");
-  },
-);
+test("sweep follows a lasting class in designs without a pilot, and warns where it is too frequent", async () => {
+  const years = [2000, 1000, 500, 15, 1];
+  const values = years.map((each) => `${each}y`).join();
+  await command(
+    `sweep s.yaml --set ${GOOD_MTBF}=${values} -o out ${FLAGS} 20`,
+    modelText("role-on-flaky-25y"),
+  );
+  const designs = rows("out/sweep.arrow");
+  for (const point of [0, 1, 2])
+    expect(designs[point].downtime_per_year_s / exactDowntime(years[point])).toBeCloseTo(1, 1);
+  expect(designs[3].downtime_per_year_s_upper).toBeGreaterThan(exactDowntime(15));
+  expect(codes("out")).toContain("lasting-effect");
+});
 
-ciTest("advise sees that lasting crowding breaks the SLO", async () => {
+test("advise sees that lasting crowding breaks the SLO", async () => {
   const { stdout } = await command(
     "advise s.yaml -o out --seed 2 --no-report --json",
     modelText("crowded-host"),
@@ -93,7 +86,7 @@ ciTest("advise sees that lasting crowding breaks the SLO", async () => {
   expect(JSON.parse(stdout).objectives).toMatchObject([{ verdict: "missed" }]);
 });
 
-ciTest("the results and the report say if a model is too large to be probed", async () => {
+test("the results and the report say if a model is too large to be probed", async () => {
   const rare = [..."abcdefghijklmnopqrst"].map((name) => `${name}: {mtbf: 100y, repair: 1h}`);
   await command(
     "run s.yaml -o out --replications 2",

@@ -1,6 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { finished, quorate, start, twoOfThree, writeScenario } from "./quorate.ts";
 
@@ -21,7 +20,7 @@ const atTheEnd = (fault: string) => `const post = MessagePort.prototype.postMess
     return post.call(this, message, ...rest);
   };`;
 
-ciTest.each([
+test.each([
   [
     "runs out of memory",
     "for (const all = []; ; ) all.push(Array(1e4).fill(1));",

@@ -5,7 +5,6 @@ import { beforeEach, expect, test, vi } from "vitest";
 import type { PlaygroundPageData } from "../../src/playground/contents.ts";
 import { PlaygroundSimulator } from "../../src/playground/simulator.ts";
 import { IncidentNarrator } from "../../src/report/narrative/incident-narrative.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -45,23 +44,20 @@ test("--at shows the state at the given time", async () => {
   expect(document.querySelectorAll(".dark .host.down, .service.down")).toHaveLength(3);
 });
 
-ciTest(
-  "a run opens just before the outage that replay --worst reports, even if that is in a forced branch",
-  async () => {
-    await quorate(["run", "site.yaml", "--replications", "30", "--out", "run"], inFolder());
-    const { written, history, at, why } = (await page("run")).opening;
-    expect(history.branch).toBeDefined();
-    const simulator = new PlaygroundSimulator(written);
-    simulator.begin(history);
-    const outage = new IncidentNarrator(simulator.record(0, Infinity).events).outages.find(
-      ({ from }) => from > at,
-    )!;
-    const { stdout } = await quorate(["replay", "run", "--worst", "most", "--json"], inFolder());
-    expect(outage.from).toBeCloseTo(at + 2, 6);
-    expect(stdout).toContain(String(outage.to - outage.from));
-    expect(why).toContain("most");
-  },
-);
+test("a run opens just before the outage that replay --worst reports, even if that is in a forced branch", async () => {
+  await quorate(["run", "site.yaml", "--replications", "30", "--out", "run"], inFolder());
+  const { written, history, at, why } = (await page("run")).opening;
+  expect(history.branch).toBeDefined();
+  const simulator = new PlaygroundSimulator(written);
+  simulator.begin(history);
+  const outage = new IncidentNarrator(simulator.record(0, Infinity).events).outages.find(
+    ({ from }) => from > at,
+  )!;
+  const { stdout } = await quorate(["replay", "run", "--worst", "most", "--json"], inFolder());
+  expect(outage.from).toBeCloseTo(at + 2, 6);
+  expect(stdout).toContain(String(outage.to - outage.from));
+  expect(why).toContain("most");
+});
 
 test("without --out, the page is opened in the browser", async () => {
   writeFileSync(inFolder("browser"), `#!/bin/sh\necho "$1" > ${inFolder("opened")}`, { mode: 0o755 });
@@ -72,7 +68,7 @@ test("without --out, the page is opened in the browser", async () => {
   );
 });
 
-ciTest.each([
+test.each([
   [[], "missing required argument"],
   [["site.yaml", "nowhere.yaml"], "nowhere.yaml:1:1"],
   [["site.yaml", "--at", "3y"], "ends after 365 d"],

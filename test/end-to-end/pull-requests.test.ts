@@ -4,7 +4,6 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect, test } from "vitest";
 import { installHelm } from "../recording/install.ts";
-import { ciTest } from "../support/cases.ts";
 import { spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasProgram } from "../support/tools.ts";
@@ -43,7 +42,7 @@ function propose(from, to) {
   write("estate.yaml", ESTATE.replace(from, to));
 }
 
-ciTest.each([
+test.each([
   ["1h}", "2h}", "", 99, /rose by more than 60.s.*repair changed from 1h to 2h/s],
   ["1h}", "2h}", " --tolerate 2h", 0, /passes/],
   ["1h}", "6h}", " --tolerate 1d", 99, /shop now misses its SLO/],
@@ -68,7 +67,7 @@ test("the old revision reaches outside the folder only with --allow-folder, also
   expect((await gate(" --against nowhere", "model/site.yaml")).stderr).toContain("there is no revision");
 });
 
-ciTest("the recipe for a scenario fails a single ingress", () => {
+test("the recipe for a scenario fails a single ingress", () => {
   propose("count: 2", "count: 1");
   expect(shell(RECIPES[0])).toMatchObject({
     status: 99,
@@ -76,7 +75,7 @@ ciTest("the recipe for a scenario fails a single ingress", () => {
   });
 });
 
-ciTest.runIf(hasProgram("micromamba"))(
+test.runIf(hasProgram("micromamba"))(
   "the recipe for Helm accepts a new workload, and fails a single replica",
   async () => {
     const size = { cpu: "8", memory: "32Gi", pods: "110" };
@@ -119,7 +118,7 @@ const SHOP = "shop: {needs: 1 of a}";
 const database = (replication) => site(`db: {primary: a, replication: ${replication}}`);
 const UNCERTAIN = "\nsiteFactors: {rates: {unknown: 0.4x..2.5x}, times: {unknown: 0.5x..2x}}";
 
-ciTest.each([
+test.each([
   [
     "a renamed and worse service",
     site(SHOP),
@@ -181,24 +180,21 @@ ciTest.each([
   expect(await gate(PLAIN + flags)).toMatchObject(outcome(code, pattern));
 });
 
-ciTest(
-  "a new scenario must meet its SLO, a moved one is compared, and an ignored one is refused",
-  async () => {
-    write("site.yaml", ESTATE);
-    write(".gitignore", "ignored.yaml");
-    commit();
-    for (const name of ["new.yaml", "ignored.yaml"]) write(name, WORSE);
-    expect(await gate(`${PLAIN} -o out`, "new.yaml")).toMatchObject(outcome(0, /only its SLOs/));
-    write("new.yaml", ESTATE.replace("1h}", "9h}"));
-    expect(await gate(PLAIN, "new.yaml")).toMatchObject(outcome(99, /misses its SLO/));
-    expect((await gate(PLAIN, "ignored.yaml")).stderr).toContain("Git ignores");
-    shell("git mv site.yaml moved.yaml");
-    write("moved.yaml", WORSE);
-    expect(await gate(PLAIN, "moved.yaml")).toMatchObject(outcome(99, /shop rose/));
-  },
-);
+test("a new scenario must meet its SLO, a moved one is compared, and an ignored one is refused", async () => {
+  write("site.yaml", ESTATE);
+  write(".gitignore", "ignored.yaml");
+  commit();
+  for (const name of ["new.yaml", "ignored.yaml"]) write(name, WORSE);
+  expect(await gate(`${PLAIN} -o out`, "new.yaml")).toMatchObject(outcome(0, /only its SLOs/));
+  write("new.yaml", ESTATE.replace("1h}", "9h}"));
+  expect(await gate(PLAIN, "new.yaml")).toMatchObject(outcome(99, /misses its SLO/));
+  expect((await gate(PLAIN, "ignored.yaml")).stderr).toContain("Git ignores");
+  shell("git mv site.yaml moved.yaml");
+  write("moved.yaml", WORSE);
+  expect(await gate(PLAIN, "moved.yaml")).toMatchObject(outcome(99, /shop rose/));
+});
 
-ciTest("the recipe ignores later commits on main, also in a hook of a linked worktree", async () => {
+test("the recipe ignores later commits on main, also in a hook of a linked worktree", async () => {
   write("model/site.yaml", WORSE);
   write(".gitignore", "work");
   commit();
@@ -214,7 +210,7 @@ ciTest("the recipe ignores later commits on main, also in a hook of a linked wor
   expect(await gate(PLAIN, "work/model/site.yaml")).toMatchObject(outcome(99, /git merge-base/));
 });
 
-ciTest.each(["site.yaml", "shared/estate.yaml"])(
+test.each(["site.yaml", "shared/estate.yaml"])(
   "%s is compared with the submodule's earlier commit",
   async (file) => {
     write("shared/estate.yaml", ESTATE);

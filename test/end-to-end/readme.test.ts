@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, REPOSITORY, writeScenario } from "./quorate.ts";
@@ -21,19 +20,17 @@ test("the first scenario of the reference runs", async () => {
   expect([0, 99]).toContain(code);
 });
 
-ciTest(
-  "the sample output is what `npm start` prints, on one screen (docs:update readme-sample)",
-  { tags: ["docs"] },
-  async () => {
-    const { stdout } = await quorate(
-      ["run", `${REPOSITORY}/scenarios/opencenter-vsphere.yaml`, "-q"],
-      inFolder(),
-    );
-    const shown = readme.replace(/(?<=:\n\n```\n)[\s\S]*?(?=```)/, () => stdout);
-    expect(shown).toContain(stdout);
-    const lines = stdout.trimEnd().split("\n");
-    expect(lines.length).toBeLessThanOrEqual(27);
-    expect(lines.filter(({ length }) => length > 80)).toEqual([]);
-    expectGenerated(`${REPOSITORY}/README.md`, shown);
-  },
-);
+test("the sample output is what `npm start` prints, on one screen (docs:update readme-sample)", {
+  tags: ["docs"],
+}, async () => {
+  const { stdout } = await quorate(
+    ["run", `${REPOSITORY}/scenarios/opencenter-vsphere.yaml`, "-q"],
+    inFolder(),
+  );
+  const shown = readme.replace(/(?<=:\n\n```\n)[\s\S]*?(?=```)/, () => stdout);
+  expect(shown).toContain(stdout);
+  const lines = stdout.trimEnd().split("\n");
+  expect(lines.length).toBeLessThanOrEqual(27);
+  expect(lines.filter(({ length }) => length > 80)).toEqual([]);
+  expectGenerated(`${REPOSITORY}/README.md`, shown);
+});

@@ -6,7 +6,6 @@ import { CHANGE_CATALOG } from "../../src/analysis/advise/catalog/index.ts";
 import { catalogViewOf } from "../../src/analysis/advise/catalog/site.ts";
 import { PatchedDesign } from "../../src/analysis/advise/design.ts";
 import { loadScenario } from "../../src/scenario/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -36,7 +35,7 @@ test("commands have the names of the exports, and do not assume Cluster API", as
   expect((await importAll()).stdout).not.toContain(NAMES);
 });
 
-ciTest("an anonymous import removes the names", async () => {
+test("an anonymous import removes the names", async () => {
   await importAll("--anonymous");
   expect(existsSync(inFolder(NAMES))).toBe(false);
   expect(commands()).toContain("'NAME_OF_cluster-1'");

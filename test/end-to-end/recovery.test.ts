@@ -4,7 +4,6 @@ import { expect, test } from "vitest";
 import { parseScenario, run } from "../../src/index.ts";
 import { readRows } from "../../src/storage/read-rows.ts";
 import { DATA_LOSSES_TABLE, DIFFERENCES_TABLE, SLO_VERDICTS_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -60,7 +59,7 @@ test("a scripted failover that loses more than the RPO fails the gate, and meets
   );
 });
 
-ciTest("a run states the chance of a breach, and the stored report repeats it with both charts", async () => {
+test("a run states the chance of a breach, and the stored report repeats it with both charts", async () => {
   const { code, text } = await command("run", pair("{rpo: 0s}"), "--method", "plain", "-n", "2000");
   const sentence =
     /db misses its RPO of 0 s: the chance of a loss in a year is (8|9|10)\S* % \(.*?\), and 1 % is allowed/;
@@ -73,7 +72,7 @@ ciTest("a run states the chance of a breach, and the stored report repeats it wi
   expect(page).toContain("Distribution of the data loss");
 });
 
-ciTest("an RPO that nothing breaches is undecided until the rule of three confirms it", async () => {
+test("an RPO that nothing breaches is undecided until the rule of three confirms it", async () => {
   const plain = ["--method", "plain", "--no-report", "--fail-on", "undecided"];
   const short = await command("run", pair("{rpo: 1m}"), ...plain, "-n", "100");
   expect(short.code).toBe(99);
@@ -84,7 +83,7 @@ ciTest("an RPO that nothing breaches is undecided until the rule of three confir
   expect(JSON.parse(stdout).replications.finished).toBe(299);
 });
 
-ciTest("a comparison pairs the data lost, and qualifies a verdict on cost", async () => {
+test("a comparison pairs the data lost, and qualifies a verdict on cost", async () => {
   const others = `variants:
   synchronous: {services.db.replication: synchronous, clusters.c.hosts.spare.cost: 5000 EUR/y}`;
   const scenario = pair("[99.9%, {rpo: 10s}]", others).replace(
@@ -100,7 +99,7 @@ ciTest("a comparison pairs the data lost, and qualifies a verdict on cost", asyn
   expect(chance?.estimate).toBeCloseTo(Math.expm1(-0.1), 1.5);
 });
 
-ciTest("a selection passes over the design with the least downtime if it misses the RPO", async () => {
+test("a selection passes over the design with the least downtime if it misses the RPO", async () => {
   const parameter = "services.db.replication.lag+services.db.failover.takes=5m+1m,30s+4m";
   const options = ["--set", parameter, "--select", "--method", "plain", "--json"];
   const { conclusion, points } = JSON.parse((await command("sweep", pair("{rpo: 1m}"), ...options)).stdout);
@@ -108,7 +107,7 @@ ciTest("a selection passes over the design with the least downtime if it misses 
   expect(points.map((point: Record<string, number>) => point.data_loss_mean_s)).toEqual([300, 30]);
 });
 
-ciTest("the API has the metrics of data loss, and a service without data has none", async () => {
+test("the API has the metrics of data loss, and a service without data has none", async () => {
   const scenario = pair("99.9%", "  web: {needs: spare}\n  app: {needs: db}");
   const { services } = await run(parseScenario(scenario), {
     method: "plain",
@@ -122,7 +121,7 @@ ciTest("the API has the metrics of data loss, and a service without data has non
   expect(web.chance_of_data_loss).toBeUndefined();
 });
 
-ciTest("a batch fails if one scenario misses its RPO", async () => {
+test("a batch fails if one scenario misses its RPO", async () => {
   writeScenario(inFolder("a.yaml"), pair("{rpo: 10s}"));
   writeScenario(inFolder("b.yaml"), pair("{rpo: 1m}"));
   const options = ["-q", "--method", "plain", "--out", "out"];

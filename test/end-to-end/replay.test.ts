@@ -5,7 +5,6 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../src/storage/read-table.ts";
 import { OUTAGES_TABLE, REPLICATIONS_TABLE, TIMELINE_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { expectGenerated } from "../support/generated-files.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
@@ -48,7 +47,7 @@ async function run(...args: string[]): Promise<string> {
 }
 
 describe("replaying a run", () => {
-  ciTest.each([[[]], [["--horizon", "300d"]]])(
+  test.each([[[]], [["--horizon", "300d"]]])(
     "reproduces the outages in its tables, for the run options %j",
     async (args) => {
       const folder = await run(...args);
@@ -93,7 +92,7 @@ describe("replaying a run", () => {
     expect(fromRun.stdout).toBe(fromFile.stdout);
   });
 
-  ciTest("fails with one message if the seed, the scenario or run.json does not match the run", async () => {
+  test("fails with one message if the seed, the scenario or run.json does not match the run", async () => {
     const folder = await run();
     const seed = await replay(folder, "-k", "1", "--seed", "b");
     expect(seed.stderr).toContain("was run with seed a seed");
@@ -114,34 +113,31 @@ describe("replaying a run", () => {
 });
 
 describe("--worst", () => {
-  ciTest(
-    "selects the replication with the most downtime, whether from a run or from the scenario file",
-    async () => {
-      const folder = await run("-n", "200", "--seed", "1");
-      const { columns, names, rows } = await readTable(
-        `${folder}/${REPLICATIONS_TABLE.file}`,
-        REPLICATIONS_TABLE,
-      );
-      const service = names.service.indexOf("two-of-three");
-      let worst = -1;
-      let downtime = 0;
-      for (let row = 0; row < rows; row++) {
-        if (columns.service[row] !== service || columns.downtime_s[row] <= downtime) continue;
-        worst = columns.replication[row];
-        downtime = columns.downtime_s[row];
-      }
-      const fromRun = await asJson(folder, "--worst", "two-of-three");
-      expect(fromRun.replication).toBe(worst);
-      expect(fromRun.services[0]).toMatchObject({ service: "two-of-three", downtime_s: downtime });
-      const fromFile = await asJson("small.yaml", "--worst", "two-of-three", "-q");
-      expect(fromFile).toEqual({ ...fromRun, run: null });
-      expect(fromRun.outages.every((outage: { service: string }) => outage.service === "two-of-three")).toBe(
-        true,
-      );
-    },
-  );
+  test("selects the replication with the most downtime, whether from a run or from the scenario file", async () => {
+    const folder = await run("-n", "200", "--seed", "1");
+    const { columns, names, rows } = await readTable(
+      `${folder}/${REPLICATIONS_TABLE.file}`,
+      REPLICATIONS_TABLE,
+    );
+    const service = names.service.indexOf("two-of-three");
+    let worst = -1;
+    let downtime = 0;
+    for (let row = 0; row < rows; row++) {
+      if (columns.service[row] !== service || columns.downtime_s[row] <= downtime) continue;
+      worst = columns.replication[row];
+      downtime = columns.downtime_s[row];
+    }
+    const fromRun = await asJson(folder, "--worst", "two-of-three");
+    expect(fromRun.replication).toBe(worst);
+    expect(fromRun.services[0]).toMatchObject({ service: "two-of-three", downtime_s: downtime });
+    const fromFile = await asJson("small.yaml", "--worst", "two-of-three", "-q");
+    expect(fromFile).toEqual({ ...fromRun, run: null });
+    expect(fromRun.outages.every((outage: { service: string }) => outage.service === "two-of-three")).toBe(
+      true,
+    );
+  });
 
-  ciTest("exits with 2 for a service that was never down", async () => {
+  test("exits with 2 for a service that was never down", async () => {
     const file = writeScenario(inFolder("small.yaml"), twoOfThree().replace("1000h", "100000y"));
     const { code, stderr } = await replay(file, "--worst", "any", "-q");
     expect(stderr).toContain("any had no outage in 200 replications");
@@ -150,7 +146,7 @@ describe("--worst", () => {
 });
 
 describe("replaying a run that used importance sampling", () => {
-  ciTest("reproduces the outages that its tables list for a branch", async () => {
+  test("reproduces the outages that its tables list for a branch", async () => {
     const folder = await run("--method", "forced");
     const worst = await asJson(folder, "--worst", "any");
     expect(worst.branch).toBeGreaterThanOrEqual(0);
@@ -183,7 +179,7 @@ describe("replay", () => {
     );
   });
 
-  ciTest("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
+  test("fits 80 columns, has no colors in a pipe, and honors FORCE_COLOR and NO_COLOR", async () => {
     const file = `${REPOSITORY}/scenarios/harvester-two-nodes.yaml`;
     const { stdout } = await replay(file, "-k", "3");
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -195,7 +191,7 @@ describe("replay", () => {
     expect(refused.stdout).toBe(stdout);
   });
 
-  ciTest("filters the timeline by incident, component, time and service", async () => {
+  test("filters the timeline by incident, component, time and service", async () => {
     const file = `${REPOSITORY}/scenarios/same-workload.yaml`;
     const all = await asJson(file, "-k", "0", "--all");
     const events = (replayed: { timeline: unknown[] }) => replayed.timeline;

@@ -13,7 +13,6 @@ import { join } from "node:path";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { writeManifestAndChecksums } from "../../src/storage/folder/checksums.ts";
-import { ciTest } from "../support/cases.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-report-"));
@@ -49,7 +48,7 @@ describe("quorate report", () => {
     );
   });
 
-  ciTest("shows a command that reproduces the same tables", async () => {
+  test("shows a command that reproduces the same tables", async () => {
     const { document } = parseHTML(readFileSync(inFolder("run", "report.html"), "utf8"));
     const command = document.querySelector("#reproduce-content pre")?.textContent ?? "";
     expect(command).toMatch(/^quorate run scenario\.yaml /);
@@ -115,7 +114,7 @@ describe("quorate report", () => {
   });
 });
 
-ciTest("a long replication is replayed only for a report", async () => {
+test("a long replication is replayed only for a report", async () => {
   writeFileSync(
     inFolder("long.yaml"),
     `horizon: 2y

@@ -7,9 +7,8 @@ import { createHash } from "node:crypto";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
-import { beforeEach, expect, vi } from "vitest";
+import { beforeEach, expect, test, vi } from "vitest";
 import { CheckpointStore } from "../../src/runner/checkpoints/checkpoint-store.ts";
-import { ciTest } from "../support/cases.ts";
 import { execFileSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
@@ -87,7 +86,7 @@ async function interrupted(command) {
 const PLAIN = "--method plain -n 40";
 const REAL_NAME = "-n shop scale deployment/web";
 
-ciTest.each([
+test.each([
   [`run model/site.yaml ${PLAIN} --fail-on undecided --set title=Shop`, 99],
   [`run model/site.yaml model/twin.yaml ${PLAIN} --fail-on undecided`, 99],
   [`compare model/site.yaml ${PLAIN} --fail-on undecided`, 99],
@@ -137,7 +136,7 @@ ciTest.each([
   expect(read("out/run.json")).toContain(REAL_NAME);
 });
 
-ciTest("a gate that 0.4.0 stored is resumed as a gate", async () => {
+test("a gate that 0.4.0 stored is resumed as a gate", async () => {
   await run(`compare model/site.yaml ${PLAIN} --against HEAD -q -o out --no-report`);
   editRequest({ gate: undefined, quorate: "0.4.0" });
   expect(await run("resume out -q --no-report")).toMatchObject({

@@ -1,14 +1,13 @@
 /** Tests runs that continue until their estimates reach a target precision. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const runFile = (folder: string) => JSON.parse(readFileSync(`${folder}/run.json`, "utf8"));
 
-ciTest("--precision applies to all services, and --max-replications limits the run", async () => {
+test("--precision applies to all services, and --max-replications limits the run", async () => {
   const file = writeScenario(inFolder("small.yaml"));
   const common = ["run", file, "--method", "plain", "--no-report", "-q"];
   const { stdout } = await quorate([...common, "-p", "40%", "--full", "-o", inFolder("p")], inFolder());

@@ -5,7 +5,6 @@ import { describeScenarioForRun } from "../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../src/scenario/index.ts";
 import { readTable } from "../../src/storage/read-table.ts";
 import { REPLICATIONS_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
@@ -29,7 +28,7 @@ const hashes = (folder: string) => {
 };
 
 describe("the result files are byte-identical", () => {
-  ciTest("for any number of workers", async () => {
+  test("for any number of workers", async () => {
     const file = `${REPOSITORY}/scenarios/vcenter-with-ha.yaml`;
     const runs = [1, 3].map((workers) => inFolder(`workers-${workers}`));
     for (const folder of runs) {
@@ -68,7 +67,7 @@ describe("the result files are byte-identical", () => {
     expect(secondRun).toEqual(firstRun);
   });
 
-  ciTest("for any batch size", async () => {
+  test("for any batch size", async () => {
     const resolved = parseScenario(twoOfThree(), "small.yaml");
     const model = compile(resolved);
     const scenario = describeScenarioForRun(resolved, model);
@@ -90,7 +89,7 @@ describe("the result files are byte-identical", () => {
     expect(hashes(folders[1])).toEqual(hashes(folders[0]));
   });
 
-  ciTest("for --precision and for --replications with the resulting number", async () => {
+  test("for --precision and for --replications with the resulting number", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const run = ["run", file, "--method", "plain", "--no-report"];
     await quorate([...run, "--precision", "40%", "-o", inFolder("precise")], inFolder());
@@ -103,7 +102,7 @@ describe("the result files are byte-identical", () => {
 });
 
 describe("the exit code", () => {
-  ciTest("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
+  test("is 99 if an objective is missed, and 0 if it is met or undecided", async () => {
     const run = (objective: string) =>
       quorate(
         [
@@ -171,7 +170,7 @@ describe("the exit code", () => {
 });
 
 describe("an interrupted run", () => {
-  ciTest("keeps its finished replications as a valid run", async () => {
+  test("keeps its finished replications as a valid run", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const child = start(
       ["run", file, "-n", "100000000", "--method", "plain", "--no-report", "-w", "1", "-o", inFolder("cut")],
@@ -234,7 +233,7 @@ describe("quorate run", () => {
     expect(new Set(table.values.variant)).toEqual(new Set(["small"]));
   });
 
-  ciTest("prints text that fits 80 columns and has no colors in a pipe", async () => {
+  test("prints text that fits 80 columns and has no colors in a pipe", async () => {
     const file = writeScenario(inFolder("small.yaml"));
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
@@ -244,7 +243,7 @@ describe("quorate run", () => {
     }
   });
 
-  ciTest("honors FORCE_COLOR and NO_COLOR", async () => {
+  test("honors FORCE_COLOR and NO_COLOR", async () => {
     const args = [
       "run",
       writeScenario(inFolder("small.yaml")),
@@ -261,7 +260,7 @@ describe("quorate run", () => {
     expect(refused.stdout).not.toContain("\u001b");
   });
 
-  ciTest("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
+  test("reports a lower bound instead of 100 % if a short horizon has no outage", async () => {
     const text = twoOfThree().replace("mtbf: 1000h", "mtbf: 100000y");
     const args = [
       "run",
@@ -278,24 +277,21 @@ describe("quorate run", () => {
     expect(runFile(inFolder("results", "small-1")).horizon_s).toBe(30 * 86_400);
   });
 
-  ciTest(
-    "replaces an earlier run in its folder, and removes tables that only the earlier run had",
-    async () => {
-      const args = [
-        "run",
-        writeScenario(inFolder("small.yaml")),
-        "-n",
-        "2",
-        "--method",
-        "plain",
-        "--no-report",
-      ];
-      await quorate([...args, "--tables", "migrations"], inFolder());
-      expect(readdirSync(inFolder("results", "small-1"))).toContain("migrations.arrow");
-      await quorate(args, inFolder());
-      expect(readdirSync(inFolder("results", "small-1"))).not.toContain("migrations.arrow");
-    },
-  );
+  test("replaces an earlier run in its folder, and removes tables that only the earlier run had", async () => {
+    const args = [
+      "run",
+      writeScenario(inFolder("small.yaml")),
+      "-n",
+      "2",
+      "--method",
+      "plain",
+      "--no-report",
+    ];
+    await quorate([...args, "--tables", "migrations"], inFolder());
+    expect(readdirSync(inFolder("results", "small-1"))).toContain("migrations.arrow");
+    await quorate(args, inFolder());
+    expect(readdirSync(inFolder("results", "small-1"))).not.toContain("migrations.arrow");
+  });
 });
 
 /** Returns the scenario `text` with a `cost` for its cluster and a cost for its downtime. */
@@ -319,43 +315,40 @@ describe("running several scenarios", () => {
   const OPENSTACK = "{staff: 520 kUSD/y, training: 50 kUSD}";
   const HARVESTER = "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}";
 
-  ciTest(
-    "prints one table in 80 columns, writes a folder for each, and exits with 99 if any misses its objective",
-    async () => {
-      const files = [
-        write("vsphere", "1500h", VSPHERE, "99%"),
-        write("openstack", "300h", OPENSTACK, "99%"),
-        write("harvester", "300h", HARVESTER),
-      ];
-      const { code, stdout, stderr } = await quorate(
-        ["run", ...files, "--full", "-n", "200", "--method", "plain", "-q", "--no-report"],
-        inFolder(),
-      );
-      expect(stderr).toBe("");
-      expect(code).toBe(99);
-      expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
-      const [, sideBySide] = stdout.split("\nSide by side\n");
-      const row = (label: string) =>
-        sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
-      expect(sideBySide).toMatch(/^ {2}two-of-three +vsphere +openstack +harvester$/m);
-      expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
-      expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);
-      expect(row("availability").match(/99\.\d+ %|98\.\d+ %/g)).toHaveLength(3);
-      for (const label of ["nines of", "expected", "outages per year", "median outage", "host failures"])
-        expect(row(label), label).not.toBe("");
-      expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
-      expect(sideBySide).toContain("(438 kUSD with");
-      expect(sideBySide).toMatch(/cost over 2\s+years/);
-      // For the same nines, openstack costs more than harvester, whereas vsphere has more nines.
-      expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
-      for (const name of ["vsphere", "openstack", "harvester"]) {
-        expect(runFile(inFolder("results", `${name}-1`)).scenario.name).toBe(name);
-        expect(stdout).toContain(`results/${name}-1`);
-      }
-    },
-  );
+  test("prints one table in 80 columns, writes a folder for each, and exits with 99 if any misses its objective", async () => {
+    const files = [
+      write("vsphere", "1500h", VSPHERE, "99%"),
+      write("openstack", "300h", OPENSTACK, "99%"),
+      write("harvester", "300h", HARVESTER),
+    ];
+    const { code, stdout, stderr } = await quorate(
+      ["run", ...files, "--full", "-n", "200", "--method", "plain", "-q", "--no-report"],
+      inFolder(),
+    );
+    expect(stderr).toBe("");
+    expect(code).toBe(99);
+    expect(Math.max(...stdout.split("\n").map(({ length }) => length))).toBeLessThanOrEqual(80);
+    const [, sideBySide] = stdout.split("\nSide by side\n");
+    const row = (label: string) =>
+      sideBySide.split("\n").find((line) => line.startsWith(`  ${label} `)) ?? "";
+    expect(sideBySide).toMatch(/^ {2}two-of-three +vsphere +openstack +harvester$/m);
+    expect(sideBySide).toMatch(/^ {2}any +vsphere +openstack/m);
+    expect(row("SLO")).toMatch(/99 %: met +99 %: not met +99.9 %: not met/);
+    expect(row("availability").match(/99\.\d+ %|98\.\d+ %/g)).toHaveLength(3);
+    for (const label of ["nines of", "expected", "outages per year", "median outage", "host failures"])
+      expect(row(label), label).not.toBe("");
+    expect(row("cost excluding")).toMatch(/822 kUSD +1,090 kUSD +390 kUSD$/);
+    expect(sideBySide).toContain("(438 kUSD with");
+    expect(sideBySide).toMatch(/cost over 2\s+years/);
+    // For the same nines, openstack costs more than harvester, whereas vsphere has more nines.
+    expect(sideBySide).toMatch(/two-of-three +[\d,]+ kUSD.* no significant.* cheapest\n/);
+    for (const name of ["vsphere", "openstack", "harvester"]) {
+      expect(runFile(inFolder("results", `${name}-1`)).scenario.name).toBe(name);
+      expect(stdout).toContain(`results/${name}-1`);
+    }
+  });
 
-  ciTest("gives each scenario the same result as running it alone", async () => {
+  test("gives each scenario the same result as running it alone", async () => {
     const files = [write("a", "1000h", VSPHERE), write("b", "700h")];
     await quorate(
       ["run", ...files, "-o", inFolder("out"), "--seed", "7", "-n", "20", "--method", "plain"],
@@ -369,7 +362,7 @@ describe("running several scenarios", () => {
     expect(hashes(inFolder("out", "b"))).toEqual(hashes(inFolder("alone")));
   });
 
-  ciTest("fits nine scenarios with different services in 80 columns", async () => {
+  test("fits nine scenarios with different services in 80 columns", async () => {
     const files = Array.from({ length: 9 }, (_, i) =>
       write(`same-workload-variant-${i}`, `${500 + 100 * i}h`),
     );
@@ -384,7 +377,7 @@ describe("running several scenarios", () => {
       expect(stdout).toContain(name);
   });
 
-  ciTest("prints with --json an array of runs with their costs, and the cost per nine", async () => {
+  test("prints with --json an array of runs with their costs, and the cost per nine", async () => {
     const files = [write("vsphere", "3000h", VSPHERE), write("harvester", "300h", HARVESTER)];
     const { stdout } = await quorate(
       ["run", ...files, "--json", "-n", "200", "--method", "plain", "--no-report"],
@@ -419,7 +412,7 @@ describe("running several scenarios", () => {
     expect(rows[0].upper).toBeGreaterThan(rows[0].estimate);
   });
 
-  ciTest("compares costs only within one currency and period, which compare requires", async () => {
+  test("compares costs only within one currency and period, which compare requires", async () => {
     const [usd, euro, long] = ["usd", "euro", "long"].map((name) => write(name, "1000h", VSPHERE));
     writeScenario(euro, readFileSync(euro, "utf8").replaceAll("USD", "EUR"));
     writeScenario(long, readFileSync(long, "utf8").replace("horizon: 2y", "horizon: 5y"));
@@ -485,7 +478,7 @@ describe("running several scenarios", () => {
   });
 });
 
-ciTest("the full output of one scenario lists its costs item by item", async () => {
+test("the full output of one scenario lists its costs item by item", async () => {
   const text = priced(twoOfThree(), "{staff: 195 kUSD/y, suse-support: 0..24 kUSD/y}");
   const { stdout } = await quorate(
     ["run", writeScenario(inFolder("small.yaml"), text), "--full", "--method", "plain", "-q"],

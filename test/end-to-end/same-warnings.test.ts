@@ -1,8 +1,7 @@
 /** Tests that every command and the library give a design the warnings and omissions that `run` gives it. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { beforeEach, expect } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import * as library from "../../dist/src/index.js";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -54,63 +53,56 @@ const json = async (...words) => JSON.parse((await command(...words, "--json", "
 const codesOf = (warnings) => [...new Set(warnings.map(({ code }) => code))].sort();
 const spaced = (text) => text.replace(/\s+/g, " ");
 
-ciTest(
-  "every warning code and omission of run appears in a sweep, a comparison, a batch and the library",
-  async () => {
-    const scenarios = FILES.map((file) => library.loadScenario(inFolder(file)));
-    const [sweep, compared, batch] = [
-      await json("sweep", ...FILES),
-      await json("compare", ...FILES),
-      await json("run", ...FILES),
-    ];
-    const inLibrary = [await library.compare(scenarios, OPTIONS), await library.batch(scenarios, OPTIONS)];
-    const sweeps = [sweep.diagnostics, (await library.sweep(scenarios, OPTIONS)).warnings];
-    const studies = [compared.runs, batch.runs, ...inLibrary.map(({ runs }) => runs.map(({ run }) => run))];
-    for (const warnings of [
-      ...sweeps,
-      compared.diagnostics,
-      batch.diagnostics,
-      ...inLibrary.map(({ warnings }) => warnings),
-    ])
-      expect(codesOf(warnings)).toContain("unequal-capacity");
-    const seen = [];
-    for (const [i, file] of FILES.entries()) {
-      const { diagnostics, omitted_causes } = await json("run", file);
-      seen.push(...diagnostics);
-      expect(codesOf((await library.run(scenarios[i], OPTIONS)).run.diagnostics)).toEqual(
-        codesOf(diagnostics),
-      );
-      for (const runs of studies) {
-        expect(codesOf(runs[i].diagnostics)).toEqual(expect.arrayContaining(codesOf(diagnostics)));
-        expect(runs[i].omitted_causes).toEqual(omitted_causes);
-      }
-      const expected = diagnostics.filter((warning) => !EXCEPTIONS.some(({ applies }) => applies(warning)));
-      for (const warnings of sweeps) {
-        const own = warnings.filter(
-          ({ designs, code }) => designs?.includes(i) && code !== "unequal-capacity",
-        );
-        expect(codesOf(own), file).toEqual(codesOf(expected));
-      }
-      expect(sweep.omitted_causes.find(({ designs }) => designs.includes(i))).toMatchObject(
-        omitted_causes.find(({ service }) => service === "api"),
-      );
+test("every warning code and omission of run appears in a sweep, a comparison, a batch and the library", async () => {
+  const scenarios = FILES.map((file) => library.loadScenario(inFolder(file)));
+  const [sweep, compared, batch] = [
+    await json("sweep", ...FILES),
+    await json("compare", ...FILES),
+    await json("run", ...FILES),
+  ];
+  const inLibrary = [await library.compare(scenarios, OPTIONS), await library.batch(scenarios, OPTIONS)];
+  const sweeps = [sweep.diagnostics, (await library.sweep(scenarios, OPTIONS)).warnings];
+  const studies = [compared.runs, batch.runs, ...inLibrary.map(({ runs }) => runs.map(({ run }) => run))];
+  for (const warnings of [
+    ...sweeps,
+    compared.diagnostics,
+    batch.diagnostics,
+    ...inLibrary.map(({ warnings }) => warnings),
+  ])
+    expect(codesOf(warnings)).toContain("unequal-capacity");
+  const seen = [];
+  for (const [i, file] of FILES.entries()) {
+    const { diagnostics, omitted_causes } = await json("run", file);
+    seen.push(...diagnostics);
+    expect(codesOf((await library.run(scenarios[i], OPTIONS)).run.diagnostics)).toEqual(codesOf(diagnostics));
+    for (const runs of studies) {
+      expect(codesOf(runs[i].diagnostics)).toEqual(expect.arrayContaining(codesOf(diagnostics)));
+      expect(runs[i].omitted_causes).toEqual(omitted_causes);
     }
-    expect(codesOf(seen)).toEqual(
-      expect.arrayContaining([
-        ...[
-          "undescribed-storage",
-          "control-plane-hosts",
-          "unused-domain",
-          "unseen-failure",
-          "single-point-of-failure",
-        ],
-        ...["drains-blocked", "assumed-recovery", "depends-on-default", "assumed-downtime"],
-      ]),
+    const expected = diagnostics.filter((warning) => !EXCEPTIONS.some(({ applies }) => applies(warning)));
+    for (const warnings of sweeps) {
+      const own = warnings.filter(({ designs, code }) => designs?.includes(i) && code !== "unequal-capacity");
+      expect(codesOf(own), file).toEqual(codesOf(expected));
+    }
+    expect(sweep.omitted_causes.find(({ designs }) => designs.includes(i))).toMatchObject(
+      omitted_causes.find(({ service }) => service === "api"),
     );
-  },
-);
+  }
+  expect(codesOf(seen)).toEqual(
+    expect.arrayContaining([
+      ...[
+        "undescribed-storage",
+        "control-plane-hosts",
+        "unused-domain",
+        "unseen-failure",
+        "single-point-of-failure",
+      ],
+      ...["drains-blocked", "assumed-recovery", "depends-on-default", "assumed-downtime"],
+    ]),
+  );
+});
 
-ciTest("a sweep, a comparison and a batch say that OpenStack leaves less capacity", async () => {
+test("a sweep, a comparison and a batch say that OpenStack leaves less capacity", async () => {
   const files = ["base.yaml", "openstack.yaml"];
   const statement = "The control plane takes 3 of 6 hosts, so instances have 50 % less CPU";
   for (const [name, scope] of [
@@ -123,7 +115,7 @@ ciTest("a sweep, a comparison and a batch say that OpenStack leaves less capacit
   }
 });
 
-ciTest("a comparison names the designs whose storage is omitted", async () => {
+test("a comparison names the designs whose storage is omitted", async () => {
   writeFileSync(inFolder("vsan.yaml"), "include: base.yaml\nclusters: {prod: {storage: vsan}}\n");
   expect(spaced((await command("compare", "base.yaml", "vsan.yaml")).stdout)).toContain(
     "It omits storage outages only in base.",
@@ -133,26 +125,23 @@ ciTest("a comparison names the designs whose storage is omitted", async () => {
   );
 });
 
-ciTest(
-  "the library returns the warning about a mistyped path, and a sweep accepts an entry that it toggles",
-  async () => {
-    const base = library.loadScenario(inFolder("base.yaml"));
-    const mistyped = base.with({ "clusters.prod.hosts.hosts": { count: 5, in: "rack" } });
-    const messagesOf = (warnings) =>
-      warnings.flatMap(({ code, message }) => (code === "mistyped-override" ? message : []));
-    const expected = [
-      expect.stringMatching(/^The override clusters.prod.hosts.hosts adds .* Did you mean "host"\?$/),
-    ];
-    expect(messagesOf((await library.run(mistyped, OPTIONS)).run.diagnostics)).toEqual(expected);
-    const swept = async (scenario, set) =>
-      messagesOf((await library.sweep(scenario, { ...OPTIONS, set })).warnings);
-    expect(await swept(mistyped, { "domains.rack": [2, 3] })).toEqual(expected);
-    expect(await swept(base, { "domains.feed": [null, 2] })).toEqual([]);
-    expect(await swept(base, { "domains.racks": [null, 2] })).toHaveLength(2);
-  },
-);
+test("the library returns the warning about a mistyped path, and a sweep accepts an entry that it toggles", async () => {
+  const base = library.loadScenario(inFolder("base.yaml"));
+  const mistyped = base.with({ "clusters.prod.hosts.hosts": { count: 5, in: "rack" } });
+  const messagesOf = (warnings) =>
+    warnings.flatMap(({ code, message }) => (code === "mistyped-override" ? message : []));
+  const expected = [
+    expect.stringMatching(/^The override clusters.prod.hosts.hosts adds .* Did you mean "host"\?$/),
+  ];
+  expect(messagesOf((await library.run(mistyped, OPTIONS)).run.diagnostics)).toEqual(expected);
+  const swept = async (scenario, set) =>
+    messagesOf((await library.sweep(scenario, { ...OPTIONS, set })).warnings);
+  expect(await swept(mistyped, { "domains.rack": [2, 3] })).toEqual(expected);
+  expect(await swept(base, { "domains.feed": [null, 2] })).toEqual([]);
+  expect(await swept(base, { "domains.racks": [null, 2] })).toHaveLength(2);
+});
 
-ciTest("a sweep names a service with an SLO that it cannot report", async () => {
+test("a sweep names a service with an SLO that it cannot report", async () => {
   writeFileSync(
     inFolder("more.yaml"),
     "include: base.yaml\nservices: {shop: {needs: 1 of vm, objective: 99%}}\n",

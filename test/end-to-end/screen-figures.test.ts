@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -112,7 +111,7 @@ test("an assumed restore is named beside the answer, and its key turns it off", 
   ]);
 });
 
-ciTest("compare and sweep name it too, and compare marks a close verdict", async () => {
+test("compare and sweep name it too, and compare marks a close verdict", async () => {
   const compared = oneLine(await command(`compare s.yaml ${PLAIN} -o c`, ROOMS));
   expect(compared).toContain(RESTORE);
   expect(compared).toContain("met (may miss)");
@@ -127,14 +126,14 @@ ciTest("compare and sweep name it too, and compare marks a close verdict", async
   expect(oneLine(swept)).toContain(`With outage.mttr=8h: The downtime of api ${RESTORE}`);
 });
 
-ciTest("a restore that the scenario sets, or that hardly matters, is not named", async () => {
+test("a restore that the scenario sets, or that hardly matters, is not named", async () => {
   await command(`run s.yaml ${PLAIN} --set services.api.rebuild=30m -o own`, ROOMS);
   const crashes = "failures: {bug: {mtbf: 10d, repair: 3h, by: nobody}}, objective";
   await command(`run s.yaml --method plain -n 200 -o slight`, ROOMS.replace("objective", crashes));
   for (const folder of ["own", "slight"]) expect(warnings(folder, "assumed-recovery"), folder).toEqual([]);
 });
 
-ciTest.each(["openstack", "kubevirt"])(
+test.each(["openstack", "kubevirt"])(
   "a restart by responders is named on %s, unless the scenario asks for it",
   async (platform) => {
     const text = `
@@ -162,7 +161,7 @@ domains: {rack: {failures: {no-start: none}}}
 clusters: {c: {platform: plain, hosts: {h: {count: 1, in: rack, failures: none}}}}
 services: {api: {needs: h, objective: ${slo}}}`;
 
-ciTest('"may miss" is kept for a close case, and --full has the margin of a distant one', async () => {
+test('"may miss" is kept for a close case, and --full has the margin of a distant one', async () => {
   await command("run s.yaml -o r", ASSUMED("99%"));
   const downtime = rows("r/metrics.arrow").find(({ metric }) => metric === "downtime_per_year").estimate;
   const using = (share: number) => ASSUMED(`${(100 * (1 - downtime / share / SECONDS.y)).toFixed(6)}%`);
@@ -198,7 +197,7 @@ changes: {patching: {to: prod, every: 30d}}
 services: {api: {quorum: {etcd: etcd}}}
 `;
 
-ciTest("the evictions of a descheduler are counted, and get a warning that names their remedy", async () => {
+test("the evictions of a descheduler are counted, and get a warning that names their remedy", async () => {
   const metric = (folder: string, name: string) =>
     rows(`${folder}/metrics.arrow`).find((row) => row.metric === name).estimate;
   const screen = oneLine(await command("run s.yaml --method plain -n 4 -o restart", DESCHEDULED));

@@ -1,7 +1,6 @@
 /** Tests that a run that stops short of its precision says for which services, and how to continue. */
 import { readFileSync } from "node:fs";
-import { expect } from "vitest";
-import { ciTest } from "../support/cases.ts";
+import { expect, test } from "vitest";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -23,7 +22,7 @@ const LIMITED = ["--method", "plain", "--precision", "5%", "--max-replications",
 const command = async (...args: string[]) => (await quorate([...args, "-q"], inFolder())).stdout;
 const unwrapped = (text: string) => text.replaceAll("\\", "").replace(/\s+/g, " ");
 
-ciTest("160 imprecise services take one warning, which gives the need and the command", async () => {
+test("160 imprecise services take one warning, which gives the need and the command", async () => {
   writeScenario(inFolder("s.yaml"), scenario(160));
   const stdout = await command("run", "s.yaml", ...LIMITED, "--no-report");
   const lines = stdout.trimEnd().split("\n");
@@ -38,7 +37,7 @@ ciTest("160 imprecise services take one warning, which gives the need and the co
   expect(Number(needed)).toBeLessThan(379 * 1.5);
 });
 
-ciTest("JSON, Markdown and the report agree, and the report does not depend on timing", async () => {
+test("JSON, Markdown and the report agree, and the report does not depend on timing", async () => {
   writeScenario(inFolder("s.yaml"), scenario(1));
   const { shortfall, timing } = JSON.parse(await command("run", "s.yaml", ...LIMITED, "--json"));
   const report = readFileSync(inFolder("out/report.html"), "utf8");
@@ -62,7 +61,7 @@ ciTest("JSON, Markdown and the report agree, and the report does not depend on t
   expect(JSON.parse(resumed.stdout)).not.toHaveProperty("shortfall");
 });
 
-ciTest.each(["compare", "run"])("%s with two files gives one command for the whole folder", async (name) => {
+test.each(["compare", "run"])("%s with two files gives one command for the whole folder", async (name) => {
   writeScenario(inFolder("a.yaml"), scenario(1));
   writeScenario(inFolder("b.yaml"), scenario(1, "500h"));
   const stdout = await command(name, "a.yaml", "b.yaml", ...LIMITED, "--no-report");
@@ -70,15 +69,12 @@ ciTest.each(["compare", "run"])("%s with two files gives one command for the who
   expect(await command("resume", "out", "--precision", "5%", "--no-report")).not.toContain("imprecise");
 });
 
-ciTest(
-  "a need above the default maximum is given as a size, and a service without outages has none",
-  async () => {
-    writeScenario(inFolder("s.yaml"), scenario(1));
-    const { shortfall } = JSON.parse(await command("run", "s.yaml", ...LIMITED, "-p", "0.1%", "--json"));
-    expect(shortfall.command).toBe(`quorate resume out --replications ${shortfall.replications}`);
-    writeScenario(inFolder("s.yaml"), scenario(1, "1000000y"));
-    const stdout = unwrapped(await command("run", "s.yaml", ...LIMITED, "--no-report"));
-    expect(stdout).toContain("team-1-shop is imprecise: no outage occurred");
-    expect(stdout).not.toContain("quorate resume");
-  },
-);
+test("a need above the default maximum is given as a size, and a service without outages has none", async () => {
+  writeScenario(inFolder("s.yaml"), scenario(1));
+  const { shortfall } = JSON.parse(await command("run", "s.yaml", ...LIMITED, "-p", "0.1%", "--json"));
+  expect(shortfall.command).toBe(`quorate resume out --replications ${shortfall.replications}`);
+  writeScenario(inFolder("s.yaml"), scenario(1, "1000000y"));
+  const stdout = unwrapped(await command("run", "s.yaml", ...LIMITED, "--no-report"));
+  expect(stdout).toContain("team-1-shop is imprecise: no outage occurred");
+  expect(stdout).not.toContain("quorate resume");
+});

@@ -3,7 +3,6 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { beforeEach, expect, test } from "vitest";
 import { loadScenario, size } from "../../src/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { useImport } from "../unit/import/imported.ts";
 import { exportOf, hostsOf } from "../unit/import/vsphere-export.ts";
 import { quorate } from "./quorate.ts";
@@ -35,7 +34,7 @@ function importWith(memory: number) {
 
 beforeEach(() => importWith(32_768));
 
-ciTest("size writes designs that compare reads, with their prices", async () => {
+test("size writes designs that compare reads, with their prices", async () => {
   cpSync("examples/sizing/prices.yaml", inFolder("prices.yaml"));
   const { today, designs } = JSON.parse(
     (await run("size scenario.yaml --platform openstack --prices prices.yaml --json -q -o out")).stdout,
@@ -59,7 +58,7 @@ ciTest("size writes designs that compare reads, with their prices", async () => 
   expect([code, stdout.split("\n")[0]]).toEqual([0, expect.not.stringContaining("management-plane")]);
 });
 
-ciTest("an interrupted sizing keeps the finished platforms", async () => {
+test("an interrupted sizing keeps the finished platforms", async () => {
   const controller = new AbortController();
   const sizing = await size(loadScenario(inFolder("scenario.yaml")), {
     platforms: ["proxmox", "openshift"],

@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
 import { SLO_VERDICTS_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -31,7 +30,7 @@ async function run(text: string, ...options: string[]) {
   return { code, stdout, text: stdout.replace(/\s+/g, " ") };
 }
 
-ciTest("a met SLO states its breach chances in the same sentence, also in the stored report", async () => {
+test("a met SLO states its breach chances in the same sentence, also in the stored report", async () => {
   const { code, text } = await run(site(`{${MONTHLY}}`, "", RANDOM), "-n", "20");
   const sentence =
     /s meets its SLO of 99.9 % per calendar 30-day window on average: it uses 1(4|3.9) % of the 43.2 min error budget, and the chance of a breach is 9.\d+ %( \(.*\))? per window and (69|70|71)(.\d)? %( \(.*\))? in a year\./;
@@ -44,7 +43,7 @@ ciTest("a met SLO states its breach chances in the same sentence, also in the st
   expect(page).toContain("Error budgets");
 });
 
-ciTest("a required share of windows fails the gate although the mean is met", async () => {
+test("a required share of windows fails the gate although the mean is met", async () => {
   const objectives = `[{${MONTHLY}}, {${MONTHLY}, rolling: true, windows: 95%}]`;
   const { code, stdout } = await run(site(objectives, "", RANDOM), ...PLAIN, "--json", "--no-report");
   expect(code).toBe(99);
@@ -54,7 +53,7 @@ ciTest("a required share of windows fails the gate although the mean is met", as
   ]);
 });
 
-ciTest("a horizon shorter than the window gives a verdict, but no chance of a breach", async () => {
+test("a horizon shorter than the window gives a verdict, but no chance of a breach", async () => {
   const { text } = await run(site(`{${MONTHLY}}`, "horizon: 10d", RANDOM), "-n", "20", "--no-report");
   expect(text).toContain("s meets its SLO");
   expect(text).toContain("the chance of a breach is unknown without a whole calendar 30-day window");
@@ -93,7 +92,7 @@ horizon: 10d
 script: [{at: 1d, fail: a, for: 1d}]
 `;
 
-ciTest("degraded time is shown beside downtime and gates like other SLOs", async () => {
+test("degraded time is shown beside downtime and gates like other SLOs", async () => {
   const missed = await run(overloaded("{degraded: 1%}"), "-n", "40", "--no-report");
   expect(missed.text).toMatch(/s misses its SLO of 1 % degraded time: it is degraded (9.\d+|10(.\d+)?) %/);
   expect(missed.text).toMatch(/degraded outages SLO s none 24 h/);
@@ -101,7 +100,7 @@ ciTest("degraded time is shown beside downtime and gates like other SLOs", async
   expect([missed.code, met.code]).toEqual([99, 0]);
 });
 
-ciTest("a batch lists the budgets, and stores the measure of each verdict", async () => {
+test("a batch lists the budgets, and stores the measure of each verdict", async () => {
   writeScenario(inFolder("a.yaml"), site(`{${MONTHLY}, windows: 80%}`, "", RANDOM));
   writeScenario(inFolder("b.yaml"), site("{degraded: 20%}", "", RANDOM));
   const { stdout } = await quorate(["run", "a.yaml", "b.yaml", "-q", ...PLAIN, "--out", "both"], inFolder());
@@ -112,7 +111,7 @@ ciTest("a batch lists the budgets, and stores the measure of each verdict", asyn
   ]);
 });
 
-ciTest("a site that is never overloaded meets a strict limit on degraded time", async () => {
+test("a site that is never overloaded meets a strict limit on degraded time", async () => {
   // An unseen overload has a probability below 7.3 % after 40 replications, and lasts 1 % of a year.
   const verdictAt = async (limit: string) => {
     const { stdout } = await run(
@@ -129,7 +128,7 @@ ciTest("a site that is never overloaded meets a strict limit on degraded time", 
   expect([await verdictAt("0.08%"), await verdictAt("0.07%")]).toEqual(["met", "undecided"]);
 });
 
-ciTest("the summary leaves out the maintenance that an SLO excludes", async () => {
+test("the summary leaves out the maintenance that an SLO excludes", async () => {
   const patches = "changes: {patches: {to: c, every: 30d, takes: 2d}}";
   const hosts = "{count: 1, start: 10m, failures: hypervisor-host-default}";
   const { text } = await run(

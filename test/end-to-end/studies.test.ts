@@ -3,7 +3,6 @@
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { beforeEach, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -34,7 +33,7 @@ test.each(["run -n 2 --method plain -q --no-report", "advise -q --no-report", "v
   },
 );
 
-ciTest("each row of a table is one design, which a resumed sweep keeps", async () => {
+test("each row of a table is one design, which a resumed sweep keeps", async () => {
   writeScenario(inFolder("d.csv"), `${MODE}.mtbf,${MODE}.repair\n0.5y,3h\n,2h\n2y,\n`);
   await run("sweep site.yaml --designs d.csv -o out -q");
   expect((await run("resume out -n 200 -q")).code).toBe(0);

@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { beforeEach, expect, test } from "vitest";
 import { batch, loadScenario, sweep } from "../../src/index.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -84,7 +83,7 @@ test.each(["plain -n 2000", "forced -n 200"])(
   },
 );
 
-ciTest.each([
+test.each([
   ["2.93h", 5 / Math.E ** 2],
   ["2.92h", 19 / 3 / Math.E ** 2],
 ])(
@@ -115,7 +114,7 @@ test.each([
   expect(existsSync(inFolder(`${folder}/json/three/outages.json`))).toBe(folder === "out");
 });
 
-ciTest("a combined export leaves out the runs of an earlier batch, and a new batch removes it", async () => {
+test("a combined export leaves out the runs of an earlier batch, and a new batch removes it", async () => {
   writeScenario(inFolder("other.yaml"), BASE);
   await run(`run one.yaml three.yaml other.yaml ${QUICK} -o out`);
   await run("export out --format json");
@@ -125,7 +124,7 @@ ciTest("a combined export leaves out the runs of an earlier batch, and a new bat
   expect([...new Set(json("out/json/years.json").map(({ variant }) => variant))]).toEqual(["one", "three"]);
 });
 
-ciTest("an export keeps the user's own designs.csv", async () => {
+test("an export keeps the user's own designs.csv", async () => {
   writeScenario(inFolder("designs.csv"), `${REPAIR}\n1h\n2h\n`);
   await run(`sweep one.yaml --designs designs.csv ${QUICK} -o out`);
   expect((await run("export out --format csv --out .")).stderr).toContain("is not an earlier export");
@@ -134,7 +133,7 @@ ciTest("an export keeps the user's own designs.csv", async () => {
     expect((await run("export out --format csv")).stdout).toContain("designs.csv: 2 rows");
 });
 
-ciTest("a batch keeps a designs.arrow that its earlier result does not list", async () => {
+test("a batch keeps a designs.arrow that its earlier result does not list", async () => {
   const command = `run one.yaml three.yaml ${QUICK} -o out`;
   await run(command);
   const sums = readFileSync(inFolder("out/SHA256SUMS"), "utf8");
@@ -143,7 +142,7 @@ ciTest("a batch keeps a designs.arrow that its earlier result does not list", as
   expect([code, stderr]).toEqual([2, expect.stringContaining("designs.arrow would be overwritten")]);
 });
 
-ciTest("unrelated scenarios get 36 columns and a note", async () => {
+test("unrelated scenarios get 36 columns and a note", async () => {
   mkdirSync(inFolder("many"));
   for (let i = 0; i < 12; i++) writeScenario(inFolder(`many/s${i}.yaml`), BASE.replace("{c:", `{c${i}:`));
   const { stderr } = await run("run many --method plain -n 2 -q --no-report -o out");
@@ -152,26 +151,23 @@ ciTest("unrelated scenarios get 36 columns and a note", async () => {
   expect(table("out/designs.arrow").schema.metadata.get("note")).toMatch(/The designs differ in \d+ inputs/);
 });
 
-ciTest(
-  "one sweep crosses platforms with rebalancing on and off, and has no columns for their defaults",
-  async () => {
-    writeScenario(
-      inFolder("p.yaml"),
-      "clusters: {c: {platform: vsphere, storage: shared, hosts: {h: 6}, instances: {vm: 2}}}\nservices: {api: {needs: vm}}",
-    );
-    const sets =
-      "--set clusters.c.platform=vsphere,openstack,kubevirt --set clusters.c.rebalancing=none,native";
-    await run(`sweep p.yaml ${sets} --method plain -n 2 -q --no-report -o out`);
-    expect(rows("out/designs.arrow").map((row) => Object.values(row).slice(2).join(" "))).toEqual([
-      "vsphere none",
-      "vsphere drs",
-      "openstack none",
-      "openstack watcher",
-      "kubevirt none",
-      "kubevirt descheduler",
-    ]);
-  },
-);
+test("one sweep crosses platforms with rebalancing on and off, and has no columns for their defaults", async () => {
+  writeScenario(
+    inFolder("p.yaml"),
+    "clusters: {c: {platform: vsphere, storage: shared, hosts: {h: 6}, instances: {vm: 2}}}\nservices: {api: {needs: vm}}",
+  );
+  const sets =
+    "--set clusters.c.platform=vsphere,openstack,kubevirt --set clusters.c.rebalancing=none,native";
+  await run(`sweep p.yaml ${sets} --method plain -n 2 -q --no-report -o out`);
+  expect(rows("out/designs.arrow").map((row) => Object.values(row).slice(2).join(" "))).toEqual([
+    "vsphere none",
+    "vsphere drs",
+    "openstack none",
+    "openstack watcher",
+    "kubevirt none",
+    "kubevirt descheduler",
+  ]);
+});
 
 test("the library's batch gives the rows that the command writes", async () => {
   await run(`run one.yaml three.yaml ${QUICK} -o out`);
@@ -184,7 +180,7 @@ test("the library's batch gives the rows that the command writes", async () => {
   await expect(batch([])).rejects.toThrow(RangeError);
 });
 
-ciTest.each([{ set: { [REPAIR]: ["1h", "3h"] } }, { designs: [{ [REPAIR]: "1h" }, { [REPAIR]: "3h" }] }])(
+test.each([{ set: { [REPAIR]: ["1h", "3h"] } }, { designs: [{ [REPAIR]: "1h" }, { [REPAIR]: "3h" }] }])(
   "the library's sweep of %j gives the command's tables, and can be resumed",
   async (request) => {
     await run(`sweep one.yaml --set ${REPAIR}=1h,3h ${QUICK} -o out`);
@@ -210,7 +206,7 @@ test.each([
   expect(error.message).toMatch(message);
 });
 
-ciTest("overlapping scenarios give the same tables as one at a time, and as single runs", async () => {
+test("overlapping scenarios give the same tables as one at a time, and as single runs", async () => {
   const files = "one.yaml three.yaml both.yaml";
   await run(`run ${files} -n 60 -q -w 1 -o serial`);
   await run(`run ${files} -n 60 -q -w 4 -o overlapping`);
@@ -222,7 +218,7 @@ ciTest("overlapping scenarios give the same tables as one at a time, and as sing
     expect(bytes(`overlapping/three/${file}`), file).toBe(bytes(`single/${file}`));
 });
 
-ciTest("a batch that forms a grid says which parameter matters", async () => {
+test("a batch that forms a grid says which parameter matters", async () => {
   mkdirSync(inFolder("grid"));
   for (const [days, hours] of [
     [10, 1],

@@ -4,7 +4,6 @@ import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { readRows } from "../../src/storage/read-rows.ts";
 import { OUTAGES_TABLE, PARAMETER_SAMPLES_TABLE } from "../../src/tables/tables.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -41,23 +40,20 @@ async function printed(command: string, text: string, ...options: string[]) {
 
 const unwrapped = (text: string) => text.replace(/\s+/g, " ");
 
-ciTest(
-  "run prints one screen with the years, the root causes by cost and the single points of failure",
-  async () => {
-    const text = await printed("run", SITE, "-n", "20");
-    expect(text.split("\n").length).toBeLessThan(23);
-    expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
-    expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
-    expect(unwrapped(text)).toMatch(
-      /room outage shop 5 y 5 h 60 min 11 kEUR books host disk books 2 y 8 h 4 h 4.0 kEUR/,
-    );
-    // One hour a year is 11.4 % of the error budget of 8.76 h.
-    expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
-    expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
-    const page = unwrapped(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
-    for (const phrase of ["The SLO is met", "also down", "11 kEUR"]) expect(page).toContain(phrase);
-  },
-);
+test("run prints one screen with the years, the root causes by cost and the single points of failure", async () => {
+  const text = await printed("run", SITE, "-n", "20");
+  expect(text.split("\n").length).toBeLessThan(23);
+  expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
+  expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
+  expect(unwrapped(text)).toMatch(
+    /room outage shop 5 y 5 h 60 min 11 kEUR books host disk books 2 y 8 h 4 h 4.0 kEUR/,
+  );
+  // One hour a year is 11.4 % of the error budget of 8.76 h.
+  expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
+  expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
+  const page = unwrapped(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
+  for (const phrase of ["The SLO is met", "also down", "11 kEUR"]) expect(page).toContain(phrase);
+});
 
 test("services with an SLO come first, starting with one that misses it", async () => {
   const services =
@@ -74,21 +70,18 @@ test("services with an SLO come first, starting with one that misses it", async 
   expect(text.match(/^(free|lax|strict)\b/gm)?.slice(0, 3)).toEqual(["strict", "lax", "free"]);
 });
 
-ciTest(
-  "an SLO that is undecided for lack of replications says so beside the verdict, and in JSON",
-  async () => {
-    const few = ["-n", "10", "--no-report"];
-    const site = SITE.replace("99.9%", "50%");
-    expect(unwrapped(await printed("run", site, ...few))).toMatch(
-      /50 %: undecided (\(.*?\) )?\(too few replications\)/,
-    );
-    expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
-      "The simulation has too few replications (10); use --replications 20 or more.",
-    );
-  },
-);
+test("an SLO that is undecided for lack of replications says so beside the verdict, and in JSON", async () => {
+  const few = ["-n", "10", "--no-report"];
+  const site = SITE.replace("99.9%", "50%");
+  expect(unwrapped(await printed("run", site, ...few))).toMatch(
+    /50 %: undecided (\(.*?\) )?\(too few replications\)/,
+  );
+  expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
+    "The simulation has too few replications (10); use --replications 20 or more.",
+  );
+});
 
-ciTest.each(["run", "compare"])(
+test.each(["run", "compare"])(
   "%s shows the same warnings in the terminal, Markdown, JSON and the report",
   async (command) => {
     const site = SITE.replace("domains: {", "domains: {unused: {kind: rack}, ");
@@ -112,7 +105,7 @@ ciTest.each(["run", "compare"])(
   },
 );
 
-ciTest("compare gives the change in cost, and the break-even price of a design", async () => {
+test("compare gives the change in cost, and the break-even price of a design", async () => {
   const text = unwrapped(await printed("compare", SITE, "-n", "8", "--no-report"));
   expect(text).toMatch(
     /apart costs 4 kEUR more, and its break-even price \(.*?\) is (9.9\d?|10(.0)?) kEUR( \([^)]*\))?\. It pays off/,
@@ -121,26 +114,23 @@ ciTest("compare gives the change in cost, and the break-even price of a design",
   expect(text).toMatch(/golden 40 kEUR 45(.0)? kEUR[^+]*\+30(.0)? kEUR/);
 });
 
-ciTest(
-  "without a downtime cost, compare gives the break-even cost per hour, and --variant omits the other variants",
-  async () => {
-    const text = unwrapped(
-      await printed(
-        "compare",
-        SITE.replace(/, downtime: [^}]*/g, ""),
-        "-n",
-        "30",
-        "--no-report",
-        "--variant",
-        "golden",
-      ),
-    );
-    expect(text).toMatch(/breaks even if an hour of shop downtime costs (39.\d|40(.\d)?) kEUR/);
-    expect(text).not.toContain("apart");
-  },
-);
+test("without a downtime cost, compare gives the break-even cost per hour, and --variant omits the other variants", async () => {
+  const text = unwrapped(
+    await printed(
+      "compare",
+      SITE.replace(/, downtime: [^}]*/g, ""),
+      "-n",
+      "30",
+      "--no-report",
+      "--variant",
+      "golden",
+    ),
+  );
+  expect(text).toMatch(/breaks even if an hour of shop downtime costs (39.\d|40(.\d)?) kEUR/);
+  expect(text).not.toContain("apart");
+});
 
-ciTest.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
+test.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
   "%s prints no yearly rates for a scenario that is only a script (%#)",
   async (command, ...options) => {
     const script = `only: script\nhorizon: 30d\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
@@ -151,38 +141,35 @@ ciTest.each([["run"], ["run", "--full"], ["compare"], ["compare", "--full"]])(
   },
 );
 
-ciTest(
-  "with uncertain parameters, run suggests what to measure, and any thread count and replay use the same parameter samples",
-  async () => {
-    const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
-    const options = ["-n", "16", "--no-report", "-o"];
-    expect(await printed("run", site, ...options, "one")).toContain(
-      "Measuring the time to repair outages of room would narrow the CI most.",
-    );
-    await printed("run", site, ...options, "two", "-w", "2");
-    expect(
-      readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
-    ).toBe(true);
-    const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES_TABLE);
-    const [{ branch, duration_s }] = outages.filter(
-      ({ replication, service }) => replication === 7 && service === "shop",
-    );
-    const inputs = await readRows(inFolder("one/inputs.arrow"), PARAMETER_SAMPLES_TABLE);
-    expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
-    const { stdout } = await quorate(
-      ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],
-      inFolder(),
-    );
-    expect(stdout).toContain(String(duration_s));
-  },
-);
+test("with uncertain parameters, run suggests what to measure, and any thread count and replay use the same parameter samples", async () => {
+  const site = SITE.replace("repair: 5h", "repair: {unknown: 2h..8h}");
+  const options = ["-n", "16", "--no-report", "-o"];
+  expect(await printed("run", site, ...options, "one")).toContain(
+    "Measuring the time to repair outages of room would narrow the CI most.",
+  );
+  await printed("run", site, ...options, "two", "-w", "2");
+  expect(
+    readFileSync(inFolder("one/metrics.arrow")).equals(readFileSync(inFolder("two/metrics.arrow"))),
+  ).toBe(true);
+  const outages = await readRows(inFolder("one/outages.arrow"), OUTAGES_TABLE);
+  const [{ branch, duration_s }] = outages.filter(
+    ({ replication, service }) => replication === 7 && service === "shop",
+  );
+  const inputs = await readRows(inFolder("one/inputs.arrow"), PARAMETER_SAMPLES_TABLE);
+  expect(duration_s).toBeCloseTo(3600 * inputs[3].value, 3);
+  const { stdout } = await quorate(
+    ["replay", "one", "-k", "7", "--branch", String(branch), "--json"],
+    inFolder(),
+  );
+  expect(stdout).toContain(String(duration_s));
+});
 
 test("names are escaped in Markdown", async () => {
   const text = await printed("run", SITE.replace("books:", '"<b>@all [x](y)":'), ...FEW, "--markdown");
   expect(text).toContain("| \\<b\\>@\u200ball \\[x\\](y) |");
 });
 
-ciTest("--variant changes the result of contingency, replay, sweep and validate", async () => {
+test("--variant changes the result of contingency, replay, sweep and validate", async () => {
   const site = `only: script\nscript: [{at: 3d, fail: room-1, for: 10h}]${SITE}`;
   for (const [command, ...options] of [
     ["contingency", "--size", "1"],
@@ -200,7 +187,7 @@ ciTest("--variant changes the result of contingency, replay, sweep and validate"
   );
 });
 
-ciTest("different scenarios and variants with the same name get separate results folders", async () => {
+test("different scenarios and variants with the same name get separate results folders", async () => {
   mkdirSync(inFolder("other"));
   for (const file of ["apart.yaml", "other/apart.yaml"])
     writeScenario(inFolder(file), SITE.split("variants")[0]);

@@ -8,7 +8,6 @@ import {
   formatDurationInterval,
 } from "../../src/text/format/format.ts";
 import { jsonIn, RELEASES, rowsIn, unpack } from "../regression/compat/storage/released.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { type Finished, quorate, writeScenario } from "./quorate.ts";
 
@@ -65,7 +64,7 @@ function expectStoredEstimates(folder: string): void {
   expect(tableIn(pageIn(folder), "#designs-content")).toMatchObject(expected);
 }
 
-ciTest("a grid's report names the cheapest design first and shows the estimates of sweep.arrow", async () => {
+test("a grid's report names the cheapest design first and shows the estimates of sweep.arrow", async () => {
   const { stdout } = await sweep(`--set ${COUNT}=3,2,1 -n 30`);
   expect(stdout).toMatch(/\nHTML report: out\/report\.html\n$/);
   const page = pageIn("out");
@@ -92,7 +91,7 @@ ciTest("a grid's report names the cheapest design first and shows the estimates 
   expect(labels).toContain("error budget 3 d 16 h");
 });
 
-ciTest("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest first", async () => {
+test("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest first", async () => {
   await sweep(`--one-at-a-time --set ${MTTR}=15h,60h -n 20`);
   const page = pageIn("out");
   expect(textsOf(page, "#answer ~ p")[0]).toMatch(/^failure\.mttr=60h has the largest estimated effect/);
@@ -104,7 +103,7 @@ ciTest("a one-at-a-time sweep charts the changes of sensitivity.arrow, largest f
   );
 });
 
-ciTest("the report limits the number of designs, and its chart keeps the best one", async () => {
+test("the report limits the number of designs, and its chart keeps the best one", async () => {
   const values = Array.from({ length: 201 }, (_, i) => `${201 - i}m`);
   const { stdout } = await sweep(`--set ${MTTR}=${values} -n 1 --horizon 60d`);
   expect(spaced(stdout)).toContain("the 15 designs with the lowest downtime and the 5 with the highest");
@@ -115,7 +114,7 @@ ciTest("the report limits the number of designs, and its chart keeps the best on
   expect(textsOf(page, "figure svg text")).toContain("200 (tie): 1m");
 });
 
-ciTest("the command in the report reproduces a selection", async () => {
+test("the command in the report reproduces a selection", async () => {
   const scenario = `${SCENARIO}variants: {slow: {${MTTR}: 25h}}\n`;
   const options = "--select --indifference 30h --variant slow --horizon 200d --seed 7 --confidence 90%";
   await sweep(`--set ${COUNT}=1,2,3 ${options}`, scenario);
@@ -130,7 +129,7 @@ ciTest("the command in the report reproduces a selection", async () => {
   expect(rowsIn(inFolder("again", "sweep.arrow"))).toEqual(rowsIn(inFolder("out", "sweep.arrow")));
 });
 
-ciTest("the terminal, JSON and the report show the same warnings", async () => {
+test("the terminal, JSON and the report show the same warnings", async () => {
   const scenario = SCENARIO.replace("400h", "{unknown: 300h..500h}").replace(
     "99%",
     "[99%, {availability: 98%, years: 90%}]",
@@ -149,7 +148,7 @@ ciTest("the terminal, JSON and the report show the same warnings", async () => {
   expect(tableIn(pageIn("out"), "#designs-content")[0]["SLO verdict"]).toBe("undecided too few replications");
 });
 
-ciTest("the report is rebuilt, replaced and skipped like that of a run", async () => {
+test("the report is rebuilt, replaced and skipped like that of a run", async () => {
   await sweep(`--set ${COUNT}=1,2 -n 2`);
   const original = htmlIn("out");
   await command("export out -f csv -q");

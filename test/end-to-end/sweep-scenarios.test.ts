@@ -4,7 +4,6 @@ import { parseHTML } from "linkedom";
 import { beforeEach, describe, expect, test } from "vitest";
 import { loadScenario, sweep } from "../../dist/src/index.js";
 import { jsonIn, rowsIn } from "../regression/compat/storage/released.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { resultIn } from "./endurance/folders.ts";
 import { quorate } from "./quorate.ts";
@@ -82,7 +81,7 @@ describe("several files", () => {
     await expectReproduced();
   });
 
-  ciTest("are a sweep without --set, also as a folder, and can be exported", async () => {
+  test("are a sweep without --set, also as a folder, and can be exported", async () => {
     await swept(".");
     expect(column("sweep.arrow", "scenario")).toEqual(["pair", "single"]);
     expectDowntimes([
@@ -95,7 +94,7 @@ describe("several files", () => {
     expect(existsSync(inFolder("out", "pair"))).toBe(false);
   });
 
-  ciTest("each get every row of a table, whose empty cells keep the file's own value", async () => {
+  test("each get every row of a table, whose empty cells keep the file's own value", async () => {
     writeFileSync(inFolder("designs.csv"), `${COUNT},${MTTR}\n,50h\n3,\n`);
     await swept("single.yaml pair.yaml --designs designs.csv");
     expectDowntimes([
@@ -108,7 +107,7 @@ describe("several files", () => {
     expect(column("sensitivity.arrow", "parameter")).toEqual(["scenario"]);
   });
 
-  ciTest("are changes of the first file in a one-at-a-time sweep", async () => {
+  test("are changes of the first file in a one-at-a-time sweep", async () => {
     await swept(`${FILES} --one-at-a-time --set ${MTTR}=50h`);
     expectDowntimes([
       [1, 25],
@@ -119,12 +118,12 @@ describe("several files", () => {
     expect(column("sensitivity.arrow", "value")).toEqual(["pair", "triple", "50h"]);
   });
 
-  ciTest("are the candidates of a selection", async () => {
+  test("are the candidates of a selection", async () => {
     const { stdout } = await command(`sweep ${FILES} --select --method plain -q -o out`);
     expect(stdout).toContain("Selected: design 1 (scenario=pair)");
   });
 
-  ciTest("give the same files from shards and resume as in one command", async () => {
+  test("give the same files from shards and resume as in one command", async () => {
     const design = `sweep ${FILES} --set ${MTTR}=25h,50h -n 12 --method plain -q`;
     await command(`${design} -o whole`);
     await command(`${design} -o parts --shard 2/3`);
@@ -132,7 +131,7 @@ describe("several files", () => {
     expect(resultIn(inFolder("parts"))).toEqual(resultIn(inFolder("whole")));
   });
 
-  ciTest("give the library the tables of the command", async () => {
+  test("give the library the tables of the command", async () => {
     await swept(`${FILES} --set ${MTTR}=25h,50h`);
     const scenarios = FILES.split(" ").map((file) => loadScenario(inFolder(file)));
     const options = { method: "plain", replications: 20, workers: 1 };
@@ -156,7 +155,7 @@ test("several variants of one file are a parameter, and the report's command rep
   await expectReproduced();
 });
 
-ciTest("a map is a value in --set, in a table and in the library", async () => {
+test("a map is a value in --set, in a table and in the library", async () => {
   const path = "clusters.site.hosts.host.failures.failure";
   const values = ["{mtbf: 100h, mttr: 50h}", "{mtbf: 100h, mttr: 10h}"];
   await swept("single.yaml", "--set", `${path}=${values}`);

@@ -3,7 +3,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { expect, test } from "vitest";
 import { jsonIn } from "../regression/compat/storage/released.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -60,7 +59,7 @@ test("twelve designs fit a screen, which begins with what mattered and names the
   expect(lines.filter((line) => line.length > 80 && !line.includes("out"))).toEqual([]);
 });
 
-ciTest.each([
+test.each([
   [
     `--set ${HOST}.count=1,2 --set ${MTTR}=25h`,
     /^s web is down for 7\d d a year with host\.count=1 and [\d.]+ d with 2\. (?!.*matters)/,
@@ -74,7 +73,7 @@ ciTest.each([
   expect(oneLine(await plain(options))).toMatch(finding);
 });
 
-ciTest("the report's run command and a replay simulate the design that the sweep did", async () => {
+test("the report's run command and a replay simulate the design that the sweep did", async () => {
   await plain(`--set ${HOST}.count=1,2 --set ${MTTR}=5h,50h`);
   const { document } = parseHTML(readFileSync(inFolder("out", "report.html"), "utf8"));
   const [, ...commands] = [...document.querySelectorAll("#investigate-content code")];
@@ -92,14 +91,14 @@ ciTest("the report's run command and a replay simulate the design that the sweep
   expect(design.incidents).toEqual(run.incidents);
 });
 
-ciTest("a replay says that it is a new simulation if the sweep used importance sampling", async () => {
+test("a replay says that it is a new simulation if the sweep used importance sampling", async () => {
   await sweep(`--method forced -n 10 --set ${HOST}.count=1,2`, SCENARIO.replace("100h", "20y"));
   const { stdout } = await command("replay out --design 1 --worst web -q");
   expect(oneLine(stdout)).toMatch(/^Design 1 \(host\.count=2\).* This is a new simulation of the design/);
   expect(stdout).toMatch(/host-02/);
 });
 
-ciTest("a replay refuses a missing or unknown design, and a design of a file", async () => {
+test("a replay refuses a missing or unknown design, and a design of a file", async () => {
   await sweep(`--method plain -n 2 --set ${HOST}.count=1,2`);
   for (const [source, message] of [
     ["out", "--design, from 0 to 1"],

@@ -1,7 +1,6 @@
 /** Tests which design a sweep picks, given its capacity after a failure and SLOs of every kind. */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -42,7 +41,7 @@ services: {app: {needs: 12 of vm, objective: 95%}}
     expect(code).toBe(0);
   });
 
-  ciTest("so do a selection by downtime and a sweep without --select", async () => {
+  test("so do a selection by downtime and a sweep without --select", async () => {
     const { selection, overloaded } = await sweepJson(
       SITE.replace(", cost: 1 kEUR/y", ""),
       `${SET}=4,6 --select`,
@@ -54,7 +53,7 @@ services: {app: {needs: 12 of vm, objective: 95%}}
     expect(text).toContain("degraded per year");
   });
 
-  ciTest("if no design qualifies, none is selected, and the folder can be opened and resumed", async () => {
+  test("if no design qualifies, none is selected, and the folder can be opened and resumed", async () => {
     const { text, code } = await sweep(SITE, `${SET}=2,4 --select`);
     expect(text).toContain("No design is selected");
     expect(code).toBe(99);
@@ -64,7 +63,7 @@ services: {app: {needs: 12 of vm, objective: 95%}}
     expect((await quorate(["resume", "out", "-q"], inFolder())).code).toBe(99);
   });
 
-  ciTest.each([
+  test.each([
     ["60%", 0],
     ["40%", 1],
   ])("with degraded: %s, half of the time degraded leads to design %i", async (budget, selected) => {
@@ -75,7 +74,7 @@ services: {app: {needs: 12 of vm, objective: 95%}}
     });
   });
 
-  ciTest("contingency lists the sets that degrade a service", async () => {
+  test("contingency lists the sets that degrade a service", async () => {
     writeScenario(inFolder("s.yaml"), SITE);
     const { stdout } = await quorate("contingency s.yaml --size 1 --json -q".split(" "), inFolder());
     const [{ degraded_with }] = JSON.parse(stdout).services;
@@ -102,7 +101,7 @@ services: {app: {needs: h, objective: ${objective}}}
   const SET =
     "--set clusters.c.hosts.h.failures.crash.mtbf+clusters.c.hosts.h.cost=1460h+1kEUR/y,1y+2kEUR/y,10y+3kEUR/y";
 
-  ciTest.each([
+  test.each([
     ["{availability: 99.9%, window: 30d}", "plain", 1],
     ["{availability: 99.9%, window: 30d, windows: 85%}", "plain", 1],
     ["{availability: 99.99%, years: 75%}", "plain", 2],
@@ -113,7 +112,7 @@ services: {app: {needs: h, objective: ${objective}}}
     expect(selection).toMatchObject({ goal: "cheapest", selected, decided: true });
   });
 
-  ciTest("the table, the terminal and the report give each SLO", async () => {
+  test("the table, the terminal and the report give each SLO", async () => {
     const text = scenario("[99.9%, {availability: 99.9%, window: 30d, windows: 96%}]");
     const options = `${SET} -n 400 --method plain --confidence 99.9%`;
     const { points } = await sweepJson(text, options);

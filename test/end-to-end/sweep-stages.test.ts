@@ -3,7 +3,6 @@ import { rmSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { loadScenario, sweep } from "../../dist/src/index.js";
 import { jsonIn, rowsIn } from "../regression/compat/storage/released.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { resultIn } from "./endurance/folders.ts";
 import { quorate } from "./quorate.ts";
@@ -39,12 +38,12 @@ test("only an undecided design gets a second stage, which the sensitivities do n
   expect(bytes("out", "sensitivity.arrow")).toEqual(bytes("fixed", "sensitivity.arrow"));
 });
 
-ciTest("a sweep of sampled designs has no second stage", async () => {
+test("a sweep of sampled designs has no second stage", async () => {
   await command(`sweep s.yaml --set ${MTTR}=9.99h..10.01h --latin 2 --method plain -o out`);
   expect(counts()).toEqual([200, 200]);
 });
 
-ciTest("the second stage follows the merge of shards, and gives the same files", async () => {
+test("the second stage follows the merge of shards, and gives the same files", async () => {
   await swept("", "whole");
   for (const shard of ["2/2", "1/2"]) await swept(`--shard ${shard}`);
   await command("resume out");
@@ -52,7 +51,7 @@ ciTest("the second stage follows the merge of shards, and gives the same files",
   expect(bytes("out", "replications.bin")).toEqual(bytes("whole", "replications.bin"));
 });
 
-ciTest("--precision is relative for each design, in the command, resume and the library", async () => {
+test("--precision is relative for each design, in the command, resume and the library", async () => {
   const { stdout } = await swept("--precision 2%");
   const range = [Math.min(...counts()), Math.max(...counts())].map((count) => count.toLocaleString("en-US"));
   expect(Math.min(...counts())).toBeGreaterThan(runIn("out").replications.per_point);
@@ -70,7 +69,7 @@ ciTest("--precision is relative for each design, in the command, resume and the 
   expect(points.map((row) => row.downtime_per_year_s)).toEqual(rows.map((row) => row.downtime_per_year_s));
 });
 
-ciTest.each([
+test.each([
   ["-n 300", [300, 800, 300]],
   ["--precision 50%", [200, 800, 200]],
 ])("resume %s takes no replications from a design that had a second stage", async (options, expected) => {
@@ -79,7 +78,7 @@ ciTest.each([
   expect(counts()).toEqual(expected);
 });
 
-ciTest("a precision beyond --max-replications gets a warning", async () => {
+test("a precision beyond --max-replications gets a warning", async () => {
   await swept("--precision 1% --max-replications 50");
   expect(counts()).toEqual([50, 50, 50]);
   expect(runIn("out").diagnostics).toMatchObject([{ code: "precision-not-reached", designs: [0, 1, 2] }]);
@@ -94,23 +93,20 @@ test.each([
   expect(await swept(options)).toMatchObject({ code: 2, stderr: expect.stringContaining("--precision") });
 });
 
-ciTest.each(["plain", "forced"])(
-  "resume simulates only the new replications of a %s sweep",
-  async (method) => {
-    const line = `sweep s.yaml --set ${MTTR.replace("mttr", "mtbf")}=9y,20y --method ${method}`;
-    await command(`${line} -n 120 -o whole`);
-    await command(`${line} -n 70 -o out`);
-    const first = runIn("out").timing.events;
-    await command("resume out -n 120");
-    expect(runIn("out").timing.events).toBe(runIn("whole").timing.events - first);
-    for (const name of ["sweep.arrow", "metrics.arrow", "causes.arrow", "replications.bin"])
-      expect(bytes("out", name), name).toEqual(bytes("whole", name));
-    await command("resume out");
-    expect(runIn("out").timing.events).toBe(0);
-  },
-);
+test.each(["plain", "forced"])("resume simulates only the new replications of a %s sweep", async (method) => {
+  const line = `sweep s.yaml --set ${MTTR.replace("mttr", "mtbf")}=9y,20y --method ${method}`;
+  await command(`${line} -n 120 -o whole`);
+  await command(`${line} -n 70 -o out`);
+  const first = runIn("out").timing.events;
+  await command("resume out -n 120");
+  expect(runIn("out").timing.events).toBe(runIn("whole").timing.events - first);
+  for (const name of ["sweep.arrow", "metrics.arrow", "causes.arrow", "replications.bin"])
+    expect(bytes("out", name), name).toEqual(bytes("whole", name));
+  await command("resume out");
+  expect(runIn("out").timing.events).toBe(0);
+});
 
-ciTest.each([
+test.each([
   ["deleted", (path) => rmSync(path)],
   ["damaged", (path) => writeFileSync(path, "damaged")],
 ])("resume simulates the replications again if their file is %s", async (_, harm) => {
@@ -121,7 +117,7 @@ ciTest.each([
   expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
 });
 
-ciTest("the duration that a sweep expects grows with its replications", async () => {
+test("the duration that a sweep expects grows with its replications", async () => {
   const expected = async (replications) => {
     const stop = new AbortController();
     const seen = [];

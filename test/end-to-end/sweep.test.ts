@@ -2,7 +2,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { type Table, tableFromIPC } from "apache-arrow";
 import { describe, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "../unit/storage/polars.ts";
 import { resultIn } from "./endurance/folders.ts";
@@ -59,7 +58,7 @@ function zScore(estimate: number, lower: number, upper: number, truth: number): 
 }
 
 describe("in a grid", () => {
-  ciTest("every design matches its closed form, and the table records its parameter values", async () => {
+  test("every design matches its closed form, and the table records its parameter values", async () => {
     const { code, stdout } = await sweep(
       "--set",
       `${FAILURE}.mttr=5h,20h,40h`,
@@ -102,65 +101,53 @@ describe("in a grid", () => {
     });
   });
 
-  ciTest(
-    "a parameter whose values are names has a single column, and the JSON equals the tables",
-    async () => {
-      const { stdout } = await sweep(
-        "--set",
-        `${FAILURE}.mttr=5h,20h`,
-        "--set",
-        "clusters.site.platform=plain,kind",
-        "-n",
-        "40",
-        "--json",
-      );
-      const { points, sensitivity, conclusion } = JSON.parse(stdout);
-      expect(conclusion).toMatchObject({ design: null, decided: false, confidence: null });
-      expect(points.map((row: Row) => row["clusters.site.platform"])).toEqual([
-        "plain",
-        "kind",
-        "plain",
-        "kind",
-      ]);
-      expect(points[0]["clusters.site.platform as written"]).toBeUndefined();
-      expect(rowsOf(arrow("sweep.arrow"))).toEqual(points);
-      expect(rowsOf(arrow("sensitivity.arrow"))).toEqual(sensitivity);
-    },
-  );
+  test("a parameter whose values are names has a single column, and the JSON equals the tables", async () => {
+    const { stdout } = await sweep(
+      "--set",
+      `${FAILURE}.mttr=5h,20h`,
+      "--set",
+      "clusters.site.platform=plain,kind",
+      "-n",
+      "40",
+      "--json",
+    );
+    const { points, sensitivity, conclusion } = JSON.parse(stdout);
+    expect(conclusion).toMatchObject({ design: null, decided: false, confidence: null });
+    expect(points.map((row: Row) => row["clusters.site.platform"])).toEqual([
+      "plain",
+      "kind",
+      "plain",
+      "kind",
+    ]);
+    expect(points[0]["clusters.site.platform as written"]).toBeUndefined();
+    expect(rowsOf(arrow("sweep.arrow"))).toEqual(points);
+    expect(rowsOf(arrow("sensitivity.arrow"))).toEqual(sensitivity);
+  });
 });
 
 describe("in a sensitivity analysis", () => {
-  ciTest(
-    "one-at-a-time differences match their closed form, with a narrower interval than an unpaired estimate",
-    async () => {
-      await sweep(
-        "--one-at-a-time",
-        "--set",
-        `${FAILURE}.mttr=10h,20h`,
-        "--set",
-        `${FAILURE}.mtbf=200h..800h`,
-      );
-      const changes = rowsOf(arrow("sensitivity.arrow"));
-      const base = unavailability(400, 20);
-      const truths: Record<string, number> = {
-        "10h": unavailability(400, 10) - base,
-        "200h": unavailability(200, 20) - base,
-        "800h": unavailability(800, 20) - base,
-      };
-      expect(changes.map(({ value }) => value)).toEqual(Object.keys(truths));
-      for (const { value, estimate, lower, upper } of changes)
-        expect(
-          zScore(Number(estimate), Number(lower), Number(upper), truths[String(value)] * YEAR),
-        ).toBeLessThan(4);
-      const [baseline] = rowsOf(arrow("sweep.arrow"));
-      const width = ({ lower, upper }: Row) => Number(upper) - Number(lower);
-      expect(width(changes[0])).toBeLessThan(
-        Number(baseline.downtime_per_year_s_upper) - Number(baseline.downtime_per_year_s_lower),
-      );
-    },
-  );
+  test("one-at-a-time differences match their closed form, with a narrower interval than an unpaired estimate", async () => {
+    await sweep("--one-at-a-time", "--set", `${FAILURE}.mttr=10h,20h`, "--set", `${FAILURE}.mtbf=200h..800h`);
+    const changes = rowsOf(arrow("sensitivity.arrow"));
+    const base = unavailability(400, 20);
+    const truths: Record<string, number> = {
+      "10h": unavailability(400, 10) - base,
+      "200h": unavailability(200, 20) - base,
+      "800h": unavailability(800, 20) - base,
+    };
+    expect(changes.map(({ value }) => value)).toEqual(Object.keys(truths));
+    for (const { value, estimate, lower, upper } of changes)
+      expect(
+        zScore(Number(estimate), Number(lower), Number(upper), truths[String(value)] * YEAR),
+      ).toBeLessThan(4);
+    const [baseline] = rowsOf(arrow("sweep.arrow"));
+    const width = ({ lower, upper }: Row) => Number(upper) - Number(lower);
+    expect(width(changes[0])).toBeLessThan(
+      Number(baseline.downtime_per_year_s_upper) - Number(baseline.downtime_per_year_s_lower),
+    );
+  });
 
-  ciTest("Sobol indices match those of the closed form within four standard errors", async () => {
+  test("Sobol indices match those of the closed form within four standard errors", async () => {
     await sweep(
       "--sobol",
       "12",
@@ -229,28 +216,25 @@ describe("a selection", () => {
     expect(rowsOf(arrow("sweep.arrow")).map(({ point }) => point)).toEqual([0, 1]);
   });
 
-  ciTest(
-    "exits with 99 if no design meets the objective, and picks the least downtime if there are no costs",
-    async () => {
-      const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
-      expect(none.stdout).toContain("No design meets the SLO of host.");
-      expect(none.code).toBe(99);
-      writeScenario(inFolder("small.yaml"), UNPRICED);
-      const least = await sweep("--select", "--set", `${FAILURE}.mttr=60h,20h,3600m`, "--json");
-      expect(JSON.parse(least.stdout).selection).toMatchObject({
-        goal: "least-downtime",
-        selected: 1,
-        decided: true,
-      });
-      expect(least.code).toBe(0);
-    },
-  );
+  test("exits with 99 if no design meets the objective, and picks the least downtime if there are no costs", async () => {
+    const none = await sweep("--select", "--set", `${FAILURE}.mttr=60h,80h`);
+    expect(none.stdout).toContain("No design meets the SLO of host.");
+    expect(none.code).toBe(99);
+    writeScenario(inFolder("small.yaml"), UNPRICED);
+    const least = await sweep("--select", "--set", `${FAILURE}.mttr=60h,20h,3600m`, "--json");
+    expect(JSON.parse(least.stdout).selection).toMatchObject({
+      goal: "least-downtime",
+      selected: 1,
+      decided: true,
+    });
+    expect(least.code).toBe(0);
+  });
 });
 
 describe("with too few replications", () => {
   const rare = UNPRICED.replace("95%", "99.99%");
 
-  ciTest("an effect without an interval gets no bar", async () => {
+  test("an effect without an interval gets no bar", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const { stdout } = await sweep("-n", "20", "--full", "--set", `${FAILURE}.mtbf=300000h,100000h`);
     expect(stdout).toMatch(/failure\.mtbf +100 % \(too few outages for a CI\)\n/);
@@ -258,7 +242,7 @@ describe("with too few replications", () => {
     expect(stdout).toMatch(/undecided.*\s+\(CI includes\s+the SLO\)/);
   });
 
-  ciTest("the selection is reported as undecided, in sentences and in JSON fields", async () => {
+  test("the selection is reported as undecided, in sentences and in JSON fields", async () => {
     writeScenario(inFolder("small.yaml"), rare);
     const designs = ["--select", "-n", "20", "--set", `${FAILURE}.mtbf=200000000h,100000000h`];
     const { version, seed, confidence, conclusion, points } = JSON.parse(
@@ -278,7 +262,7 @@ describe("with too few replications", () => {
   });
 });
 
-ciTest("the result files are byte-identical for any number of workers", async () => {
+test("the result files are byte-identical for any number of workers", async () => {
   const hashes = async (...args: string[]) => {
     await sweep("--set", `${FAILURE}.mttr=5h..40h`, "--set", `${HOST}.count=1,2`, "-n", "12", ...args);
     return resultIn(inFolder("out"));

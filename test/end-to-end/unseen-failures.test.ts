@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -44,7 +43,7 @@ test("run names the failure, its frequency and the remedy, and leaves the verdic
   expect(json("r/run.json").objectives[0].verdict).toBe("undecided");
 });
 
-ciTest("a resumed run, a batch and a run of metrics alone have the same warning", async () => {
+test("a resumed run, a batch and a run of metrics alone have the same warning", async () => {
   await command(`run s.yaml ${PLAIN} -n 30 -o whole`);
   await command(`run s.yaml ${PLAIN} -n 20 -o resumed`);
   await command("resume resumed -n 30");
@@ -56,7 +55,7 @@ ciTest("a resumed run, a batch and a run of metrics alone have the same warning"
     expect(unseenIn(folder), folder).toEqual(unseenIn("whole"));
 });
 
-ciTest("--precision continues until the failure is sampled", async () => {
+test("--precision continues until the failure is sampled", async () => {
   await command(`run s.yaml ${PLAIN} --precision 50% -o r`);
   expect(unseenIn("r")).toEqual([]);
   expect(json("r/run.json").replications.finished).toBeGreaterThan(100);
@@ -76,7 +75,7 @@ variants:
   slower: {clusters.prod.hosts.node.failures.crash.repair: 5s}
 `;
 
-ciTest("compare leaves an order undecided that an unseen failure could reverse", async () => {
+test("compare leaves an order undecided that an unseen failure could reverse", async () => {
   const verdict = (folder: string) =>
     rows(`${folder}/differences.arrow`).find(({ metric }) => metric === "downtime_per_year").verdict;
   await command(`compare s.yaml ${PLAIN} -n 30 -o alike`, NOISY);
@@ -88,13 +87,13 @@ ciTest("compare leaves an order undecided that an unseen failure could reverse",
   expect(verdict("safer")).toBe("undecided");
 });
 
-ciTest("a sweep judges each design at its own failure rate", async () => {
+test("a sweep judges each design at its own failure rate", async () => {
   await command(`sweep s.yaml ${PLAIN} -n 30 --set ${MTBF}=500y,50000y -o r`);
   expect(rows("r/sweep.arrow").map(({ verdict }) => verdict)).toEqual(["undecided", "met"]);
   expect(unseenIn("r")).toHaveLength(1);
 });
 
-ciTest.each([
+test.each([
   ["could miss its SLO", ROOM],
   ["could have more downtime than another", ROOM.replace(", objective: 99.999%", "")],
 ])("--select is undecided if the leading design %s", async (_, text) => {
@@ -105,7 +104,7 @@ ciTest.each([
   expect(json("safe/run.json").selection).toMatchObject({ decided: true, selected: 0 });
 });
 
-ciTest("a default run counts enough years to confirm a yearly SLO that is never breached", async () => {
+test("a default run counts enough years to confirm a yearly SLO that is never breached", async () => {
   const text = `
 clusters: {c: {platform: plain, hosts: {h: {count: 1, failures: {crash: {mtbf: 10y, repair: 1m}}}}}}
 services: {s: {needs: h, objective: {longest: 1h, years: 99%}}}`;

@@ -12,7 +12,6 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { ciTest } from "../support/cases.ts";
 import { execFileSync, spawnSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { PROGRAM, quorate, twoOfThree } from "./quorate.ts";
@@ -149,7 +148,7 @@ describe("a file on the command line", () => {
     }
   });
 
-  ciTest("can be a pipe, even a slow one, but not an endless pipe or one without a writer", () => {
+  test("can be a pipe, even a slow one, but not an endless pipe or one without a writer", () => {
     const lines = [
       "(sleep 1; cat site.yaml) | quorate validate /dev/stdin <(cat site.yaml) <(yes) pipe",
       "echo exit $?",
@@ -179,17 +178,14 @@ describe("an output file", () => {
     expect(readdirSync(inFolder()).sort()).toEqual(["private.csv", "received"]);
   });
 
-  ciTest(
-    "is left unchanged if the write fails for lack of space, and keeps its permissions when it is replaced",
-    async () => {
-      writeFileSync(inFolder("kind.yaml"), "mine", { mode: 0o600 });
-      const { status } = inShell(`trap "" XFSZ; ulimit -f 0; quorate ${INIT.join(" ")}`, inFolder());
-      expect([status, readFileSync(inFolder("kind.yaml"), "utf8")]).toEqual([2, "mine"]);
-      expect(readdirSync(inFolder())).toEqual(["kind.yaml"]);
-      await quorate(INIT, inFolder());
-      expect(statSync(inFolder("kind.yaml")).mode & 0o777).toBe(0o600);
-    },
-  );
+  test("is left unchanged if the write fails for lack of space, and keeps its permissions when it is replaced", async () => {
+    writeFileSync(inFolder("kind.yaml"), "mine", { mode: 0o600 });
+    const { status } = inShell(`trap "" XFSZ; ulimit -f 0; quorate ${INIT.join(" ")}`, inFolder());
+    expect([status, readFileSync(inFolder("kind.yaml"), "utf8")]).toEqual([2, "mine"]);
+    expect(readdirSync(inFolder())).toEqual(["kind.yaml"]);
+    await quorate(INIT, inFolder());
+    expect(statSync(inFolder("kind.yaml")).mode & 0o777).toBe(0o600);
+  });
 });
 
 describe("the terminal", () => {

@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { ProgressPrinter } from "../../src/cli/running/progress.ts";
 import { sanitizeForTerminal } from "../../src/report/terminal/trusted-codes.ts";
-import { ciTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { checkpointWritten, finished, quorate, start, writeScenario } from "./quorate.ts";
 
@@ -11,7 +10,7 @@ const inFolder = useTemporaryFolder();
 const run = (command) => quorate(`${command} -q --no-report`.split(" "), inFolder());
 const manifestOf = (folder) => JSON.parse(readFileSync(inFolder(folder, "run.json"), "utf8"));
 
-ciTest("a time limit interrupts a run, which then passes no gate", async () => {
+test("a time limit interrupts a run, which then passes no gate", async () => {
   writeScenario(inFolder("site.yaml"));
   const { code, stderr } = await finished(
     start(
@@ -24,14 +23,14 @@ ciTest("a time limit interrupts a run, which then passes no gate", async () => {
   expect(manifestOf("short").interrupted).toBe(false);
 });
 
-ciTest("the default run of a starter is too short for a second thread", async () => {
+test("the default run of a starter is too short for a second thread", async () => {
   expect((await quorate("init starter.yaml --platform kubevirt".split(" "), inFolder())).code).toBe(0);
   // The helper `run` forces every thread to start, so this command needs its own process.
   const { stdout } = await finished(start("run starter.yaml -q --workers 2 --json".split(" "), inFolder()));
   expect(JSON.parse(stdout).timing.workers).toBe(1);
 });
 
-ciTest.for([
+test.for([
   ["advise", "advice"],
   ["size --growth 20% --platform proxmox", "sizes"],
 ])("a killed %s resumes to the same table, with less work", async ([command, table]) => {
@@ -79,7 +78,7 @@ test("a terminal shows the provisional result, and a time left that survives a n
   expect(shown).toMatch(/30 s left.*\nProvisional result.*\na saving\r.\[2A$/);
 });
 
-ciTest("a default run does not refine milliseconds, unless an SLO needs them", async () => {
+test("a default run does not refine milliseconds, unless an SLO needs them", async () => {
   const needOf = async (objective) => {
     writeScenario(
       inFolder("site.yaml"),
@@ -93,7 +92,7 @@ services: {api: {needs: 4 of h, objective: ${objective}}}`,
   expect(await needOf("99.9999999%")).toBeGreaterThan(30);
 });
 
-ciTest.for([
+test.for([
   ["forced", "99.9%"],
   ["plain", "99.9%"],
   ["forced", "{availability: 99.9%, window: 30d}"],

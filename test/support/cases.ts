@@ -27,7 +27,7 @@ function taggedTest(tag: string) {
   });
 }
 
-/** Declares a test that is too slow for `npm test`. A later step of CI runs it. */
+/** Declares a slow or random test in a folder of `npm test`. A later step of CI runs it instead. */
 export const ciTest = taggedTest("ci");
 
 /** Declares a test that only the nightly workflow runs. CI must keep a check of the same kind. */

@@ -3,7 +3,7 @@ import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { ineffectiveFaultWarnings } from "../../../src/warnings/ineffective-faults.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
-import { nightlyTest } from "../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../support/cases.ts";
 import { Drill, HOUR } from "../../support/drill.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 
@@ -61,7 +61,7 @@ describe("a script that names a failure mode", () => {
   });
 });
 
-test("each scripted maintenance lasts for its own duration", () => {
+ciTest("each scripted maintenance lasts for its own duration", () => {
   const site =
     "horizon: 2d\nclusters: {c: {platform: plain, hosts: {h: {start: 0s}}}}\nservices: {s: {needs: h}}";
   const lengths = (...lines: string[]) => durations(simulate(scripted(site, ...lines), 1));
@@ -142,7 +142,7 @@ for (const effect of [
     },
   );
 
-test("only a target whose failure reaches disks can be destroyed", () => {
+ciTest("only a target whose failure reaches disks can be destroyed", () => {
   const withDisks = TARGETS.filter((target) => !/^(vm|voter|worker|pod|all)$/.test(target)).filter(
     (target) => {
       const resolved = parseScenario(

@@ -8,6 +8,7 @@
  *   disk self-healing, 2014).
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { crashing, failure, vms, withDefaults } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
 import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
@@ -213,7 +214,7 @@ describe("when a second host dies", () => {
 });
 
 describe("a VM's mean downtime after its host dies equals the sum of the timers' means", () => {
-  it("if the leader never fails", () => {
+  ciTest("if the leader never fails", () => {
     expectMeanOutage({ platform: "nutanix", repair: "10m", expected: 50 + 10 + 3.5 + 60 });
   });
 });

@@ -12,6 +12,7 @@
  *   to 30 s, and the next report follows after 10 s).
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { crashing, type Fragment, failure, vms } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
 import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
@@ -371,12 +372,12 @@ describe("placement", () => {
 });
 
 describe("an instance's mean downtime after its host dies equals the sum of the timers' means", () => {
-  it("with Masakari", () => {
+  ciTest("with Masakari", () => {
     const expected = (5 + 68) / 2 + (5 + 60) / 2 + 180 + (10 + 60) / 2 + 60;
     expectMeanOutage({ platform: "openstack", recovery: MASAKARI, repair: "10m", expected });
   });
 
-  it("with evacuation by an operator", () => {
+  ciTest("with evacuation by an operator", () => {
     const expected = 55 + 30 * 60 + 35 + 60;
     expectMeanOutage({
       platform: "openstack",
@@ -387,7 +388,7 @@ describe("an instance's mean downtime after its host dies equals the sum of the 
     });
   });
 
-  it("without evacuation", () => {
+  ciTest("without evacuation", () => {
     // An operator who arrives within 50 min is already waiting when the host returns, and checks it for 2
     // to 8 min.
     const expected = 2 * 3600 + 35 + 300 + 60;

@@ -9,6 +9,7 @@
  * - A new master gives unseen hosts another 60 s (NodeStatus.pm fence_delay), which adds 60 to 80 s.
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { crashing, failure, vms } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
 import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
@@ -239,7 +240,7 @@ describe("when a second host dies", () => {
 });
 
 describe("a guest's mean downtime after its host dies equals the sum of the timers' means", () => {
-  it("with the HA manager", () => {
+  ciTest("with the HA manager", () => {
     const expected = 120 + 10 + 3.5 + 60;
     expectMeanOutage({ platform: "proxmox", repair: "10m", expected });
   });

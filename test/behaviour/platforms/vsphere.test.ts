@@ -11,6 +11,7 @@
  *   7 min 40 s (March 2015).
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { crashing, type Fragment, failure, vms } from "../timelines/scenario-builders.ts";
 import { expectMeanOutage } from "./mean-outage.ts";
 import { expectTimeline, type PlatformSetup, runOn, T } from "./platform-timeline.ts";
@@ -332,7 +333,7 @@ describe("when a second host dies", () => {
 });
 
 describe("a VM's mean downtime after its host dies equals the sum of the timers' means", () => {
-  it("if the primary never fails", () => {
+  ciTest("if the primary never fails", () => {
     expectMeanOutage({ platform: "vsphere", repair: "10m", expected: 18 + 12.5 + 3.5 + 60 });
   });
 });

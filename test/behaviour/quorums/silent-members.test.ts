@@ -1,5 +1,6 @@
 /** Tests the share of requests that a paused, stalled or defragmenting quorum member fails. */
 import { describe, expect, test } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, type Simulated, simulate, totals, zScore } from "../../support/simulate.ts";
 import { type Fragment, modelOf } from "../timelines/scenario-builders.ts";
 import { TestTimeline } from "../timelines/test-timeline.ts";
@@ -97,7 +98,7 @@ test.each([
   expect(durations(run(vms(script), 50))).toEqual([]);
 });
 
-test("a stunned leader costs an election, and then its share until it resumes", () => {
+ciTest("a stunned leader costs an election, and then its share until it resumes", () => {
   const result = run(vms([hanging("db-1", "12s")]));
   const { duration_s, election_s, storage_s } = result.outages;
   const isBlocked = [...duration_s].map((seconds) => Number(seconds > 11.999));
@@ -107,7 +108,7 @@ test("a stunned leader costs an election, and then its share until it resumes", 
   expect([...storage_s].map((seconds) => Number(seconds > 0))).toEqual(isBlocked);
 });
 
-test.each([
+ciTest.each([
   ["stuns", [hanging("db-2", "10s"), hanging("db-3", "30s")], (10 + 30) / 5],
   ["hangs", [hanging("host-02", "11s"), hanging("host-03", "31s")], (10 + 30) / 5],
   ["a crash and a stun", [{ at: "5m", fail: "db-2", for: "20m" }, hanging("db-3", "30s")], 30 / 4],
@@ -154,7 +155,7 @@ describe("a defragmentation", () => {
     expect(Math.max(...durations(result))).toBeLessThanOrEqual(20 + 40);
   });
 
-  test("of each member in turn costs a third of their time", () => {
+  ciTest("of each member in turn costs a third of their time", () => {
     // gardener/etcd-backup-restore issue 1061 reports blocks of 21, 17 and 17 s, the leader last.
     const script = [
       defragmenting("db-3", "21s"),

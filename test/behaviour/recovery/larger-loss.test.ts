@@ -4,7 +4,8 @@
  * as a new election of the observer or retries that are minutes apart.
  */
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { MINUTE, site } from "./site.ts";
 
@@ -26,7 +27,7 @@ const loss = fc.record({
   seed: fc.integer({ min: 0, max: 1000 }),
 });
 
-test("a larger power loss of the same length never causes less downtime", () => {
+ciTest("a larger power loss of the same length never causes less downtime", () => {
   fc.assert(
     fc.property(loss, ({ platform, some, more, minutes, seed }) => {
       const downtime = (failed: readonly string[]) => {

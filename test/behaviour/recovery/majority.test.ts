@@ -3,6 +3,7 @@
  * Otherwise operators rebuild it from the survivors.
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE } from "./site.ts";
 
@@ -165,7 +166,7 @@ script: [{at: 10d, fail: room-1, for: 10d}]`,
   const CONTROLLERS =
     "controller: {count: 3, in: {room-1: 2, room-2: 1}}, host: {count: 5, in: {room-1: 3, room-2: 2}}";
 
-  it("vSphere HA needs no majority and restarts everything in the other room", () => {
+  ciTest("vSphere HA needs no majority and restarts everything in the other room", () => {
     expect(Math.max(...durations(runSiteLoss("vsphere")))).toBeLessThan(3 * MINUTE);
   });
 
@@ -195,7 +196,7 @@ script: [{at: 10d, fail: room-1, for: 10d}]`,
     },
   );
 
-  it("Nutanix leaves restarts to operators while most hosts are down", () => {
+  ciTest("Nutanix leaves restarts to operators while most hosts are down", () => {
     const outages = durations(runSiteLoss("nutanix"));
     expect(median(outages)).toBeGreaterThan(30 * MINUTE);
     expect(median(outages)).toBeLessThan(3 * HOUR);

@@ -1,5 +1,6 @@
 /** Tests how quickly responders arrive, and how they learn of an incident. */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, site } from "./site.ts";
 
@@ -73,7 +74,7 @@ describe("monitoring that fails in the same incident", () => {
     return sorted[100];
   };
 
-  it("delays the response until users report the outage", () => {
+  ciTest("delays the response until users report the outage", () => {
     // The hosts return after 10 min and start nothing. Responders arrive at the same moment, and evacuate or
     // start the instances.
     expect(median("room-1") / MINUTE).toBeGreaterThan(11);

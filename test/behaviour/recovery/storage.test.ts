@@ -4,6 +4,7 @@
  * monitors the guest.
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { site as anySite, HOUR, MINUTE, outage } from "./site.ts";
 
@@ -49,7 +50,7 @@ describe("guests resume by themselves", () => {
 });
 
 describe("guests whose disks timed out", () => {
-  it("wait for operators, who are usually present by the end of an 80 min outage", () => {
+  ciTest("wait for operators, who are usually present by the end of an 80 min outage", () => {
     const short = outage(site({ platform: "vsphere", script: arrayDown(5) }), 100);
     const long = outage(site({ platform: "vsphere", script: arrayDown(80) }), 100);
     expect(short.median).toBeGreaterThan(40 * MINUTE);

@@ -3,6 +3,7 @@
  * returns long after the first.
  */
 import { expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE, site } from "./site.ts";
 
@@ -19,7 +20,7 @@ function untilAllAreBack(platform: string, failures: string, replications: numbe
 
 const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 
-it("operators fix stuck guests one at a time, each taking the full repair time", () => {
+ciTest("operators fix stuck guests one at a time, each taking the full repair time", () => {
   const without = mean(untilAllAreBack("nutanix", "none", 10));
   const allStuck = mean(untilAllAreBack("nutanix", "{stuck: {chance: 100%, repair: 10m}}", 10));
   // All guests have got stuck by the time the first is fixed, so the repairs are back to back. Each guest
@@ -28,7 +29,7 @@ it("operators fix stuck guests one at a time, each taking the full repair time",
   expect(allStuck - without).toBeLessThan(20 * 10 * MINUTE + 2 * MINUTE);
 });
 
-it("the fraction of guests that get stuck matches the configured chance", () => {
+ciTest("the fraction of guests that get stuck matches the configured chance", () => {
   const replications = 100;
   const chance = 0.1;
   const without = mean(untilAllAreBack("nutanix", "none", 10));

@@ -26,7 +26,7 @@ script: [{at: 10h, fail: ${what}, for: 80m}]`;
   const delay = (scenario, service) => median(downtimes(scenario, 100, service)) - 4800;
   const OFF = "{damaged-files: none}";
 
-  test("the last of 100 guests needs 1 to 5 hours, unless the assumption is turned off", () => {
+  ciTest("the last of 100 guests needs 1 to 5 hours, unless the assumption is turned off", () => {
     expect(delay(site(), 0)).toBeGreaterThan(HOUR);
     expect(delay(site(), 0)).toBeLessThan(5 * HOUR);
     expect(delay(site(OFF), 0)).toBeLessThan(HOUR / 2);
@@ -50,7 +50,7 @@ script: [{at: 1h, fail: ${lost}, for: 5m}]
 clusters: {k8s: {platform: kubernetes, management: api, hosts: {node: 3}, instances: {web: 3}}}
 services: {pods: {needs: all of k8s/web}, api: {quorum: {etcd: node}, failures: ${failures}}}`;
 
-  test("keeps pods down for hours after one cold start in 20, and leaves the others unchanged", () => {
+  ciTest("keeps pods down for hours after one cold start in 20, and leaves the others unchanged", () => {
     const without = downtimes(cluster("k8s", "{no-start: none}"), 1000);
     const changed = downtimes(cluster("k8s"), 1000).filter((time, i) => time !== without[i]);
     expectBinomial(changed.length, 1000, 0.05);
@@ -83,7 +83,7 @@ services: {management-plane: {failures: {no-start: none}}}`,
   });
 });
 
-test.each([
+ciTest.each([
   ["switch", 0.01],
   ["array", 0.02],
 ])("the %s fails to start with the chance %d, except on plain", (kind, chance) => {

@@ -84,7 +84,7 @@ test("a single array stalls only for the VMs across the link", () => {
   expect(share(drill, "near")).toBe(0);
 });
 
-test("a link whose own failures slow it does not partition the sites", () => {
+ciTest("a link whose own failures slow it does not partition the sites", () => {
   const drill = metro([fail("link", HOUR, HOUR)], {
     link: "failures: {cut: {mtbf: 1y, repair: 1h, effect: {slow: {network: 2%}}}}",
   });

@@ -1,5 +1,6 @@
 /** Replica placement, rebuilds and the recovery of volumes that have lost all their replicas. */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, mean, simulate, totals, zScore } from "../../support/simulate.ts";
 import { eventsOf } from "./events.ts";
 
@@ -50,7 +51,7 @@ describe("a volume whose replicas were all unreachable", () => {
   const vsan = "platform: vsphere, storage: vsan, recovery: none";
   const options = { checked: true, policies: { store: { salvageChance: "25%", salvage: "30m" } } };
 
-  it("waits for responders with the probability of a salvage", () => {
+  ciTest("waits for responders with the probability of a salvage", () => {
     const downtimes = totals(
       simulate(site(vsan, CUT_OFF, undefined, "count: 1, diskTimeout: never"), 200, options),
       "downtime_s",

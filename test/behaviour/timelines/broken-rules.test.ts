@@ -1,5 +1,6 @@
 /** Tests how long placement rules are violated after failures, both in single timelines and on average. */
-import { describe, expect, it, test } from "vitest";
+import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { simulate } from "../../support/simulate.ts";
 import { expectMean } from "../../validation/closed-forms/expect-exact.ts";
 import { crashing, type Fragment, vms, vsphere, withDefaults } from "./scenario-builders.ts";
@@ -144,7 +145,7 @@ clusters:
   const { replication, duration_s } = result.violations;
   const horizon = years * 8760 * 3600;
 
-  test("for the fraction of time in which exactly one host is up", () => {
+  ciTest("for the fraction of time in which exactly one host is up", () => {
     const together = new Array<number>(20).fill(0);
     replication.forEach((index, row) => {
       together[index] += duration_s[row] / horizon;
@@ -152,7 +153,7 @@ clusters:
     expectMean(together, 2 * u * (1 - u));
   });
 
-  test("as often as the cluster enters the state with exactly one host up", () => {
+  ciTest("as often as the cluster enters the state with exactly one host up", () => {
     const times = new Array<number>(20).fill(0);
     for (const index of replication) times[index] += 3600 / horizon;
     expectMean(times, (2 * (1 - u) * (1 - u)) / up + (2 * u * u) / down);

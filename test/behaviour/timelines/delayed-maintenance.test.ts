@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { mergedEventLines } from "../../../src/report/narrative/event-text.ts";
 import { simulateReplayOverview } from "../../../src/runner/replay/replay.ts";
+import { ciTest } from "../../support/cases.ts";
 import { type Fragment, modelOf } from "./scenario-builders.ts";
 import { TestTimeline } from "./test-timeline.ts";
 
@@ -60,7 +61,7 @@ describe("a rollout", () => {
     expect(activity.rollout_waiting_s).toBe(2 * HOUR);
   });
 
-  it("takes the hosts of a stage by rank, and the entries of `to` in order", () => {
+  ciTest("takes the hosts of a stage by rank, and the entries of `to` in order", () => {
     const changes = { kernel: { to: ["farm/box-03", "farm"], every: "9d", first: "4h", takes: "10m" } };
     const scenario = { ...farm({ at: "1h", fail: "farm/box-04", for: "1m" }), changes };
     const orders = Array.from({ length: 40 }, (_, seed) =>

@@ -3,6 +3,7 @@
  * late.
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { zScore } from "../../support/simulate.ts";
 import { type Fragment, failure, vms, vsphere, withDefaults } from "./scenario-builders.ts";
 import { DAY, TestTimeline } from "./test-timeline.ts";
@@ -133,14 +134,17 @@ describe("the leader of a quorum on a slowed host", () => {
     expect(elections).toHaveLength(1);
   });
 
-  it("is replaced, for delays in between, with the probability that the first of two followers times out", () => {
-    // Each of two followers waits 1 to 2 s, minus the time s since the last heartbeat, which is uniform in
-    // 0..0.1 s. The probability that one times out within 1.5 s is the mean over s of 1 - (1 - (0.5 + s))^2.
-    const integral = (x: number) => ((1 - x) * (1 - x) * (1 - x)) / 3;
-    const expected = 1 - (integral(0.5) - integral(0.6)) / 0.1;
-    const replaced = electionsFor("1500ms", 100).map(({ length }) => length);
-    expect(Math.abs(zScore(replaced, expected))).toBeLessThan(3.5);
-  });
+  ciTest(
+    "is replaced, for delays in between, with the probability that the first of two followers times out",
+    () => {
+      // Each of two followers waits 1 to 2 s, minus the time s since the last heartbeat, which is uniform in
+      // 0..0.1 s. The probability that one times out within 1.5 s is the mean over s of 1 - (1 - (0.5 + s))^2.
+      const integral = (x: number) => ((1 - x) * (1 - x) * (1 - x)) / 3;
+      const expected = 1 - (integral(0.5) - integral(0.6)) / 0.1;
+      const replaced = electionsFor("1500ms", 100).map(({ length }) => length);
+      expect(Math.abs(zScore(replaced, expected))).toBeLessThan(3.5);
+    },
+  );
 });
 
 describe("the `slow` effect", () => {

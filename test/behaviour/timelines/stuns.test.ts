@@ -3,6 +3,7 @@
  * which a blocked fsync also blocks heartbeats, and the Raft paper's election timeouts between T and 2T.
  */
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { durations, type Simulated, simulate, totals, zScore } from "../../support/simulate.ts";
 import { type Fragment, modelOf } from "./scenario-builders.ts";
 import { TestTimeline } from "./test-timeline.ts";
@@ -67,7 +68,7 @@ describe("the probability that a pause L deposes the leader", () => {
   // Neither of two followers times out with probability (2 - (L + A) / T)^2, which is integrated over A.
   const exact = (pause: number) => 1 - ((2 - pause / 4) ** 3 - (2 - (pause + 0.8) / 4) ** 3) / (3 * 0.2);
 
-  it("matches the closed form between T and 2T, also for pauses that are not downtime", () => {
+  ciTest("matches the closed form between T and 2T, also for pauses that are not downtime", () => {
     for (const scale of [1, 0.1])
       for (const pause of [4.2, 5, 6.5]) {
         const timers = { "election-timeout": `${4 * scale}s`, "heartbeat-interval": `${0.8 * scale}s` };
@@ -140,13 +141,13 @@ describe("a follower whose disk stalls", () => {
     expect(distinct([...result.outages.storage_s])).toEqual([3]);
   });
 
-  it("blocks a third of the clients of a stacked etcd, until they fail over after 15 s", () => {
+  ciTest("blocks a third of the clients of a stacked etcd, until they fail over after 15 s", () => {
     const result = run(hosts([{ fail: "node-02", ...stall("2m") }], { stacked: true }), 200);
     expect(distinct(durations(result))).toEqual([15]);
     expect(Math.abs(zScore(totals(result, "outages"), 1 / 3))).toBeLessThan(4);
   });
 
-  it("can become the leader again", () => {
+  ciTest("can become the leader again", () => {
     // After node-01 is deposed, both others stall in turn. With probability 1/2, node-01 succeeds its
     // successor. Otherwise the successor's successor leads, and if that is node-03, node-01 has another
     // chance of 1/2.
@@ -164,7 +165,7 @@ describe("a follower whose disk stalls", () => {
   });
 });
 
-it.each(["node-01", "node-03"])("%s is the first leader in a third of the replications", (fail) => {
+ciTest.each(["node-01", "node-03"])("%s is the first leader in a third of the replications", (fail) => {
   const result = run(hosts([{ fail, ...stall("5s") }]), 200, "random");
   expect(Math.abs(zScore(elections(result), 1 / 3))).toBeLessThan(4);
 });

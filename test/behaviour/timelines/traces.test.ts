@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
+import { ciTest } from "../../support/cases.ts";
 import { rowsOf } from "../../support/simulate.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { range } from "../../unit/scenario/logs/prometheus.ts";
@@ -111,19 +112,22 @@ INC3,03/10/2026 00:00,,host-02
     expect(replay(series).outages).toEqual([[48, 24]]);
   });
 
-  it("with thousands of unknown names gives a three-line error, unless they are set to be skipped", () => {
-    const unknownRows = Array.from(
-      { length: 3000 },
-      (_, i) => `x,3/3/26,3/4/26,\u001b[2Jprinter-${i}${"!".repeat(500)}`,
-    );
-    const log = `${tickets}${unknownRows.join("\n")}`;
-    const message = errorOf(log, period);
-    expect(message).toMatch(
-      /3000 names in the log do not match a single host or domain: "\\u001b\[2Jprinter-0!+…", .* and 2997 more.*skipped\n/,
-    );
-    expect(message.split("\n")).toHaveLength(3);
-    expect(replay(log, { ...period, others: "skipped" }).outages).toHaveLength(2);
-  });
+  ciTest(
+    "with thousands of unknown names gives a three-line error, unless they are set to be skipped",
+    () => {
+      const unknownRows = Array.from(
+        { length: 3000 },
+        (_, i) => `x,3/3/26,3/4/26,\u001b[2Jprinter-${i}${"!".repeat(500)}`,
+      );
+      const log = `${tickets}${unknownRows.join("\n")}`;
+      const message = errorOf(log, period);
+      expect(message).toMatch(
+        /3000 names in the log do not match a single host or domain: "\\u001b\[2Jprinter-0!+…", .* and 2997 more.*skipped\n/,
+      );
+      expect(message.split("\n")).toHaveLength(3);
+      expect(replay(log, { ...period, others: "skipped" }).outages).toHaveLength(2);
+    },
+  );
 
   it.each([
     ["no log", "secret:x:0:0\nsecret,secret,secret\n", /outages.csv:1:1 no start time column was found/],

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { list } from "../../../bench/inputs/site.ts";
 import { whatif, whatifTable } from "../../../src/api/whatif.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { object, REQUIRED, requesting, selecting, volume } from "../../unit/import/manifests.ts";
 import { checksWith, expectAnswer, running } from "./support.ts";
@@ -222,7 +223,7 @@ describe("with the cluster's pods", () => {
     expectAnswer(answer, "unknown", "kv-2 has room for its new VMs or its new pods, but not for both.");
   });
 
-  test("each machine has one row", async () => {
+  ciTest("each machine has one row", async () => {
     const { rows } = await whatifTable(write(exported({ objects: portal })));
     expect(rows.map(({ name }) => name).sort()).toEqual(["kv-1", "kv-2", "kv-3"]);
   });

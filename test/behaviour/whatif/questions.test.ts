@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { CONTROL, list, node, siteNodes, siteSheets, siteVms } from "../../../bench/inputs/site.ts";
 import { workbook } from "../../../bench/inputs/workbook.ts";
 import { whatif, whatifTable } from "../../../src/api/whatif.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { deployment, NODES, object, requesting, service, withEnv } from "../../unit/import/manifests.ts";
 import { running, textsOf } from "./support.ts";
@@ -145,7 +146,7 @@ crm,poweredOn,2,8192,False,[san] c/c.vmx,prod,esx-3
     );
   });
 
-  test("stops etcd if it fails with a second host of the control plane", async () => {
+  ciTest("stops etcd if it fails with a second host of the control plane", async () => {
     const files = write({ "site.xlsx": workbook(siteSheets(siteVms([1, 3, 5]))), "nodes.json": siteNodes() });
     const stops = async (...fail) =>
       textsOf(await whatif(files, { fail }), "interrupted").some((text) => text.includes("etcd"));

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import { whatif } from "../../../src/api/whatif.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { budget, HOST, NODES, object, pod, REQUIRED, selecting, ZONE } from "../../unit/import/manifests.ts";
 import { useExports } from "../../validation/kubernetes/exports.ts";
@@ -110,7 +111,7 @@ describe("a roll", () => {
     expect([roll.steps.map(({ verdict }) => verdict), findings[0].step]).toEqual([["safe", "unsafe"], 2]);
   });
 
-  test("tests only some sizes of a long order, and says so", async () => {
+  ciTest("tests only some sizes of a long order, and says so", async () => {
     const nodes = Array.from({ length: 30 }, (_, i) => node(`n${i + 1}`));
     const { roll } = await ask(
       web(1),

@@ -1,14 +1,14 @@
 /**
  * Injects a fault at each file system call by which a command writes: the process dies, that call fails, or
  * that and all later calls fail. The folder must then hold the old result, the new result, or checkpoints to
- * resume from, but never a mix of results. `npm test` tries a seeded sample of the calls, and QUORATE_TENFOLD=1
+ * resume from, but never a mix of results. CI tries a seeded sample of the calls, and QUORATE_TENFOLD=1
  * tries all.
  */
 import { cpSync, existsSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { expect } from "vitest";
-import { cases, ciTest } from "../../support/cases.ts";
+import { expect, test } from "vitest";
+import { cases } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { uniforms } from "../../unit/statistics/random.ts";
@@ -86,7 +86,7 @@ async function expectSound(out: string, old: Files, fresh: Files, moment: string
   expect(resultFiles(resultIn(out)), `resumed, ${moment}`).toEqual(resultFiles(fresh));
 }
 
-ciTest.each(Object.keys(COMMANDS))(
+test.each(Object.keys(COMMANDS))(
   "%s leaves a consistent or resumable folder if it is killed or a write fails",
   async (name) => {
     writeScenario(inFolder("pair.yaml"), PAIR);

@@ -5,9 +5,9 @@
 
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { quoteForShell } from "../../../src/text/shell-word.ts";
-import { cases, ciTest } from "../../support/cases.ts";
+import { cases } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 import { type ChildProcess, spawn, until } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
@@ -44,33 +44,30 @@ const shell = (line: string, args: string[]) =>
   });
 const runFile = () => JSON.parse(readFileSync(inFolder("out", "run.json"), "utf8"));
 
-ciTest(
-  "a run that is killed with SIGKILL at random moments, even while resuming, ends with the uninterrupted result",
-  async () => {
-    const began = performance.now();
-    await finished(start(runOf(1500, "whole"), inFolder()));
-    const takes = performance.now() - began;
-    const uniform = uniforms("kill");
-    const wanted = cases(1) > 1 ? 100 : 2;
-    let [kills, runs] = [0, 0];
-    for (; kills < wanted; runs++) {
-      rmSync(inFolder("out"), { recursive: true, force: true });
-      for (let code: number | null = null; code === null; kills += Number(code === null)) {
-        const isBegun = ["unfinished/request.json", "run.json"].some((name) =>
-          existsSync(inFolder("out", name)),
-        );
-        const child = start(isBegun ? ["resume", "out", ...QUIETLY] : runOf(1500, "out"), inFolder());
-        const timer = setTimeout(() => kills < wanted && child.kill("SIGKILL"), uniform() * takes);
-        const ended = await finished(child);
-        clearTimeout(timer);
-        expect(ended.stderr).toBe("");
-        code = ended.code;
-      }
-      expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
+test("a run that is killed with SIGKILL at random moments, even while resuming, ends with the uninterrupted result", async () => {
+  const began = performance.now();
+  await finished(start(runOf(1500, "whole"), inFolder()));
+  const takes = performance.now() - began;
+  const uniform = uniforms("kill");
+  const wanted = cases(1) > 1 ? 100 : 2;
+  let [kills, runs] = [0, 0];
+  for (; kills < wanted; runs++) {
+    rmSync(inFolder("out"), { recursive: true, force: true });
+    for (let code: number | null = null; code === null; kills += Number(code === null)) {
+      const isBegun = ["unfinished/request.json", "run.json"].some((name) =>
+        existsSync(inFolder("out", name)),
+      );
+      const child = start(isBegun ? ["resume", "out", ...QUIETLY] : runOf(1500, "out"), inFolder());
+      const timer = setTimeout(() => kills < wanted && child.kill("SIGKILL"), uniform() * takes);
+      const ended = await finished(child);
+      clearTimeout(timer);
+      expect(ended.stderr).toBe("");
+      code = ended.code;
     }
-    reportMeasurement(`${kills} kills of ${runs} runs`);
-  },
-);
+    expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
+  }
+  reportMeasurement(`${kills} kills of ${runs} runs`);
+});
 
 /** Returns a function that sends `signal` to a whole pipeline, as a terminal does. */
 const signalPipeline = (signal: NodeJS.Signals) => (child: ChildProcess) =>
@@ -95,34 +92,31 @@ async function expectKept(line: string, stop: (child: ChildProcess) => unknown, 
   expect(resultIn(inFolder("out"))).toEqual(resultIn(inFolder("whole")));
 }
 
-ciTest(
-  "Ctrl-C keeps the finished work, even if the pipe's reader exits first and the signal is repeated as npm does",
-  () =>
-    expectKept(
-      '"$@" 2>&1 | tee log',
-      async (child) => {
-        signalPipeline("SIGINT")(child);
-        await sleep(20);
-        signalPipeline("SIGINT")(child);
-      },
-      130,
-    ),
-);
+test("Ctrl-C keeps the finished work, even if the pipe's reader exits first and the signal is repeated as npm does", () =>
+  expectKept(
+    '"$@" 2>&1 | tee log',
+    async (child) => {
+      signalPipeline("SIGINT")(child);
+      await sleep(20);
+      signalPipeline("SIGINT")(child);
+    },
+    130,
+  ));
 
-ciTest.each([
+test.each([
   ["SIGHUP", 129],
   ["SIGTERM", 143],
 ] as const)("%s keeps the finished work, and the run can be resumed", (signal, code) =>
   expectKept('"$@" 2>&1 | cat', signalPipeline(signal), code),
 );
 
-ciTest("a pipe whose reader has exited changes neither the result nor the exit code", async () => {
+test("a pipe whose reader has exited changes neither the result nor the exit code", async () => {
   const args = runOf(200, "out", "99.99%").filter((word) => word !== "--no-report");
   expect((await finished(shell(`"$@" 2>&1 | true; exit \${PIPESTATUS[0]}`, args))).code).toBe(99);
   expect(existsSync(inFolder("out", "report.html"))).toBe(true);
 });
 
-ciTest.runIf(process.platform === "linux" && hasProgram("script"))(
+test.runIf(process.platform === "linux" && hasProgram("script"))(
   "closing the terminal does not change the exit code",
   async () => {
     const words = [
@@ -144,7 +138,7 @@ ciTest.runIf(process.platform === "linux" && hasProgram("script"))(
 
 const hasFullDevice = hasTool("/dev/full", existsSync("/dev/full"), "Linux has this device.");
 
-ciTest.runIf(hasFullDevice)(
+test.runIf(hasFullDevice)(
   "a run that cannot write to standard output exits with 2 but keeps its result",
   async () => {
     const { code, stderr } = await finished(shell('"$@" > /dev/full', runOf(200, "out")));

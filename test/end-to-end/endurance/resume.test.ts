@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { writeReport } from "../../../src/report/write.ts";
 import { readCheckpointBlocks, writeCheckpoint } from "../../../src/storage/folder/checkpoint-file.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
-import { ciTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { quorate, twoOfThree, writeScenario } from "../quorate.ts";
 import { COMMANDS, resultIn, SITE } from "./folders.ts";
@@ -56,14 +55,13 @@ async function expectShardsToEqualOneRun([command, ...options]: string[], method
 describe.each(Object.entries(COMMANDS))(
   "shards of %s, with one missing and one repeated, that are joined and extended",
   (_, words) => {
-    ciTest("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
-    ciTest("equal a run on one machine under importance sampling", () =>
-      expectShardsToEqualOneRun(words, "forced"),
-    );
+    test("equal a run on one machine", () => expectShardsToEqualOneRun(words, "plain"));
+    test("equal a run on one machine under importance sampling", () =>
+      expectShardsToEqualOneRun(words, "forced"));
   },
 );
 
-ciTest("resume does not simulate replications again that a shard or a finished run already has", async () => {
+test("resume does not simulate replications again that a shard or a finished run already has", async () => {
   await plain("run", "-n", "10", "-o", "out", "--shard", "1/2");
   // Mark replication 0 with an impossible event count, which simulating it again would overwrite.
   for (const path of checkpointsIn("out")) {
@@ -81,64 +79,55 @@ ciTest("resume does not simulate replications again that a shard or a finished r
   }
 });
 
-ciTest(
-  "resume gives the same result as a new run even if two failing components share a name, which the tables cannot distinguish",
-  async () => {
-    const fails = "{failures: {outage: {mtbf: 100d, repair: 1h}}}";
-    writeScenario(
-      inFolder("twins.yaml"),
-      `domains: {rack: ${fails}}\nclusters: {c: {platform: plain, hosts: {h: {in: rack}}}}\nservices: {rack: {needs: h, ${fails.slice(1).replace("outage", "bug")}}`,
-    );
-    for (const [n, out] of [
-      ["5", "grown"],
-      ["9", "whole"],
-    ])
-      await runCommand("run", "twins.yaml", "--method", "plain", "-n", n, "-o", out);
-    expect((await runCommand("resume", "grown", "-n", "9")).code).toBe(0);
-    expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
-  },
-);
+test("resume gives the same result as a new run even if two failing components share a name, which the tables cannot distinguish", async () => {
+  const fails = "{failures: {outage: {mtbf: 100d, repair: 1h}}}";
+  writeScenario(
+    inFolder("twins.yaml"),
+    `domains: {rack: ${fails}}\nclusters: {c: {platform: plain, hosts: {h: {in: rack}}}}\nservices: {rack: {needs: h, ${fails.slice(1).replace("outage", "bug")}}`,
+  );
+  for (const [n, out] of [
+    ["5", "grown"],
+    ["9", "whole"],
+  ])
+    await runCommand("run", "twins.yaml", "--method", "plain", "-n", n, "-o", out);
+  expect((await runCommand("resume", "grown", "-n", "9")).code).toBe(0);
+  expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+});
 
-ciTest(
-  "resume --precision stops where a new run would, but never with fewer replications than it already has",
-  async () => {
-    await plain("run", "--precision", "60%", "-o", "whole");
-    await plain("run", "-n", "20", "-o", "grown");
-    await runCommand("resume", "grown", "--precision", "60%", "--no-report");
-    expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
-    const replications = async (...more: string[]) =>
-      JSON.parse((await runCommand("resume", "grown", "--json", "--no-report", ...more)).stdout).replications
-        .finished;
-    const more = JSON.parse(readFileSync(inFolder("whole", "run.json"), "utf8")).replications.finished + 5;
-    expect(await replications("-n", `${more}`)).toBe(more);
-    expect(await replications("--precision", "90%")).toBe(more);
-  },
-);
+test("resume --precision stops where a new run would, but never with fewer replications than it already has", async () => {
+  await plain("run", "--precision", "60%", "-o", "whole");
+  await plain("run", "-n", "20", "-o", "grown");
+  await runCommand("resume", "grown", "--precision", "60%", "--no-report");
+  expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+  const replications = async (...more: string[]) =>
+    JSON.parse((await runCommand("resume", "grown", "--json", "--no-report", ...more)).stdout).replications
+      .finished;
+  const more = JSON.parse(readFileSync(inFolder("whole", "run.json"), "utf8")).replications.finished + 5;
+  expect(await replications("-n", `${more}`)).toBe(more);
+  expect(await replications("--precision", "90%")).toBe(more);
+});
 
-ciTest(
-  "resume keeps the run's branches, uncertain parameters, variant, horizon and extra tables",
-  async () => {
-    writeScenario(inFolder("site.yaml"), SITE.replace("mtbf: 2y", "mtbf: {unknown: 1y..3y}"));
-    const args = [
-      "run",
-      "site.yaml",
-      "--variant",
-      "five",
-      "--horizon",
-      "30d",
-      "--tables",
-      "migrations",
-      "--seed",
-      "7",
-    ];
-    await runCommand(...args, "--confidence", "90%", "-n", "12", "-o", "whole");
-    await runCommand(...args, "--confidence", "90%", "-n", "5", "-o", "grown");
-    await runCommand("resume", "grown", "-n", "12");
-    expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
-  },
-);
+test("resume keeps the run's branches, uncertain parameters, variant, horizon and extra tables", async () => {
+  writeScenario(inFolder("site.yaml"), SITE.replace("mtbf: 2y", "mtbf: {unknown: 1y..3y}"));
+  const args = [
+    "run",
+    "site.yaml",
+    "--variant",
+    "five",
+    "--horizon",
+    "30d",
+    "--tables",
+    "migrations",
+    "--seed",
+    "7",
+  ];
+  await runCommand(...args, "--confidence", "90%", "-n", "12", "-o", "whole");
+  await runCommand(...args, "--confidence", "90%", "-n", "5", "-o", "grown");
+  await runCommand("resume", "grown", "-n", "12");
+  expect(resultIn(inFolder("grown"))).toEqual(resultIn(inFolder("whole")));
+});
 
-ciTest("a report is not written if the result is replaced while it is being read", async () => {
+test("a report is not written if the result is replaced while it is being read", async () => {
   await plain("run", "-n", "4", "-o", "out");
   const page = writeReport(inFolder("out"));
   // Only run.json changes, so the tables can still be read.
@@ -214,26 +203,20 @@ describe("a damaged file is rejected by name", () => {
     await expectDamaged(["resume", "out"], "request.json");
   });
 
-  ciTest(
-    "if a table or variant comes from another run, or the replication count does not match the tables",
-    async () => {
-      await plain("compare", "-n", "4", "-o", "out");
-      await plain("compare", "-n", "5", "-o", "other");
-      cpSync(inFolder("other", "five"), inFolder("out", "five"), { recursive: true });
-      await expectDamaged(["report", "out"], "five/SHA256SUMS");
-      cpSync(
-        inFolder("other", "small", "replications.arrow"),
-        inFolder("out", "small", "replications.arrow"),
-      );
-      await expectDamaged(["report", "out/small"], "replications.arrow");
-      writeManifestAndChecksums(
-        inFolder("out", "small"),
-        JSON.parse(readFileSync(inFolder("out", "small", "run.json"), "utf8")),
-      );
-      await expectDamaged(["report", "out/small"], "replications.arrow");
-      await expectDamaged(["export", "out/small", "-f", "csv"], "replications.arrow");
-    },
-  );
+  test("if a table or variant comes from another run, or the replication count does not match the tables", async () => {
+    await plain("compare", "-n", "4", "-o", "out");
+    await plain("compare", "-n", "5", "-o", "other");
+    cpSync(inFolder("other", "five"), inFolder("out", "five"), { recursive: true });
+    await expectDamaged(["report", "out"], "five/SHA256SUMS");
+    cpSync(inFolder("other", "small", "replications.arrow"), inFolder("out", "small", "replications.arrow"));
+    await expectDamaged(["report", "out/small"], "replications.arrow");
+    writeManifestAndChecksums(
+      inFolder("out", "small"),
+      JSON.parse(readFileSync(inFolder("out", "small", "run.json"), "utf8")),
+    );
+    await expectDamaged(["report", "out/small"], "replications.arrow");
+    await expectDamaged(["export", "out/small", "-f", "csv"], "replications.arrow");
+  });
 
   test("if it is a symbolic link, and nothing is written through a link", async () => {
     await plain("run", "-n", "4", "-o", "out");

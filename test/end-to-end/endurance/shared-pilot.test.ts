@@ -1,9 +1,8 @@
 /** Tests that shards and resumed runs share one pilot run through the results folder. */
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { wrapRequestWithChecksum } from "../../../src/runner/checkpoints/request.ts";
 import { writeManifestAndChecksums } from "../../../src/storage/folder/checksums.ts";
-import { ciTest } from "../../support/cases.ts";
 import { until } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { finished, quorate, start, writeScenario } from "../quorate.ts";
@@ -42,7 +41,7 @@ function methodIn(folder: string, [command]: string[]): string | undefined {
   return read(folder, command === "compare" ? "five" : "", "run.json").failures;
 }
 
-ciTest.each(Object.entries(COMMANDS))(
+test.each(Object.entries(COMMANDS))(
   "shards of %s use the pilot that the first one saved, and so do merging and extending",
   async (_, words) => {
     await quorate(commandLine(words, "out", "--shard", "1/3"), inFolder());
@@ -60,7 +59,7 @@ ciTest.each(Object.entries(COMMANDS))(
   },
 );
 
-ciTest("shards that start together equal one run, even if one is killed during the pilot", async () => {
+test("shards that start together equal one run, even if one is killed during the pilot", async () => {
   await quorate(commandLine(COMMANDS.run, "whole"), inFolder());
   const shard = (part: string) => start(commandLine(COMMANDS.run, "out", "--shard", part), inFolder());
   const victim = shard("1/3");
@@ -79,7 +78,7 @@ ciTest("shards that start together equal one run, even if one is killed during t
   expect(methodIn("out", COMMANDS.run)).toBe("forced");
 });
 
-ciTest("Ctrl-C stops a shard that waits for the pilot of another host", async () => {
+test("Ctrl-C stops a shard that waits for the pilot of another host", async () => {
   await quorate(commandLine(COMMANDS.run, "out", "--shard", "1/2"), inFolder());
   const [path] = unfinished(".pilot");
   rmSync(path);
@@ -93,7 +92,7 @@ ciTest("Ctrl-C stops a shard that waits for the pilot of another host", async ()
   expect([unfinished(".claim"), unfinished(".pilot"), unfinished(".lock")]).toEqual([[claim], [], []]);
 });
 
-ciTest("a folder without a saved pilot, as earlier releases wrote it, resumes and extends", async () => {
+test("a folder without a saved pilot, as earlier releases wrote it, resumes and extends", async () => {
   await quorate(commandLine(COMMANDS.run, "whole", "-n", "8"), inFolder());
   await quorate(commandLine(COMMANDS.run, "out", "--shard", "1/2"), inFolder());
   rmSync(unfinished(".pilot")[0]);

@@ -4,13 +4,12 @@
  */
 import { expect, test } from "vitest";
 import { violationOf } from "../../../fuzz/violations.ts";
-import { ciTest } from "../../support/cases.ts";
 import { runFuzzCases } from "../../support/fuzz-cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
 
-ciTest("mutated files are either accepted or cleanly rejected", async () => {
+test("mutated files are either accepted or cleanly rejected", async () => {
   const { finds, accepted } = await runFuzzCases(0, 100, inFolder());
   expect(finds).toEqual([]);
   // If too few inputs were accepted, the fuzzer would test only the parser.

@@ -9,6 +9,7 @@ import { explainView } from "../../../src/report/views/explain.ts";
 import { parseScenario } from "../../../src/scenario/index.ts";
 import { DOMAIN_KINDS } from "../../../src/scenario/schema/kinds.ts";
 import { QUORUM_DEFAULTS_BY_KIND } from "../../../src/scenario/schema/quorums.ts";
+import { ciTest } from "../../support/cases.ts";
 
 /** The keys that hold a failure rate, a chance of failure, or a time to notice, respond to or repair one. */
 const RANGED =
@@ -41,7 +42,7 @@ test("the field data, platforms, kinds of domain and quorums give every rate and
   ).toEqual([]);
 });
 
-test("so does every other export of the catalog", async () => {
+ciTest("so does every other export of the catalog", async () => {
   const files = readdirSync("src/catalog", { recursive: true, encoding: "utf8" }).filter((file) =>
     file.endsWith(".ts"),
   );

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { list, node } from "../../../bench/inputs/site.ts";
 import { partsOf, workbook, zip } from "../../../bench/inputs/workbook.ts";
+import { ciTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
 
 const { imported, refusal, inFolder, write } = useImport();
@@ -72,7 +73,7 @@ describe("the workbook reader", () => {
   });
 });
 
-test("a zip bomb is rejected, whether or not it declares its true size", async () => {
+ciTest("a zip bomb is rejected, whether or not it declares its true size", async () => {
   const parts = partsOf({ vInfo: HEADER + vm() + " ".repeat(20e6) });
   expect(await refusal({ "a.xlsx": zip(parts) })).toBe(
     "a.xlsx: cannot read the workbook: it expands to 20 MB, and the limit is 300 MB or 100 times the compressed size; export it as CSV files",

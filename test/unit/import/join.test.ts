@@ -19,7 +19,7 @@ import { initialScenarioText } from "../../../src/import/write/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { singlePointWarnings } from "../../../src/warnings/single-points/single-point-warnings.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
-import { cases, nightlyTest } from "../../support/cases.ts";
+import { cases, ciTest, nightlyTest } from "../../support/cases.ts";
 import { domainsOfHost, type Files, totalsOf, useImport } from "./imported.ts";
 
 const { imported, textOf, refusal } = useImport();
@@ -28,27 +28,30 @@ const SITE = { ...WORKBOOK, "nodes.json": siteNodes() };
 const ZONE = "topology.kubernetes.io/zone";
 
 describe("Kubernetes nodes", () => {
-  test("are matched to VMs by providerID, and become groups, a quorum and two services that are marked as assumed", async () => {
-    const { model, at, text, checks } = await imported(SITE);
-    expect(totalsOf(model)).toMatchObject({
-      hosts: 8,
-      vms: 72,
-      vcpus: 272,
-      apart: ["3 should", "2 should"],
-    });
-    expect(at("clusters.prod.instances")).toMatchObject({
-      "control-plane": { count: 3, spread: "host", in: { esx01: 1, esx03: 1, esx05: 1 } },
-      "worker-8x32": { count: 12 },
-    });
-    expect(at("services")).toEqual({
-      "kubernetes-api": { quorum: { etcd: "prod/control-plane" } },
-      "kubernetes-workers": { needs: "80% of prod/worker-8x32" },
-    });
-    expect(text.match(/^ {2}kubernetes-.*# assumed$/gm)).toHaveLength(2);
-    expect(checks).toEqual([]);
-  });
+  ciTest(
+    "are matched to VMs by providerID, and become groups, a quorum and two services that are marked as assumed",
+    async () => {
+      const { model, at, text, checks } = await imported(SITE);
+      expect(totalsOf(model)).toMatchObject({
+        hosts: 8,
+        vms: 72,
+        vcpus: 272,
+        apart: ["3 should", "2 should"],
+      });
+      expect(at("clusters.prod.instances")).toMatchObject({
+        "control-plane": { count: 3, spread: "host", in: { esx01: 1, esx03: 1, esx05: 1 } },
+        "worker-8x32": { count: 12 },
+      });
+      expect(at("services")).toEqual({
+        "kubernetes-api": { quorum: { etcd: "prod/control-plane" } },
+        "kubernetes-workers": { needs: "80% of prod/worker-8x32" },
+      });
+      expect(text.match(/^ {2}kubernetes-.*# assumed$/gm)).toHaveLength(2);
+      expect(checks).toEqual([]);
+    },
+  );
 
-  test("are also matched by an uppercase or byte-swapped UUID, or by the guest's systemUUID", async () => {
+  ciTest("are also matched by an uppercase or byte-swapped UUID, or by the guest's systemUUID", async () => {
     const { items } = siteNodes();
     const odd = [
       node("node-1", CONTROL, "vsphere://00001142-B2A1-D4C3-E5F6-0123456789AB"),
@@ -117,17 +120,20 @@ describe("Kubernetes nodes", () => {
     });
   });
 
-  test("pass their zone on to other hosts in the rack, but give no zone to a host whose nodes disagree", async () => {
-    const zoned = siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })).items;
-    const racks = await imported({
-      ...WORKBOOK,
-      "n.json": list(zoned.slice(0, 3)),
-      "p.csv": csv(sitePlaces()),
-    });
-    expect(domainsOfHost(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
-    const mixed = await imported({ ...WORKBOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
-    expect(mixed.model.domains).toEqual([]);
-  });
+  ciTest(
+    "pass their zone on to other hosts in the rack, but give no zone to a host whose nodes disagree",
+    async () => {
+      const zoned = siteNodes(({ host }) => ({ [ZONE]: `z${Math.ceil(host / 2)}` })).items;
+      const racks = await imported({
+        ...WORKBOOK,
+        "n.json": list(zoned.slice(0, 3)),
+        "p.csv": csv(sitePlaces()),
+      });
+      expect(domainsOfHost(racks.model, "esx04")).toEqual(["a02", "hall", "z2"]);
+      const mixed = await imported({ ...WORKBOOK, "n.json": siteNodes(({ name }) => ({ [ZONE]: name })) });
+      expect(mixed.model.domains).toEqual([]);
+    },
+  );
 
   test("become a bare-metal cluster if imported alone, with a warning that they may be VMs", async () => {
     const { model, checks } = await imported({
@@ -144,7 +150,7 @@ describe("Kubernetes nodes", () => {
 describe("location data", () => {
   const withPlaces = (rows: Rows) => ({ ...SITE, "places.csv": csv(rows) });
 
-  test("determines the single points of failure from where the quorum members run now", async () => {
+  ciTest("determines the single points of failure from where the quorum members run now", async () => {
     const racks = { "places.csv": csv(sitePlaces().map(([host, , rack]) => [host, rack])) };
     const singlePointsFor = async (memberHosts: number[]) => {
       const { model } = await imported({
@@ -324,7 +330,7 @@ test.each<[string, Files, string[]]>([
   },
 );
 
-test("an anonymous import contains no name from the files, and describes the same estate", async () => {
+ciTest("an anonymous import contains no name from the files, and describes the same estate", async () => {
   const places = sitePlaces()
     .slice(0, -1)
     .map((row, i) => [

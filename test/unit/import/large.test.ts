@@ -15,7 +15,7 @@ import {
 import { workbook } from "../../../bench/inputs/workbook.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { nightlyTest } from "../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../support/cases.ts";
 import { domainsOfHost, useImport } from "./imported.ts";
 import { exportOf, hostsOf, table, vmsOn } from "./vsphere-export.ts";
 
@@ -88,7 +88,7 @@ test("a group whose name would be too long gets a shorter one", async () => {
   expect(groups.filter(({ name }) => name.includes("𠀀"))).toHaveLength(2);
 });
 
-test("an estate over a limit is rejected with its size and the limit", async () => {
+ciTest("an estate over a limit is rejected with its size and the limit", async () => {
   const hosts = Array.from({ length: 1001 }, (_, i) => `esx${i},8,65536`);
   const files = {
     "RVTools_tabvInfo.csv": "VM,Powerstate,CPUs,Memory,Host\nvm,poweredOn,1,1024,esx1\n",

@@ -9,6 +9,7 @@ import { KUBECTL_EXPORT_COMMAND } from "../../../src/import/formats/workloads/ex
 import { hostNamesIn, servicesNamedBy } from "../../../src/import/formats/workloads/paths/addresses.ts";
 import { machinesOffBeforeColdStart } from "../../../src/model/cold-starts.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useImport } from "./imported.ts";
 import { deployment, labeled, NODES, object, requesting, selecting, service, withEnv } from "./manifests.ts";
 
@@ -239,7 +240,7 @@ test.each([
   ]);
 });
 
-test("a chain that is too long for a scenario is cut with a warning", async () => {
+ciTest("a chain that is too long for a scenario is cut with a warning", async () => {
   const chain = Array.from({ length: 120 }, (_, i) => served(`s${i}`, withEnv({ NEXT: `s${i + 1}` })));
   expect((await estateOf(chain.flat())).checks).toContain("The calls of 1 service (s29) are optional");
 });

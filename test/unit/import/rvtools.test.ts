@@ -6,7 +6,7 @@ import { describe, expect, test } from "vitest";
 import { hostName, type SiteVm, siteSheets, siteVms } from "../../../bench/inputs/site.ts";
 import { csv, type Rows, workbook } from "../../../bench/inputs/workbook.ts";
 import { mapValues } from "../../../src/scenario/paths.ts";
-import { nightlyTest } from "../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../support/cases.ts";
 import { totalsOf, useImport } from "./imported.ts";
 
 const { imported, textOf, refusal } = useImport();
@@ -23,7 +23,7 @@ const withHeadings = (to: (heading: string, sheet: string) => string) =>
 const asFiles = (text: (rows: Rows) => string | Buffer, sheets = SHEETS) =>
   Object.fromEntries(Object.values(sheets).map((rows, i) => [`export/${i}.csv`, text(rows)]));
 
-test("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS settings", async () => {
+ciTest("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS settings", async () => {
   const { model, at, leftOut, checks } = await imported(asWorkbook(SHEETS));
   // vCPUs: 3 x 4 + 12 x 8 + 2 x 16 + 10 x 4 + 30 x 2 + 4 + 14 x 2.
   // Memory in GiB: 48 + 384 + 256 + 160 + 232 + 21 + 56.
@@ -57,7 +57,7 @@ test("a workbook yields the site's hosts, cores, memory, VMs, rules, HA and DRS 
 });
 
 describe("the CPU demand", () => {
-  test("comes from the hosts' usage: 12 % of 192 cores is 9 % of 244 vCPUs", async () => {
+  ciTest("comes from the hosts' usage: 12 % of 192 cores is 9 % of 244 vCPUs", async () => {
     expect((await imported(asWorkbook(SHEETS))).at("clusters.prod.demand")).toBe("9%");
   });
 
@@ -177,7 +177,7 @@ describe("an irregular export still yields a scenario, with a note where needed,
     ]);
   });
 
-  test("if the vHost sheet lacks memory and clusters, or is missing", async () => {
+  ciTest("if the vHost sheet lacks memory and clusters, or is missing", async () => {
     const partial = await imported(
       asWorkbook({ vInfo: SHEETS.vInfo, vHost: without(SHEETS.vHost, "# Memory", "Cluster") }),
     );

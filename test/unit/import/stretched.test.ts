@@ -4,6 +4,7 @@ import { CONTROL, list, node } from "../../../bench/inputs/site.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
+import { ciTest } from "../../support/cases.ts";
 import { simulate, totals } from "../../support/simulate.ts";
 import { type Files, useImport } from "./imported.ts";
 import { CLAIM_TEMPLATE, object, statefulSet, ZONE } from "./manifests.ts";
@@ -59,7 +60,7 @@ describe("stretched vSAN", () => {
   const stretched = (names = HALVES, columns: ExportRow = {}): Files =>
     exportOf([...hostsOf("metro", names, columns), WITNESS]);
 
-  test("has two sites, a witness and three links, and survives the loss of any one", async () => {
+  ciTest("has two sites, a witness and three links, and survives the loss of any one", async () => {
     const { text, model, comments } = await imported(stretched());
     expect(model.domains.filter(({ level }) => level === "site").map(({ name }) => name)).toEqual([
       "east",
@@ -143,7 +144,7 @@ describe("stretched vSAN", () => {
     expect(linksOf(model)).toHaveLength(3);
   });
 
-  test("names the clusters whose links would exceed the limit of a scenario", async () => {
+  ciTest("names the clusters whose links would exceed the limit of a scenario", async () => {
     const hosts = [..."abcdefghijk"].flatMap((name) => hostsOf(name, HALVES, { Datacenter: `dc-${name}` }));
     const { model, checks } = await imported(exportOf(hosts));
     expect(linksOf(model)).toHaveLength(30);

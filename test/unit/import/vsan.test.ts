@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { simulate, totals } from "../../support/simulate.ts";
 import { domainsOfHost, type Files, useImport } from "./imported.ts";
 import { type ExportRow, exportOf, hostsOf, table, vmsOn } from "./vsphere-export.ts";
@@ -233,7 +233,7 @@ test("hosts that lack a level that other hosts have are counted and named", asyn
   ]);
 });
 
-test("any mixture of fault domains and locations yields a valid estate", async () => {
+ciTest("any mixture of fault domains and locations yields a valid estate", async () => {
   const pick = (...names: string[]) => fc.constantFrom("", ...names);
   const host = fc.tuple(
     fc.constantFrom("p", "q"),

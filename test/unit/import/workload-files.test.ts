@@ -6,6 +6,7 @@ import { changesBetweenImports } from "../../../src/import/changes.ts";
 import { importEstate } from "../../../src/import/import.ts";
 import type { Model } from "../../../src/model/model.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 import { type Files, useImport } from "./imported.ts";
 import {
   budget,
@@ -186,7 +187,7 @@ test("an anonymous import reveals no name or label", async () => {
   expect(text).not.toContain("acme");
 });
 
-test("a repeated import reports changed workloads and moved pods", async () => {
+ciTest("a repeated import reports changed workloads and moved pods", async () => {
   const snapshot = async (items: object[]) => {
     const resolved = parseScenario(await textOf({ ...nodes, "w.json": list(items) }), "estate.yaml");
     return { resolved, model: compile(resolved) };

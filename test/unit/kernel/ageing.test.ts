@@ -7,6 +7,7 @@ import {
   sampleRemainingLifetime,
 } from "../../../src/kernel/distributions.ts";
 import { RandomStreams } from "../../../src/kernel/streams.ts";
+import { ciTest } from "../../support/cases.ts";
 
 /** A bathtub curve with the hazard 2 until age 1, 0 until age 3, 0.5 until age 10, and 4 afterward. */
 const BATHTUB = piecewiseHazard([1, 3, 10], [2, 0, 0.5, 4]);
@@ -34,7 +35,7 @@ describe("sampleRemainingLifetime", () => {
     }
   });
 
-  test("gives an older component with a rising hazard no more remaining life for the same draw", () => {
+  ciTest("gives an older component with a rising hazard no more remaining life for the same draw", () => {
     const rising = piecewiseHazard([1, 2, 3], [0.1, 0.2, 0.4, 0.8]);
     const ages = [0, 0.5, 1, 1.7, 2.2, 3, 50];
     for (let i = 0; i < 200; i++) {

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
+import { ciTest } from "../../support/cases.ts";
 
 test("a snapshot holds all arrays and can be restored repeatedly", () => {
   const arrays = new StateArrays();
@@ -35,7 +36,7 @@ test("a snapshot from before an array was added is rejected", () => {
   expect(() => arrays.restore(snapshot)).toThrow("the snapshot has 1 arrays, the state has 2");
 });
 
-test("rolling back to a mark restores the exact state at that mark, also with nested marks", () => {
+ciTest("rolling back to a mark restores the exact state at that mark, also with nested marks", () => {
   const step = fc.tuple(fc.constantFrom("mark", "back", "write", "write", "push", "pop"), fc.nat(9));
   fc.assert(
     fc.property(fc.array(step, { minLength: 60, maxLength: 99 }), fc.constantFrom(1, 40), (steps, width) => {

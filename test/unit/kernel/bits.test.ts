@@ -1,8 +1,9 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { BitSet } from "../../../src/kernel/bit-set.ts";
+import { ciTest } from "../../support/cases.ts";
 
-test.each([1, 31, 32, 33, 96, 200])(
+ciTest.each([1, 31, 32, 33, 96, 200])(
   "a bit set over %i numbers behaves as a set that iterates in ascending order",
   (end) => {
     fc.assert(

@@ -19,6 +19,7 @@ import {
   weibullWithMean,
 } from "../../../src/kernel/distributions.ts";
 import { RandomStreams } from "../../../src/kernel/streams.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const SAMPLES = 100_000;
 
@@ -264,7 +265,7 @@ describe("distributions", () => {
     expect(shorter.every((x, i) => x < longer[i])).toBe(true);
   });
 
-  test("are plain data that survive a message to a worker", () => {
+  ciTest("are plain data that survive a message to a worker", () => {
     const d = mixture([1, 2], [empirical([1, 2]), piecewiseHazard([1], [1, 2])]);
     const copy = structuredClone(d);
     expect(copy).toEqual(d);

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 import { EventQueue } from "../../../src/kernel/event-queue.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const TIMERS = 12;
 
@@ -126,7 +127,7 @@ class Pair {
 }
 
 describe("EventQueue", () => {
-  test("behaves as a sorted list under any sequence of calls", () => {
+  ciTest("behaves as a sorted list under any sequence of calls", () => {
     fc.assert(
       fc.property(fc.array(action, { maxLength: 80 }), fc.boolean(), (actions, peek) => {
         const pair = new Pair();

@@ -6,6 +6,7 @@ import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 import { EventQueue } from "../../../src/kernel/event-queue.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const TIMERS = 60_000;
 
@@ -24,7 +25,7 @@ function sorted(reference: ReadonlyMap<number, readonly [time: number, order: nu
 }
 
 describe("a queue of sixty thousand events", () => {
-  test("pops them in sorted order despite ties, moves and cancellations", () => {
+  ciTest("pops them in sorted order despite ties, moves and cancellations", () => {
     const random = seedrandom.tychei("far events");
     const queue = new EventQueue(new StateArrays(), TIMERS);
     const reference = new Map<number, [number, number]>();

@@ -1,13 +1,14 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 import { NONE } from "../../../src/kernel/none.ts";
 import { SortedListSet } from "../../../src/kernel/short-lists.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const MEMBERS = 12;
 const OWNERS = 2;
 
-test("each owner's members stay in ascending order through any additions and removals", () => {
+ciTest("each owner's members stay in ascending order through any additions and removals", () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: MEMBERS - 1 }), { maxLength: 60 }), (touched) => {
       const lists = new SortedListSet(new StateArrays(), OWNERS, MEMBERS);

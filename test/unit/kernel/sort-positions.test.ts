@@ -1,8 +1,9 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { argsortInto } from "../../../src/kernel/sort-positions.ts";
+import { ciTest } from "../../support/cases.ts";
 
-test("positions are sorted by ascending value, with ties in their original order", () => {
+ciTest("positions are sorted by ascending value, with ties in their original order", () => {
   fc.assert(
     fc.property(
       fc.array(fc.constantFrom(0, 0.1, 0.11, 0.12, 1, 2, 9, Infinity), { maxLength: 40 }),

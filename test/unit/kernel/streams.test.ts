@@ -2,6 +2,7 @@ import seedrandom from "seedrandom";
 import { describe, expect, test } from "vitest";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 import { RandomStreams, randomStreamKey } from "../../../src/kernel/streams.ts";
+import { ciTest } from "../../support/cases.ts";
 
 function streamsOf(names: readonly string[], seed = "seed", replication = 0): RandomStreams {
   const streams = new RandomStreams(new StateArrays(), names);
@@ -117,24 +118,27 @@ describe("streams", () => {
     expect(() => streams.reseed("s", 0.5)).toThrow(RangeError);
   });
 
-  test("are uniform (chi-square, 100 cells, 1e6 draws of one stream and the first draws of 1e5 streams)", () => {
-    const single = streamsOf(["a"], "chi", 0);
-    const many = streamsOf(names, "chi", 0);
-    const samples = [
-      Float64Array.from({ length: 1_000_000 }, () => single.uniform(0)),
-      Float64Array.from(names, (_, stream) => many.uniform(stream)),
-    ];
-    for (const sample of samples) {
-      const cells = new Float64Array(100);
-      for (const u of sample) cells[Math.floor(u * 100)]++;
-      const expected = sample.length / 100;
-      const chiSquare = cells.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
-      // With 99 degrees of freedom, the statistic has the mean 99 and the variance 198.
-      expect(Math.abs(chiSquare - 99) / Math.sqrt(198)).toBeLessThan(4.5);
-    }
-  });
+  ciTest(
+    "are uniform (chi-square, 100 cells, 1e6 draws of one stream and the first draws of 1e5 streams)",
+    () => {
+      const single = streamsOf(["a"], "chi", 0);
+      const many = streamsOf(names, "chi", 0);
+      const samples = [
+        Float64Array.from({ length: 1_000_000 }, () => single.uniform(0)),
+        Float64Array.from(names, (_, stream) => many.uniform(stream)),
+      ];
+      for (const sample of samples) {
+        const cells = new Float64Array(100);
+        for (const u of sample) cells[Math.floor(u * 100)]++;
+        const expected = sample.length / 100;
+        const chiSquare = cells.reduce((sum, count) => sum + (count - expected) ** 2 / expected, 0);
+        // With 99 degrees of freedom, the statistic has the mean 99 and the variance 198.
+        expect(Math.abs(chiSquare - 99) / Math.sqrt(198)).toBeLessThan(4.5);
+      }
+    },
+  );
 
-  test("are uncorrelated serially and between neighboring names, replications and seeds", () => {
+  ciTest("are uncorrelated serially and between neighboring names, replications and seeds", () => {
     const single = streamsOf(["a"], "correlation", 0);
     let last = single.uniform(0);
     const serial = Array.from({ length: PAIRS }, () => {
@@ -168,7 +172,7 @@ describe("streams", () => {
     for (const [what, value] of Object.entries(z)) expect(Math.abs(value), what).toBeLessThan(4.5);
   });
 
-  test("do not collide in their first 64 bits over 1e6 pairs of name and replication", () => {
+  ciTest("do not collide in their first 64 bits over 1e6 pairs of name and replication", () => {
     const REPLICATIONS = 100;
     const usedNames = names.slice(0, 10_000);
     const streams = new RandomStreams(new StateArrays(), usedNames);
@@ -186,7 +190,7 @@ describe("streams", () => {
     expect(countRepeated(seen)).toBe(0);
   });
 
-  test("have different keys for names that differ in any way", () => {
+  ciTest("have different keys for names that differ in any way", () => {
     const similar = names
       .slice(0, 20_000)
       .flatMap((name) => [name, `${name} `, [...name].reverse().join("")]);

@@ -5,6 +5,7 @@ import type { LiveEstimate } from "../../../src/analysis/interactive/live-estima
 import { loadScenario, run } from "../../../src/index.ts";
 import { type PlaygroundDesign, PlaygroundSimulator } from "../../../src/playground/simulator.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const REPLICATION = { seed: "1", replication: 0 };
 
@@ -19,7 +20,7 @@ function design(name: string, more: Partial<PlaygroundDesign> = {}): PlaygroundD
   };
 }
 
-test("the progressive estimate ends exactly equal to that of a run", async () => {
+ciTest("the progressive estimate ends exactly equal to that of a run", async () => {
   const simulator = new PlaygroundSimulator(design("textbook-two-of-three"));
   const answers: LiveEstimate[] = [];
   await simulator.refineEstimate(

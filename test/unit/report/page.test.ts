@@ -12,6 +12,7 @@ import { differencesSection } from "../../../src/report/views/compare/difference
 import { commandBlocks, reproduceSection } from "../../../src/report/views/run/reproduce.ts";
 import { writeReport } from "../../../src/report/write.ts";
 import { formatAvailability, formatDurationInterval } from "../../../src/text/format/format.ts";
+import { ciTest } from "../../support/cases.ts";
 import { compareInto } from "./write-comparison.ts";
 import { runInto, TWO_OF_THREE } from "./write-run.ts";
 
@@ -239,7 +240,7 @@ describe("on the report page", () => {
     expect(second?.textContent).toMatch(/The other \d+ inputs are the same as in .*, and are listed there\./);
   });
 
-  test("variants of one file show its text once, and the others refer to the first", async () => {
+  ciTest("variants of one file show its text once, and the others refer to the first", async () => {
     const text = `${TWO_OF_THREE}variants:\n  four:\n    clusters.site.hosts.host.count: 4\n`;
     const both = join(folder, "variants");
     await runInto(join(both, "a"), text);

@@ -10,6 +10,7 @@ import {
   serviceSloVerdictCell,
 } from "../../../src/report/views/verdict.ts";
 import { readResult } from "../../../src/runner/stored/read-result.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { runInto } from "./write-run.ts";
 
@@ -89,7 +90,7 @@ test.each([
   expect(shortParameterName(path)).toBe(name);
 });
 
-test("a verdict's sentence says when assumed values could reverse it", async () => {
+ciTest("a verdict's sentence says when assumed values could reverse it", async () => {
   const sentenceFor = async (objective) =>
     missedOrUndecidedSloLines((await resultOf(site(objective))).services)[0].text;
   expect(await sentenceFor("99.995%")).toMatch(/misses.*could reverse/);

@@ -7,6 +7,7 @@ import {
   precisionWarnings,
   serviceNeedingMostReplications,
 } from "../../../src/runner/precision.ts";
+import { ciTest } from "../../support/cases.ts";
 import { HOUR, LocalRunner, STUB_MODEL, StubSimulator, YEAR } from "../../support/simulator.ts";
 import { exponential, uniforms } from "../statistics/random.ts";
 
@@ -68,7 +69,7 @@ describe("planRunSizeWithPilot", () => {
     expect(both?.replications).toBeGreaterThan(10 * (single?.replications ?? 0));
   });
 
-  test("does not depend on the batch size or the number of workers", async () => {
+  ciTest("does not depend on the batch size or the number of workers", async () => {
     const plans = await Promise.all(
       [1, 5, undefined].map((batchSize, i) =>
         planRunSizeWithPilot(new LocalRunner(simulatorFactory(2), i + 1), model(2), "s", goal, 0.95, {
@@ -110,49 +111,53 @@ describe("planRunSizeWithPilot", () => {
 });
 
 describe("the requested precision", () => {
-  test("is reached for both of two services in nine of ten runs, and the rarer service sets the run's size", async () => {
-    const runs = 50;
-    const reached = [0, 0];
-    const deciding = [0, 0];
-    const twoServices = model(2);
-    for (let run = 0; run < runs; run++) {
-      // Service 0 is down in every year and service 1 in one year of four, both for exponential durations.
-      const outages = (replication: number) => {
-        const uniform = uniforms(`reach ${run} ${replication}`);
-        const often = { service: 0, duration: exponential(uniform, 2) * HOUR, cause: 0 };
-        const rare = { service: 1, duration: exponential(uniform, 2) * HOUR, cause: 0 };
-        return uniform() < 0.25 ? [often, rare] : [often];
-      };
-      const runner = new LocalRunner(() => new StubSimulator(outages, 2), 1, noDelay);
-      const plan = await planRunSizeWithPilot(
-        runner,
-        twoServices,
-        "s",
-        { precision: 0.4, maximum: 20_000 },
-        0.95,
-      );
-      if (plan === undefined) throw new Error("not planned");
-      const record = new RunAccumulator(twoServices);
-      const simulator = new StubSimulator(outages, 2);
-      for (let replication = 0; replication < plan.replications; replication++) {
-        simulator.run("s", replication);
-      }
-      record.add(simulator.take());
-      const { services } = estimateRun(record, 0.95);
-      services.forEach((service, i) => {
-        if ((precisionReached(service) ?? Number.POSITIVE_INFINITY) <= plan.services[i].precision) {
-          reached[i]++;
+  ciTest(
+    "is reached for both of two services in nine of ten runs, and the rarer service sets the run's size",
+    async () => {
+      const runs = 50;
+      const reached = [0, 0];
+      const deciding = [0, 0];
+      const twoServices = model(2);
+      for (let run = 0; run < runs; run++) {
+        // Service 0 is down in every year and service 1 in one year of four, both for exponential durations.
+        const outages = (replication: number) => {
+          const uniform = uniforms(`reach ${run} ${replication}`);
+          const often = { service: 0, duration: exponential(uniform, 2) * HOUR, cause: 0 };
+          const rare = { service: 1, duration: exponential(uniform, 2) * HOUR, cause: 0 };
+          return uniform() < 0.25 ? [often, rare] : [often];
+        };
+        const runner = new LocalRunner(() => new StubSimulator(outages, 2), 1, noDelay);
+        const plan = await planRunSizeWithPilot(
+          runner,
+          twoServices,
+          "s",
+          { precision: 0.4, maximum: 20_000 },
+          0.95,
+        );
+        if (plan === undefined) throw new Error("not planned");
+        const record = new RunAccumulator(twoServices);
+        const simulator = new StubSimulator(outages, 2);
+        for (let replication = 0; replication < plan.replications; replication++) {
+          simulator.run("s", replication);
         }
-      });
-      deciding[serviceNeedingMostReplications(plan) === plan.services[1] ? 1 : 0]++;
-      expect(precisionWarnings(plan, services)).toHaveLength(
-        services.filter((service, i) => (precisionReached(service) ?? 0) > plan.services[i].precision).length,
-      );
-    }
-    expect(deciding).toEqual([0, runs]);
-    expect(reached[1] / runs).toBeGreaterThan(0.9 - 3 * Math.sqrt((0.9 * 0.1) / runs));
-    expect(reached[0]).toBe(runs);
-  });
+        record.add(simulator.take());
+        const { services } = estimateRun(record, 0.95);
+        services.forEach((service, i) => {
+          if ((precisionReached(service) ?? Number.POSITIVE_INFINITY) <= plan.services[i].precision) {
+            reached[i]++;
+          }
+        });
+        deciding[serviceNeedingMostReplications(plan) === plan.services[1] ? 1 : 0]++;
+        expect(precisionWarnings(plan, services)).toHaveLength(
+          services.filter((service, i) => (precisionReached(service) ?? 0) > plan.services[i].precision)
+            .length,
+        );
+      }
+      expect(deciding).toEqual([0, runs]);
+      expect(reached[1] / runs).toBeGreaterThan(0.9 - 3 * Math.sqrt((0.9 * 0.1) / runs));
+      expect(reached[0]).toBe(runs);
+    },
+  );
 });
 
 describe("precisionWarnings", () => {

@@ -5,6 +5,7 @@ import type { PlannedRun } from "../../../src/runner/active-run.ts";
 import { precisionReached } from "../../../src/runner/precision.ts";
 import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 import { runPlanned } from "./run-planned.ts";
 
@@ -37,15 +38,18 @@ function planned(outages: number, maximum: number): PlannedRun {
   };
 }
 
-test("a run that misses its precision is extended, and so are the runs that it is compared with", async () => {
-  const [easy, hard] = await runPlanned([planned(100, 5000), planned(2, 5000)]);
-  // For a Poisson number of exponential durations with mean count 2, the squared coefficient of variation is
-  // 2 / 2, so (1.96 / 0.1)^2 = 384 replications are needed.
-  expect(hard.accumulator.replications).toBeGreaterThan(384 / 1.5);
-  expect(hard.accumulator.replications).toBeLessThan(384 * 2);
-  expect(precisionReached(hard.result.services[0])).toBeLessThanOrEqual(0.1);
-  expect(easy.result.run.replications).toEqual(hard.result.run.replications);
-});
+ciTest(
+  "a run that misses its precision is extended, and so are the runs that it is compared with",
+  async () => {
+    const [easy, hard] = await runPlanned([planned(100, 5000), planned(2, 5000)]);
+    // For a Poisson number of exponential durations with mean count 2, the squared coefficient of variation is
+    // 2 / 2, so (1.96 / 0.1)^2 = 384 replications are needed.
+    expect(hard.accumulator.replications).toBeGreaterThan(384 / 1.5);
+    expect(hard.accumulator.replications).toBeLessThan(384 * 2);
+    expect(precisionReached(hard.result.services[0])).toBeLessThanOrEqual(0.1);
+    expect(easy.result.run.replications).toEqual(hard.result.run.replications);
+  },
+);
 
 test("a run that reaches its precision ends as planned", async () => {
   const [{ accumulator }] = await runPlanned([planned(100, 5000)]);

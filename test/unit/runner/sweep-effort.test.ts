@@ -1,8 +1,9 @@
 /** Tests that the pilot and the plan of a sweep take less effort than those of a comparison. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { chooseSampling } from "../../../src/runner/method.ts";
 import { sum } from "../../../src/statistics/sum.ts";
+import { ciTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
@@ -45,7 +46,7 @@ async function pilotsOf(models, isCoarse: boolean) {
   return { setups, mostEvents };
 }
 
-test("a costly design does not keep the plan of the other negligible designs large", async () => {
+ciTest("a costly design does not keep the plan of the other negligible designs large", async () => {
   const [costly, cheap] = [siteWith("99%", "1d"), siteWith("99%")];
   const forcedRateOf = async (...models) => {
     const [{ isNegligible, runner }] = (await pilotsOf(models, true)).setups;
@@ -56,7 +57,7 @@ test("a costly design does not keep the plan of the other negligible designs lar
   expect(await forcedRateOf(costly, cheap, cheap, cheap)).toBeLessThan((await forcedRateOf(costly)) / 2);
 });
 
-test("the extra pilot rounds of a sweep have fewer branches than those of a run", async () => {
+ciTest("the extra pilot rounds of a sweep have fewer branches than those of a run", async () => {
   const [ofSweep, ofRun] = [
     await pilotsOf([siteWith("99.9999%")], true),
     await pilotsOf([siteWith("99.9999%")], false),

@@ -3,6 +3,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { register as registerExplain } from "../../../src/cli/explain.ts";
 import { register as registerSchema } from "../../../src/cli/schema.ts";
 import { register as registerValidate } from "../../../src/cli/validate.ts";
+import { ciTest } from "../../support/cases.ts";
 import { expectGenerated } from "../../support/generated-files.ts";
 
 const REFERENCE = "scenarios/opencenter-vsphere.yaml";
@@ -64,7 +65,7 @@ test("validate subtracts the platform's reservation: three 64 GB nodes leave 168
   expect(out).toMatch(/^site \(harvester\) +3 +42 +168 GB/m);
 });
 
-test("validate --json prints one object, even if a file is invalid", async () => {
+ciTest("validate --json prints one object, even if a file is invalid", async () => {
   const { out, code } = await quorate(
     "validate",
     "--json",

@@ -33,7 +33,7 @@ function wronglyMarked(text: string): string[] {
     .map(({ path }) => path);
 }
 
-test("every listed path can be set, or is marked as fixed", () => {
+ciTest("every listed path can be set, or is marked as fixed", () => {
   expect(wronglyMarked(SITE)).toEqual([]);
 });
 
@@ -50,9 +50,12 @@ test("a timing of a quorum names the key that sets it, and that key replaces its
   expect(restore(SITE.replace("{etcd: etcd}", "{etcd: etcd}, rebuild: never"))).toBeUndefined();
 });
 
-test("a 0.1.0 scenario marks the paths that its language lacks, but not those that need its notation", () => {
-  const file = "scenarios/same-workload-bare-metal.yaml";
-  const rows = valuesWithUnsettableFlags(parseScenario(readFileSync(file, "utf8"), file));
-  const isFixed = (key: string) => rows.find(({ path }) => path === `quorums.etcd.${key}`)!.fixed ?? false;
-  expect(["patience", "restore", "electionTimeout"].map(isFixed)).toEqual([true, false, false]);
-});
+ciTest(
+  "a 0.1.0 scenario marks the paths that its language lacks, but not those that need its notation",
+  () => {
+    const file = "scenarios/same-workload-bare-metal.yaml";
+    const rows = valuesWithUnsettableFlags(parseScenario(readFileSync(file, "utf8"), file));
+    const isFixed = (key: string) => rows.find(({ path }) => path === `quorums.etcd.${key}`)!.fixed ?? false;
+    expect(["patience", "restore", "electionTimeout"].map(isFixed)).toEqual([true, false, false]);
+  },
+);

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile, parseScenario, ScenarioError } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 
 function errorOf(text: string, overrides = {}, path = "test.yaml"): string {
   try {
@@ -29,7 +30,7 @@ test("topology keys, label values and kinds stay defined beside an invalid value
   expect(errorOf(PODS, { horizon: "soon" })).not.toContain("is not defined");
 });
 
-test("an invalid value makes no name of a bundled scenario undefined", () => {
+ciTest("an invalid value makes no name of a bundled scenario undefined", () => {
   const paths = readdirSync("scenarios").flatMap((name) =>
     name.endsWith(".yaml") ? `scenarios/${name}` : [],
   );

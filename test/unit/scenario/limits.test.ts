@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { compile, parseScenario, ScenarioError } from "../../../src/scenario/index.ts";
 import { quorate } from "../../end-to-end/quorate.ts";
-import { nightlyTest } from "../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -167,7 +167,7 @@ test("thousands of hosts can have a common cause", () => {
   expect(jointFailure?.weights.at(-1)).toBeCloseTo(0.1 / 3.6e6, 15);
 });
 
-test("a replication with too many events is aborted early, also in worker threads", async () => {
+ciTest("a replication with too many events is aborted early, also in a command", async () => {
   const top = `changes: {${repeated(20, (i) => `p${i}: {to: s, every: 40s, takes: 1s}`)}}`;
   writeFileSync(inFolder("s.yaml"), site({ top, services: "s: {count: 5, needs: 1 of h}" }));
   const { code, stderr } = await quorate(["run", "s.yaml", "-q", "-n", "2", "--method", "plain"], inFolder());

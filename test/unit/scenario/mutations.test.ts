@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { compile, loadScenario, parseScenario, ScenarioError } from "../../../src/scenario/index.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { SMALL } from "./texts.ts";
 
 /**
@@ -137,7 +137,7 @@ function mutate(tree: Tree, { path, what, value, key, from }: Mutation): void {
   if (what === "rename" || what === "remove") delete map[last];
 }
 
-test("any mutation of a valid scenario either compiles or throws a ScenarioError", () => {
+ciTest("any mutation of a valid scenario either compiles or throws a ScenarioError", () => {
   fc.assert(
     fc.property(fc.array(mutation, { minLength: 1, maxLength: 3 }), (mutations) => {
       const tree = parse(SMALL) as Tree;
@@ -148,7 +148,7 @@ test("any mutation of a valid scenario either compiles or throws a ScenarioError
   );
 });
 
-test("any edit of the text either compiles or throws a ScenarioError", () => {
+ciTest("any edit of the text either compiles or throws a ScenarioError", () => {
   const insertion = fc.oneof(
     fc.string({ maxLength: 4 }),
     fc.constantFrom(": ", "\n", "  ", "- ", "{", "}", "&a ", "*a", "!!map ", "|", "\t"),
@@ -161,7 +161,7 @@ test("any edit of the text either compiles or throws a ScenarioError", () => {
   );
 });
 
-test("any override either compiles or throws a ScenarioError", () => {
+ciTest("any override either compiles or throws a ScenarioError", () => {
   fc.assert(
     fc.property(fc.constantFrom(...paths), oddValue, (path, value) => {
       expectHandled(SMALL, { [path.map((key) => JSON.stringify(key)).join(".")]: value });

@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { MACHINE_PLATFORMS } from "../../../src/catalog/platforms/index.ts";
 import { mean } from "../../../src/kernel/distributions.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const site = (platform: string, more = "") => `
 clusters:
@@ -53,7 +54,7 @@ describe("a choice of the platform", () => {
     expect(tuned.concurrencyPerLostHost).toBe(8);
   });
 
-  test("compiles for every option of every platform", () => {
+  ciTest("compiles for every option of every platform", () => {
     for (const { name, recovery, rebalancing, storage } of MACHINE_PLATFORMS) {
       for (const [key, choices] of Object.entries({ recovery, rebalancing, storage })) {
         for (const choice of Object.keys(choices)) model(name, `${key}: ${choice}`);

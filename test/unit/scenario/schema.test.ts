@@ -1,6 +1,7 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile, loadScenario, scenarioHash, scenarioJsonSchema } from "../../../src/scenario/index.ts";
+import { ciTest } from "../../support/cases.ts";
 
 test("the schema requires the keys that have no default, and describes units", () => {
   const schema = scenarioJsonSchema();
@@ -13,7 +14,7 @@ test("the schema requires the keys that have no default, and describes units", (
   expect(properties.horizon.description).toContain("simulated time per replication");
 });
 
-test("every bundled scenario is valid and names its schema", () => {
+ciTest("every bundled scenario is valid and names its schema", () => {
   const files = readdirSync("scenarios").filter((file) => file.endsWith(".yaml"));
   expect(files.length).toBeGreaterThanOrEqual(4);
   for (const file of files) {

@@ -6,6 +6,7 @@ import { compile, parseScenario, parseVariants } from "../../../src/scenario/ind
 import { clusterCapacityAndDemand } from "../../../src/warnings/capacity.ts";
 import { singlePointsOfFailure } from "../../../src/warnings/single-points/single-point-warnings.ts";
 import { scenarioWarnings } from "../../../src/warnings/warnings.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const SITE = `
 domains: {rack: 3}
@@ -100,7 +101,7 @@ test.each([
   expect(found.filter((code) => /^(datastore-too|platform-over)/.test(code))).toEqual(codes);
 });
 
-test.each(["vsphere", "openshift", "openstack", "proxmox"])(
+ciTest.each(["vsphere", "openshift", "openstack", "proxmox"])(
   "only small or late hosts keep a bundled scenario off %s",
   (translate) => {
     const refusals = readdirSync("scenarios")

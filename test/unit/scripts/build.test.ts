@@ -1,7 +1,8 @@
 /** Runs scripts/build.mjs in a temporary project, with a compiler that copies src/ to dist/. */
 import { existsSync, mkdirSync, renameSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect } from "vitest";
+import { ciTest } from "../../support/cases.ts";
 import { spawnSync } from "../../support/processes.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
@@ -30,7 +31,7 @@ beforeEach(() => {
   expect(compiles("--no-check")).toBe(true);
 });
 
-test("unchanged inputs are compiled again only for a missing type check", () => {
+ciTest("unchanged inputs are compiled again only for a missing type check", () => {
   utimesSync(inFolder("src/a.js"), 2, 2);
   expect([compiles("--no-check"), compiles(), compiles(), compiles("--no-check")]).toEqual([
     false,
@@ -40,7 +41,7 @@ test("unchanged inputs are compiled again only for a missing type check", () => 
   ]);
 });
 
-test.each([
+ciTest.each([
   ["an edit of the same size and time", () => write("src/a.js", "2")],
   ["an installed package", () => write("node_modules/.package-lock.json", "{}")],
   ["a deleted output", () => rmSync(inFolder("dist/src/a.js"))],
@@ -49,18 +50,18 @@ test.each([
   expect(compiles("--no-check")).toBe(true);
 });
 
-test("a renamed file leaves no old output", () => {
+ciTest("a renamed file leaves no old output", () => {
   renameSync(inFolder("src/a.js"), inFolder("src/b.js"));
   build("--no-check");
   expect(["a", "b"].map((name) => existsSync(inFolder(`dist/src/${name}.js`)))).toEqual([false, true]);
 });
 
-test("a failed build fails again", () => {
+ciTest("a failed build fails again", () => {
   write("scripts/bundle.mjs", "process.exit(3);");
   expect([build().status, build().status]).toEqual([3, 3]);
 });
 
-test("a build during which a file changed is not reused", () => {
+ciTest("a build during which a file changed is not reused", () => {
   write("scripts/bundle.mjs", '(await import("node:fs")).writeFileSync("src/a.js", "2");');
   build();
   write("src/a.js", "1");

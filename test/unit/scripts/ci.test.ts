@@ -28,6 +28,15 @@ test("the paths that CI selects exist", () => {
   expect(SCRIPT.match(/test\/[\w./-]+/g)?.filter((path) => !existsSync(path))).toEqual([]);
 });
 
+test("CI runs each folder that `npm test` leaves out, and none of its tests twice", () => {
+  const [, names] = /test\/\{(.*)\}/.exec(JSON.parse(readFileSync("package.json", "utf8")).scripts.test);
+  const folders = names.split(",").map((name) => `test/${name}/`);
+  const inCi = SCRIPT.match(/(?<=--tagsFilter=!nightly )[^"]+/g).flatMap((paths) => paths.split(" "));
+  expect(inCi.sort()).toEqual(folders.sort());
+  const files = folders.flatMap((folder) => filesIn(folder, /\.ts$/));
+  expect(files.filter(({ text }) => text.includes("ciTest")).map(({ path }) => path)).toEqual([]);
+});
+
 test("no end-to-end test is left to the nightly run", () => {
   const nightly = filesIn("test/end-to-end", /\.ts$/).filter(({ text }) => text.includes("nightlyTest"));
   expect(nightly.map(({ path }) => path)).toEqual([]);
@@ -41,7 +50,6 @@ describe.runIf(hasProgram("timeout") && hasProgram("git"))(".ci/run", () => {
       ["unit/slow", "ciTest()"],
       ["unit/fast", "test()"],
       ["slow/tagged", '{ tags: ["docs", "ci"] }'],
-      ["end-to-end/slow", "ciTest()"],
     ]) {
       mkdirSync(inFolder("test", path.split("/")[0]), { recursive: true });
       writeFileSync(inFolder(`test/${path}.test.ts`), text);
@@ -58,11 +66,20 @@ describe.runIf(hasProgram("timeout") && hasProgram("git"))(".ci/run", () => {
   });
 
   test("runs every step, and accepts edits from before the run", () => {
-    const passed = ["install", "lint", "typecheck", "test", "end-to-end", "integration", "tagged"];
+    const passed = [
+      "install",
+      "lint",
+      "typecheck",
+      "test",
+      "end-to-end",
+      "validation",
+      "integration",
+      "tagged",
+    ];
     expect(ci("true")).toMatchObject({ status: 0, stderr: "", passed });
   });
 
-  test("gives the last step every tagged file that is not an end-to-end test", () => {
+  test("gives the last step every tagged file", () => {
     expect(ci("true").stdout).toContain("--tagsFilter=ci test/slow/tagged.test.ts test/unit/slow.test.ts\n");
   });
 

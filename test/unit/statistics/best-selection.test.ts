@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { BestSelectionProcedure, type BestSelectionResult } from "../../../src/statistics/best-selection.ts";
 import { chiSquareQuantile } from "../../../src/statistics/distributions.ts";
 import { decisionMargin } from "../../../src/statistics/selection.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { clopperPearsonInterval } from "./classical-intervals.ts";
 import { drive } from "./drive.ts";
 import { compoundPoisson, normal } from "./outages.ts";
@@ -31,26 +31,32 @@ function meanObservations(results: readonly BestSelectionResult[]): number {
   return results.reduce((total, { observations }) => total + observations, 0) / results.length / 20;
 }
 
-test("selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with normal data", () => {
-  const uniform = uniforms("best normal");
-  // The variance is 4, so that the first decision does not end the selection.
-  const results = runSelections(
-    cases(20),
-    0.3,
-    () => (design) => (design === 0 ? 0 : 0.3) + 2 * normal(uniform),
-  );
-  expectCorrectSelectionRate(results);
-  expect(meanObservations(results)).toBeLessThan(1500);
-});
+ciTest(
+  "selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with normal data",
+  () => {
+    const uniform = uniforms("best normal");
+    // The variance is 4, so that the first decision does not end the selection.
+    const results = runSelections(
+      cases(20),
+      0.3,
+      () => (design) => (design === 0 ? 0 : 0.3) + 2 * normal(uniform),
+    );
+    expectCorrectSelectionRate(results);
+    expect(meanObservations(results)).toBeLessThan(1500);
+  },
+);
 
-test("selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with compound Poisson data", () => {
-  const uniform = uniforms("best slippage");
-  expectCorrectSelectionRate(
-    runSelections(cases(15), 0.3, () => (design) => compoundPoisson(uniform, design === 0 ? 1 : 1.3, 1)),
-  );
-});
+ciTest(
+  "selects the best of twenty at the stated rate when the others are worse by exactly the indifference zone, with compound Poisson data",
+  () => {
+    const uniform = uniforms("best slippage");
+    expectCorrectSelectionRate(
+      runSelections(cases(15), 0.3, () => (design) => compoundPoisson(uniform, design === 0 ? 1 : 1.3, 1)),
+    );
+  },
+);
 
-test("selects the best of twenty when the others have rare, long outages", () => {
+ciTest("selects the best of twenty when the others have rare, long outages", () => {
   const uniform = uniforms("best rare");
   // The best design has a mean of 1. The others have a mean of 1.5: one outage in 20 years, lasting 30 hours
   // on average.
@@ -59,7 +65,7 @@ test("selects the best of twenty when the others have rare, long outages", () =>
   expectCorrectSelectionRate(runSelections(cases(5), 0.5, () => draw));
 });
 
-test("selects the best of twenty with few replications when the designs share outages", () => {
+ciTest("selects the best of twenty with few replications when the designs share outages", () => {
   const uniform = uniforms("best common");
   const results = runSelections(cases(6), 0.05, () => {
     const common: number[] = [];
@@ -73,20 +79,23 @@ test("selects the best of twenty with few replications when the designs share ou
   expect(meanObservations(results)).toBeLessThan(1500);
 });
 
-test("needs under a sixth of the replications of equal allocation when designs are progressively worse", () => {
-  const uniform = uniforms("best easy");
-  const results = runSelections(
-    cases(6),
-    0.1,
-    () => (design) => compoundPoisson(uniform, 1 + 0.3 * design, 1),
-  );
-  expectCorrectSelectionRate(results);
-  // To separate two designs of variance about 2, equal allocation needs n = (z sqrt(2 + 2.2) / 0.1)^2
-  // replications each. z is the Bonferroni quantile for 19 comparisons, so z^2 is the chi-square quantile at
-  // 1 - 2 (0.05 / 19).
-  const equal = (chiSquareQuantile(1 - (2 * 0.05) / 19, 1) * 4.2) / 0.01;
-  expect(meanObservations(results)).toBeLessThan(equal / 6);
-});
+ciTest(
+  "needs under a sixth of the replications of equal allocation when designs are progressively worse",
+  () => {
+    const uniform = uniforms("best easy");
+    const results = runSelections(
+      cases(6),
+      0.1,
+      () => (design) => compoundPoisson(uniform, 1 + 0.3 * design, 1),
+    );
+    expectCorrectSelectionRate(results);
+    // To separate two designs of variance about 2, equal allocation needs n = (z sqrt(2 + 2.2) / 0.1)^2
+    // replications each. z is the Bonferroni quantile for 19 comparisons, so z^2 is the chi-square quantile at
+    // 1 - 2 (0.05 / 19).
+    const equal = (chiSquareQuantile(1 - (2 * 0.05) / 19, 1) * 4.2) / 0.01;
+    expect(meanObservations(results)).toBeLessThan(equal / 6);
+  },
+);
 
 test("makes the same decisions however the observations are batched", () => {
   const uniform = uniforms("best chunks");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { CheapestSelectionProcedure } from "../../../src/statistics/cheapest-selection.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { clopperPearsonInterval } from "./classical-intervals.ts";
 import { drive } from "./drive.ts";
 import { compoundPoisson, lognormal } from "./outages.ts";
@@ -25,19 +25,22 @@ for (const { name, draw } of [
     },
   },
 ]) {
-  test(`selects the cheapest feasible design at the stated rate when all are at the edge of the tolerance: ${name}`, () => {
-    const uniform = uniforms(`cheapest ${name}`);
-    const runs = cases(50);
-    let right = 0;
-    for (let run = 0; run < runs; run++) {
-      const selection = new CheapestSelectionProcedure(options);
-      drive(selection, (design) => draw(uniform, design < 6 ? 1.3 : 0.7));
-      const { selected, decided } = selection.result();
-      if (selected === 6 && decided) right++;
-    }
-    // The results must be consistent, at the 99.9 % level, with at least 95 % correct selections.
-    expect(clopperPearsonInterval(right, runs, 0.998).upper).toBeGreaterThan(0.95);
-  });
+  ciTest(
+    `selects the cheapest feasible design at the stated rate when all are at the edge of the tolerance: ${name}`,
+    () => {
+      const uniform = uniforms(`cheapest ${name}`);
+      const runs = cases(50);
+      let right = 0;
+      for (let run = 0; run < runs; run++) {
+        const selection = new CheapestSelectionProcedure(options);
+        drive(selection, (design) => draw(uniform, design < 6 ? 1.3 : 0.7));
+        const { selected, decided } = selection.result();
+        if (selected === 6 && decided) right++;
+      }
+      // The results must be consistent, at the 99.9 % level, with at least 95 % correct selections.
+      expect(clopperPearsonInterval(right, runs, 0.998).upper).toBeGreaterThan(0.95);
+    },
+  );
 }
 
 test("checks designs in order of cost, spends little on clear misses and nothing on designs beyond the selected one", () => {

@@ -10,7 +10,7 @@ import {
   studentQuantile,
 } from "../../../src/statistics/distributions.ts";
 import { digamma, logGamma, trigamma } from "../../../src/statistics/numerics/special-functions.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { betaQuantile } from "./classical-intervals.ts";
 
 const functions = {
@@ -59,20 +59,23 @@ test("quantiles match the values in textbook tables", () => {
   expect(chiSquareQuantile(0.05, 10)).toBeCloseTo(3.94, 2);
 });
 
-test("quantiles match closed forms for t with 1 and 2 degrees of freedom, chi-square with 2 and beta(1, b), and the normal is symmetric", () => {
-  const probability = fc.double({ min: 0.001, max: 0.999, noNaN: true });
-  fc.assert(
-    fc.property(probability, fc.double({ min: 0.5, max: 1e5, noNaN: true }), (p, b) => {
-      const close = (actual: number, exact: number) =>
-        expect(Math.abs(actual - exact)).toBeLessThan(1e-9 * Math.max(1e-3, Math.abs(exact)));
-      close(studentQuantile(p, 1), Math.tan(Math.PI * (p - 0.5)));
-      close(studentQuantile(p, 2), (2 * p - 1) / Math.sqrt(2 * p * (1 - p)));
-      close(chiSquareQuantile(p, 2), -2 * Math.log1p(-p));
-      close(betaQuantile(p, 1, b), -Math.expm1(Math.log1p(-p) / b));
-      close(normalQuantile(p), -normalQuantile(1 - p));
-    }),
-  );
-});
+ciTest(
+  "quantiles match closed forms for t with 1 and 2 degrees of freedom, chi-square with 2 and beta(1, b), and the normal is symmetric",
+  () => {
+    const probability = fc.double({ min: 0.001, max: 0.999, noNaN: true });
+    fc.assert(
+      fc.property(probability, fc.double({ min: 0.5, max: 1e5, noNaN: true }), (p, b) => {
+        const close = (actual: number, exact: number) =>
+          expect(Math.abs(actual - exact)).toBeLessThan(1e-9 * Math.max(1e-3, Math.abs(exact)));
+        close(studentQuantile(p, 1), Math.tan(Math.PI * (p - 0.5)));
+        close(studentQuantile(p, 2), (2 * p - 1) / Math.sqrt(2 * p * (1 - p)));
+        close(chiSquareQuantile(p, 2), -2 * Math.log1p(-p));
+        close(betaQuantile(p, 1, b), -Math.expm1(Math.log1p(-p) / b));
+        close(normalQuantile(p), -normalQuantile(1 - p));
+      }),
+    );
+  },
+);
 
 // The exact values are from binom.cdf in SciPy 1.17.1.
 const binomialBeyond = [
@@ -106,7 +109,7 @@ test("quantile functions reject invalid arguments, and binomialCdf is 0 or 1 bey
   expect(binomialCdf(5, 5, 0.5)).toBe(1);
 });
 
-test("distributions and special functions match Cephes at random arguments", async () => {
+ciTest("distributions and special functions match Cephes at random arguments", async () => {
   await cephes.compiled;
   const between = (least: number, most: number) =>
     fc.integer({ min: 0, max: 1e6 }).map((i) => least * (most / least) ** (i / 1e6));

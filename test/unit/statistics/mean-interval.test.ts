@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { studentQuantile } from "../../../src/statistics/distributions.ts";
 import { hallMeanInterval, hallTStatisticBounds } from "../../../src/statistics/mean-interval.ts";
 import { momentsOf } from "../../../src/statistics/moments.ts";
+import { ciTest } from "../../support/cases.ts";
 import { studentMeanInterval } from "./classical-intervals.ts";
 
 const sample = [0, 0, 0, 1.5, 0, 2.25, 0, 0, 12, 0.5];
@@ -21,7 +22,7 @@ test("Hall's bounds match the roots of the cubic found by SciPy's brentq", () =>
   expect(interval.upper).toBeCloseTo(10.495255492052115, 9);
 });
 
-test("Hall's limits solve g(T) = +-t, and equal Student's when there is no skewness", () => {
+ciTest("Hall's limits solve g(T) = +-t, and equal Student's when there is no skewness", () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 5000 }),

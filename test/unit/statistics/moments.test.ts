@@ -8,6 +8,7 @@ import {
   skewness,
   variance,
 } from "../../../src/statistics/moments.ts";
+import { ciTest } from "../../support/cases.ts";
 
 function streamed(values: number[]): Moments {
   const moments = emptyMoments();
@@ -32,7 +33,7 @@ test("moments, variance and skewness match a worked example", () => {
   expect(variance(momentsOf([7]))).toBeNaN();
 });
 
-test("moments accumulated one value at a time match those computed at once", () => {
+ciTest("moments accumulated one value at a time match those computed at once", () => {
   const numbers = fc.array(fc.double({ min: -1000, max: 1000, noNaN: true }), {
     minLength: 1,
     maxLength: 40,

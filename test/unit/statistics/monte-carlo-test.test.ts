@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { monteCarloPValues } from "../../../src/statistics/monte-carlo-test.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const always = () => true;
 
@@ -9,21 +10,24 @@ test("p-values come from ranks, with ties included and missing statistics left o
   expect(monteCarloPValues([{ values, isTested: (row) => row > 0 }])[0].chance).toBeNaN();
 });
 
-test("exactly 10 of 200 rows get an adjusted p-value of at most 5 % when each in turn is the observation of 30 statistics", () => {
-  const ROWS = 200;
-  const columns = Array.from({ length: 30 }, (_, i) =>
-    Array.from(
-      { length: ROWS },
-      (_, row) => Math.sin((row + 1) * (i + 1) * 12.9898) + Math.sin(row * (i + 7) * 78.233),
-    ),
-  );
-  const rare = Array.from({ length: ROWS }, (_, first) => first).filter((first) => {
-    const rotated = columns.map((column) =>
-      Float64Array.from(column, (_, row) => column[(row + first) % ROWS]),
+ciTest(
+  "exactly 10 of 200 rows get an adjusted p-value of at most 5 % when each in turn is the observation of 30 statistics",
+  () => {
+    const ROWS = 200;
+    const columns = Array.from({ length: 30 }, (_, i) =>
+      Array.from(
+        { length: ROWS },
+        (_, row) => Math.sin((row + 1) * (i + 1) * 12.9898) + Math.sin(row * (i + 7) * 78.233),
+      ),
     );
-    return monteCarloPValues(rotated.map((values) => ({ values, isTested: always }))).some(
-      ({ chanceOfAny }) => chanceOfAny <= 0.05,
-    );
-  });
-  expect(rare).toHaveLength(10);
-});
+    const rare = Array.from({ length: ROWS }, (_, first) => first).filter((first) => {
+      const rotated = columns.map((column) =>
+        Float64Array.from(column, (_, row) => column[(row + first) % ROWS]),
+      );
+      return monteCarloPValues(rotated.map((values) => ({ values, isTested: always }))).some(
+        ({ chanceOfAny }) => chanceOfAny <= 0.05,
+      );
+    });
+    expect(rare).toHaveLength(10);
+  },
+);

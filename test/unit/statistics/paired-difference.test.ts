@@ -8,14 +8,14 @@ import {
   unseenEventProbabilityBound,
 } from "../../../src/statistics/paired-difference.ts";
 import { signedMeanInterval } from "../../../src/statistics/signed-mean-interval.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { studentMeanInterval } from "./classical-intervals.ts";
 import { compoundPoisson, normal } from "./outages.ts";
 import { uniforms } from "./random.ts";
 
 const zeros = (length: number) => new Float64Array(length);
 
-test("swapping the variants negates the difference and mirrors the verdict", () => {
+ciTest("swapping the variants negates the difference and mirrors the verdict", () => {
   const values = fc
     .array(fc.oneof(fc.constant(0), fc.integer({ min: -1_000_000, max: 1_000_000 })), {
       minLength: 2,
@@ -176,43 +176,49 @@ const kinds = [
 ] as const;
 
 for (const { name, truth, replications, draw } of kinds) {
-  test(`intervals cover the true difference, and wrong winners are rare: ${name}, ${replications} replications`, () => {
-    const uniform = uniforms(`paired ${name}`);
-    const runs = cases(80);
-    let covered = 0;
-    let wrong = 0;
-    for (let run = 0; run < runs; run++) {
-      const pairs = Array.from({ length: replications }, () => draw(uniform));
-      const first = Float64Array.from(pairs, (pair) => pair[0] as number);
-      const second = Float64Array.from(pairs, (pair) => pair[1] as number);
-      const { difference, verdict } = pairedDifference(first, second, 0.95);
-      if (difference.lower <= truth && truth <= difference.upper) covered++;
-      if (verdict === "better" || (truth === 0 && verdict === "worse")) wrong++;
-    }
-    // Allows 3.3 standard errors of a 95 % rate, so that one test in two thousand fails by chance.
-    const error = 3.3 * Math.sqrt((0.95 * 0.05) / runs);
-    expect(covered / runs).toBeGreaterThan(0.95 - error);
-    expect(wrong / runs).toBeLessThan(0.05 + error);
-  });
+  ciTest(
+    `intervals cover the true difference, and wrong winners are rare: ${name}, ${replications} replications`,
+    () => {
+      const uniform = uniforms(`paired ${name}`);
+      const runs = cases(80);
+      let covered = 0;
+      let wrong = 0;
+      for (let run = 0; run < runs; run++) {
+        const pairs = Array.from({ length: replications }, () => draw(uniform));
+        const first = Float64Array.from(pairs, (pair) => pair[0] as number);
+        const second = Float64Array.from(pairs, (pair) => pair[1] as number);
+        const { difference, verdict } = pairedDifference(first, second, 0.95);
+        if (difference.lower <= truth && truth <= difference.upper) covered++;
+        if (verdict === "better" || (truth === 0 && verdict === "worse")) wrong++;
+      }
+      // Allows 3.3 standard errors of a 95 % rate, so that one test in two thousand fails by chance.
+      const error = 3.3 * Math.sqrt((0.95 * 0.05) / runs);
+      expect(covered / runs).toBeGreaterThan(0.95 - error);
+      expect(wrong / runs).toBeLessThan(0.05 + error);
+    },
+  );
 }
 
-test("the suggested number of replications detects a difference of the estimated size nine times in ten", () => {
-  // The pilot's 100 differences are rescaled so that their mean and standard deviation equal the true values.
-  const uniform = uniforms("settle");
-  const pilot = Float64Array.from({ length: 100 }, () => normal(uniform));
-  const { mean, m2 } = momentsOf(pilot);
-  const scaled = pilot.map((value) => 0.1 + (value - mean) / Math.sqrt(m2 / 99));
-  const needed = pairedDifference(zeros(100), scaled, 0.95).replicationsNeeded as number;
-  // Normal theory gives ((1.96 + 1.28) / 0.1)^2 = 1,051 replications.
-  expect(Math.abs(needed / 1051 - 1)).toBeLessThan(0.1);
-  const runs = cases(80);
-  let settled = 0;
-  for (let run = 0; run < runs; run++) {
-    const differences = Float64Array.from({ length: needed }, () => 0.1 + normal(uniform));
-    if (pairedDifference(zeros(needed), differences, 0.95).verdict === "worse") settled++;
-  }
-  expect(Math.abs(settled / runs - 0.9)).toBeLessThan(3.3 * Math.sqrt((0.9 * 0.1) / runs));
-});
+ciTest(
+  "the suggested number of replications detects a difference of the estimated size nine times in ten",
+  () => {
+    // The pilot's 100 differences are rescaled so that their mean and standard deviation equal the true values.
+    const uniform = uniforms("settle");
+    const pilot = Float64Array.from({ length: 100 }, () => normal(uniform));
+    const { mean, m2 } = momentsOf(pilot);
+    const scaled = pilot.map((value) => 0.1 + (value - mean) / Math.sqrt(m2 / 99));
+    const needed = pairedDifference(zeros(100), scaled, 0.95).replicationsNeeded as number;
+    // Normal theory gives ((1.96 + 1.28) / 0.1)^2 = 1,051 replications.
+    expect(Math.abs(needed / 1051 - 1)).toBeLessThan(0.1);
+    const runs = cases(80);
+    let settled = 0;
+    for (let run = 0; run < runs; run++) {
+      const differences = Float64Array.from({ length: needed }, () => 0.1 + normal(uniform));
+      if (pairedDifference(zeros(needed), differences, 0.95).verdict === "worse") settled++;
+    }
+    expect(Math.abs(settled / runs - 0.9)).toBeLessThan(3.3 * Math.sqrt((0.9 * 0.1) / runs));
+  },
+);
 
 test("differences that hardly vary still need six replications", () => {
   const { verdict, replicationsNeeded } = pairedDifference(zeros(3), Float64Array.of(3600, 3601, 3599), 0.95);

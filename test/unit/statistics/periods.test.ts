@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Interval } from "../../../src/statistics/interval.ts";
 import { type PeriodDowntimeData, PeriodDowntimeEstimator } from "../../../src/statistics/periods.ts";
-import { cases } from "../../support/cases.ts";
+import { cases, ciTest } from "../../support/cases.ts";
 import { exponential, uniforms } from "./random.ts";
 
 const HIGHEST = 1000;
@@ -134,7 +134,7 @@ describe.each([
     },
   );
 
-  test("an upper quantile has the stated coverage and little bias", () => {
+  ciTest("an upper quantile has the stated coverage and little bias", () => {
     const probability = 1 - rate / 10;
     check(
       samples.map((sample) => sample.quantile(probability, 0.95)),

@@ -15,6 +15,7 @@ import { RESULT_TABLES } from "../../../src/tables/tables.ts";
 import { quorate, twoOfThree, writeScenario } from "../../end-to-end/quorate.ts";
 import { jsonIn, tableIn } from "../../regression/compat/storage/released.ts";
 import { hashOf } from "../../regression/stored-answers/answers.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -67,7 +68,7 @@ test("the columns of the tables do not change without a new format number", () =
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });
 
-test("run.json, request.json and every table name the format and the engine", async () => {
+ciTest("run.json, request.json and every table name the format and the engine", async () => {
   await runSmall();
   const expected = { format: STORED_FORMAT, engine: ENGINE_VERSION };
   expect(jsonIn(inFolder("run/run.json"))).toMatchObject({ version: 1, ...expected });
@@ -80,42 +81,45 @@ test("run.json, request.json and every table name the format and the engine", as
   }
 });
 
-test("another package version with the same engine reuses the checkpoints of an unfinished run", async () => {
-  const resolved = parseScenario(twoOfThree(), "small.yaml");
-  const model = compile(resolved);
-  const design = { scenario: describeScenarioForRun(resolved, model), model };
-  const options = {
-    seed: "1",
-    replications: 4,
-    method: "plain",
-    confidence: 0.95,
-    workers: 1,
-    migrations: false,
-  } as const;
-  const checkpoints = () =>
-    readdirSync(inFolder("run/unfinished"))
-      .filter((name) => name.endsWith(".part"))
-      .map((name) => inFolder("run/unfinished", name));
-  const share = (version: string) =>
-    runShard("run", [design], { ...options, version, folder: inFolder("run"), part: { number: 1, of: 2 } });
-  await share("0.3.0-earlier");
-  const first = checkpoints();
-  // A checkpoint that is computed again has the same name and bytes, but a new modification time.
-  for (const path of first) utimesSync(path, 1, 1);
-  await share("0.3.0-later");
-  expect(first).not.toEqual([]);
-  expect(checkpoints()).toEqual(first);
-  for (const path of first) expect(statSync(path).mtimeMs).toBe(1000);
-  expect(await command("resume run -q --no-report")).toMatchObject({ stderr: "" });
-  await executeRun(design.scenario, model, {
-    ...options,
-    version: jsonIn("package.json").version,
-    folder: inFolder("whole"),
-  });
-  expect(textOf("run/outages.arrow")).toBe(textOf("whole/outages.arrow"));
-});
+ciTest(
+  "another package version with the same engine reuses the checkpoints of an unfinished run",
+  async () => {
+    const resolved = parseScenario(twoOfThree(), "small.yaml");
+    const model = compile(resolved);
+    const design = { scenario: describeScenarioForRun(resolved, model), model };
+    const options = {
+      seed: "1",
+      replications: 4,
+      method: "plain",
+      confidence: 0.95,
+      workers: 1,
+      migrations: false,
+    } as const;
+    const checkpoints = () =>
+      readdirSync(inFolder("run/unfinished"))
+        .filter((name) => name.endsWith(".part"))
+        .map((name) => inFolder("run/unfinished", name));
+    const share = (version: string) =>
+      runShard("run", [design], { ...options, version, folder: inFolder("run"), part: { number: 1, of: 2 } });
+    await share("0.3.0-earlier");
+    const first = checkpoints();
+    // A checkpoint that is computed again has the same name and bytes, but a new modification time.
+    for (const path of first) utimesSync(path, 1, 1);
+    await share("0.3.0-later");
+    expect(first).not.toEqual([]);
+    expect(checkpoints()).toEqual(first);
+    for (const path of first) expect(statSync(path).mtimeMs).toBe(1000);
+    expect(await command("resume run -q --no-report")).toMatchObject({ stderr: "" });
+    await executeRun(design.scenario, model, {
+      ...options,
+      version: jsonIn("package.json").version,
+      folder: inFolder("whole"),
+    });
+    expect(textOf("run/outages.arrow")).toBe(textOf("whole/outages.arrow"));
+  },
+);
 
-test("the report shows the stored inputs and timeline after the engine has changed", async () => {
+ciTest("the report shows the stored inputs and timeline after the engine has changed", async () => {
   await runSmall();
   const sections = () => {
     const { document } = parseHTML(textOf("run/report.html"));
@@ -141,19 +145,22 @@ test("the report shows the stored inputs and timeline after the engine has chang
   }
 });
 
-test("replay detects outages that differ from the stored ones even if the engine version is the same", async () => {
-  await runSmall();
-  const replay = async (): Promise<string> =>
-    (await command("replay run --worst two-of-three -q")).stdout.replaceAll(/\s+/g, " ");
-  const caption = "this one has the most downtime";
-  expect(await replay()).toContain(caption);
-  changeScenario("mttr: 20h", "mttr: 2h", ENGINE_VERSION);
-  const changed = await replay();
-  expect(changed).toContain("different engine version");
-  expect(changed).not.toContain(caption);
-});
+ciTest(
+  "replay detects outages that differ from the stored ones even if the engine version is the same",
+  async () => {
+    await runSmall();
+    const replay = async (): Promise<string> =>
+      (await command("replay run --worst two-of-three -q")).stdout.replaceAll(/\s+/g, " ");
+    const caption = "this one has the most downtime";
+    expect(await replay()).toContain(caption);
+    changeScenario("mttr: 20h", "mttr: 2h", ENGINE_VERSION);
+    const changed = await replay();
+    expect(changed).toContain("different engine version");
+    expect(changed).not.toContain(caption);
+  },
+);
 
-test("replay does not warn about a run of this engine, in replications or branches", async () => {
+ciTest("replay does not warn about a run of this engine, in replications or branches", async () => {
   writeScenario(inFolder("site.yaml"), twoOfThree().replace("1000h", "3y"));
   await command("run site.yaml -n 2 -o run -q --no-report");
   const branches = tableIn(inFolder("run/outages.arrow"))

@@ -7,6 +7,7 @@ import { ENGINE_VERSION, STORED_FORMAT } from "../../../src/storage/provenance.t
 import { readTable } from "../../../src/storage/read-table.ts";
 import { ROWS_PER_RECORD_BATCH, TableWriter } from "../../../src/storage/table-writer.ts";
 import type { ColumnBatch } from "../../../src/tables/table.ts";
+import { ciTest } from "../../support/cases.ts";
 import { useTemporaryFolder } from "../../support/temporary-folder.ts";
 import { hasPolars, readWithPolars } from "./polars.ts";
 import { HOSTS, SAMPLE, type SampleRow, sampleBatch, sampleRows } from "./sample-table.ts";
@@ -81,7 +82,7 @@ describe.runIf(hasPolars)("Polars reads back", () => {
     expect(readWithPolars(path).values).toEqual(columnsOf(rows));
   });
 
-  test("random rows that were appended in random pieces and written in random record batches", () => {
+  ciTest("random rows that were appended in random pieces and written in random record batches", () => {
     const int32 = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
     const row: fc.Arbitrary<SampleRow> = fc.tuple(
       fc.double({ noNaN: true }),

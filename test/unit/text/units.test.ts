@@ -7,6 +7,7 @@ import {
   type UnitDimension,
   unitExamples,
 } from "../../../src/text/units.ts";
+import { ciTest } from "../../support/cases.ts";
 
 const value = (text: string, dimension: UnitDimension) => {
   const parsed = parseNumberWithUnit(text, dimension);
@@ -96,7 +97,7 @@ describe("in numbers with units,", () => {
     expect(text).toMatch(new RegExp(numberWithUnitPattern(dimension)));
   });
 
-  test("any text gives either a finite number or a problem", () => {
+  ciTest("any text gives either a finite number or a problem", () => {
     fc.assert(
       fc.property(fc.string(), fc.constantFrom("duration", "size", "percentage"), (text, dimension) => {
         const parsed = parseNumberWithUnit(text, dimension);

@@ -5,7 +5,7 @@
 
 import { describe, expect, test } from "vitest";
 import { parseScenario, type RunOptions, run } from "../../../src/index.ts";
-import { ciTest, nightlyTest } from "../../support/cases.ts";
+import { nightlyTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 
 async function firstService(text: string, options: RunOptions, overrides: Record<string, unknown> = {}) {
@@ -52,7 +52,7 @@ services: {db: {primary: h, failover: {${failover}}}}`;
   /** The mean of the built-in response time, a lognormal with a median of 1 h and a p95 of 8 h. */
   const RESPONSE = 3600 * Math.exp((Math.log(8) / 1.644854) ** 2 / 2);
 
-  ciTest.each([
+  test.each([
     ["is manual", pair("by: people, takes: 10m"), "response"],
     ["always fails", pair("takes: 1s, fails: 100%, repair: 10m"), "response"],
     ["is manual on vSphere", pair("by: people, takes: 10m", "vsphere, management: none"), "operator"],
@@ -62,12 +62,12 @@ services: {db: {primary: h, failover: {${failover}}}}`;
     expectNear(growth(key), (3 * RESPONSE + 600) / (RESPONSE + 600), 0.03);
   });
 
-  ciTest("is not assumed if a team has a response time", async () => {
+  test("is not assumed if a team has a response time", async () => {
     const { each } = await firstService(`people: {ops: {response: 1h}}${pair("by: people")}`, FEW);
     expect(each.assumed_share).toEqual([]);
   });
 
-  ciTest("races against the repair of the primary's site", async () => {
+  test("races against the repair of the primary's site", async () => {
     const { each, downtime } = await firstService(
       `domains: {site: {count: 2}}
 clusters: {c: {platform: plain, hosts: {h: {count: 2, in: site}}}}
@@ -87,7 +87,7 @@ services: {db: {primary: h, replication: {lag: 2s}, failover: {by: people}}}`,
 });
 
 describe("closed forms", () => {
-  ciTest("an assumed time and the site's factor for times combine as two lognormals", async () => {
+  test("an assumed time and the site's factor for times combine as two lognormals", async () => {
     const text = onPlain("feed: {failures: {outage: {mtbf: 30d}}}", "h: {count: 1, needs: feed}");
     const { metrics, downtime } = await firstService(text, FEW);
     const factor = Math.exp(Math.hypot(Math.log(3), Math.log(5)));
@@ -95,14 +95,14 @@ describe("closed forms", () => {
     expectNear(metrics.downtime_per_year_plausible?.upper, downtime * factor, 0.08);
   });
 
-  ciTest("the range includes the interval of uncertain parameters", async () => {
+  test("the range includes the interval of uncertain parameters", async () => {
     const host = "h: {count: 1, needs: feed, failures: {f: {mtbf: {unknown: 3d..300d}, repair: 5h}}}";
     const { metrics } = await firstService(onPlain("feed: {}", host), FEW);
     expect(metrics.downtime_per_year_plausible?.lower).toBeLessThanOrEqual(metrics.downtime_per_year.lower);
     expect(metrics.downtime_per_year_plausible?.upper).toBeGreaterThan(metrics.downtime_per_year.upper);
   });
 
-  ciTest("with one assumed rate, the downtime has the range of that rate", async () => {
+  test("with one assumed rate, the downtime has the range of that rate", async () => {
     const text = onPlain("feed: {failures: {outage: {repair: 2h}}}", "h: {count: 1, needs: feed}");
     const { metrics, downtime, each } = await firstService(text, FEW);
     expect(each.assumed_share.map(({ of }) => of)).toEqual(["domains.feed.failures.outage.mtbf"]);
@@ -125,7 +125,7 @@ describe("closed forms", () => {
     expectNear(growth("repair"), 9, 0.001);
   });
 
-  ciTest("separate entries that share a default are fully correlated, even with a multiplier", async () => {
+  test("separate entries that share a default are fully correlated, even with a multiplier", async () => {
     const feeds = "feed-a: {failures: 100x}, feed-b: {failures: 20x}";
     const text = onPlain(feeds, "h: {count: 1, needs: 1 of feed-a + feed-b}");
     const { growth, each } = await firstService(text, FEW);

@@ -1,6 +1,6 @@
 /** Checks that optimizations do not change results, by running scenarios with and without each fast path. */
 import fc from "fast-check";
-import { afterEach, expect, vi } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
@@ -8,7 +8,7 @@ import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mecha
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { withFailures } from "../../regression/stored-answers/result-digest.ts";
-import { cases, ciTest } from "../../support/cases.ts";
+import { cases } from "../../support/cases.ts";
 import { rowsOf, simulate } from "../../support/simulate.ts";
 import { type Site, simulationOf, withAllCauses } from "./scenarios.ts";
 
@@ -42,7 +42,7 @@ function attributionRows(site: Site) {
   return { outages, chains, parts };
 }
 
-ciTest("the sole-cause fast path attributes outages exactly as walking the whole fault tree does", () => {
+test("the sole-cause fast path attributes outages exactly as walking the whole fault tree does", () => {
   let outages = 0;
   fc.assert(
     fc.property(withAllCauses, (site) => {
@@ -58,7 +58,7 @@ ciTest("the sole-cause fast path attributes outages exactly as walking the whole
   expect(outages).toBeGreaterThan(50);
 });
 
-ciTest("skipping a cluster's quiet hours gives the same results as evaluating every hour", () => {
+test("skipping a cluster's quiet hours gives the same results as evaluating every hour", () => {
   const model = withFailures(compile(loadScenario("scenarios/opencenter-vsphere.yaml")), 10);
   const quick = simulate(model, cases(1));
   vi.spyOn(CpuDemandTracker.prototype, "rest").mockReturnValue();
@@ -68,7 +68,7 @@ ciTest("skipping a cluster's quiet hours gives the same results as evaluating ev
   expect({ ...quick.activity, events: 0 }).toEqual({ ...slow.activity, events: 0 });
 });
 
-ciTest.each([
+test.each([
   ["vsphere", "array"],
   ["openstack", "ceph"],
   ["kubevirt", "longhorn"],
@@ -103,7 +103,7 @@ services:
   },
 );
 
-ciTest.each(["drs", "deviation", "overload", "low-utilization"] as const)(
+test.each(["drs", "deviation", "overload", "low-utilization"] as const)(
   "the strategy %s makes the same moves whether it searches only the hosts that rules allow or all hosts",
   (strategy) => {
     const scenario = `

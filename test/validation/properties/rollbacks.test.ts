@@ -5,7 +5,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { StateArrays } from "../../../src/kernel/arrays.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { cases, ciTest } from "../../support/cases.ts";
+import { cases } from "../../support/cases.ts";
 import { checkRollbacks } from "../../support/rollbacks.ts";
 import { simulationOf, withAllCauses } from "./scenarios.ts";
 
@@ -32,7 +32,7 @@ test("the check detects a write that was not announced", () => {
   expect(() => arrays.rollBack()).toThrow("did not restore");
 });
 
-ciTest("a rollback restores the journaled arrays of random scenarios", () => {
+test("a rollback restores the journaled arrays of random scenarios", () => {
   let rollbacks = 0;
   const property = fc.property(withAllCauses, (site) => {
     vi.restoreAllMocks();
@@ -46,7 +46,7 @@ ciTest("a rollback restores the journaled arrays of random scenarios", () => {
 });
 
 for (const name of ["kubernetes-shop.yaml", "same-workload-nutanix.yaml", "two-sites.yaml"])
-  ciTest(`a rollback restores the journaled arrays of ${name}`, () => {
+  test(`a rollback restores the journaled arrays of ${name}`, () => {
     const count = checkRollbacks();
     const model = compile(parseScenario(readFileSync(`scenarios/${name}`, "utf8"), name));
     simulateWithDetours(new Simulation(model), 100);

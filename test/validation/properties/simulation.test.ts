@@ -3,10 +3,10 @@
  * event.
  */
 import fc from "fast-check";
-import { describe, expect } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { modelOf } from "../../behaviour/timelines/scenario-builders.ts";
-import { cases, ciTest } from "../../support/cases.ts";
+import { cases } from "../../support/cases.ts";
 import { rowsOf, type Simulated } from "../../support/simulate.ts";
 import { type Site, withAllCauses } from "./scenarios.ts";
 
@@ -135,7 +135,7 @@ describe("in random scenarios", () => {
    */
   const happened = new Map<string, number>();
 
-  ciTest("no invariant breaks, and outages add up to downtime within the time observed", () => {
+  test("no invariant breaks, and outages add up to downtime within the time observed", () => {
     fc.assert(
       fc.property(withAllCauses, (site) => {
         const subject = simulation(site);
@@ -155,7 +155,7 @@ describe("in random scenarios", () => {
     for (const counter of COUNTED) expect(happened.get(counter), counter).toBeGreaterThan(0);
   });
 
-  ciTest("a replication gives the same rows alone as within a run of many", () => {
+  test("a replication gives the same rows alone as within a run of many", () => {
     fc.assert(
       fc.property(withAllCauses, (site) => {
         const many = simulation(site);
@@ -171,7 +171,7 @@ describe("in random scenarios", () => {
     );
   });
 
-  ciTest("a simulation that is restored from a snapshot gives the same rows as an uninterrupted one", () => {
+  test("a simulation that is restored from a snapshot gives the same rows as an uninterrupted one", () => {
     fc.assert(
       fc.property(withAllCauses, fc.double({ min: 0, max: 1, noNaN: true }), (site, share) => {
         const straight = simulation(site);

@@ -1,6 +1,6 @@
 /** Checks failures during planned work and scripted outages against closed forms. */
-import { expect } from "vitest";
-import { ciTest, nightlyTest } from "../../support/cases.ts";
+import { expect, test } from "vitest";
+import { nightlyTest } from "../../support/cases.ts";
 import { runModel } from "./beyond-the-branch/run.ts";
 
 const YEAR = 31_536_000;
@@ -25,7 +25,7 @@ services: {s: {needs: 1 of web}}`;
 // The end of an update cuts short a crash in its last two minutes.
 const duringUpdates = YEAR * (120 / 2_592_000) ** 2 + (8 * (1800 * 120 - 120 ** 2 / 2)) / 2_592_000;
 
-ciTest.each([
+test.each([
   ["an inspection of a domain", INSPECTION, duringInspections],
   [
     "a scripted outage",

@@ -5,7 +5,7 @@ import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.t
 import { initialBranchPlan, scaleBranchPlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
 import { sectorsOf } from "../../../src/engine/rare-events/sectors.ts";
-import { cases, ciTest, nightlyTest } from "../../support/cases.ts";
+import { cases, nightlyTest } from "../../support/cases.ts";
 import {
   mean,
   modelFor,
@@ -77,7 +77,7 @@ services: {x: {needs: 2 of inner}}`;
     expect(sectorsOf(modelFor(text, {})).influences).toEqual([[0, 2], [1]]);
   });
 
-  ciTest("not for a common rollout or service, but then neither is idle in the other's branches", () => {
+  test("not for a common rollout or service, but then neither is idle in the other's branches", () => {
     const services = "services: {x: {needs: 2 of a}}";
     expect(sectors(`${services}\nchanges: {patches: {to: [b, c], every: 30d}}`).influences).toEqual([
       [0],

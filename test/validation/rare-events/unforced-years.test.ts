@@ -1,6 +1,5 @@
 /** Checks yearly figures where outages are no Poisson process, against closed forms. */
-import { expect } from "vitest";
-import { ciTest } from "../../support/cases.ts";
+import { expect, test } from "vitest";
 import { runModel } from "./beyond-the-branch/run.ts";
 
 /** The two VMs share a rack in 2 of 11 placements, and then have a Poisson count of outages with mean 2. */
@@ -27,7 +26,7 @@ services: {s: {needs: h, objective: {availability: 99.98%, years: 93%}}}`;
 
 const WITHOUT_OUTAGE = 1 - (2 / 11) * (1 - Math.exp(-2));
 
-ciTest.each([
+test.each([
   ["placements", pair("{availability: 99.97%, years: 97%}"), 1 - (2 / 11) * (1 - 5 * Math.exp(-2)), "missed"],
   ["placements, for an RTO", pair("{rto: 30m, years: 77%}"), WITHOUT_OUTAGE, "met"],
   ["a calendar", release("{availability: 99.95%, years: 99.7%}"), 1, "met"],
@@ -39,7 +38,7 @@ ciTest.each([
   expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(exact);
 });
 
-ciTest("with scripted demands, no seed meets the SLO, and their mean is the exact share", async () => {
+test("with scripted demands, no seed meets the SLO, and their mean is the exact share", async () => {
   const shares = [];
   for (let seed = 1; seed <= 10; seed++) {
     const { run, metric } = await runModel(POWER_TESTS, { replications: undefined, seed: `${seed}` });
@@ -50,7 +49,7 @@ ciTest("with scripted demands, no seed meets the SLO, and their mean is the exac
   expect(shares.reduce((a, b) => a + b) / shares.length).toBeCloseTo(1 - 0.3 ** 2, 2);
 });
 
-ciTest("other yearly figures are marked, and have finite bounds that cover the exact value", async () => {
+test("other yearly figures are marked, and have finite bounds that cover the exact value", async () => {
   // Counted years bound the p99 from above only if there are at least 368 of them.
   const { metric } = await runModel(pair("99%"), { replications: 400 });
   for (const [name, exact] of [
@@ -64,7 +63,7 @@ ciTest("other yearly figures are marked, and have finite bounds that cover the e
   }
 });
 
-ciTest("a placement that is the same in every replication keeps its synthesized years", async () => {
+test("a placement that is the same in every replication keeps its synthesized years", async () => {
   const { metric } = await runModel(pair("99%", "rack"));
   expect(metric("share_of_years_without_outage").method).not.toContain("unforced");
 });
@@ -87,7 +86,7 @@ services: {s: {needs: a, objective: {availability: 99.9%, years: 99.97%}}}`;
 const rareRelease = (objective: string) => release(objective).replace("10%", "3%");
 
 // Each of these SLOs on availability tolerates one outage a year, but not two.
-ciTest.each([
+test.each([
   ["rare bad releases", rareRelease("{availability: 99.95%, years: 99.99%}"), 1],
   ["rare bad releases and windows", rareRelease("{availability: 99.5%, window: 30d, years: 99.99%}"), 1],
   // Two lifetimes of shape 4 fit into a year with a chance of about p^2 * 4! * 4! / 8!, where p is 0.035.
@@ -106,7 +105,7 @@ ciTest.each([
   expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(exact);
 });
 
-ciTest("synthesized years decide a strict SLO if redundancy hides the wear-out", async () => {
+test("synthesized years decide a strict SLO if redundancy hides the wear-out", async () => {
   const redundant = WEAR.replace("kind: row,", "kind: row, count: 2,").replace("needs: a", "needs: 1 of a");
   const { run, metric } = await runModel(redundant);
   expect(run.objectives.at(-1)?.verdict).toBe("met");

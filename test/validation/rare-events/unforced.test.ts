@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { unforcedFailureClasses } from "../../../src/engine/rare-events/unforced-classes.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { ciTest } from "../../support/cases.ts";
 import { runModel } from "./beyond-the-branch/run.ts";
 
 const CRASH = "crash: {mtbf: 1y, repair: 10m}";
@@ -55,7 +54,7 @@ test("every key of a failure mode and every distribution has a case", () => {
   expect([...keys].sort()).toEqual([...Object.keys(SOURCES), ...CONSEQUENCES].sort());
 });
 
-ciTest.each(Object.entries(SOURCES))(
+test.each(Object.entries(SOURCES))(
   "30 replications allow for a rare failure with %s",
   async (_, [text, count]) => {
     const { metric } = await runModel(text);
@@ -68,18 +67,15 @@ ciTest.each(Object.entries(SOURCES))(
 
 const codesOf = ({ run }) => run.diagnostics.map(({ code }) => code);
 
-ciTest(
-  "a run that is too short for an unforced failure leaves the SLO undecided, and names the remedy",
-  async () => {
-    const { run } = await runModel(host(WARNED).replace("1 of h", "h, objective: 99.995%"));
-    expect(run.objectives[0].verdict).toBe("undecided");
-    expect(run.diagnostics.find(({ code }) => code === "unforced-failure")?.message).toMatch(
-      /rare.*--replications 1[01]00 /,
-    );
-  },
-);
+test("a run that is too short for an unforced failure leaves the SLO undecided, and names the remedy", async () => {
+  const { run } = await runModel(host(WARNED).replace("1 of h", "h, objective: 99.995%"));
+  expect(run.objectives[0].verdict).toBe("undecided");
+  expect(run.diagnostics.find(({ code }) => code === "unforced-failure")?.message).toMatch(
+    /rare.*--replications 1[01]00 /,
+  );
+});
 
-ciTest("a failover that rarely fails widens the interval", async () => {
+test("a failover that rarely fails widens the interval", async () => {
   const result = await runModel(`
 clusters: {c: {platform: plain, hosts: {h: {count: 2, failures: {crash: {mtbf: 10000y, repair: 3d}}}}}}
 services: {s: {primary: h, failover: {takes: 1s, fails: 0.001%, repair: 3d}}}`);
@@ -87,14 +83,14 @@ services: {s: {primary: h, failover: {takes: 1s, fails: 0.001%, repair: 3d}}}`);
   expect(result.metric("downtime_per_year").upper).toBeGreaterThan(1e-4 * (1 + 1e-5 * 259_200));
 });
 
-ciTest.each([
+test.each([
   ["rare", host(WARNED, "", 2)],
   ["frequent", host(WARNED.replace("1%, 2%", "30%, 40%"), "", 2)],
 ])("a %s unforced failure of a redundant host has unsampled overlaps", async (_, text) => {
   expect(codesOf(await runModel(text))).toContain("unsampled-overlaps");
 });
 
-ciTest("a scenario in which nothing can be forced is probed too", async () => {
+test("a scenario in which nothing can be forced is probed too", async () => {
   const text = host(WARNED.replace("1%", "0.1%")).replace("mtbf: 1y", "lifetime: 200d");
   expect(codesOf(await runModel(text))).toContain("unforced-failure");
 });

@@ -3,7 +3,7 @@
  */
 
 import { test } from "vitest";
-import { cases, ciTest } from "../../support/cases.ts";
+import { cases } from "../../support/cases.ts";
 import { type Simulated, totals, unavailability } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
@@ -57,7 +57,7 @@ function outagesLasting({ outages, count }: Simulated, least: number, most: numb
   return sums;
 }
 
-ciTest("one start in 10,000 gets stuck, in each of two ways as often as its chance says", () => {
+test("one start in 10,000 gets stuck, in each of two ways as often as its chance says", () => {
   const modes = "stuck: {chance: 0.008%, repair: 500h}, corrupt: {chance: 0.002%, repair: 1000h}";
   const policies = { recovery: { operator: "0s" } };
   const result = simulateBranches(`horizon: 100y\n${restarted("", modes)}`, cases(10), { policies });

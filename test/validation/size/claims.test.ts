@@ -1,7 +1,6 @@
 /** Checks what designs survive, what they consist of and what they cost. */
 import seedrandom from "seedrandom";
 import { expect, test } from "vitest";
-import { ciTest } from "../../support/cases.ts";
 import { designOf, rolesOf, siteOf } from "./designs.ts";
 
 const esx = (count, more = "") => `{count: ${count}, cpu: 32, memory: 512GiB, ${more}}`;
@@ -106,7 +105,7 @@ test("a large VM is named, and hosts of its own remedy it", async () => {
   expect([pinned.hosts, outcomesOf(pinned)]).toEqual([6, "host: ok"]);
 });
 
-ciTest.each([...new Array(12).keys()])(
+test.each([...new Array(12).keys()])(
   "more growth, load or data never needs less capacity, with seed %i",
   async (seed) => {
     const random = seedrandom(`sizing ${seed}`);

@@ -2,7 +2,7 @@
 
 import { expect, test } from "vitest";
 import { parseScenario, size } from "../../../src/index.ts";
-import { ciTest, nightlyTest } from "../../support/cases.ts";
+import { nightlyTest } from "../../support/cases.ts";
 
 const SITE = `
 people: {team: 20}
@@ -16,7 +16,7 @@ services: {app: {needs: 1 of host}}`;
 const sized = async (changes) =>
   (await size(parseScenario(SITE, "site.yaml", changes), { workers: 1 })).designs[0];
 
-ciTest("an SLO of 99.95 % needs three hosts, because two are down together for 0.25 %", async () => {
+test("an SLO of 99.95 % needs three hosts, because two are down together for 0.25 %", async () => {
   const design = await sized({ "services.app.objective": "99.95%" });
   expect(design).toMatchObject({ hosts: 3, verdict: "met", clusters: [{ limit: { check: "SLO" } }] });
   expect(design.downtime_s_per_year.estimate / (0.05 ** 3 * 8760 * 3600)).toBeCloseTo(1, 0.6);
@@ -42,7 +42,7 @@ test("if no number of hosts meets the SLO, the design has its capacity minimum a
   expect(design.dominant[0].cause).toBe("app bug");
 });
 
-ciTest("an average VM is down for 5 % on any number of hosts, whereas all VMs gain from fewer", async () => {
+test("an average VM is down for 5 % on any number of hosts, whereas all VMs gain from fewer", async () => {
   const { average_vm, services } = await sized({
     "clusters.site.recovery": "none",
     "clusters.site.instances.vm": { count: 6, failures: "none", start: "0s" },

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { outageStatistics } from "../../../../src/scenario/logs/statistics.ts";
 import { timeZoneNamed } from "../../../../src/scenario/logs/zones.ts";
 import { DAY, HOUR, YEAR } from "../../../../src/text/units.ts";
-import { nightlyTest } from "../../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../../support/cases.ts";
 import { range } from "../../scenario/logs/prometheus.ts";
 import { A_YEAR, countAlarms, csvOf, MONDAY, modelOf, plainSite, type Row, runBacktest } from "./logs.ts";
 
@@ -46,7 +46,7 @@ test("summarizes outages by failure count, median and total duration, multi-comp
 });
 
 describe("a backtest with a closed-form answer", () => {
-  test("predicts Poisson counts and gives Garwood's interval for the rate", () => {
+  ciTest("predicts Poisson counts and gives Garwood's interval for the rate", () => {
     const { figure, subjects, isAlarm } = runBacktest(SITE, csvOf(evenOutages(27)), {
       ...A_YEAR,
       histories: 2000,
@@ -69,7 +69,7 @@ describe("a backtest with a closed-form answer", () => {
     expect(subjects[0].mtbf.upper / YEAR).toBeCloseTo(20 / 19.06, 2);
   });
 
-  test("predicts negative binomial counts if the failure rate is uncertain", () => {
+  ciTest("predicts negative binomial counts if the failure rate is uncertain", () => {
     // The 5 % and 95 % quantiles of a gamma distribution of shape 4 are 1.3663 and 7.7537. The mean rate is
     // one failure per host and year.
     const model = modelOf(plainSite(`{unknown: ${4 / 7.7537}y..${4 / 1.3663}y}`));
@@ -112,7 +112,7 @@ describe("backtest alarms", () => {
     },
   );
 
-  test("distinguish deviations in duration and in simultaneous failures from deviations in count", () => {
+  ciTest("distinguish deviations in duration and in simultaneous failures from deviations in count", () => {
     const alarmed = (rows: Row[]) =>
       runBacktest(SITE, csvOf(rows), { ...A_YEAR, histories: 400 }).subjects[0].figures.flatMap(
         (statistic) => (statistic.isAlarm ? statistic.measure : []),

@@ -9,7 +9,7 @@ import { compareVariants, type Difference } from "../../../../src/analysis/compa
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
-import { cases } from "../../../support/cases.ts";
+import { cases, ciTest } from "../../../support/cases.ts";
 import { reportMeasurement } from "../../../support/measurements.ts";
 import { intervalUnavailability } from "../../../validation/oracles/k-of-n.ts";
 
@@ -115,18 +115,21 @@ describe("equal variants", () => {
     });
   });
 
-  it("are reported as different no more often than the significance level when only their random streams differ", () => {
-    const text = `${hosts(3, 2, "10h")}  other-hosts:
+  ciTest(
+    "are reported as different no more often than the significance level when only their random streams differ",
+    () => {
+      const text = `${hosts(3, 2, "10h")}  other-hosts:
     clusters.site: null
     clusters.other: {platform: plain, hosts: {node: {count: 3, failures: {hardware: {mtbf: 300h, mttr: 10h}}}}}
     services.site.needs: 2 of node
 `;
-    const differences = comparisonsOf(text, COMPARISONS, 40).flat();
-    const wrong = rate(differences, ({ verdict }) => verdict !== "undecided");
-    reportMeasurement(`${percent(wrong)} of ${COMPARISONS} comparisons tell equal variants apart`);
-    expect(wrong).toBeLessThan(1 - CONFIDENCE + margin(CONFIDENCE, COMPARISONS));
-    for (const { correlation } of differences) expect(Math.abs(correlation)).toBeLessThan(0.9);
-  });
+      const differences = comparisonsOf(text, COMPARISONS, 40).flat();
+      const wrong = rate(differences, ({ verdict }) => verdict !== "undecided");
+      reportMeasurement(`${percent(wrong)} of ${COMPARISONS} comparisons tell equal variants apart`);
+      expect(wrong).toBeLessThan(1 - CONFIDENCE + margin(CONFIDENCE, COMPARISONS));
+      for (const { correlation } of differences) expect(Math.abs(correlation)).toBeLessThan(0.9);
+    },
+  );
 });
 
 describe("several variants", () => {
@@ -137,7 +140,7 @@ describe("several variants", () => {
     .join("")}`;
   const truth = (name: string) => downtime(3, 2, mttrs[name as keyof typeof mttrs]);
 
-  it("have simultaneous intervals for all pairs that reach the stated coverage", () => {
+  ciTest("have simultaneous intervals for all pairs that reach the stated coverage", () => {
     const count = cases(10);
     const results = comparisonsOf(text, count, 30);
     for (const pairs of results) {
@@ -162,12 +165,15 @@ describe("several variants", () => {
     expect(covering).toBeGreaterThan(CONFIDENCE - margin(CONFIDENCE, count));
   });
 
-  it("have wider intervals than two variants: at least 2.64 standard errors for six pairs, instead of 1.96", () => {
-    const [[two]] = comparisonsOf(text.slice(0, text.indexOf("  slow:")), 1, 200);
-    const [[oneOfSix]] = comparisonsOf(text, 1, 200);
-    const width = ({ lower, upper }: Difference) => upper - lower;
-    expect(width(oneOfSix) / width(two)).toBeGreaterThan(1.3);
-  });
+  ciTest(
+    "have wider intervals than two variants: at least 2.64 standard errors for six pairs, instead of 1.96",
+    () => {
+      const [[two]] = comparisonsOf(text.slice(0, text.indexOf("  slow:")), 1, 200);
+      const [[oneOfSix]] = comparisonsOf(text, 1, 200);
+      const width = ({ lower, upper }: Difference) => upper - lower;
+      expect(width(oneOfSix) / width(two)).toBeGreaterThan(1.3);
+    },
+  );
 });
 
 it("compares the services that the variants share by name, and omits the others", () => {

@@ -7,6 +7,7 @@ import {
   failureSetKey,
   properSubsets,
 } from "../../../../src/analysis/contingency/sets.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { numbersFrom } from "../../../validation/oracles/contingency.ts";
 
 describe("component sets", () => {
@@ -65,7 +66,7 @@ function expanded(picks: readonly { need: number; of: readonly number[] }[]): st
 }
 
 describe("groups of sets", () => {
-  it("expand to exactly the original sets, each once", () => {
+  ciTest("expand to exactly the original sets, each once", () => {
     const next = numbersFrom("groups");
     let saved = 0;
     for (let round = 0; round < 300; round++) {

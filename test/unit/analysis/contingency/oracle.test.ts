@@ -2,9 +2,10 @@
  * Checks contingency analysis against brute force, for every set of up to three components of many generated
  * sites in which nothing is restarted.
  */
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { failureCombinations } from "../../../../src/analysis/contingency/sets.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { randomSite, scenarioOf, servicesDown } from "../../../validation/oracles/contingency.ts";
 import { analyse, namesOf, setsIn } from "../analyse.ts";
 
@@ -32,7 +33,7 @@ describe.each([
   ["at once", 0],
   ["one after the other", 3600],
 ])("components that fail %s", (_, apart) => {
-  test("take down exactly the services that brute-force counting predicts", () => {
+  ciTest("take down exactly the services that brute-force counting predicts", () => {
     let lost = 0;
     let survived = 0;
     for (let number = 0; number < SITES; number++) {

@@ -13,6 +13,7 @@ import { disasterRecoverySection } from "../../../../src/report/views/recoveries
 import { DAY, HOUR } from "../../../../src/text/units.ts";
 import { type DisasterRecoverySetup, DisasterRecoverySimulator } from "../../../../workers/recovery-task.ts";
 import { type Fragment, modelOf, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const MINUTE = 60;
 /**
@@ -204,7 +205,7 @@ describe("a primary with a standby in the other site", () => {
     expect(manual.row("site-1", "returned").people_share).toBe(1);
   });
 
-  test("loses half an interval of periodic replication in the median, and up to a whole one", () => {
+  ciTest("loses half an interval of periodic replication in the median, and up to a whole one", () => {
     const { row } = database({ replication: { every: "1h" } }, 40, { isSpread: true });
     // The median of 40 uniform values has a standard error of 0.08 intervals.
     expect(Math.abs(row("site-1").data_loss_median_s / HOUR - 0.5)).toBeLessThan(0.2);

@@ -7,6 +7,7 @@ import { RandomStreams } from "../../../../src/kernel/streams.ts";
 import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { DISTRIBUTION_FAMILIES, fitFamily } from "../../../../src/statistics/fit/fit.ts";
 import { parseIsoTime } from "../../../../src/text/iso-time.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { range } from "../../scenario/logs/prometheus.ts";
 import { lifetimesOf } from "../../statistics/fit/data.ts";
 
@@ -157,7 +158,7 @@ describe("95 % intervals fitted to 200 logs drawn from known distributions", () 
     return { text: `host,start,end\n${rows.join("\n")}\n`, parts: 12 };
   }
 
-  test.each([
+  ciTest.each([
     ["from the beginning", { from: "2023-01-01", until: "2026-01-01", population: 12 }],
     ["from the first repairs on", { until: "2026-01-01" }],
   ])("cover the true parameters at the stated rate when observed %s", (_, window) => {

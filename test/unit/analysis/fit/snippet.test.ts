@@ -1,11 +1,12 @@
 /** `quorate validate` accepts the YAML that `quorate fit` prints, whatever the conclusion of the fit. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { fitAndRecommend } from "../../../../src/analysis/fit/analysis.ts";
 import { readDurations } from "../../../../src/analysis/fit/durations.ts";
 import { renderTerminal } from "../../../../src/report/document/terminal.ts";
 import { terminalAppearanceOf } from "../../../../src/report/terminal/appearance.ts";
 import { fitView } from "../../../../src/report/views/fit/fit.ts";
 import { quorate, writeScenario } from "../../../end-to-end/quorate.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 
 const inFolder = useTemporaryFolder();
@@ -39,7 +40,7 @@ function printedSnippet(column: string, ended: readonly number[], censored: read
   return output.split("in your scenario:\n\n")[1].replaceAll(/^ {2}/gm, "");
 }
 
-test("validate accepts the lifetime and repair snippets of every kind of fit", async () => {
+ciTest("validate accepts the lifetime and repair snippets of every kind of fit", async () => {
   const processes = CASES.map(([ended, censored, start], i) => {
     const lifetime = printedSnippet("ttf", ended, censored);
     expect(lifetime).toMatch(start);

@@ -23,7 +23,7 @@ import {
   vsphere,
 } from "../../../behaviour/timelines/scenario-builders.ts";
 import { DAY } from "../../../behaviour/timelines/test-timeline.ts";
-import { nightlyTest } from "../../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../../support/cases.ts";
 
 const T = 10 * DAY;
 const ALL = Number.POSITIVE_INFINITY;
@@ -231,44 +231,47 @@ describe("a replay", () => {
     },
   );
 
-  it.each(SCENARIOS)("of %s reports the outages of the outages table, and their total downtime", (name) => {
-    const site = scenarioFile(name);
-    for (const [seed, replication] of [
-      ["1", 1],
-      ["x", 7],
-    ] as const) {
-      const simulation = new Simulation(site);
-      simulation.run(seed, replication);
-      const batch = simulation.take().find(({ table }) => table === OUTAGES_TABLE.name);
-      const column = (column: string) =>
-        batch?.columns[OUTAGES_TABLE.columns.findIndex((c) => c.name === column)] ?? [];
-      const { outages, services } = simulateReplayOverview(site, { seed, replication });
-      const sorted = (rows: string[]) => rows.sort();
-      expect(
-        sorted(
-          outages.map(
-            ({ service, start, duration, incident }) => `${service} ${start} ${duration} ${incident ?? -1}`,
+  ciTest.each(SCENARIOS)(
+    "of %s reports the outages of the outages table, and their total downtime",
+    (name) => {
+      const site = scenarioFile(name);
+      for (const [seed, replication] of [
+        ["1", 1],
+        ["x", 7],
+      ] as const) {
+        const simulation = new Simulation(site);
+        simulation.run(seed, replication);
+        const batch = simulation.take().find(({ table }) => table === OUTAGES_TABLE.name);
+        const column = (column: string) =>
+          batch?.columns[OUTAGES_TABLE.columns.findIndex((c) => c.name === column)] ?? [];
+        const { outages, services } = simulateReplayOverview(site, { seed, replication });
+        const sorted = (rows: string[]) => rows.sort();
+        expect(
+          sorted(
+            outages.map(
+              ({ service, start, duration, incident }) => `${service} ${start} ${duration} ${incident ?? -1}`,
+            ),
           ),
-        ),
-      ).toEqual(
-        sorted(
-          Array.from(
-            { length: batch?.rows ?? 0 },
-            (_, row) =>
-              `${site.services[column("service")[row]].name} ${column("start_s")[row]} ${column("duration_s")[row]} ${column("incident")[row]}`,
+        ).toEqual(
+          sorted(
+            Array.from(
+              { length: batch?.rows ?? 0 },
+              (_, row) =>
+                `${site.services[column("service")[row]].name} ${column("start_s")[row]} ${column("duration_s")[row]} ${column("incident")[row]}`,
+            ),
           ),
-        ),
-      );
-      for (const service of services) {
-        const serviceOutages = outages.filter((outage) => outage.service === service.name);
-        expect(service.outages).toBe(serviceOutages.length);
-        expect(service.downtime).toBeCloseTo(
-          serviceOutages.reduce((sum, { duration }) => sum + duration, 0),
-          3,
         );
+        for (const service of services) {
+          const serviceOutages = outages.filter((outage) => outage.service === service.name);
+          expect(service.outages).toBe(serviceOutages.length);
+          expect(service.downtime).toBeCloseTo(
+            serviceOutages.reduce((sum, { duration }) => sum + duration, 0),
+            3,
+          );
+        }
       }
-    }
-  });
+    },
+  );
 
   it('has a "service up" event with the matching duration for every outage that ended', () => {
     const site = scenarioFile("openstack-reference");

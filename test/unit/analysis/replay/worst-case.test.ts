@@ -6,6 +6,7 @@ import { worstOutage } from "../../../../src/runner/replay/worst-outage.ts";
 import { readStoredRun } from "../../../../src/runner/stored/stored-run.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { returnPeriodText } from "../../../../src/text/format/return-period.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { runInto, TWO_OF_THREE } from "../../report/write-run.ts";
 
@@ -55,22 +56,25 @@ describe("worstHistory", () => {
 });
 
 describe("under importance sampling", () => {
-  test("the worst replication is the branch with the worst plausible outage, replayed with all of its failures", async () => {
-    await runInto(inFolder("run"), RARELY_DOWN, { isForced: true });
-    const stored = readStoredRun(inFolder("run"));
-    const worst = await worstOutage(stored, "pair");
-    expect(worst?.branch).toBeDefined();
-    const history = await worstSamplePath(stored, "pair");
-    expect(history?.longest).toMatchObject({ start: worst?.start, duration: worst?.duration });
-    expect(history?.branch?.number).toBe(worst?.branch);
-    expect(history?.apart).toBe(worst?.apart);
-    // The outage needed both hosts to fail, so the replay lists both failures.
-    const crashed = history?.events.filter(({ event }) => event === "host lost").map(({ part }) => part);
-    expect(crashed?.sort()).toEqual(["site/host-01", "site/host-02"]);
-    const { file } = await writeReport(inFolder("run"));
-    const page = readFileSync(file, "utf8").replaceAll("\u00a0", " ");
-    expect(page).toContain(returnPeriodText("pair", worst?.duration ?? 0, worst?.apart ?? 0));
-  });
+  ciTest(
+    "the worst replication is the branch with the worst plausible outage, replayed with all of its failures",
+    async () => {
+      await runInto(inFolder("run"), RARELY_DOWN, { isForced: true });
+      const stored = readStoredRun(inFolder("run"));
+      const worst = await worstOutage(stored, "pair");
+      expect(worst?.branch).toBeDefined();
+      const history = await worstSamplePath(stored, "pair");
+      expect(history?.longest).toMatchObject({ start: worst?.start, duration: worst?.duration });
+      expect(history?.branch?.number).toBe(worst?.branch);
+      expect(history?.apart).toBe(worst?.apart);
+      // The outage needed both hosts to fail, so the replay lists both failures.
+      const crashed = history?.events.filter(({ event }) => event === "host lost").map(({ part }) => part);
+      expect(crashed?.sort()).toEqual(["site/host-01", "site/host-02"]);
+      const { file } = await writeReport(inFolder("run"));
+      const page = readFileSync(file, "utf8").replaceAll("\u00a0", " ");
+      expect(page).toContain(returnPeriodText("pair", worst?.duration ?? 0, worst?.apart ?? 0));
+    },
+  );
 });
 
 /** A service that is down only when both hosts are, which happens about once in 500 years. */

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { describeDesignSubset } from "../../../../src/analysis/sweep/scope.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const NAMES = ["rooms", "platform", "mtbf"];
 const GRID = ["1", "2", "3"].flatMap((rooms) =>
@@ -43,7 +44,7 @@ test("designs without a short description are counted among those that enclose t
   expect([text, isExact]).toEqual(["in 5 of the 25 designs with rooms=1 and mtbf from 30d to 10y", false]);
 });
 
-test("an exact description matches the designs that are meant, and no others", () => {
+ciTest("an exact description matches the designs that are meant, and no others", () => {
   const names = ["a", "b"];
   const all = ["x", "y", "z"].flatMap((a) => ["p", "q", "r"].map((b) => ({ values: [a, b] })));
   const matches = (text, { values }) =>

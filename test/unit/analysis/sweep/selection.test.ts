@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { SweepDesignSummary } from "../../../../src/analysis/sweep/candidates.ts";
 import { createDesignSelector } from "../../../../src/analysis/sweep/selection.ts";
 import type { DesignSelector } from "../../../../src/analysis/sweep/selector.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { downtimeFraction, meanDowntimeFraction, uniforms } from "../../statistics/random.ts";
 
 const YEAR = 8760 * 3600;
@@ -133,19 +134,22 @@ describe("selecting the cheapest design that meets its objectives", () => {
     expect(near).toMatchObject({ selected: undefined, isDecided: false });
   });
 
-  test("is correct in at least 90 of 100 runs at 90 % confidence, with two services outside the indifference zone", () => {
-    const mean = (mttr: number) => meanDowntimeFraction(500, mttr) / 0.015;
-    expect(mean(9.2)).toBeGreaterThan(1.1);
-    expect(mean(6.4)).toBeLessThan(0.9);
-    const designs = [
-      { cost: 1, services: [unit(6.4), unit(9.2)] },
-      { cost: 2, services: [unit(9.2), unit(6.4)] },
-      { cost: 3, services: [unit(6.4), unit(6.4)] },
-    ];
-    let right = 0;
-    for (let i = 0; i < 100; i++) if (run(designs, `promise ${i}`).choice().selected === 2) right++;
-    expect(right).toBeGreaterThanOrEqual(90);
-  });
+  ciTest(
+    "is correct in at least 90 of 100 runs at 90 % confidence, with two services outside the indifference zone",
+    () => {
+      const mean = (mttr: number) => meanDowntimeFraction(500, mttr) / 0.015;
+      expect(mean(9.2)).toBeGreaterThan(1.1);
+      expect(mean(6.4)).toBeLessThan(0.9);
+      const designs = [
+        { cost: 1, services: [unit(6.4), unit(9.2)] },
+        { cost: 2, services: [unit(9.2), unit(6.4)] },
+        { cost: 3, services: [unit(6.4), unit(6.4)] },
+      ];
+      let right = 0;
+      for (let i = 0; i < 100; i++) if (run(designs, `promise ${i}`).choice().selected === 2) right++;
+      expect(right).toBeGreaterThanOrEqual(90);
+    },
+  );
 });
 
 describe("selecting the design with the least downtime", () => {

@@ -6,6 +6,7 @@
 import { describe, expect, it } from "vitest";
 import { type Fragment, failure, vms, vsphere } from "../../../behaviour/timelines/scenario-builders.ts";
 import { DAY, TestTimeline } from "../../../behaviour/timelines/test-timeline.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const T = 10 * DAY;
 const TIMEOUT = 100;
@@ -350,12 +351,12 @@ function paused(
 }
 
 describe("a paused member", () => {
-  it("stays leader if the pause is shorter than every election timeout", () => {
+  ciTest("stays leader if the pause is shorter than every election timeout", () => {
     // Followers wait at least one election timeout after the last heartbeat, which is at most 10 s old.
     for (const seed of SEEDS) expect(paused(3, 0, TIMEOUT - 10, seed).times(/api down/)).toEqual([]);
   });
 
-  it("is replaced as leader if the pause is longer than every election timeout", () => {
+  ciTest("is replaced as leader if the pause is longer than every election timeout", () => {
     for (const seed of SEEDS) {
       const timeline = paused(3, 0, 2 * TIMEOUT, seed);
       const [up] = timeline.times(/api up/).filter((time) => time > DAY);
@@ -365,15 +366,18 @@ describe("a paused member", () => {
     }
   });
 
-  it("is sometimes replaced as leader for pauses in between, if the first of two followers times out", () => {
-    // The first of two timeouts, uniform in 100 to 200 s, minus a heartbeat age of 0 to 10 s, is below 125
-    // s with a probability of about 0.5.
-    const replaced = SEEDS.filter((seed) => paused(3, 0, 125, seed).times(/api down/).length > 0).length;
-    expect(replaced).toBeGreaterThan(4);
-    expect(replaced).toBeLessThan(26);
-  });
+  ciTest(
+    "is sometimes replaced as leader for pauses in between, if the first of two followers times out",
+    () => {
+      // The first of two timeouts, uniform in 100 to 200 s, minus a heartbeat age of 0 to 10 s, is below 125
+      // s with a probability of about 0.5.
+      const replaced = SEEDS.filter((seed) => paused(3, 0, 125, seed).times(/api down/).length > 0).length;
+      expect(replaced).toBeGreaterThan(4);
+      expect(replaced).toBeLessThan(26);
+    },
+  );
 
-  it("is replaced as leader sooner the older its last heartbeat is", () => {
+  ciTest("is replaced as leader sooner the older its last heartbeat is", () => {
     const replaced = SEEDS.filter((seed) => paused(3, 0, TIMEOUT, seed, "100s").times(/api down/).length > 0);
     expect(replaced.length).toBeGreaterThan(4);
     expect(replaced.length).toBeLessThan(28);

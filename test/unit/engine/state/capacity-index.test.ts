@@ -8,6 +8,7 @@ import {
   HostSearch,
 } from "../../../../src/engine/state/capacity-index.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const ACCEPT_ALL = () => true;
 const upTo = (count: number) => Array.from({ length: count }, (_, host) => host);
@@ -57,7 +58,7 @@ const free = fc.oneof(
 const hosts = fc.integer({ min: 1, max: 200 });
 
 describe("the capacity index", () => {
-  it("finds the same host as a linear scan, after any updates", () => {
+  ciTest("finds the same host as a linear scan, after any updates", () => {
     fc.assert(
       fc.property(
         hosts.chain((count) =>

@@ -7,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import { HostSelector } from "../../../../src/engine/mechanisms/placement/placement.ts";
 import { checkInvariants } from "../../../../src/engine/state/invariants.ts";
 import { INSTANCE_LOST, INSTANCE_RUNNING } from "../../../../src/engine/state/phases.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { hasFreeCapacity, type Placed } from "../../../validation/oracles/placement.ts";
 import { type TinyCluster, type TinyGroup, TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
@@ -178,7 +179,7 @@ describe("after any sequence of moves", () => {
     host: fc.nat(HOSTS - 1),
   });
 
-  it("an instance fits exactly where the oracle finds capacity, and no node is overfilled", () => {
+  ciTest("an instance fits exactly where the oracle finds capacity, and no node is overfilled", () => {
     let asked = 0;
     let refusedByNodes = 0;
     fc.assert(

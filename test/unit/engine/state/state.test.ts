@@ -7,6 +7,7 @@ import {
   INSTANCE_RUNNING,
   INSTANCE_STARTING,
 } from "../../../../src/engine/state/phases.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { TinySimulation, tinyModel } from "../mechanisms/tiny-model.ts";
 
 const HOSTS = 4;
@@ -34,7 +35,7 @@ function listOn({ state }: TinySimulation, host: number): number[] {
 }
 
 describe("the cluster state", () => {
-  it("keeps its instance lists and sums correct through any sequence of moves", () => {
+  ciTest("keeps its instance lists and sums correct through any sequence of moves", () => {
     const step = fc.record({
       kind: fc.constantFrom("attach", "detach", "reserve", "release", "switch"),
       instance: fc.nat(INSTANCES - 1),

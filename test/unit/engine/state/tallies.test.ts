@@ -1,11 +1,12 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { PlacementTallies } from "../../../../src/engine/state/tallies.ts";
 import { StateArrays } from "../../../../src/kernel/arrays.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const moves = fc.array(fc.tuple(fc.nat(5), fc.integer({ min: -1, max: 3 })), { minLength: 30 });
 
-test("the minimum and maximum counts over the open domains stay correct as items move", () => {
+ciTest("the minimum and maximum counts over the open domains stay correct as items move", () => {
   fc.assert(
     fc.property(moves, (steps) => {
       const size = { places: 4, things: 7, hasFewest: true };
@@ -26,7 +27,7 @@ test("the minimum and maximum counts over the open domains stay correct as items
   );
 });
 
-test("a few items in a billion domains are counted without memory for every domain", () => {
+ciTest("a few items in a billion domains are counted without memory for every domain", () => {
   const places = [0, 7, 5e8, 1e9 - 1];
   fc.assert(
     fc.property(moves, (steps) => {

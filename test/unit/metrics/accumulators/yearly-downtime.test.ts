@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { YearlyDowntimeAccumulator } from "../../../../src/metrics/accumulators/yearly-downtime.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const DAY = 86_400;
 const YEAR = 365 * DAY;
@@ -50,7 +51,7 @@ describe("YearlyDowntimeAccumulator", () => {
     expect([...yearly.values()]).toEqual([0, 1, 0, 2]);
   });
 
-  test("matches a direct count of the time down for arbitrary outages", () => {
+  ciTest("matches a direct count of the time down for arbitrary outages", () => {
     // Time advances in hundredths of a year, so that every unit can be counted.
     const unit = YEAR / 100;
     const gaps = fc.array(fc.record({ up: fc.integer({ min: 1, max: 150 }), down: fc.nat(260) }), {

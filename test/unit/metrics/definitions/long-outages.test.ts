@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
-import { cases } from "../../../support/cases.ts";
+import { cases, ciTest } from "../../../support/cases.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { exponential, uniforms } from "../../statistics/random.ts";
 
@@ -42,7 +42,7 @@ test("does not count an outage of one hour that rounding has lengthened", () => 
   expect(chance?.estimate).toBe(0.5);
 });
 
-test("has an interval with the stated coverage for Poisson outages with exponential durations", () => {
+ciTest("has an interval with the stated coverage for Poisson outages with exponential durations", () => {
   // There are two outages a year, and each exceeds an hour with probability exp(-1).
   const truth = 1 - Math.exp(-2 * Math.exp(-1));
   const runs = cases(100);

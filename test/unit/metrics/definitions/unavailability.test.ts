@@ -4,6 +4,7 @@ import { RunAccumulator } from "../../../../src/metrics/accumulators/run-accumul
 import type { SloVerdict } from "../../../../src/metrics/definitions/service/objective.ts";
 import { estimateRun } from "../../../../src/metrics/estimates/estimate.ts";
 import type { ComponentRef } from "../../../../src/model/services.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { HOUR, STUB_MODEL, type StubOutage, StubSimulator, YEAR } from "../../../support/simulator.ts";
 import { exponential, uniforms } from "../../statistics/random.ts";
 
@@ -49,30 +50,33 @@ test("a service gets no lower bound on availability from a service that needs le
   expect(alone.lower).toBeCloseTo(0.05 ** (1 / 1000), 12);
 });
 
-test("a service that needs less never gets a worse verdict than one that needs more, for random downtimes", () => {
-  const uniform = uniforms("needs less, meets more");
-  const seen = new Set<string>();
-  for (let run = 0; run < 300; run++) {
-    // The second service is down whenever the first is, and sometimes alone.
-    const chance = uniform();
-    const aloneChance = uniform();
-    const outages = Array.from({ length: 30 }, () => {
-      const together = uniform() < chance ? exponential(uniform, 10 * HOUR) : 0;
-      const alone = uniform() < aloneChance ? exponential(uniform, 10 * HOUR) : 0;
-      return [
-        { service: 0, duration: together, cause: 0 },
-        { service: 1, duration: together + alone, cause: 0 },
-      ].filter(({ duration }) => duration > 0);
-    });
-    const [less, more] = verdictsOf(resultOf([1, 3], outages, 1 - (20 * uniform()) / 8760));
-    seen.add(`${less} ${more}`);
-  }
-  expect([...seen].sort()).toEqual([
-    "met met",
-    "met missed",
-    "met undecided",
-    "missed missed",
-    "undecided missed",
-    "undecided undecided",
-  ]);
-});
+ciTest(
+  "a service that needs less never gets a worse verdict than one that needs more, for random downtimes",
+  () => {
+    const uniform = uniforms("needs less, meets more");
+    const seen = new Set<string>();
+    for (let run = 0; run < 300; run++) {
+      // The second service is down whenever the first is, and sometimes alone.
+      const chance = uniform();
+      const aloneChance = uniform();
+      const outages = Array.from({ length: 30 }, () => {
+        const together = uniform() < chance ? exponential(uniform, 10 * HOUR) : 0;
+        const alone = uniform() < aloneChance ? exponential(uniform, 10 * HOUR) : 0;
+        return [
+          { service: 0, duration: together, cause: 0 },
+          { service: 1, duration: together + alone, cause: 0 },
+        ].filter(({ duration }) => duration > 0);
+      });
+      const [less, more] = verdictsOf(resultOf([1, 3], outages, 1 - (20 * uniform()) / 8760));
+      seen.add(`${less} ${more}`);
+    }
+    expect([...seen].sort()).toEqual([
+      "met met",
+      "met missed",
+      "met undecided",
+      "missed missed",
+      "undecided missed",
+      "undecided undecided",
+    ]);
+  },
+);

@@ -9,6 +9,7 @@ import { readManifest } from "../../../../src/metrics/estimates/read-manifest.ts
 import { writeManifestAndChecksums } from "../../../../src/storage/folder/checksums.ts";
 import { quorate, REPOSITORY } from "../../../end-to-end/quorate.ts";
 import { jsonIn, RELEASES, unpack } from "../../../regression/compat/storage/released.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { runInto } from "../../report/write-run.ts";
 
@@ -57,29 +58,35 @@ test("a scripted run has no statistical or default warnings", async () => {
   expect(codesOf(result.run)).toEqual(["unused-domain", "single-point-of-failure"]);
 });
 
-test("run, compare, resume from shards and the library store the same warnings, without absolute paths", async () => {
-  mkdirSync(inFolder("site/parts"), { recursive: true });
-  const file = inFolder("site/mine.yml");
-  writeFileSync(inFolder("site/parts/estate.yaml"), SITE);
-  writeFileSync(file, "include: parts/estate.yaml\ndomains: {cooling: {}}\nvariants: {short: {horizon: 1y}}");
-  const command = (...words: string[]) => quorate([...words, "-n", "2", "-q", "--no-report"], inFolder());
-  await command("run", file, "--method", "plain", "-o", "run");
-  await command("compare", file, "--method", "plain", "-o", "compare");
-  await command("run", file, "--method", "plain", "-o", "shards", "--part", "1/2");
-  const library = await run(loadScenario(file), { replications: 2, method: "plain", workers: 1 });
-  rmSync(inFolder("site"), { recursive: true });
-  await command("resume", "shards");
+ciTest(
+  "run, compare, resume from shards and the library store the same warnings, without absolute paths",
+  async () => {
+    mkdirSync(inFolder("site/parts"), { recursive: true });
+    const file = inFolder("site/mine.yml");
+    writeFileSync(inFolder("site/parts/estate.yaml"), SITE);
+    writeFileSync(
+      file,
+      "include: parts/estate.yaml\ndomains: {cooling: {}}\nvariants: {short: {horizon: 1y}}",
+    );
+    const command = (...words: string[]) => quorate([...words, "-n", "2", "-q", "--no-report"], inFolder());
+    await command("run", file, "--method", "plain", "-o", "run");
+    await command("compare", file, "--method", "plain", "-o", "compare");
+    await command("run", file, "--method", "plain", "-o", "shards", "--part", "1/2");
+    const library = await run(loadScenario(file), { replications: 2, method: "plain", workers: 1 });
+    rmSync(inFolder("site"), { recursive: true });
+    await command("resume", "shards");
 
-  const { diagnostics } = library.run;
-  expect(diagnostics.flatMap(({ location }) => location?.file ?? [])).toEqual([
-    "mine.yml",
-    "parts/estate.yaml",
-  ]);
-  for (const folder of ["run", "compare/mine", "shards"])
-    expect(jsonIn(inFolder(folder, "run.json")).diagnostics, folder).toEqual(diagnostics);
-  for (const name of ["run.json", "request.json"])
-    expect(readFileSync(inFolder("shards", name), "utf8")).not.toContain(inFolder());
-});
+    const { diagnostics } = library.run;
+    expect(diagnostics.flatMap(({ location }) => location?.file ?? [])).toEqual([
+      "mine.yml",
+      "parts/estate.yaml",
+    ]);
+    for (const folder of ["run", "compare/mine", "shards"])
+      expect(jsonIn(inFolder(folder, "run.json")).diagnostics, folder).toEqual(diagnostics);
+    for (const name of ["run.json", "request.json"])
+      expect(readFileSync(inFolder("shards", name), "utf8")).not.toContain(inFolder());
+  },
+);
 
 describe("a run that was stored without diagnostics", () => {
   test.each(RELEASES)("by release $release gets them from its warning strings", ({ release }) => {

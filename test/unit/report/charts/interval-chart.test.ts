@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { IntervalChart } from "../../../../src/report/charts/index.ts";
 import { drawIntervalChart } from "../../../../src/report/charts/index.ts";
 import { textWidthUpperBound } from "../../../../src/report/svg/text.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { axisFrom, type Drawing, find, HOSTILE, numbers, read, textAt } from "./read-chart.ts";
 import { allElements, type XmlElement } from "./strict-xml.ts";
 
@@ -227,20 +228,23 @@ const row = fc
   })
   .map((entry) => ({ ...entry, group: entry.label, detail: entry.value }));
 
-test("keeps coordinates finite and within the canvas, and axis labels apart, for arbitrary values and names", () => {
-  fc.assert(
-    fc.property(
-      fc.array(row, { minLength: 1, maxLength: 6 }),
-      fc.option(value, { nil: undefined }),
-      (rows, reference) => {
-        const compared = rows.map((entry) => ({ ...entry, ...(reference !== undefined && { reference }) }));
-        const chart = { ...PLAIN, rows: compared, axis: "the axis", reference: HOSTILE[rows.length] };
-        for (const drawing of Object.values(read(drawIntervalChart(chart)))) checkDrawing(drawing);
-      },
-    ),
-    { numRuns: 60, seed: 5 },
-  );
-});
+ciTest(
+  "keeps coordinates finite and within the canvas, and axis labels apart, for arbitrary values and names",
+  () => {
+    fc.assert(
+      fc.property(
+        fc.array(row, { minLength: 1, maxLength: 6 }),
+        fc.option(value, { nil: undefined }),
+        (rows, reference) => {
+          const compared = rows.map((entry) => ({ ...entry, ...(reference !== undefined && { reference }) }));
+          const chart = { ...PLAIN, rows: compared, axis: "the axis", reference: HOSTILE[rows.length] };
+          for (const drawing of Object.values(read(drawIntervalChart(chart)))) checkDrawing(drawing);
+        },
+      ),
+      { numRuns: 60, seed: 5 },
+    );
+  },
+);
 
 function checkDrawing(drawing: Drawing): void {
   const { svg, width, height, texts } = drawing;

@@ -8,6 +8,7 @@ import {
   ninesTicks,
   roundLogAxisBounds,
 } from "../../../../src/report/charts/ticks.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 test.each([
   [0, "0"],
@@ -29,23 +30,26 @@ const window = fc
   .tuple(fc.double({ min: -1e6, max: 1e6, noNaN: true }), fc.double({ min: 1e-4, max: 1e12, noNaN: true }))
   .map(([from, length]) => [from, from + length] as const);
 
-test("duration ticks are evenly spaced within any window, number at most ten, and include zero if the window does", () => {
-  fc.assert(
-    fc.property(window, ([from, to]) => {
-      const times = durationTicks(scaleLinear([from, to], [0, 300]), 6);
-      const slack = (to - from) * 1e-5;
-      expect(times.length).toBeGreaterThanOrEqual(1);
-      expect(times.length).toBeLessThanOrEqual(10);
-      expect(times.every((at) => at >= from - slack && at <= to + slack)).toBe(true);
-      const steps = times.slice(1).map((at, i) => at - times[i]);
-      for (const step of steps) expect(Math.abs(step - steps[0])).toBeLessThan(slack);
-      if (from <= 0 && to >= 0) expect(times.some((at) => at === 0)).toBe(true);
-    }),
-    { numRuns: 300, seed: 3 },
-  );
-});
+ciTest(
+  "duration ticks are evenly spaced within any window, number at most ten, and include zero if the window does",
+  () => {
+    fc.assert(
+      fc.property(window, ([from, to]) => {
+        const times = durationTicks(scaleLinear([from, to], [0, 300]), 6);
+        const slack = (to - from) * 1e-5;
+        expect(times.length).toBeGreaterThanOrEqual(1);
+        expect(times.length).toBeLessThanOrEqual(10);
+        expect(times.every((at) => at >= from - slack && at <= to + slack)).toBe(true);
+        const steps = times.slice(1).map((at, i) => at - times[i]);
+        for (const step of steps) expect(Math.abs(step - steps[0])).toBeLessThan(slack);
+        if (from <= 0 && to >= 0) expect(times.some((at) => at === 0)).toBe(true);
+      }),
+      { numRuns: 300, seed: 3 },
+    );
+  },
+);
 
-test("roundSpan contains the original span, and has at least two well-separated ticks", () => {
+ciTest("roundSpan contains the original span, and has at least two well-separated ticks", () => {
   const duration = fc.double({ min: -3, max: 9, noNaN: true }).map((power) => Math.exp(power * Math.LN10));
   fc.assert(
     fc.property(duration, fc.double({ min: 1, max: 10, noNaN: true }), (first, factor) => {

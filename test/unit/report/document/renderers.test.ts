@@ -16,6 +16,7 @@ import {
 import { renderHtml } from "../../../../src/report/document/html.tsx";
 import { renderMarkdown } from "../../../../src/report/document/markdown.ts";
 import { renderBlocksForTerminal, renderTerminal } from "../../../../src/report/document/terminal.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const styleFor = (width: number) => ({ colors: pc.createColors(false), width });
 const widest = (output: string) => Math.max(...output.split("\n").map(({ length }) => length));
@@ -79,7 +80,7 @@ More
     for (const [, cell] of columns) expect(output).toContain(cell());
   });
 
-  test("never exceeds the width and never loses a character of a cell", () => {
+  ciTest("never exceeds the width and never loses a character of a cell", () => {
     const word = fc.stringMatching(/^[0-9]{1,50}( [0-9]{1,12}){0,3}$/);
     const rows = fc.array(fc.tuple(word, word, word, word), { minLength: 1, maxLength: 3 });
     const digits = (input: string) => [...input.replace(/\D/g, "")].sort().join("");

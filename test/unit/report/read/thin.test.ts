@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { downsampleSurvivalCurve } from "../../../../src/report/read/thin.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 /** Returns a curve that falls to 0 in equal steps, at times that start after `from` and are `gaps` apart. */
 function curve(gaps: readonly number[], from: number): { x: number; share: number }[] {
@@ -14,24 +15,27 @@ function curve(gaps: readonly number[], from: number): { x: number; share: numbe
 describe("thinned", () => {
   const gaps = fc.array(fc.double({ min: 1e-6, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 2000 });
 
-  test("keeps at most 300 of the original points, including the first and last, without visible error", () => {
-    fc.assert(
-      fc.property(gaps, fc.constantFrom(0, 1, 1e4), (steps, from) => {
-        const points = curve(steps, from);
-        const kept = downsampleSurvivalCurve(points);
-        expect(kept.length).toBeLessThanOrEqual(300);
-        expect(kept.every((point) => points.includes(point))).toBe(true);
-        expect(kept[0]).toBe(points[0]);
-        expect(kept.at(-1)).toBe(points.at(-1));
-        let last = 0;
-        for (const point of points) {
-          if (kept[last + 1] === point) last++;
-          expect(kept[last].share - point.share).toBeLessThan(1 / 140 + 1e-12);
-        }
-      }),
-      { numRuns: 50 },
-    );
-  });
+  ciTest(
+    "keeps at most 300 of the original points, including the first and last, without visible error",
+    () => {
+      fc.assert(
+        fc.property(gaps, fc.constantFrom(0, 1, 1e4), (steps, from) => {
+          const points = curve(steps, from);
+          const kept = downsampleSurvivalCurve(points);
+          expect(kept.length).toBeLessThanOrEqual(300);
+          expect(kept.every((point) => points.includes(point))).toBe(true);
+          expect(kept[0]).toBe(points[0]);
+          expect(kept.at(-1)).toBe(points.at(-1));
+          let last = 0;
+          for (const point of points) {
+            if (kept[last + 1] === point) last++;
+            expect(kept[last].share - point.share).toBeLessThan(1 / 140 + 1e-12);
+          }
+        }),
+        { numRuns: 50 },
+      );
+    },
+  );
 
   test("leaves a short curve, a single point at 0 and an empty curve unchanged", () => {
     const short = curve([1, 10, 100, 1000], 0);

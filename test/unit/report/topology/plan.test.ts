@@ -9,6 +9,7 @@ import {
   visibleDomainsAndHosts,
 } from "../../../../src/report/topology/plan.ts";
 import { compile, loadScenario, parseScenario } from "../../../../src/scenario/index.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 function site(domains: string, hosts: string, count = 4): Model {
   const text = `{domains: {${domains}}, clusters: {c: {platform: plain, hosts: {host: {count: ${count}, ${hosts}}}}}}`;
@@ -77,7 +78,7 @@ test("a thousand hosts are hidden until their box is expanded", () => {
   expect(visibleDomainsAndHosts(plan, new Set([plan.site.boxes[0].boxes[0]]))).toHaveLength(2 + 64);
 });
 
-test("every domain and physical host of every example scenario is in the layout", () => {
+ciTest("every domain and physical host of every example scenario is in the layout", () => {
   const within = (box: TopologyBox): TopologyBox[] => [box, ...box.boxes.flatMap(within)];
   for (const file of readdirSync("scenarios").filter((name) => name.endsWith(".yaml"))) {
     const plan = layOutTopology(compile(loadScenario(`scenarios/${file}`)));

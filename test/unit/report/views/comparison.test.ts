@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { ciTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { compared } from "./compared.ts";
 
@@ -37,7 +38,7 @@ variants:
     expect(title).toBe("Variant other has the lower downtime");
   });
 
-  it("do not include those in which the same software faults last longer", async () => {
+  ciTest("do not include those in which the same software faults last longer", async () => {
     const scenario = `
 horizon: 90d
 clusters:

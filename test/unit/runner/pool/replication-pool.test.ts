@@ -8,6 +8,7 @@ import { replayEvents, simulateReplayOverview } from "../../../../src/runner/rep
 import { samplePathRequest } from "../../../../src/runner/replay/sample-path.ts";
 import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 import { recordSamplePath } from "../../../../workers/sample-paths.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { setRealThreads } from "../../../support/in-process-pool.ts";
 
 setRealThreads(true);
@@ -91,7 +92,7 @@ describe("a pool", () => {
   };
   afterEach(() => pool.close());
 
-  test("starts further threads only for a long run, up to its maximum", async () => {
+  ciTest("starts further threads only for a long run, up to its maximum", async () => {
     const runner = open();
     const runSix = (count: number) =>
       Promise.all([0, 1, 2, 3, 4, 5].map((i) => runner.run(taskOf(i, count))));
@@ -110,7 +111,7 @@ describe("a pool", () => {
     await expect(runner.run(taskOf(0, 1))).rejects.toThrow("stopped");
   });
 
-  test("discards a result that arrives while it closes", async () => {
+  ciTest("discards a result that arrives while it closes", async () => {
     const runner = open();
     const uncaught: Error[] = [];
     const record = (error: Error) => uncaught.push(error);

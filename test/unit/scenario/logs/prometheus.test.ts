@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { OutageLogOptions } from "../../../../src/scenario/logs/log.ts";
 import { outagesByComponent } from "../../../../src/scenario/logs/outages.ts";
 import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
-import { nightlyTest } from "../../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../../support/cases.ts";
 import { MARCH, range, rangeResponse, series } from "./prometheus.ts";
 
 const HOUR = 3600;
@@ -76,7 +76,7 @@ describe("a host with several series", () => {
     expect(outagesByComponent(read(text), (name) => name).notes).toEqual([]);
   });
 
-  test("is up at a sample if any series is, and unobserved if none has the sample", () => {
+  ciTest("is up at a sample if any series is, and unobserved if none has the sample", () => {
     const samples = fc.stringMatching(/^11[01.]{3}$/);
     fc.assert(
       fc.property(samples, samples, (a, b) => {

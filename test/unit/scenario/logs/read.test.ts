@@ -6,6 +6,7 @@ import { componentIndexFinder } from "../../../../src/scenario/logs/part-names.t
 import { OutageLogError } from "../../../../src/scenario/logs/problems.ts";
 import { parseOutageLog } from "../../../../src/scenario/logs/read.ts";
 import { decodeText } from "../../../../src/text/decode.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { MARCH, range, rangeResponse, series } from "./prometheus.ts";
 
 const read = (text: string, options: Partial<OutageLogOptions> = {}) =>
@@ -270,7 +271,7 @@ describe("reading gives either a log or a short LogError", () => {
     }
   }
 
-  test("for random text and JSON", () => {
+  ciTest("for random text and JSON", () => {
     const pieces = [
       '"',
       ",",

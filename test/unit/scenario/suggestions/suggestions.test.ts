@@ -99,7 +99,7 @@ ciTest("every message in the source that suggests something has a case in advice
 
 nightlyTest("every suggestion for a plausible mistake at any key is accepted", () => {
   const mistakes = mistakesIn(SITE);
-  // `npm test` tries every 23rd mistake, and `QUORATE_TENFOLD=1 npm run prove` tries all of them.
+  // `npm run prove` tries every 23rd mistake, and with QUORATE_TENFOLD=1 it tries all of them.
   const step = cases(1) > 1 ? 1 : 23;
   let suggestions = 0;
   const faults = mistakes

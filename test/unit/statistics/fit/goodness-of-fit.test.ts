@@ -11,7 +11,7 @@ import type { DistributionFamilyName, LogScaleParameters } from "../../../../src
 import { DISTRIBUTION_FAMILIES, maximumLikelihoodEstimate } from "../../../../src/statistics/fit/fit.ts";
 import { type GoodnessOfFit, goodnessOfFit } from "../../../../src/statistics/fit/goodness-of-fit.ts";
 import type { LifetimeSample } from "../../../../src/statistics/fit/lifetimes.ts";
-import { cases } from "../../../support/cases.ts";
+import { cases, ciTest } from "../../../support/cases.ts";
 import { Draws, lifetimesOf } from "./data.ts";
 
 const SIMULATIONS = 99;
@@ -96,15 +96,18 @@ describe("under the null hypothesis", () => {
 describe("with samples of 100, the test rejects", () => {
   const share = (values: number[]) => values.filter((p) => p <= 0.05).length / values.length;
 
-  test("an exponential fit to Weibull lifetimes of shape 0.7 in over 90 % of data sets", () => {
+  ciTest("an exponential fit to Weibull lifetimes of shape 0.7 in over 90 % of data sets", () => {
     expect(share(pValues("exponential", 100, 100, weibull(0.7, 10)))).toBeGreaterThan(0.9);
   });
 
-  test("a Weibull fit to lognormal repairs in over 60 % of data sets, or over 20 % if half are censored", () => {
-    expect(share(pValues("weibull", 100, 100, lognormal(10, 1)))).toBeGreaterThan(0.6);
-    const cut = share(pValues("weibull", 100, 100, lognormal(10, 1), exponential(15)));
-    expect(cut).toBeGreaterThan(0.2);
-  });
+  ciTest(
+    "a Weibull fit to lognormal repairs in over 60 % of data sets, or over 20 % if half are censored",
+    () => {
+      expect(share(pValues("weibull", 100, 100, lognormal(10, 1)))).toBeGreaterThan(0.6);
+      const cut = share(pValues("weibull", 100, 100, lognormal(10, 1), exponential(15)));
+      expect(cut).toBeGreaterThan(0.2);
+    },
+  );
 
   test("a gamma fit to a mixture of short and long repairs with the smallest possible p-value", () => {
     const draws = new Draws();

@@ -17,7 +17,7 @@ import { DISTRIBUTION_FAMILIES, maximumLikelihoodEstimate } from "../../../../sr
 import { goodnessOfFit, ungroupedBootstrap } from "../../../../src/statistics/fit/goodness-of-fit.ts";
 import { GroupedBootstrap } from "../../../../src/statistics/fit/grouped-bootstrap.ts";
 import type { LifetimeSample } from "../../../../src/statistics/fit/lifetimes.ts";
-import { nightlyTest } from "../../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../../support/cases.ts";
 import { Draws, lifetimesOf } from "./data.ts";
 
 function drawn(set: number, ...parameters: Parameters<Draws["sample"]>): LifetimeSample {
@@ -79,7 +79,7 @@ test.each<[DistributionFamilyName, number, Distribution]>([
   );
 });
 
-test.each<[string, DistributionFamilyName, LifetimeSample]>([
+ciTest.each<[string, DistributionFamilyName, LifetimeSample]>([
   ["random censoring", "gamma", drawn(1, 250, gamma(0.5, 10), exponential(10))],
   ["censoring at one time", "lognormal", drawn(2, 250, lognormal(10, 1), fixed(4))],
   ["few failures", "weibull", drawn(3, 250, weibull(1.2, 10), exponential(1.5))],

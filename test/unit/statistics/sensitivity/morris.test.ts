@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { morrisDesign, morrisMeasures } from "../../../../src/statistics/sensitivity/morris.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { uniforms } from "../random.ts";
 import { counts, exactOutputs, linear, type Model, noisyOutputs } from "./functions.ts";
 
@@ -82,7 +83,7 @@ test("noise adds little to mu* of an inert parameter, or to sigma of a linear on
   expect(mean(runs.map(([{ sigma }]) => sigma.estimate))).toBeLessThan(0.7);
 });
 
-test("95 % intervals of mu cover the true value 4.5 in at least 90 of 100 noisy screenings", () => {
+ciTest("95 % intervals of mu cover the true value 4.5 in at least 90 of 100 noisy screenings", () => {
   let covered = 0;
   for (let i = 0; i < 100; i++) {
     const [{ mu }] = measuresOf(([x, y]) => 4 * x + x * y, 2, 8, `coverage ${i}`, 1, 1);

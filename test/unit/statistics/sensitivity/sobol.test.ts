@@ -4,6 +4,7 @@ import {
   sobolIndices,
   sobolPointsPerSample,
 } from "../../../../src/statistics/sensitivity/sobol.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { uniforms } from "../random.ts";
 import {
   counts,
@@ -64,7 +65,7 @@ function expectIndices(
 }
 
 describe("Sobol indices", () => {
-  test("of the Ishigami function are within 0.1 of the known values with 512 samples", () => {
+  ciTest("of the Ishigami function are within 0.1 of the known values with 512 samples", () => {
     const found = indicesOf(ishigami, 3, 512, "ishigami");
     expectIndices(found, ISHIGAMI);
     for (const [parameter, { first, total }] of found.entries()) {
@@ -86,22 +87,25 @@ describe("Sobol indices", () => {
   });
 });
 
-test("noise as large as the signal biases no index: the mean of 12 estimates is within four standard errors", () => {
-  const shares = [0.9, 0.1, 0];
-  const runs = Array.from({ length: 12 }, (_, i) =>
-    // The variance of the signal is 10/12. The mean of 30 groups, each with a noise of 5, has variance
-    // 25/30.
-    indicesOf(linear([3, 1, 0]), 3, 64, `noise ${i}`, 5, 5),
-  );
-  for (const measure of ["first", "total"] as const) {
-    for (const [parameter, share] of shares.entries()) {
-      const estimates = runs.map((run) => run[parameter][measure].estimate);
-      const mean = estimates.reduce((sum, value) => sum + value, 0) / runs.length;
-      const spread = estimates.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (runs.length - 1);
-      expect(Math.abs(mean - share) / Math.sqrt(spread / runs.length)).toBeLessThan(4);
+ciTest(
+  "noise as large as the signal biases no index: the mean of 12 estimates is within four standard errors",
+  () => {
+    const shares = [0.9, 0.1, 0];
+    const runs = Array.from({ length: 12 }, (_, i) =>
+      // The variance of the signal is 10/12. The mean of 30 groups, each with a noise of 5, has variance
+      // 25/30.
+      indicesOf(linear([3, 1, 0]), 3, 64, `noise ${i}`, 5, 5),
+    );
+    for (const measure of ["first", "total"] as const) {
+      for (const [parameter, share] of shares.entries()) {
+        const estimates = runs.map((run) => run[parameter][measure].estimate);
+        const mean = estimates.reduce((sum, value) => sum + value, 0) / runs.length;
+        const spread = estimates.reduce((sum, value) => sum + (value - mean) ** 2, 0) / (runs.length - 1);
+        expect(Math.abs(mean - share) / Math.sqrt(spread / runs.length)).toBeLessThan(4);
+      }
     }
-  }
-});
+  },
+);
 
 test("an inert parameter has indices of exactly 0, and a constant output has none", () => {
   const [, inert] = indicesOf(([x]) => x, 2, 16, "nothing");

@@ -13,6 +13,7 @@ import { exportTables } from "../../../../src/storage/export/export-tables.ts";
 import { EXPORT_FORMATS } from "../../../../src/storage/export/formats.ts";
 import { ResultsError } from "../../../../src/storage/results-error.ts";
 import { TableWriter } from "../../../../src/storage/table-writer.ts";
+import { ciTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import { HOSTS, SAMPLE, sampleBatch, sampleRows } from "../sample-table.ts";
 
@@ -122,7 +123,7 @@ describe("an export gives a clear error for", () => {
     await expect(attempt(inFolder("none.arrow"))).rejects.toBeInstanceOf(ResultsError);
   });
 
-  test("a damaged record batch header, which would make the library loop forever", async () => {
+  ciTest("a damaged record batch header, which would make the library loop forever", async () => {
     const bytes = readFileSync(writeSample("a", 100).path);
     const head = RecordBatchFileReader.from(bytes).open().footer?.getRecordBatch(0)?.offset ?? 0;
     expect(head).toBeGreaterThan(0);

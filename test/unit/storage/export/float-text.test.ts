@@ -1,8 +1,9 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { formatRoundTripFloat } from "../../../../src/storage/export/float-text.ts";
+import { ciTest } from "../../../support/cases.ts";
 
-test("any number reads back as the same number, the sign of zero included", () => {
+ciTest("any number reads back as the same number, the sign of zero included", () => {
   fc.assert(
     fc.property(fc.double({ noNaN: true }), (value) => {
       expect(Object.is(Number(formatRoundTripFloat(value)), value)).toBe(true);
@@ -11,7 +12,7 @@ test("any number reads back as the same number, the sign of zero included", () =
   );
 });
 
-test("every finite number has a decimal point or an exponent, so that readers infer a float column", () => {
+ciTest("every finite number has a decimal point or an exponent, so that readers infer a float column", () => {
   const finite = fc.double({ noNaN: true, noDefaultInfinity: true });
   fc.assert(
     fc.property(fc.oneof(finite, fc.integer()), (value) => {

@@ -15,6 +15,7 @@ import {
   formatPercentInterval,
   formatWholePercent,
 } from "../../../../src/text/format/format.ts";
+import { ciTest } from "../../../support/cases.ts";
 
 const interval = (estimate: number, lower: number, upper: number): Interval => ({
   estimate,
@@ -112,7 +113,7 @@ test.each([
   });
 });
 
-test("a share between 0 and 1 is never printed as 0 or 100 %, and lies within its printed bounds", () => {
+ciTest("a share between 0 and 1 is never printed as 0 or 100 %, and lies within its printed bounds", () => {
   const share = fc.double({ min: 1e-9, max: 1 - 1e-9, noNaN: true });
   fc.assert(
     fc.property(fc.tuple(share, share, share), (shares) => {

@@ -1,13 +1,12 @@
 /** Checks rare failures whose effects outlast their branches, or reach another sector, against exact values. */
 
-import { expect } from "vitest";
-import { ciTest } from "../../../support/cases.ts";
+import { expect, test } from "vitest";
 import { modelText, runModel } from "./run.ts";
 
 /** The share of a year that follows the first of the failures that occur once in 100 years. */
 const AFTER_FAILURE = 1 - (1 - Math.exp(-0.01)) / 0.01;
 
-ciTest.each([
+test.each([
   ["crowded-host", "degraded_per_year", AFTER_FAILURE * 31_536_000],
   ["quorum-in-one-rack", "downtime_per_year", AFTER_FAILURE * 10],
   // This follows from a two-state Markov chain for the holder of the role, with 10 min for each failover.

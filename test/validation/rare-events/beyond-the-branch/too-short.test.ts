@@ -2,8 +2,8 @@
  * Checks that a run widens its intervals and warns if it is too short for a lasting effect, and only then.
  */
 
-import { expect } from "vitest";
-import { ciTest, nightlyTest } from "../../../support/cases.ts";
+import { expect, test } from "vitest";
+import { nightlyTest } from "../../../support/cases.ts";
 import { modelText, runModel } from "./run.ts";
 
 const warningOf = ({ diagnostics }) => diagnostics.find(({ code }) => code === "lasting-effect");
@@ -23,7 +23,7 @@ function flaky(years: number) {
   };
 }
 
-ciTest("30 replications that miss a failover cover its effect, and leave the SLO undecided", async () => {
+test("30 replications that miss a failover cover its effect, and leave the SLO undecided", async () => {
   const { text, outages, downtime } = flaky(25);
   // The budget of 32 s lies between the 12 s that the branches count and the exact 55 s.
   const { run, metric } = await runModel(text.replace("99.99%, window: 30d", "99.9999%"));
@@ -35,7 +35,7 @@ ciTest("30 replications that miss a failover cover its effect, and leave the SLO
   expect(warningOf(run).message).toMatch(/--replications 2[5-9]0 /);
 });
 
-ciTest("an effect is found although the failure also occurs in the baselines of the probes", async () => {
+test("an effect is found although the failure also occurs in the baselines of the probes", async () => {
   const { needed } = warningOf((await runModel(flaky(5).text)).run).figures;
   expectToCover({ lower: needed / 1.3, upper: needed + 1 }, 50);
 });
@@ -48,7 +48,7 @@ nightlyTest("a run with a loose precision still has the replications that the ef
   expectToCover(metric("downtime_per_year"), downtime);
 });
 
-ciTest("crowding that only two overlapping failures cause widens the degraded time", async () => {
+test("crowding that only two overlapping failures cause widens the degraded time", async () => {
   const { run, metric } = await runModel(modelText("crowded-after-two"));
   // One of three hosts fails, and then one of two within the five days. Half a year remains on average.
   const exact = 0.3 * 0.2 * (5 / 365) * (31_536_000 / 2);
@@ -58,13 +58,13 @@ ciTest("crowding that only two overlapping failures cause widens the degraded ti
   expect(warningOf(run).message).toContain("--method plain");
 });
 
-ciTest("a second failure that occurs by chance in a branch is not counted twice", async () => {
+test("a second failure that occurs by chance in a branch is not counted twice", async () => {
   // The pilot of this seed has such a failure. Ten double failures take 10 / (0.3 * 0.2 * 5 / 365) years.
   const { run } = await runModel(modelText("crowded-after-two"), { seed: "4", replications: 40 });
   expect(Math.abs(warningOf(run).figures.needed / 12_167 - 1)).toBeLessThan(0.25);
 });
 
-ciTest.each([
+test.each([
   ["operators relieve the host", modelText("crowded-after-two").replace("response: never", "response: 2h")],
   ["DRS relieves it", modelText("crowded-after-two").replace("    rebalancing: none\n", "")],
   ["the failure is followed to the horizon", modelText("crowded-host")],

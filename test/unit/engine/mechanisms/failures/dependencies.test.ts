@@ -4,6 +4,7 @@
 import { describe, expect, it } from "vitest";
 import { type Fragment, failure } from "../../../../behaviour/timelines/scenario-builders.ts";
 import { DAY, TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { zScore } from "../../../../support/simulate.ts";
 
 const T = 10 * DAY;
@@ -208,7 +209,7 @@ describe("failure domains", () => {
     ]);
   });
 
-  it("draw their ride-through times independently", () => {
+  ciTest("draw their ride-through times independently", () => {
     // Both feeds fail together, and each has a separate battery with a mean of one hour. The first battery is
     // therefore empty after a mean of 30 min.
     const lasts = { exponential: "1h" };

@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { Fragment } from "../../../../behaviour/timelines/scenario-builders.ts";
 import { TestTimeline } from "../../../../behaviour/timelines/test-timeline.ts";
-import { cases } from "../../../../support/cases.ts";
+import { cases, ciTest } from "../../../../support/cases.ts";
 
 const MINUTE = 60;
 
@@ -66,7 +66,7 @@ describe("a ten-minute battery", () => {
     for (const what of down) expect(Number.parseFloat(what) % 100).toBe(10);
   });
 
-  it("never has more charge left after an additional or longer power loss", () => {
+  ciTest("never has more charge left after an additional or longer power loss", () => {
     const at = fc.integer({ min: 0, max: 300 });
     const duration = fc.integer({ min: 1, max: 30 });
     let fewer = 0;

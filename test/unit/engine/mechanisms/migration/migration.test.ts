@@ -9,6 +9,7 @@ import {
 } from "../../../../../src/engine/mechanisms/migration/outcomes.ts";
 import { HOST_DOWN, INSTANCE_LOST } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { preCopy } from "../../../../validation/oracles/precopy.ts";
 import {
   type FluidMigrationResult,
@@ -31,7 +32,7 @@ const TWO_HOSTS = [{}, {}];
 const THREE_HOSTS = [{}, {}, {}];
 
 describe("a single migration", () => {
-  it("matches the pre-copy formula in rounds, duration and pause", () => {
+  ciTest("matches the pre-copy formula in rounds, duration and pause", () => {
     const guests = fc.record({
       memory: fc.integer({ min: 200, max: 1_000_000 }),
       ratio: fc.double({ min: 0, max: 0.95, noNaN: true }),

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HostResourceDivider } from "../../../../../src/engine/mechanisms/overload/fair-shares.ts";
+import { ciTest } from "../../../../support/cases.ts";
 
 interface CpuRequest {
   readonly demand: number;
@@ -92,7 +93,7 @@ describe("for random inputs, the division of a host", () => {
   ];
   const sum = (values: readonly number[]) => values.reduce((a, b) => a + b, 0);
 
-  it("grants the smaller of all cores and the total demand, and no instance more than its demand", () => {
+  ciTest("grants the smaller of all cores and the total demand, and no instance more than its demand", () => {
     fc.assert(
       fc.property(...cases, (cores, requests) => {
         const granted = grants(cores, requests);
@@ -105,7 +106,7 @@ describe("for random inputs, the division of a host", () => {
     );
   });
 
-  it("honors reservations that fit", () => {
+  ciTest("honors reservations that fit", () => {
     fc.assert(
       fc.property(...cases, (cores, requests) => {
         const guaranteed = requests.map(({ demand, reserved }) => Math.min(demand, reserved));
@@ -119,7 +120,7 @@ describe("for random inputs, the division of a host", () => {
     );
   });
 
-  it("agrees with a bisection for the amount per share", () => {
+  ciTest("agrees with a bisection for the amount per share", () => {
     fc.assert(
       fc.property(...cases, (cores, requests) => {
         fc.pre(sum(requests.map(({ demand, reserved }) => Math.min(demand, reserved))) < cores);

@@ -3,11 +3,12 @@
  * host that the oracle finds by scoring all of them.
  */
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { DEFAULT_PLACEMENT_OPTIONS } from "../../../../../src/engine/mechanisms/placement/options.ts";
 import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, HOST_UP } from "../../../../../src/engine/state/phases.ts";
 import type { PlacementRule } from "../../../../../src/model/rules.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -25,7 +26,7 @@ const cases = fc.record({
   steps: fc.array(fc.tuple(fc.nat(9), fc.nat(1000)), { minLength: 40, maxLength: 40 }),
 });
 
-test.each(["most-free", "weighers"] as const)(
+ciTest.each(["most-free", "weighers"] as const)(
   "the strategy %s chooses the same host among 300 as an exhaustive search",
   (strategy) => {
     let placed = 0;

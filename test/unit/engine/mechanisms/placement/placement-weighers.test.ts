@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { PlacementOptions } from "../../../../../src/engine/mechanisms/placement/options.ts";
 import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import type { PlacementRule } from "../../../../../src/model/rules.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { normalized, sumsOf } from "../../../../validation/oracles/placement.ts";
 import { hostRule, type TinyCluster, TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -114,7 +115,7 @@ describe("against the placement oracle", () => {
     memory: fc.integer({ min: 0, max: 40 }),
   });
 
-  it("the chosen host has the highest weight in random clusters", () => {
+  ciTest("the chosen host has the highest weight in random clusters", () => {
     let decided = 0;
     fc.assert(
       fc.property(cases, ({ hosts, at, must, closed, cpu, memory }) => {

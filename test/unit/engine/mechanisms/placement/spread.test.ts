@@ -8,6 +8,7 @@ import { DEFAULT_PLACEMENT_OPTIONS } from "../../../../../src/engine/mechanisms/
 import { HostSelector } from "../../../../../src/engine/mechanisms/placement/placement.ts";
 import { HOST_DOWN, INSTANCE_LOST } from "../../../../../src/engine/state/phases.ts";
 import type { PlacementRule } from "../../../../../src/model/rules.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { rebalancing } from "../rebalancing/rebalancing-setup.ts";
 import { TinySimulation, tinyModel } from "../tiny-model.ts";
 
@@ -56,7 +57,7 @@ const counts = (at: readonly number[], places: number) =>
   Array.from({ length: places }, (_, place) => at.filter((other) => other === place).length);
 
 describe("a hard spread", () => {
-  it("allows a domain exactly if its new count exceeds the current minimum by at most the skew", () => {
+  ciTest("allows a domain exactly if its new count exceeds the current minimum by at most the skew", () => {
     const cases = fc.record({
       places: fc.integer({ min: 1, max: 4 }),
       maxSkew: fc.integer({ min: 1, max: 3 }),
@@ -143,7 +144,7 @@ describe("a soft spread", () => {
 });
 
 describe("repairing a spread", () => {
-  it("ends within the skew after the fewest possible moves", () => {
+  ciTest("ends within the skew after the fewest possible moves", () => {
     const cases = fc.record({
       places: fc.integer({ min: 2, max: 4 }),
       maxSkew: fc.integer({ min: 1, max: 2 }),

@@ -1,7 +1,8 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { EXCLUDED_HOST_LOAD, HostLoads } from "../../../../../src/engine/mechanisms/rebalancing/loads.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { imbalance } from "../../../../validation/oracles/balancing.ts";
 
 const load = fc.nat(40).map((twentieths) => twentieths / 20);
@@ -16,7 +17,7 @@ function loadsOf(cluster: readonly (readonly [cores: number, load: number])[]): 
   return loads;
 }
 
-test("the load order and standard deviation stay correct as hosts change, leave and return", () => {
+ciTest("the load order and standard deviation stay correct as hosts change, leave and return", () => {
   const change = fc.tuple(fc.nat(119), fc.oneof(load, fc.constant(EXCLUDED_HOST_LOAD)));
   fc.assert(
     fc.property(hosts(120), fc.array(change, { minLength: 30 }), (cluster, changes) => {
@@ -37,17 +38,22 @@ test("the load order and standard deviation stay correct as hosts change, leave 
   );
 });
 
-test("the predicted change in spread is exact, and its lower bound also holds for a less loaded target", () => {
-  const spread = (values: number[]) => values.length * imbalance(values) ** 2;
-  fc.assert(
-    fc.property(hosts(3), fc.nat(16), (cluster, demand) => {
-      const loads = loadsOf(cluster);
-      const before = cluster.map(([, hostLoad]) => hostLoad);
-      const after = cluster.map(([cores, hostLoad], i) => hostLoad + ([-demand, demand][i] ?? 0) / cores);
-      const change = spread(after) - spread(before);
-      expect(loads.changeOfSpread(0, 1, demand)).toBeCloseTo(change, 9);
-      expect(loads.leastChangeOfSpread(0, before[2] < before[1] ? 2 : 1, demand)).toBeLessThan(change + 1e-9);
-    }),
-    { seed: 2 },
-  );
-});
+ciTest(
+  "the predicted change in spread is exact, and its lower bound also holds for a less loaded target",
+  () => {
+    const spread = (values: number[]) => values.length * imbalance(values) ** 2;
+    fc.assert(
+      fc.property(hosts(3), fc.nat(16), (cluster, demand) => {
+        const loads = loadsOf(cluster);
+        const before = cluster.map(([, hostLoad]) => hostLoad);
+        const after = cluster.map(([cores, hostLoad], i) => hostLoad + ([-demand, demand][i] ?? 0) / cores);
+        const change = spread(after) - spread(before);
+        expect(loads.changeOfSpread(0, 1, demand)).toBeCloseTo(change, 9);
+        expect(loads.leastChangeOfSpread(0, before[2] < before[1] ? 2 : 1, demand)).toBeLessThan(
+          change + 1e-9,
+        );
+      }),
+      { seed: 2 },
+    );
+  },
+);

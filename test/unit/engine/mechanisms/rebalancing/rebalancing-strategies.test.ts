@@ -6,6 +6,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { imbalance } from "../../../../validation/oracles/balancing.ts";
 import {
   demandOn,
@@ -73,7 +74,7 @@ describe("the deviation strategy", () => {
     ).toHaveLength(1);
   });
 
-  it("makes the best of all possible moves, also between unequal hosts", () => {
+  ciTest("makes the best of all possible moves, also between unequal hosts", () => {
     let made = 0;
     fc.assert(
       fc.property(clusters, (spread) => {
@@ -95,7 +96,7 @@ describe("the deviation strategy", () => {
     expect(made).toBeGreaterThan(100);
   });
 
-  it("lowers the deviation with every move, until it is within the limit or no move helps", () => {
+  ciTest("lowers the deviation with every move, until it is within the limit or no move helps", () => {
     fc.assert(
       fc.property(clusters, (spread) => {
         const policy = { strategy: "deviation", deviation: 0.05 } as const;
@@ -161,7 +162,7 @@ describe("the overload strategy", () => {
     expect(firstRun({ hosts: [{}, {}], groups: busy(17), rebalancing: policy }, at).moves).toEqual([]);
   });
 
-  it("makes the move that Watcher's rules select", () => {
+  ciTest("makes the move that Watcher's rules select", () => {
     let made = 0;
     fc.assert(
       fc.property(clusters, fc.constantFrom(0.25, 0.5), (spread, above) => {
@@ -275,7 +276,7 @@ describe("the low-utilization strategy", () => {
     }
   });
 
-  it("evicts only from overutilized hosts while idle hosts have room, in random clusters", () => {
+  ciTest("evicts only from overutilized hosts while idle hosts have room, in random clusters", () => {
     let made = 0;
     fc.assert(
       fc.property(clusters, (spread) => {

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { HOST_DOWN, INSTANCE_RUNNING } from "../../../../../src/engine/state/phases.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
 import { builtInCauseIndex } from "../../../../../src/model/parts.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import {
   fewestMovesFromOneHost,
   imbalance,
@@ -38,7 +39,7 @@ describe("DRS", () => {
     }
   });
 
-  it("needs less than 10 % more moves than the optimum for unequal instances", () => {
+  ciTest("needs less than 10 % more moves than the optimum for unequal instances", () => {
     const demands = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 3, maxLength: 6 });
     let total = 0;
     let best = 0;

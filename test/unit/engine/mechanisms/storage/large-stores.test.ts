@@ -5,6 +5,7 @@ import { replicatedDataSetsOf } from "../../../../../src/engine/mechanisms/stora
 import { EmptiestHostIndex } from "../../../../../src/engine/mechanisms/storage/emptiest-host-index.ts";
 import { HostTieBreakOrder } from "../../../../../src/engine/state/host-ranks.ts";
 import { StateArrays } from "../../../../../src/kernel/arrays.ts";
+import { ciTest } from "../../../../support/cases.ts";
 import { modelFor } from "../../../../support/simulate.ts";
 
 const site = (hosts: number, racks: number, vms: number) =>
@@ -35,7 +36,7 @@ test("volumes fill 600 hosts evenly to within two replicas, and each volume uses
   expect(Math.max(...copies) - Math.min(...copies)).toBeLessThanOrEqual(2);
 });
 
-test.each([3, 30])(
+ciTest.each([3, 30])(
   "the emptiest host in an unused one of %i racks is the one that an exhaustive search finds",
   (racks) => {
     const model = site(90, racks, 1);

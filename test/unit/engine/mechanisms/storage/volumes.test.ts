@@ -7,7 +7,7 @@ import {
   REPLICA_EMPTY,
 } from "../../../../../src/engine/mechanisms/storage/replicas.ts";
 import { fixed } from "../../../../../src/kernel/distributions.ts";
-import { cases } from "../../../../support/cases.ts";
+import { cases, ciTest } from "../../../../support/cases.ts";
 import { endsOfCopies } from "../../../../validation/oracles/shared-rebuilds.ts";
 import { tinyModel } from "../tiny-model.ts";
 import { storeOn, VolumeSite } from "./volume-site.ts";
@@ -32,7 +32,7 @@ describe("initial replicas", () => {
    * With 12 hosts in 3 blocks of 4, three random hosts are in one block with probability 3 C(4,3) / C(12,3) =
    * 12 / 220.
    */
-  it("are placed on random hosts, without favoring neighbors", () => {
+  ciTest("are placed on random hosts, without favoring neighbors", () => {
     const count = 12_000;
     const model = tinyModel({
       hosts: hosts(12),
@@ -565,7 +565,7 @@ describe("random host failures", () => {
     }
   }
 
-  it("violate no invariant, and every volume recovers fully afterward", () => {
+  ciTest("violate no invariant, and every volume recovers fully afterward", () => {
     const seen = { lost: 0, rebuilt: 0, down: 0, pieces: 0 };
     fc.assert(
       fc.property(site, (siteCase) => {
@@ -589,7 +589,7 @@ describe("random host failures", () => {
     for (const [what, count] of Object.entries(seen)) expect(count, what).toBeGreaterThan(100);
   });
 
-  it("replay identically from a snapshot", () => {
+  ciTest("replay identically from a snapshot", () => {
     fc.assert(
       fc.property(site, (siteCase) => {
         const volumeSite = make(siteCase);

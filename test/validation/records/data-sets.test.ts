@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { FIELD_DATA } from "../../../src/catalog/field-data/index.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { durations, mean, outagesBegun, type Simulated, simulate } from "../../support/simulate.ts";
-import { expectMean } from "../../validation/closed-forms/expect-exact.ts";
+import { expectMean } from "../closed-forms/expect-exact.ts";
 
 const HOUR = 3600;
 
