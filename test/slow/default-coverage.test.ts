@@ -39,13 +39,13 @@ services: {api: {needs: host}}
 
 const LIFETIMES = { host: 1e4, rack: 1e5, room: 1e7 };
 
-async function expectCoverage(text: string, exact: number): Promise<void> {
+async function expectCoverage(text: string, exact: number, pilots = PILOTS): Promise<void> {
   const model = modelFor(text, {});
   // `runToPrecision` divides by the whole horizon, including the warm-up.
   const expected = exact * (1 - model.warmUp / model.horizon);
-  const count = PILOTS * RUNS_PER_PILOT;
+  const count = pilots * RUNS_PER_PILOT;
   let [covered, sum] = [0, 0];
-  for (let pilot = 0; pilot < PILOTS; pilot++) {
+  for (let pilot = 0; pilot < pilots; pilot++) {
     const sampling = await tune(model, `pilot ${pilot}`);
     for (let run = 0; run < RUNS_PER_PILOT; run++) {
       const { lower, estimate, upper } = await runToPrecision(model, sampling, `${pilot} ${run}`, 0.1, 5000);
@@ -62,8 +62,13 @@ async function expectCoverage(text: string, exact: number): Promise<void> {
 }
 
 describe("runs to a precision of a tenth cover the exact unavailability", () => {
-  test("for a rare pair of hosts beside frequent short faults", { tags: ["ci"] }, () =>
-    expectCoverage(HIDDEN_PAIRS, tailUnavailability(3, 2, 48 / 87_648) + 18 / (8760 * 3600)),
+  const hiddenPairs = tailUnavailability(3, 2, 48 / 87_648) + 18 / (8760 * 3600);
+
+  test("for a rare pair of hosts beside frequent short faults", () =>
+    expectCoverage(HIDDEN_PAIRS, hiddenPairs));
+
+  test("for that pair, with the first six pilots", { tags: ["ci"] }, () =>
+    expectCoverage(HIDDEN_PAIRS, hiddenPairs, 6),
   );
 
   test("for a room with heavy-tailed repairs, and redundant feeds", () =>

@@ -1,5 +1,6 @@
 /** Checks yearly figures where outages are no Poisson process, against closed forms. */
 import { expect, test } from "vitest";
+import { nightlyTest } from "../../support/cases.ts";
 import { runModel } from "./beyond-the-branch/run.ts";
 
 /** The two VMs share a rack in 2 of 11 placements, and then have a Poisson count of outages with mean 2. */
@@ -38,7 +39,14 @@ test.each([
   expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(exact);
 });
 
-test("with scripted demands, no seed meets the SLO, and their mean is the exact share", async () => {
+test("with scripted demands, unforced years show that the SLO is missed", async () => {
+  // Both power tests trip the host in 9 % of years.
+  const { run, metric } = await runModel(POWER_TESTS, { replications: undefined });
+  expect(run.objectives.at(-1)?.verdict).toBe("missed");
+  expect(metric("years_keeping").method).toContain("unforced");
+});
+
+nightlyTest("with scripted demands, no seed meets the SLO, and their mean is the exact share", async () => {
   const shares = [];
   for (let seed = 1; seed <= 10; seed++) {
     const { run, metric } = await runModel(POWER_TESTS, { replications: undefined, seed: `${seed}` });
