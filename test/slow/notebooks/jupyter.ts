@@ -1,11 +1,10 @@
 /** Detects Jupyter's installed kernels and executes notebooks in them. */
 
-import { copyFileSync, mkdirSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { finished } from "../../end-to-end/quorate.ts";
+import { finished, PROGRAM } from "../../end-to-end/quorate.ts";
 import { execFileSync, spawn } from "../../support/processes.ts";
 import { hasPython, hasTool, PYTHON } from "../../support/tools.ts";
-import { installed } from "../installation.ts";
 import { type Notebook, pathOf, readNotebook } from "./notebook.ts";
 
 /**
@@ -23,14 +22,16 @@ export function hasKernel(name: string): boolean {
 }
 
 /**
- * Executes a copy of the example notebook `name` in the new `folder`, with the installed package's command on
- * the PATH, and returns the executed notebook.
+ * Executes a copy of the example notebook `name` in `folder`, with the built command on the PATH, and
+ * returns the executed notebook.
  */
 export async function executeNotebook(name: string, folder: string): Promise<Notebook> {
   mkdirSync(folder, { recursive: true });
   copyFileSync(pathOf(name), join(folder, name));
   const args = ["-m", "nbconvert", "--to", "notebook", "--execute", "--inplace", name];
-  const PATH = [(await installed()).bin, process.env.PATH].join(delimiter);
+  const bin = mkdtempSync(join(folder, "bin-"));
+  symlinkSync(PROGRAM, join(bin, "quorate"));
+  const PATH = [bin, process.env.PATH].join(delimiter);
   // Without NO_COLOR, the values that Deno displays contain escape codes.
   const env = {
     ...process.env,

@@ -1,11 +1,11 @@
 /**
  * Checks that the example notebooks are valid, small and correct. The TypeScript notebook always runs as a
  * module, and also in Deno's kernel if that is installed. The Python notebook is compiled, and is executed if
- * Jupyter and its libraries are installed. A kernel runs a copy in an empty folder, with the installed
- * package. QUORATE_PYTHON selects the Python to use (test/support/tools.ts).
+ * Jupyter and its libraries are installed. A kernel runs a copy in a temporary folder.
+ * QUORATE_PYTHON selects the Python to use (test/support/tools.ts).
  */
 
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -15,6 +15,7 @@ import { SLO_VERDICTS_TABLE } from "../../../src/tables/schemas/batch.ts";
 import type { TableDefinition } from "../../../src/tables/table.ts";
 import { DIFFERENCES_TABLE, METRICS_TABLE } from "../../../src/tables/tables.ts";
 import { quorate, REPOSITORY } from "../../end-to-end/quorate.ts";
+import { nightlyTest } from "../../support/cases.ts";
 import { docsMode, expectGeneratedAtRelease } from "../../support/generated-files.ts";
 import { execFileSync } from "../../support/processes.ts";
 import { hasPython, PYTHON } from "../../support/tools.ts";
@@ -97,7 +98,13 @@ describe("the TypeScript notebook", () => {
   // Retry, because an output is occasionally lost between this kernel and nbconvert (in 5 of 48 executions on
   // a busy machine).
   it.runIf(hasDeno)("has the same outputs in Deno's kernel", { retry: 3 }, async () => {
+    cpSync(comparison, join(folder, "deno", "results", "voters"), { recursive: true });
     const inKernel = await executeNotebook(IN_TYPESCRIPT, join(folder, "deno"));
+    expect(shownIn(inKernel)).toEqual([...shown.values()].flat());
+  });
+
+  nightlyTest.runIf(hasDeno)("runs the comparison itself in an empty folder", { retry: 3 }, async () => {
+    const inKernel = await executeNotebook(IN_TYPESCRIPT, join(folder, "empty"));
     expect(shownIn(inKernel)).toEqual([...shown.values()].flat());
   });
 });

@@ -31,7 +31,9 @@ test("the paths that CI selects exist", () => {
 test("CI runs each folder that `npm test` leaves out, and none of its tests twice", () => {
   const [, names] = /test\/\{(.*)\}/.exec(JSON.parse(readFileSync("package.json", "utf8")).scripts.test);
   const folders = names.split(",").map((name) => `test/${name}/`);
-  const inCi = SCRIPT.match(/(?<=--tagsFilter=!nightly )[^"]+/g).flatMap((paths) => paths.split(" "));
+  const inCi = SCRIPT.match(/(?<=--no-isolate --tagsFilter=!nightly )[^"]+/g).flatMap((paths) =>
+    paths.split(" "),
+  );
   expect(inCi.sort()).toEqual(folders.sort());
   const files = folders.flatMap((folder) => filesIn(folder, /\.ts$/));
   expect(files.filter(({ text }) => text.includes("ciTest")).map(({ path }) => path)).toEqual([]);
