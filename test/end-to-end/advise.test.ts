@@ -5,10 +5,11 @@ import { tableFromIPC } from "apache-arrow";
 import { parseHTML } from "linkedom";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { DesignWorkerPool } from "../../src/analysis/designs/pool.ts";
+import { ProgressPrinter } from "../../src/cli/running/progress.ts";
 import { type Advice, advise, parseScenario, ScenarioError } from "../../src/index.ts";
 import { WEAK_SITES } from "../support/weak-sites.ts";
 import { TEXTBOOK } from "../validation/advise/textbook.ts";
-import { type Finished, finished, quorate, start } from "./quorate.ts";
+import { type Finished, quorate } from "./quorate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorate-advise-"));
 const inFolder = (...parts: string[]) => join(folder, ...parts);
@@ -148,19 +149,17 @@ test("the library rejects an unknown option, and writes nothing if it is stopped
   expect(readdirSync(inFolder("stopped"))).toEqual([]);
 });
 
-test("Ctrl-C prints and stores what is known, after a progress line", async () => {
-  const child = start(
-    ["advise", `${process.cwd()}/scenarios/opencenter-vsphere.yaml`, "-w", "1", "-o", "cut"],
-    inFolder(),
-  );
-  const done = finished(child);
-  child.stderr?.on(
-    "data",
-    (text) => /^Planning: \d+ of \d+ replications/m.test(text) && !child.killed && child.kill("SIGINT"),
-  );
-  const { code, stdout } = await done;
+test("Ctrl-C during the planning prints and stores what is known", async () => {
+  writeFileSync(inFolder("site.yaml"), SITE);
+  const update = vi.spyOn(ProgressPrinter.prototype, "update").mockImplementation((_, label) => {
+    if (label !== "Planning: ") return;
+    update.mockRestore();
+    process.listeners("SIGINT").at(-1)();
+  });
+  onTestFinished(() => update.mockRestore());
+  const { code, stdout } = await quorate(["advise", "site.yaml", "-o", "cut"], inFolder());
   expect(code).toBe(130);
-  expect(stdout.replace(/\s+/g, " ")).toMatch(/interrupted.* not confirmed.*Add a second uplink/);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/interrupted.* not confirmed.*Power off the VMs/);
   expect(read("cut", "run.json")).toContain("Power off the VMs of isolated hosts");
   expect(JSON.parse(read("cut", "run.json"))).toMatchObject({ interrupted: true, total: null });
   expect(readdirSync(inFolder("cut"))).toEqual(

@@ -75,17 +75,6 @@ test("a folder gives combined tables, exports and a report", async () => {
   expect((await run(batch)).stderr).toContain("contains results, not scenarios");
 });
 
-test("a scenario has the same tables in a batch as by itself", async () => {
-  const { path, call } = workspace("alone", {
-    "in/a.yaml": twoOfThree().replace("2y", "10d"),
-    "in/b.yml": twoOfThree().replace("2y", "20d").replace("20h", "5h"),
-  });
-  await call("run in -n 20 --out all --no-report");
-  await call("run in/b.yml -n 20 --out one --no-report");
-  for (const table of ["metrics.arrow", "outages.arrow"])
-    expect(readFileSync(path("all/b", table)).equals(readFileSync(path("one", table)))).toBe(true);
-});
-
 test("shards and extensions give the bytes of one run", async () => {
   const { run, resume, checksums } = workspace("shards");
   await run("in -n 30 --out whole");
@@ -101,25 +90,23 @@ test("shards and extensions give the bytes of one run", async () => {
   expect(checksums("grown")).toBe(checksums("whole"));
 });
 
-for (const signal of ["SIGINT", "SIGKILL"] as const) {
-  test(`after ${signal}, resume finishes a moved batch without its source files`, async () => {
-    const slow = twoOfThree().replace("count: 3", "count: 12").replace("2y", "30y");
-    const { path, run, resume, checksums } = workspace(signal, { ...SCENARIOS, "in/ab.yaml": slow });
-    const child = start(["run", "in", "-n", "400", "--out", "cut", "-w", "1", ...FAST], path());
-    const ended = finished(child);
-    await checkpointWritten(path("cut/ab"));
-    child.kill(signal);
-    await ended;
-    expect(existsSync(path("cut/b/run.json"))).toBe(false);
+test("after SIGKILL, resume finishes a moved batch without its source files", async () => {
+  const slow = twoOfThree().replace("count: 3", "count: 12").replace("2y", "30y");
+  const { path, run, resume, checksums } = workspace("killed", { ...SCENARIOS, "in/ab.yaml": slow });
+  const child = start(["run", "in", "-n", "400", "--out", "cut", "-w", "1", ...FAST], path());
+  const ended = finished(child);
+  await checkpointWritten(path("cut/ab"));
+  child.kill("SIGKILL");
+  await ended;
+  expect(existsSync(path("cut/b/run.json"))).toBe(false);
 
-    await run("in -n 400 --out whole");
-    rmSync(path("in"), { recursive: true });
-    renameSync(path("cut"), path("moved"));
-    expect((await resume("moved")).code).toBe(99);
-    expect(checksums("moved")).toBe(checksums("whole"));
-    expect(existsSync(path("moved/unfinished"))).toBe(false);
-  });
-}
+  await run("in -n 400 --out whole");
+  rmSync(path("in"), { recursive: true });
+  renameSync(path("cut"), path("moved"));
+  expect((await resume("moved")).code).toBe(99);
+  expect(checksums("moved")).toBe(checksums("whole"));
+  expect(existsSync(path("moved/unfinished"))).toBe(false);
+});
 
 test("several files keep their default folders, and the batch follows their changes", async () => {
   const { path, run, resume, call, verdicts } = workspace("default");

@@ -5,18 +5,22 @@
 
 import { createHash } from "node:crypto";
 import { subscribe, unsubscribe } from "node:diagnostics_channel";
-import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { parseHTML } from "linkedom";
 import { beforeEach, expect, test, vi } from "vitest";
 import { CheckpointStore } from "../../src/runner/checkpoints/checkpoint-store.ts";
 import { execFileSync } from "../support/processes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
+import { resultIn } from "./endurance/folders.ts";
 import { quorate } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const run = (command, folder = "") => quorate(command.split(" "), inFolder(folder));
 const shell = (script) => execFileSync("sh", ["-c", script], { cwd: inFolder(), encoding: "utf8" });
 const read = (name) => readFileSync(inFolder(name), "utf8");
+const eventsIn = (folder) => JSON.parse(read(`${folder}/run.json`)).timing.events;
+const tablesIn = (folder) =>
+  Object.entries(resultIn(inFolder(folder))).filter(([name]) => name.endsWith(".arrow"));
 
 /** The SLO of `shop` stays undecided in a short run, so that `--fail-on` decides the exit code. */
 const overlay = (repair) => `include: estate.yaml
@@ -97,7 +101,7 @@ test.each([
 ])("%s resumes to the same output, and exits with %i", async (command, code) => {
   const whole = await run(`${command} -q -o out`);
   expect(whole).toMatchObject({ code, stderr: "" });
-  rmSync(inFolder("out"), { recursive: true });
+  renameSync(inFolder("out"), inFolder("whole"));
   expect(await interrupted(`${command} -q -o out --no-report`)).toMatchObject({
     code: 143,
     stderr: expect.stringContaining("quorate resume out"),
@@ -112,6 +116,9 @@ test.each([
   ];
   expect(comparable(resumed)).toEqual(comparable(whole));
   expect(resumed.stdout).toContain("Import gaps: ");
+  expect(tablesIn("out")).toEqual(tablesIn("whole"));
+  // A search counts only the events that it has simulated since it was resumed.
+  if (/^(advise|size) /.test(command)) expect(eventsIn("out")).toBeLessThan(eventsIn("whole"));
 
   const blocks = [...parseHTML(read("out/report.html")).document.querySelectorAll("pre")].map(
     ({ textContent }) => textContent,

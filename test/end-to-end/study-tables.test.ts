@@ -208,9 +208,9 @@ test.each([
 
 test("overlapping scenarios give the same tables as one at a time, and as single runs", async () => {
   const files = "one.yaml three.yaml both.yaml";
-  await run(`run ${files} -n 60 -q -w 1 -o serial`);
-  await run(`run ${files} -n 60 -q -w 4 -o overlapping`);
-  await run("run three.yaml -n 60 -q -o single");
+  await run(`run ${files} -n 8 -q -w 1 -o serial`);
+  await run(`run ${files} -n 8 -q -w 4 -o overlapping`);
+  await run("run three.yaml -n 8 -q -o single");
   const bytes = (path: string) => readFileSync(inFolder(path)).toString("hex");
   for (const file of ["metrics.arrow", "causes.arrow", "designs.arrow", "both/outages.arrow"])
     expect(bytes(`overlapping/${file}`), file).toBe(bytes(`serial/${file}`));

@@ -1,10 +1,10 @@
-/** Tests the time limit, provisional results, and resumed searches. */
+/** Tests the time limit, provisional results, and the work that a run avoids. */
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { ProgressPrinter } from "../../src/cli/running/progress.ts";
 import { sanitizeForTerminal } from "../../src/report/terminal/trusted-codes.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
-import { checkpointWritten, finished, quorate, start, writeScenario } from "./quorate.ts";
+import { finished, quorate, start, writeScenario } from "./quorate.ts";
 
 const inFolder = useTemporaryFolder();
 const run = (command) => quorate(`${command} -q --no-report`.split(" "), inFolder());
@@ -28,28 +28,6 @@ test("the default run of a starter is too short for a second thread", async () =
   // The helper `run` forces every thread to start, so this command needs its own process.
   const { stdout } = await finished(start("run starter.yaml -q --workers 2 --json".split(" "), inFolder()));
   expect(JSON.parse(stdout).timing.workers).toBe(1);
-});
-
-test.for([
-  ["advise", "advice"],
-  ["size --growth 20% --platform proxmox", "sizes"],
-])("a killed %s resumes to the same table, with less work", async ([command, table]) => {
-  writeScenario(
-    inFolder("site.yaml"),
-    `domains: {rack: {count: 3, needs: switch}, switch: {count: 3, in: rack}}
-clusters: {prod: {platform: vsphere, management: none, hosts: {esx: {count: 6, cpu: 16, memory: 64GiB, in: rack}}, instances: {vm: {count: 2, cpu: 2, memory: 8GiB}}}}
-services: {app: {needs: all of vm}}`,
-  );
-  await run(`${command} site.yaml -o whole`);
-  const child = start(`${command} site.yaml -o killed -q`.split(" "), inFolder());
-  await checkpointWritten(inFolder("killed"));
-  child.kill("SIGKILL");
-  await finished(child);
-  expect((await run("resume killed")).code).toBe(0);
-  expect(readFileSync(inFolder("killed", `${table}.arrow`))).toEqual(
-    readFileSync(inFolder("whole", `${table}.arrow`)),
-  );
-  expect(manifestOf("killed").timing.events).toBeLessThan(manifestOf("whole").timing.events);
 });
 
 test("a terminal shows the provisional result, and a time left that survives a new stage", () => {
