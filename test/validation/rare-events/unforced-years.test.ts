@@ -27,23 +27,33 @@ services: {s: {needs: h, objective: {availability: 99.98%, years: 93%}}}`;
 
 const WITHOUT_OUTAGE = 1 - (2 / 11) * (1 - Math.exp(-2));
 
-test.each([
+const PLACEMENTS = [
   ["placements", pair("{availability: 99.97%, years: 97%}"), 1 - (2 / 11) * (1 - 5 * Math.exp(-2)), "missed"],
   ["placements, for an RTO", pair("{rto: 30m, years: 77%}"), WITHOUT_OUTAGE, "met"],
-  ["a calendar", release("{availability: 99.95%, years: 99.7%}"), 1, "met"],
-  ["a calendar, for windows", release("{availability: 99.5%, window: 30d, years: 99.7%}"), 1, "met"],
-])("unforced years decide the verdict with %s", async (_, text, exact, verdict) => {
-  const { run, metric } = await runModel(text, { replications: undefined });
+];
+
+async function expectVerdict([, text, exact, verdict], replications?: number) {
+  const { run, metric } = await runModel(text, { replications });
   expect(run.objectives.at(-1)?.verdict).toBe(verdict);
   expect(metric("years_keeping").lower).toBeLessThanOrEqual(exact);
   expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(exact);
-});
+}
 
-test("with scripted demands, unforced years show that the SLO is missed", async () => {
-  // Both power tests trip the host in 9 % of years.
-  const { run, metric } = await runModel(POWER_TESTS, { replications: undefined });
-  expect(run.objectives.at(-1)?.verdict).toBe("missed");
+test.for(PLACEMENTS)("800 unforced years decide the verdict with %s", (row) => expectVerdict(row, 800));
+
+nightlyTest.for(PLACEMENTS)("a default run decides the verdict with %s", (row) => expectVerdict(row));
+
+test.for([
+  ["a calendar", release("{availability: 99.95%, years: 99.7%}"), 1, "met"],
+  ["a calendar, for windows", release("{availability: 99.5%, window: 30d, years: 99.7%}"), 1, "met"],
+])("unforced years decide the verdict with %s", (row) => expectVerdict(row));
+
+test("with scripted demands, the unforced years cover the exact share", async () => {
+  // With the helper's seed, the pilot chooses plain Monte Carlo.
+  const { metric } = await runModel(POWER_TESTS, { replications: 800, seed: "1" });
   expect(metric("years_keeping").method).toContain("unforced");
+  expect(metric("years_keeping").lower).toBeLessThanOrEqual(1 - 0.3 ** 2);
+  expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(1 - 0.3 ** 2);
 });
 
 nightlyTest("with scripted demands, no seed meets the SLO, and their mean is the exact share", async () => {
