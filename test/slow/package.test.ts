@@ -1,18 +1,25 @@
 /**
- * Checks that the package works when it is installed from git and from a tarball. CI runs all of these tests
- * for every commit.
+ * Checks that the package works when it is installed from git and from a tarball. CI installs only from git,
+ * for which npm also packs and unpacks a tarball.
  */
-import { expect, test } from "vitest";
+import { beforeAll, expect, test } from "vitest";
+import { nightlyTest } from "../support/cases.ts";
 import { expectWorking, gitUrl, install, installed, newFolder, shell } from "./installation.ts";
 
-test("the package works when it is installed globally from git", async () =>
-  expectWorking(await install(await gitUrl(), "global")));
+let fromGit: Awaited<ReturnType<typeof install>>;
 
-test("the package works when it is installed locally from a tarball", async () =>
-  expectWorking(await installed()));
+beforeAll(async () => {
+  fromGit = await install(await gitUrl(), "global");
+});
+
+test("the package works when it is installed globally from git", () => expectWorking(fromGit));
+
+nightlyTest("the package works when it is installed locally from a tarball", async () =>
+  expectWorking(await installed()),
+);
 
 test("the installed package imports its RVTools workbook and runs the result", async () => {
-  const { bin, project } = await installed();
+  const { bin, project } = fromGit;
   const folder = newFolder();
   await shell(
     `quorate import '${project}/node_modules/quorate/examples/importing/rvtools.xlsx'`,
