@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { RunManifest } from "../../src/metrics/estimates/manifest.ts";
+import { limitDefaultRuns } from "../support/default-limit.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
 
@@ -101,6 +102,7 @@ test("the downtime that an SLO excludes does not make a run look precise", async
   site: {platform: plain, hosts: {web: {count: 1, failures: {crash: {mtbf: 12h, repair: {median: 10s, p95: 10m}}}}}}
 changes: {patches: {to: site, every: 30d, takes: 5d}}
 services: {shop: {needs: web, objective: ${objective}}}`;
+  limitDefaultRuns(40);
   const sizeOf = async (objective: string) => (await run(text(objective), "--no-report")).size;
   expect(await sizeOf("90%")).toBe(30);
   expect(await sizeOf("{availability: 90%, excluding: maintenance}")).toBeGreaterThan(30);

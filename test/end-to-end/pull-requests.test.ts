@@ -95,7 +95,7 @@ spec: {replicas: {{ .Values.replicas }}, selector: {matchLabels: {app: ${name}}}
     write("chart/values.yaml", "replicas: 3");
     write("chart/templates/ingress.yaml", deployment("ingress"));
     commit();
-    const recipe = `PATH="${await installHelm(process.env)}:$PATH"\n${RECIPES[1]}`;
+    const recipe = `PATH="${await installHelm(process.env)}:$PATH"\n${RECIPES[1].trimEnd()}${PLAIN}`;
     write("chart/templates/cart.yaml", deployment("cart"));
     write("model/scenario.yaml", "include: estate.yaml\nservices: {orders: {needs: cart}}");
     const index = shell("git add -A; git write-tree").stdout;

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { ProgressPrinter } from "../../src/cli/running/progress.ts";
 import { sanitizeForTerminal } from "../../src/report/terminal/trusted-codes.ts";
+import { limitDefaultRuns } from "../support/default-limit.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { finished, quorate, start, writeScenario } from "./quorate.ts";
 
@@ -57,6 +58,7 @@ test("a terminal shows the provisional result, and a time left that survives a n
 });
 
 test("a default run does not refine milliseconds, unless an SLO needs them", async () => {
+  limitDefaultRuns(40);
   const needOf = async (objective) => {
     writeScenario(
       inFolder("site.yaml"),
