@@ -102,7 +102,8 @@ test("the downtime that an SLO excludes does not make a run look precise", async
   site: {platform: plain, hosts: {web: {count: 1, failures: {crash: {mtbf: 12h, repair: {median: 10s, p95: 10m}}}}}}
 changes: {patches: {to: site, every: 30d, takes: 5d}}
 services: {shop: {needs: web, objective: ${objective}}}`;
-  limitDefaultRuns(40);
+  // The second run is plain. Its pilot needs 64 replications, and may use a quarter of the limit.
+  limitDefaultRuns(400);
   const sizeOf = async (objective: string) => (await run(text(objective), "--no-report")).size;
   expect(await sizeOf("90%")).toBe(30);
   expect(await sizeOf("{availability: 90%, excluding: maintenance}")).toBeGreaterThan(30);
