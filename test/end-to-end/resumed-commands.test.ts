@@ -60,16 +60,23 @@ beforeEach(async () => {
   cpSync(inFolder("model/site.yaml"), inFolder("model/twin.yaml"));
 });
 
-/** Runs `command`, and calls its handler of SIGTERM as soon as it has a checkpoint. */
+const isSearch = (command) => /^(advise|size) /.test(command);
+
+/**
+ * Runs `command`, and calls its handler of SIGTERM as soon as it has a checkpoint. A search first saves two
+ * designs, so that `resume` must tell their checkpoints apart.
+ */
 async function interrupted(command) {
   const { of } = CheckpointStore.prototype;
+  const designs = new Set();
   const spy = vi.spyOn(CheckpointStore.prototype, "of").mockImplementation(function (design) {
     const checkpoints = of.call(this, design);
     return {
       ...checkpoints,
       save: (batch) => {
         const saved = checkpoints.save(batch);
-        process.listeners("SIGTERM").at(-1)();
+        designs.add(design);
+        if (designs.size > 1 || !isSearch(command)) process.listeners("SIGTERM").at(-1)();
         return saved;
       },
     };
@@ -118,7 +125,7 @@ test.each([
   expect(resumed.stdout).toContain("Import gaps: ");
   expect(tablesIn("out")).toEqual(tablesIn("whole"));
   // A search counts only the events that it has simulated since it was resumed.
-  if (/^(advise|size) /.test(command)) expect(eventsIn("out")).toBeLessThan(eventsIn("whole"));
+  if (isSearch(command)) expect(eventsIn("out")).toBeLessThan(eventsIn("whole"));
 
   const blocks = [...parseHTML(read("out/report.html")).document.querySelectorAll("pre")].map(
     ({ textContent }) => textContent,
