@@ -67,7 +67,7 @@ describe("runs to a precision of a tenth cover the exact unavailability", () => 
   test("for a rare pair of hosts beside frequent short faults", () =>
     expectCoverage(HIDDEN_PAIRS, hiddenPairs));
 
-  test("for that pair, with the first six pilots", { tags: ["ci"] }, () =>
+  test("for a rare pair of hosts, with six pilots", { tags: ["ci"] }, () =>
     expectCoverage(HIDDEN_PAIRS, hiddenPairs, 6),
   );
 

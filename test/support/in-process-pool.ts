@@ -6,9 +6,8 @@ import { EventEmitter } from "node:events";
 import { createRequire } from "node:module";
 import { setImmediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { simulateOnce } from "./shared-prescans.ts";
+import { runOrReusePrescan } from "./shared-prescans.ts";
 
-/** The package's ES module copies `Piscina` from this class when it is first imported. */
 const Piscina = createRequire(import.meta.url)("piscina");
 const BUILT = fileURLToPath(new URL("../../dist", import.meta.url));
 
@@ -72,10 +71,11 @@ class InProcessPool extends EventEmitter {
     // Timers, signals and the handling of the previous result get their turn between tasks.
     await setImmediate();
     if (this.#isDestroyed) throw new Error("the pool was destroyed");
-    return structuredClone(await simulateOnce(task, this.options.workerData, this.#handler));
+    return structuredClone(await runOrReusePrescan(task, this.options.workerData, this.#handler));
   }
 }
 
+// piscina's ES module reads this property once, so it must be replaced before the first import.
 Object.defineProperty(Piscina, "Piscina", {
   value: new Proxy(Piscina, {
     construct: (_, [options]) => (wantsRealThreads ? new Piscina(options) : new InProcessPool(options)),

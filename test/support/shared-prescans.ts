@@ -9,11 +9,11 @@ import { Fingerprinter } from "../../src/runner/fingerprint.ts";
 const prescans = new Map();
 
 /** Returns the result of `handler` for `task`, or that of an earlier prescan of the same structure. */
-export function simulateOnce(task, setup, handler) {
+export function runOrReusePrescan(task, setup, handler) {
   if (task.kind !== "prescan") return handler(task);
   const key = new Fingerprinter().of(withUniformFailureRates(setup.models[task.model]));
   const result = prescans.get(key) ?? handler(task);
-  // An error names its scenario.
+  // An error is not shared, because it names its scenario.
   if (result.ok) prescans.set(key, result);
   return result;
 }

@@ -108,14 +108,17 @@ const HARMLESS = { drain: { finishes: true, down: [] }, fail: { down: [] } };
 describe.each(PLATFORMS)("on %s", (platform) => {
   for (const { rule, platforms, undecidedDrainOn, outcomes, site, control } of TIGHT_CASES) {
     if (!platforms.includes(platform)) continue;
-    test.each(Object.keys(outcomes))(`${rule} decides both outcomes of --%s`, async (action) => {
-      const isUndecided = action === "drain" && platform === undecidedDrainOn;
-      const doubt = isUndecided ? expect.stringContaining('"undecided":true') : undefined;
-      const withRule = await outcomesOf({ ...site, action }, platform, "site");
-      expect(withRule).toEqual(agreementOn(outcomes[action], doubt));
-      const withoutRule = await outcomesOf({ ...control, action }, platform, "control");
-      expect(withoutRule).toEqual(agreementOn(HARMLESS[action]));
-    });
+    test.each(Object.keys(outcomes))(
+      `whatif --%s and the simulation both account for ${rule}`,
+      async (action) => {
+        const isUndecided = action === "drain" && platform === undecidedDrainOn;
+        const doubt = isUndecided ? expect.stringContaining('"undecided":true') : undefined;
+        const withRule = await outcomesOf({ ...site, action }, platform, "site");
+        expect(withRule).toEqual(agreementOn(outcomes[action], doubt));
+        const withoutRule = await outcomesOf({ ...control, action }, platform, "control");
+        expect(withoutRule).toEqual(agreementOn(HARMLESS[action]));
+      },
+    );
   }
 
   nightlyTest("the simulation agrees with whatif on 100 random sites", () =>
