@@ -6,7 +6,8 @@
 import { type BranchPath, beginBranchReplay } from "../src/engine/rare-events/branch-path.ts";
 import type { BranchPlan } from "../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
-import { strataOf, stratumCount } from "../src/engine/rare-events/strata.ts";
+import { cellCount, cellsPerLevel } from "../src/engine/rare-events/cells.ts";
+import { strataOf } from "../src/engine/rare-events/strata.ts";
 import { Simulation, type SimulationOptions } from "../src/engine/simulation.ts";
 import type { Model } from "../src/model/model.ts";
 import { failureSourceNames } from "../src/model/source-numbers.ts";
@@ -77,8 +78,8 @@ export function findSamplePath(
   if (reweighted !== undefined) simulation.reweight(model.processes.map(({ lifetime }) => lifetime));
   // Give up if the stored plan has rates for a different number of failure classes. Another version of the
   // simulator may have grouped the failures differently.
-  const classes = simulation.classes.length;
-  if (plan.frequencies.length !== stratumCount(strataOf(model, classes)) * classes) return undefined;
+  const strata = strataOf(model, simulation.classes.length);
+  if (![cellCount(strata), cellsPerLevel(strata)].includes(plan.frequencies.length)) return undefined;
   const branch = simulation.findBranchPath(number, seed, replication, plan);
   // Discard the rows and statistics that the search produced, because later tasks reuse this simulation.
   simulation.take();

@@ -36,6 +36,9 @@ import { siteTimelineHandlers } from "./timeline/sites.ts";
 import { TimelineRecorder } from "./timeline/timeline.ts";
 import { whyUnplaced } from "./timeline/unplaced.ts";
 
+/** Tells the cause of an incident, and the component at which it began. */
+export type IncidentOrigins = Pick<Observers["incidents"], "causeOf" | "partOf">;
+
 export interface SimulationOptions {
   /** Whether to record one row for each live migration. */
   readonly migrations?: boolean;
@@ -60,7 +63,7 @@ export interface SimulationOptions {
   readonly extension?: (
     context: MechanismContext,
     mechanisms: Mechanisms,
-    causeOf: (incident: number) => number,
+    incidents: IncidentOrigins,
   ) => SimulationExtension;
 }
 
@@ -131,9 +134,7 @@ export class Simulation {
       : undefined;
     this.conditions = conditions;
     this.incidents = engine.counts.int32(1);
-    const extension = options.extension?.(this.context, this.mechanisms, (incident) =>
-      this.observers.incidents.causeOf(incident),
-    );
+    const extension = options.extension?.(this.context, this.mechanisms, this.observers.incidents);
     this.connect(extension?.listeners ?? []);
     engine.seal();
     this.placements = new InitialPlacementSampler(context, this.mechanisms);

@@ -77,6 +77,8 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   },
   13: (source, table) =>
     table === OUTAGES_TABLE.name ? withConstantColumn(source, PREVIOUS_OUTAGE_COLUMN) : source,
+  // Format 15 only extends the plan of importance sampling.
+  14: (source) => source,
 };
 
 /**

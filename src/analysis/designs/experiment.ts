@@ -1,12 +1,14 @@
 /** Simulates designs with common random numbers: one seed, and the same forced failures for all of them. */
 import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
+import { cellIndex } from "../../engine/rare-events/cells.ts";
 import {
   type LastingEffectFindings,
   lastingEffectsMissedByBranches,
   replicationsToSampleEffect,
 } from "../../engine/rare-events/lasting-effects.ts";
+import { SUPPORTING } from "../../engine/rare-events/relevance/levels.ts";
 import { forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
-import { MAINTENANCE_STRATUM, UNDISTURBED_STRATUM } from "../../engine/rare-events/strata.ts";
+import { MAINTENANCE_STRATUM, strataOf, UNDISTURBED_STRATUM } from "../../engine/rare-events/strata.ts";
 import {
   servicesWithIsolatedFaults,
   softwareFaultSourceNumbers,
@@ -173,10 +175,11 @@ const OWN_FAULT_BRANCHES = 40;
 function withOwnFaultsForced(plan: BranchPlan, model: Model): BranchPlan {
   const own = softwareFaultSourceNumbers(model, servicesWithIsolatedFaults(model));
   const classes = forcibleFailureClasses(model);
+  const strata = strataOf(model, classes.length);
   const frequencies = plan.frequencies.slice();
   for (const [index, { members }] of classes.entries())
     for (const stratum of [UNDISTURBED_STRATUM, MAINTENANCE_STRATUM]) {
-      const cell = stratum * classes.length + index;
+      const cell = cellIndex({ level: SUPPORTING, stratum, sourceClass: index }, strata);
       // A frequency of 0 is kept. It means that these faults occur often enough without being forced.
       if (frequencies[cell] > 0 && members.every((source) => own.has(source)))
         frequencies[cell] = Math.max(frequencies[cell], OWN_FAULT_BRANCHES / model.horizon);

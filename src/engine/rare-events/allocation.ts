@@ -1,6 +1,5 @@
 /**
- * Divides a budget of branches among cells by Neyman allocation. A cell pairs a stratum with a failure class,
- * such as "host crashes during maintenance". Each array has one entry per cell:
+ * Divides a budget of branches among cells by Neyman allocation. Each array has one entry per cell:
  * - `expected`: the number of natural failures per replication.
  * - `branches`: the number of injected failures per replication.
  * - `cost`: the events needed to simulate one injected failure.

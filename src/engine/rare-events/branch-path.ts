@@ -103,8 +103,8 @@ export function beginBranchReplay(
   let first = 0;
   const simulation = new Simulation(model, {
     ...options,
-    extension: (context, mechanisms) => {
-      const sources = new ForcedFailureInjector(context, mechanisms);
+    extension: (context, mechanisms, incidents) => {
+      const sources = new ForcedFailureInjector(context, mechanisms, incidents);
       const { path, engine } = context;
       path.weightChanged = () => {
         path.weight = 1;

@@ -17,13 +17,14 @@ export interface BranchStream extends Pick<FailureClass, "name" | "members" | "r
   readonly sourceClass: number;
   /** This branch stream's failure rate as a fraction of the total rate of its class. */
   readonly share: number;
+  readonly isOnDemand: boolean;
 }
 
 /** Returns the branch streams of the `classes` of `model`, ordered by clock. */
 export function branchStreamsOf(model: Model, classes: readonly FailureClass[]): BranchStream[] {
   const { count, names } = sectorsOf(model);
   const whole = (clock: number): BranchStream[] =>
-    classes.map(({ name, members, rates, rate }, sourceClass) => ({
+    classes.map(({ name, members, rates, rate, odds }, sourceClass) => ({
       name,
       members,
       rates,
@@ -31,10 +32,11 @@ export function branchStreamsOf(model: Model, classes: readonly FailureClass[]):
       clock,
       sourceClass,
       share: 1,
+      isOnDemand: odds !== undefined,
     }));
   if (count === 1) return whole(0);
   const reached = sectorsByFailureSource(model);
-  const ofSectors = classes.flatMap(({ name, members, rates, rate: total }, sourceClass) => {
+  const ofSectors = classes.flatMap(({ name, members, rates, rate: total, odds }, sourceClass) => {
     const positions = names.map((): number[] => []);
     members.forEach((source, position) => {
       for (const sector of reached[source]) positions[sector].push(position);
@@ -50,6 +52,7 @@ export function branchStreamsOf(model: Model, classes: readonly FailureClass[]):
         clock,
         sourceClass,
         share: rate / total,
+        isOnDemand: odds !== undefined,
       };
     });
   });

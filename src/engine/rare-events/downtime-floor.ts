@@ -4,6 +4,9 @@ import type { ServiceObjectives } from "../../model/services.ts";
 import { ANNUAL_DOWNTIME_FLOOR, negligibleDowntimeThreshold } from "../../statistics/nines.ts";
 import { YEAR } from "../../text/units.ts";
 
+/** A margin of error cannot matter if it is at most this share of the floor (`negligibleDowntimeForSlo`). */
+export const FLOOR_TOLERANCE_SHARE = 0.5;
+
 /**
  * Returns the largest mean downtime, in seconds per year, at which Markov's inequality guarantees that a
  * service meets all its downtime SLOs. Returns Infinity if it has no such SLO.

@@ -4,6 +4,8 @@
  */
 import type { Model } from "../../model/model.ts";
 import { FailureSourceNumbers } from "../../model/source-numbers.ts";
+import { cellAt, cellIndex, cellsPerLevel } from "./cells.ts";
+import type { MeasuredCell } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { FailureClass } from "./source-classes.ts";
 import {
@@ -12,22 +14,22 @@ import {
   hasMissingCopies,
   MAINTENANCE_STRATUM,
   type StrataLayout,
-  stratumCount,
   stratumDepth,
   stratumForFailureCount,
 } from "./strata.ts";
-import { EXPLORATION_BRANCHES_MIN, MAX_OVERSAMPLING } from "./tuning.ts";
+import { EXPLORATION_BRANCHES_MIN, EXPLORATION_FOCUS_MAX, MAX_OVERSAMPLING } from "./tuning.ts";
 
-/** The cells of a plan. A cell pairs a stratum with a class of failures. */
+/** The cells that a pilot has reached. `expected` and `costs` have one entry for each of `cells`. */
 interface PlanCells {
   readonly strata: StrataLayout;
+  readonly cells: readonly MeasuredCell[];
   /**
    * The expected number of natural failures per replication in each cell, or 0 if no failure may be injected
    * in that cell.
    */
   readonly expected: Float64Array;
   /** For each cell, the cost of one branch, in simulated events. */
-  readonly cost: Float64Array;
+  readonly costs: Float64Array;
   /** Whether each class can destroy disks. */
   readonly destructive: readonly boolean[];
 }
@@ -53,34 +55,31 @@ export function diskDestroyingClassFlags(model: Model, sources: readonly Failure
  */
 export function withExplorationBranches(
   branches: Float64Array,
-  cells: PlanCells,
+  planCells: PlanCells,
   events: number,
 ): Float64Array {
-  const { strata, expected, cost, destructive } = cells;
-  const { classes } = strata;
-  const stratumOf = (cell: number): number => Math.floor(cell / classes);
+  const { strata, cells, expected, costs, destructive } = planCells;
   const open = [...expected.keys()].filter((cell) => expected[cell] > 0);
   const isInChain = (cell: number): boolean => {
-    const stratum = stratumOf(cell);
-    if (!destructive[cell % classes]) return false;
+    const { stratum, sourceClass } = cells[cell];
+    if (!destructive[sourceClass]) return false;
     return (
       stratum < FIRST_FAILURE_STRATUM ||
       hasMissingCopies(stratum, strata) ||
       destructive[firstFailureClassOf(stratum, strata)]
     );
   };
-  const extra = pooledShares(cells, events / 3);
-  for (const chosen of [open, open.filter(isInChain)].map((all) => affordable(all, cells, events / 3))) {
-    const each = events / 3 / chosen.reduce((sum, cell) => sum + cost[cell], 0);
-    for (const cell of chosen) extra[cell] += each;
+  const extra = evenExplorationBranches(planCells, events / 3);
+  for (const chosen of [open, open.filter(isInChain)].map((all) => affordable(all, planCells, events / 3))) {
+    const each = events / 3 / chosen.reduce((sum, cell) => sum + costs[cell], 0);
+    for (const cell of chosen) extra[cell] += each * focusLimit(cells[cell]);
   }
-  /**
-   * For each failure class, the cell in which the class has the most natural failures. A cell is a pair of a
-   * system state and a class.
-   */
+  /** For each failure class, the cell in which the class has the most natural failures. */
   const usual: (number | undefined)[] = [];
-  for (const cell of open)
-    if (expected[cell] >= expected[usual[cell % classes] ?? cell]) usual[cell % classes] = cell;
+  for (const cell of open) {
+    const { sourceClass } = cells[cell];
+    if (expected[cell] >= expected[usual[sourceClass] ?? cell]) usual[sourceClass] = cell;
+  }
   // Returns whether the cells of a stratum need the `MAX_OVERSAMPLING` limit. Only a path of high weight can
   // start a burst of branches in a rarely visited stratum. If the first failure that leads to the stratum is
   // forced, only branches of low weight reach the stratum, so no limit is needed.
@@ -90,7 +89,7 @@ export function withExplorationBranches(
     return first === undefined || branches[first] + extra[first] <= expected[first];
   };
   return branches.map((count, cell) => {
-    const most = mayBurst(stratumOf(cell)) ? MAX_OVERSAMPLING * expected[cell] : Infinity;
+    const most = mayBurst(cells[cell].stratum) ? MAX_OVERSAMPLING * expected[cell] : Infinity;
     return count + Math.min(extra[cell], most);
   });
 }
@@ -100,30 +99,33 @@ export function withExplorationBranches(
  * A pool holds the cells that would be a single cell without `StrataLayout.isDeep`. Within a pool, each cell
  * gets branches in proportion to its expected number of natural failures.
  */
-function pooledShares({ strata, expected, cost }: PlanCells, events: number): Float64Array {
-  const { classes } = strata;
-  const pooledCellOf = (cell: number): number => {
-    const stratum = Math.floor(cell / classes);
-    if (stratum < FIRST_FAILURE_STRATUM) return cell;
-    const pooled = stratumForFailureCount(
-      stratumDepth(stratum, strata),
-      firstFailureClassOf(stratum, strata),
-      {
-        classes,
-      },
-    );
-    return pooled * classes + (cell % classes);
-  };
-  const pooled = new Float64Array(stratumCount({ classes }) * classes);
-  expected.forEach((failures, cell) => {
-    pooled[pooledCellOf(cell)] += failures;
+export function evenExplorationBranches(
+  { strata, cells, expected, costs }: PlanCells,
+  events: number,
+): Float64Array {
+  const shallow = { classes: strata.classes };
+  const pools = cells.map((cell) => {
+    if (!strata.isDeep || cell.stratum < FIRST_FAILURE_STRATUM) return cellIndex(cell, shallow);
+    const first = firstFailureClassOf(cell.stratum, strata);
+    const stratum = stratumForFailureCount(stratumDepth(cell.stratum, strata), first, shallow);
+    return cellIndex({ ...cell, stratum }, shallow);
   });
-  return expected.map((failures, cell) => {
+  const pooled = new Map<number, number>();
+  for (const [i, pool] of pools.entries()) pooled.set(pool, (pooled.get(pool) ?? 0) + expected[i]);
+  const each = events / Math.max(pooled.size, cellsPerLevel(shallow));
+  return expected.map((failures, i) => {
     if (failures === 0) return 0;
-    return (
-      failures * Math.min(events / pooled.length / cost[cell] / pooled[pooledCellOf(cell)], MAX_OVERSAMPLING)
-    );
+    const branches = (focusLimit(cells[i]) * each) / costs[i];
+    return failures * Math.min(branches / pooled.get(pools[i])!, MAX_OVERSAMPLING);
   });
+}
+
+/**
+ * Returns the factor, at most 1, on the branches that explore `cell`. If a level of relevance was brief in
+ * the pilot, its full share would take a frequency that starts a burst of branches wherever the level lasts.
+ */
+export function focusLimit({ exposure, stratumExposure }: MeasuredCell): number {
+  return Math.min(1, (EXPLORATION_FOCUS_MAX * exposure) / stratumExposure);
 }
 
 /**
@@ -131,12 +133,16 @@ function pooledShares({ strata, expected, cost }: PlanCells, events: number): Fl
  * branches each. Cells are added one whole depth (see `stratumDepth`) at a time, and those of depth 0 are
  * always included.
  */
-function affordable(candidates: readonly number[], { strata, cost }: PlanCells, events: number): number[] {
-  const depthOf = (cell: number): number => stratumDepth(Math.floor(cell / strata.classes), strata);
+function affordable(
+  candidates: readonly number[],
+  { strata, cells, costs }: PlanCells,
+  events: number,
+): number[] {
+  const depthOf = (cell: number): number => stratumDepth(cells[cell].stratum, strata);
   let chosen = candidates.filter((cell) => depthOf(cell) === 0);
   for (let depth = 1; chosen.length < candidates.length; depth++) {
     const deeper = candidates.filter((cell) => depthOf(cell) <= depth);
-    if (EXPLORATION_BRANCHES_MIN * deeper.reduce((sum, cell) => sum + cost[cell], 0) > events) break;
+    if (EXPLORATION_BRANCHES_MIN * deeper.reduce((sum, cell) => sum + costs[cell], 0) > events) break;
     chosen = deeper;
   }
   return chosen;
@@ -147,12 +153,13 @@ function affordable(candidates: readonly number[], { strata, cost }: PlanCells, 
  * a failure is in progress in it and the pilot has started no branch there yet.
  */
 export function exploresNewStratum(pilot: PilotStatistics, frequencies: Float64Array): boolean {
-  const { classes, exposure, branches, replications } = pilot;
-  for (let first = FIRST_FAILURE_STRATUM * classes; first < exposure.length; first += classes) {
-    const isNew = branches.subarray(first, first + classes).every((count) => count === 0);
-    const isPlanned = (seconds: number, i: number): boolean =>
-      seconds * frequencies[first + i] >= EXPLORATION_BRANCHES_MIN * replications;
-    if (isNew && exposure.subarray(first, first + classes).some(isPlanned)) return true;
-  }
-  return false;
+  const { exposure, branches, replications } = pilot;
+  const stratumOf = (cell: number): number => cellAt(cell, pilot).stratum;
+  const tried = new Set([...branches.keys()].filter((cell) => branches[cell] > 0).map(stratumOf));
+  return exposure.some(
+    (seconds, cell) =>
+      seconds * frequencies[cell] >= EXPLORATION_BRANCHES_MIN * replications &&
+      stratumOf(cell) >= FIRST_FAILURE_STRATUM &&
+      !tried.has(stratumOf(cell)),
+  );
 }

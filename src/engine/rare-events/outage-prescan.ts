@@ -14,16 +14,17 @@ import { OUTAGES_TABLE } from "../../tables/tables.ts";
 import type { BranchPoint } from "./branch-path.ts";
 import {
   type BranchPlan,
-  branchCostsInEvents,
   initialBranchPlan,
   relativeEventCost,
   replicationOverheadInEvents,
 } from "./branch-plan.ts";
 import { BranchingSimulation } from "./branching-simulation.ts";
+import { cellsOfAllLevels } from "./cells.ts";
+import { MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import type { PilotProbeSettings } from "./probes.ts";
 import type { FailureClass } from "./source-classes.ts";
-import { FIRST_FAILURE_STRATUM, UNDISTURBED_STRATUM } from "./strata.ts";
+import { FIRST_FAILURE_STRATUM, strataOf, UNDISTURBED_STRATUM } from "./strata.ts";
 import { DEFAULT_BRANCH_EVENTS, OUTAGE_PRESCAN_SIZE } from "./tuning.ts";
 import { expectedFailures, timedFailureProcesses } from "./unforced-classes.ts";
 import { meanOnDemandFailureCount, rareFailuresOnDemand } from "./unforced-effects.ts";
@@ -139,6 +140,7 @@ class Prescan {
     const { classes } = this.simulation;
     const { instances, horizon } = this.structure;
     const plan = initialBranchPlan(classes, this.structure);
+    const strata = strataOf(this.structure, classes.length);
     const share = this.budget / OUTAGE_PRESCAN_SIZE.rounds / classes.length;
     classes.forEach((sourceClass, i) => {
       // The failure of a shared component can take down all instances that depend on it, so the cost grows
@@ -148,7 +150,8 @@ class Prescan {
         OUTAGE_PRESCAN_SIZE.branchesMin,
         Math.min(wantedBranches(sourceClass), share / cost),
       );
-      plan.frequencies[UNDISTURBED_STRATUM * classes.length + i] = branches / horizon;
+      for (const cell of cellsOfAllLevels(UNDISTURBED_STRATUM, i, strata))
+        plan.frequencies[cell] = branches / horizon;
     });
     return plan;
   }
@@ -159,17 +162,15 @@ class Prescan {
    */
   private overlapsPlan(singles: BranchPlan, { statistics }: Round): BranchPlan {
     const { classes } = this.simulation;
-    const { exposure } = statistics;
-    const costs = branchCostsInEvents(classes, statistics);
-    const isOverlap = (cell: number): boolean => cell >= classes.length && exposure[cell] > 0;
-    const share = this.budget / OUTAGE_PRESCAN_SIZE.rounds / [...exposure.keys()].filter(isOverlap).length;
-    const frequencies = singles.frequencies.map((frequency, cell) => {
-      if (!isOverlap(cell)) return frequency;
-      const isPair = cell < (FIRST_FAILURE_STRATUM + classes.length) * classes.length;
-      const wanted =
-        wantedBranches(classes[cell % classes.length]) * (isPair ? 1 : OUTAGE_PRESCAN_SIZE.deepFactor);
-      return Math.min(wanted, share / costs[cell]) / exposure[cell];
-    });
+    const { cells, costs } = new MeasuredCells(classes, statistics);
+    const overlaps = [...cells.entries()].filter(([, { stratum }]) => stratum !== UNDISTURBED_STRATUM);
+    const share = this.budget / OUTAGE_PRESCAN_SIZE.rounds / overlaps.length;
+    const frequencies = singles.frequencies.slice();
+    for (const [i, { index, stratum, sourceClass, exposure }] of overlaps) {
+      const isPair = stratum < FIRST_FAILURE_STRATUM + classes.length;
+      const wanted = wantedBranches(classes[sourceClass]) * (isPair ? 1 : OUTAGE_PRESCAN_SIZE.deepFactor);
+      frequencies[index] = Math.min(wanted, share / costs[i]) / exposure;
+    }
     return { ...singles, frequencies };
   }
 

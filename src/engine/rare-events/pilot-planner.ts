@@ -10,14 +10,14 @@ import { momentsOf, variance } from "../../statistics/moments.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import {
   type BranchPlan,
-  branchingVariances,
   initialBranchPlan,
-  planFromPilotStatistics,
   relativeEventCost,
-  type SafeguardBudgetShares,
   scaleBranchPlan,
+  withLeastFrequencies,
 } from "./branch-plan.ts";
 import { diskDestroyingClassFlags, exploresNewStratum } from "./exploration.ts";
+import type { LastingEffect } from "./lasting-effects.ts";
+import { MeasuredCells } from "./measured-cells.ts";
 import {
   addPilotStatistics,
   emptyPilotStatisticsFor,
@@ -26,6 +26,12 @@ import {
   type PilotStatistics,
 } from "./pilot-statistics.ts";
 import { BranchPlanForecaster, type PlanPrecisionOptions } from "./plan-forecast.ts";
+import {
+  branchingVariances,
+  planFromPilotStatistics,
+  type SafeguardBudgetShares,
+} from "./plan-from-pilot.ts";
+import { frequenciesToCoverSequences } from "./sequence-coverage.ts";
 import { pilotFocusedOn, similarServiceGroups, withServiceGroupMeans } from "./similar-services.ts";
 import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import {
@@ -123,6 +129,32 @@ export class PilotPlanner {
     return this.statistics.totals.map((total) => total / this.statistics.replications);
   }
 
+  /** The frequencies below which a plan would neglect a likely way to break a redundant group. */
+  get leastFrequencies(): Float64Array {
+    return frequenciesToCoverSequences(this.model, this.pooled(), this.focus);
+  }
+
+  /** The harm of the unlucky placements, which widens the intervals of a run below `leastReplications`. */
+  get placementEffects(): LastingEffect[] {
+    const { services } = this.model;
+    return this.harmfulPlacements().map(({ service, probability, found, statistics }) => {
+      // The probability comes from a sample of placements, so the bounds allow for two standard errors.
+      const boundOf = (statistic: number): number =>
+        (1 + 2 / Math.sqrt(found)) *
+        Math.max(0, statistics.totals[statistic] / statistics.replications - this.means[statistic]);
+      return {
+        service: services[service].name,
+        measure: "downtime",
+        isInSector: false,
+        failures: probability,
+        harmfulShare: 1,
+        seconds: boundOf(service),
+        outages: boundOf(services.length + service),
+        isPlacement: true,
+      };
+    });
+  }
+
   get isMostlyBroken(): boolean {
     return isFailureUsuallyInProgress(this.statistics, this.model.horizon);
   }
@@ -172,11 +204,19 @@ export class PilotPlanner {
       this.roundEvents = pooled.isDeep ? full : Math.min(full, Math.max(nominalEvents, this.firstEvents()));
       if (!pooled.isDeep && !this.hasPrior) this.roundsLeft = rounds.slice(1);
     }
+    // The cost of a frequency is unknown until a cell has been reached, so each round goes one failure
+    // deeper.
+    const least = frequenciesToCoverSequences(this.model, pooled, this.focus).map((frequency, cell) =>
+      pooled.exposure[cell] > 0 ? frequency : 0,
+    );
     const planWith = (events: number, safeguards: SafeguardBudgetShares): BranchPlan =>
-      planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive);
+      withLeastFrequencies(
+        planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive),
+        least,
+      );
     if (this.roundsLeft.length > 0) {
       this.plan = planWith(this.roundEvents, EARLY_SAFEGUARD_BUDGET_SHARES);
-      if (this.roundsLeft.length === 1) this.addExploration(pooled);
+      if (this.roundsLeft.length === 1) this.addExploration(pooled, least);
       return;
     }
     const final = planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
@@ -225,12 +265,12 @@ export class PilotPlanner {
   }
 
   /**
-   * Adds an extra pilot round before the last one if the strata are deep (`StrataLayout.isDeep`) and the
-   * current plan would explore a new stratum.
+   * Adds an extra pilot round before the last one if the next would explore a new stratum. Unless the strata
+   * are deep (`StrataLayout.isDeep`), only the `least` frequencies of the failure sequences count.
    */
-  private addExploration(pooled: PilotStatistics): void {
-    if (!pooled.isDeep || this.explorationsLeft === 0 || !exploresNewStratum(pooled, this.plan.frequencies))
-      return;
+  private addExploration(pooled: PilotStatistics, least: Float64Array): void {
+    const frequencies = pooled.isDeep ? this.plan.frequencies : least;
+    if (this.explorationsLeft === 0 || !exploresNewStratum(pooled, frequencies)) return;
     this.explorationsLeft--;
     this.roundsLeft = [DEEP_EXPLORATION_ROUNDS.replications, ...this.roundsLeft];
   }
@@ -287,13 +327,14 @@ export class PilotPlanner {
    * Returns the unlucky placements that add noticeably to their service's downtime, each with the relative
    * variance that it adds to a replication.
    */
-  private harmfulPlacements(): { service: number; probability: number; variance: number }[] {
-    return this.unlucky.flatMap(({ service, probability, statistics }) => {
+  private harmfulPlacements(): (UnluckySample & { variance: number })[] {
+    return this.unlucky.flatMap((sample) => {
+      const { service, probability, statistics } = sample;
       const usual = this.statistics.totals[service] / this.statistics.replications;
       const added = probability * (statistics.totals[service] / statistics.replications - usual);
       if (!(added > NEGLIGIBLE_PLACEMENT_SHARE * usual)) return [];
       const share = added / (usual + added);
-      return [{ service, probability, variance: (share * share * (1 - probability)) / probability }];
+      return [{ ...sample, variance: (share * share * (1 - probability)) / probability }];
     });
   }
 
@@ -318,8 +359,9 @@ export class PilotPlanner {
     nominalEvents: number,
     events: number,
   ): void {
-    const pooled = this.pooled();
-    const variances = (plan: BranchPlan) => branchingVariances(this.sources, pooled, plan);
+    const measured = new MeasuredCells(this.sources, this.pooled());
+    const values = measured.relativeMeanSquares(true);
+    const variances = (plan: BranchPlan) => branchingVariances(measured, values, plan);
     const fromPlacement: number[] = [];
     for (const { service, variance } of this.harmfulPlacements()) fromPlacement[service] = variance;
     // The pilot understates the variance of data losses and of RTO and RPO breaches, because they occur in

@@ -6,14 +6,9 @@
 import type { Model } from "../../model/model.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { recoveryTotalsLength } from "../observers/recovery-totals.ts";
+import { cellCount, cellsOfAllLevels } from "./cells.ts";
 import type { ProbeOutcome } from "./probes.ts";
-import {
-  MAINTENANCE_STRATUM,
-  type StrataLayout,
-  strataOf,
-  stratumCount,
-  UNDISTURBED_STRATUM,
-} from "./strata.ts";
+import { MAINTENANCE_STRATUM, type StrataLayout, strataOf, UNDISTURBED_STRATUM } from "./strata.ts";
 import { RARE_OUTAGES_PER_REPLICATION } from "./tuning.ts";
 
 export interface PilotStatistics extends StrataLayout {
@@ -40,35 +35,24 @@ export interface PilotStatistics extends StrataLayout {
    * directly from a nominal path.
    */
   readonly branchSquares: Float64Array;
-  /**
-   * The seconds spent in each system state, such as healthy or in maintenance, multiplied by the
-   * importance-sampling weight. There is a separate entry for each failure class, such as the crashes of one
-   * cluster's hosts. The index is `state * classes + class`.
-   */
+  /** For each cell (see `cellIndex`), the weighted seconds in which it had a source that could fail. */
   readonly exposure: Float64Array;
   /**
-   * The number of branches, which are copies of the simulation with an extra failure injected. Indexed by the
-   * system's state (such as healthy or in maintenance) and then by the class of that failure.
+   * For each cell, its `exposure` times its share of the failure rate of its class. Multiplying an entry by
+   * that rate gives the expected number of failures.
    */
+  readonly atRisk: Float64Array;
+  /** For each cell, the number of branches. */
   readonly branches: Float64Array;
-  /**
-   * The cost of importance sampling, as the number of events simulated in branches. A branch's count excludes
-   * the events of the branches nested in it. The array is indexed by the system's state when the failure is
-   * injected, such as healthy or in maintenance, and then by the class of that failure.
-   */
+  /** For each cell, the events of its branches, without those of the branches nested in them. */
   readonly branchEvents: Float64Array;
-  /**
-   * The total seconds simulated in branches, the copies of the simulation in which a failure is injected.
-   * Indexed by the category of system state (such as healthy or in maintenance), and then by the type of the
-   * injected failure.
-   */
+  /** For each cell, the seconds simulated in its branches. */
   readonly branchSeconds: Float64Array;
   /**
-   * Sums of squares for estimating the variance of each statistic in `totals`. For downtime, each injected
-   * failure adds the square of the downtime that follows it. The array is indexed as `[statistic][cell]`. A
-   * cell pairs a system state with a failure class, such as "host crashes during maintenance".
+   * For each statistic in `totals`, the sums of squares by cell, from which the variance is predicted. Each
+   * forced failure adds (its impact * the cell's share of the failure rate of its class)^2.
    */
-  readonly squares: readonly Float64Array[];
+  readonly squares: readonly Map<number, number>[];
   /** The outcome of the latest replication, if that was a probe. */
   probed?: ProbeOutcome;
   /**
@@ -84,7 +68,7 @@ export function emptyPilotStatistics(
   recoveryTotals = 0,
 ): PilotStatistics {
   const statistics = STATISTICS_PER_SERVICE * services + recoveryTotals;
-  const cells = stratumCount(strata) * strata.classes;
+  const cells = cellCount(strata);
   return {
     ...strata,
     services,
@@ -94,10 +78,11 @@ export function emptyPilotStatistics(
     totals: new Float64Array(statistics),
     branchSquares: new Float64Array(statistics),
     exposure: new Float64Array(cells),
+    atRisk: new Float64Array(cells),
     branches: new Float64Array(cells),
     branchEvents: new Float64Array(cells),
     branchSeconds: new Float64Array(cells),
-    squares: Array.from({ length: statistics }, () => new Float64Array(cells)),
+    squares: Array.from({ length: statistics }, () => new Map()),
   };
 }
 
@@ -110,15 +95,12 @@ export function emptyPilotStatisticsFor(model: Model, classes: number): PilotSta
  * Returns whether at least one failure was in progress for more than half of the simulated time of the pilot,
  * the preliminary run that tunes importance sampling. `horizon` is the length of one replication in seconds.
  */
-export function isFailureUsuallyInProgress(
-  { classes, exposure, replications }: PilotStatistics,
-  horizon: number,
-): boolean {
-  const healthySeconds = Array.from(
-    { length: classes },
-    (_, sourceClass) =>
-      exposure[UNDISTURBED_STRATUM * classes + sourceClass] +
-      exposure[MAINTENANCE_STRATUM * classes + sourceClass],
+export function isFailureUsuallyInProgress(pilot: PilotStatistics, horizon: number): boolean {
+  const { classes, atRisk, replications } = pilot;
+  const healthySeconds = Array.from({ length: classes }, (_, sourceClass) =>
+    [UNDISTURBED_STRATUM, MAINTENANCE_STRATUM]
+      .flatMap((stratum) => cellsOfAllLevels(stratum, sourceClass, pilot))
+      .reduce((sum, cell) => sum + atRisk[cell], 0),
   );
   return Math.max(...healthySeconds) < (replications * horizon) / 2;
 }
@@ -140,14 +122,24 @@ export function addPilotStatistics(total: PilotStatistics, more: PilotStatistics
     "totals",
     "branchSquares",
     "exposure",
+    "atRisk",
     "branches",
     "branchEvents",
     "branchSeconds",
   ] as const)
     add(total[name], more[name], weight);
   total.squares.forEach((squares, statistic) => {
-    add(squares, more.squares[statistic], weight);
+    addSquares(squares, more.squares[statistic], weight);
   });
+}
+
+/** Adds the sums of squares in `more`, multiplied by `weight`, to those of the same cells in `sums`. */
+export function addSquares(
+  sums: Map<number, number>,
+  more: ReadonlyMap<number, number>,
+  weight: number,
+): void {
+  for (const [cell, square] of more) sums.set(cell, (sums.get(cell) ?? 0) + weight * square);
 }
 
 function add(sums: Float64Array, more: Float64Array, weight: number): void {

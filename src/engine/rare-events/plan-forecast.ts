@@ -10,17 +10,21 @@ import { YEAR } from "../../text/units.ts";
 import { recoveryTotalsLength } from "../observers/recovery-totals.ts";
 import {
   type BranchPlan,
-  branchCostsInEvents,
-  branchingVariances,
+  relativeEventCost,
   replicationOverheadInEvents,
   scaleBranchPlan,
 } from "./branch-plan.ts";
 import { negligibleDowntimeForSlo } from "./downtime-floor.ts";
+import { MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
+import { branchingVariances } from "./plan-from-pilot.ts";
+import { WEAKENING } from "./relevance/levels.ts";
 import { forcibleFailureClasses } from "./source-classes.ts";
 import {
   BRANCH_EVENTS_MIN,
+  DEFAULT_RUN_EVENTS_MAX,
   DEFAULT_TARGET_VARIANCE,
+  GROWN_BRANCH_COST_RATIO_MAX,
   PLAN_SCALE_DOWN_LIMITS,
   PLAN_SCALE_DOWN_STEP,
   RELAXED_BRANCH_COST_SHARE_MIN,
@@ -46,12 +50,17 @@ export interface PlanPrecisionOptions {
   readonly isCoarse?: boolean;
 }
 
+/** The downtime, in floors, from which ±5 % is wider than the margin of half a floor. */
+const FLOORS_AT_FULL_PRECISION = 10;
+
 export class BranchPlanForecaster {
   /** The cost of a replication without its branches, in events. */
   readonly nominalEvents: number;
   private readonly model: Model;
   private readonly pilot: PilotStatistics;
-  private readonly costs: Float64Array;
+  private readonly measured: MeasuredCells;
+  /** The relative mean squares of the downtimes, once `variance` has computed them. */
+  private values: readonly Float64Array[] | undefined;
   private readonly isWary: boolean;
   private readonly isCoarse: boolean;
   /**
@@ -83,17 +92,14 @@ export class BranchPlanForecaster {
     this.isWary = isWary;
     this.model = model;
     this.pilot = pilot;
-    this.costs = branchCostsInEvents(forcibleFailureClasses(model), pilot);
+    this.measured = new MeasuredCells(forcibleFailureClasses(model), pilot);
     this.nominalEvents = pilot.nominalEvents / pilot.replications + replicationOverheadInEvents(model);
   }
 
   /** Returns the cost of the branches of one replication, in events. */
   branchEvents({ frequencies }: BranchPlan): number {
-    const { exposure, replications } = this.pilot;
-    return (
-      exposure.reduce((sum, seconds, cell) => sum + seconds * frequencies[cell] * this.costs[cell], 0) /
-      replications
-    );
+    const { cells, costs } = this.measured;
+    return cells.reduce((sum, { index, exposure }, i) => sum + exposure * frequencies[index] * costs[i], 0);
   }
 
   /**
@@ -112,11 +118,8 @@ export class BranchPlanForecaster {
       .map((total, service) => Math.max(total, this.floors[service] || (this.isNegligible ? Infinity : 0)));
     const isUnknown = recoveryTotalsLength(model) > 0 || totals.includes(0);
     if (isUnknown && model.unknowns === undefined) return Infinity;
-    const downtimes = { ...pilot, totals, squares: pilot.squares.slice(0, length) };
-    return (
-      Math.max(0, ...branchingVariances(forcibleFailureClasses(model), downtimes, plan, this.isWary)) /
-      SYSTEMATIC_SAMPLING_GAIN
-    );
+    this.values ??= this.measured.relativeMeanSquares(this.isWary, totals);
+    return Math.max(0, ...branchingVariances(this.measured, this.values, plan)) / SYSTEMATIC_SAMPLING_GAIN;
   }
 
   /**
@@ -189,5 +192,35 @@ export class BranchPlanForecaster {
       scale = next;
     }
     return scale;
+  }
+
+  /**
+   * Returns the factor, at least 1, by which `plan` should grow. Where the nominal path is costly, more
+   * branches reach the precision sooner than more replications. A default run must still afford
+   * `REPLICATIONS_MIN`.
+   */
+  growthOf(plan: BranchPlan): number {
+    const { model, pilot, measured, nominalEvents } = this;
+    if (this.isCoarse || model.unknowns !== undefined || this.branchEvents(plan) === 0) return 1;
+    const hasSlos = model.services.some(hasObjective);
+    const totals = Float64Array.from(model.services, (service, i) =>
+      hasSlos && !hasObjective(service)
+        ? 0
+        : Math.max(pilot.totals[i], FLOORS_AT_FULL_PRECISION * this.floors[i]),
+    );
+    // Only failures in weakened groups count. Other harm often varies with the nominal path, as in
+    // maintenance.
+    const values = measured
+      .relativeMeanSquares(false, totals)
+      .map((squares) => squares.map((square, i) => (measured.cells[i].level >= WEAKENING ? square : 0)));
+    const variance = Math.max(0, ...branchingVariances(measured, values, plan));
+    const events = Math.min(
+      GROWN_BRANCH_COST_RATIO_MAX * nominalEvents,
+      DEFAULT_RUN_EVENTS_MAX / REPLICATIONS_MIN / relativeEventCost(model) - nominalEvents,
+    );
+    return Math.max(
+      1,
+      Math.min(variance / DEFAULT_TARGET_VARIANCE / REPLICATIONS_MIN, events / this.branchEvents(plan)),
+    );
   }
 }

@@ -1,21 +1,25 @@
 /**
- * Pools the pilot statistics of services that differ only by their sector, such as the APIs of 80 identical
+ * Pools the pilot statistics of services that are copies of one another, such as the APIs of 80 identical
  * clusters. Each service gets few branches in a pilot, so a plan tuned for the worst one would be fitted to
  * noise.
  */
+
+import { mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { ComponentNumbering } from "../../model/parts.ts";
+import { serviceOrQuorumRequirements, transitiveDependencies } from "../../model/structure/terms.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { STATISTICS_PER_SERVICE } from "../observers/availability.ts";
 import { branchStreamsOf } from "./branch-streams.ts";
-import type { PilotStatistics } from "./pilot-statistics.ts";
+import { addSquares, type PilotStatistics } from "./pilot-statistics.ts";
 import { sectorsOf } from "./sectors.ts";
 import { forcibleFailureClasses, maskNumbersInName } from "./source-classes.ts";
+import { POOLED_NEIGHBORS_MIN } from "./tuning.ts";
 
 /**
- * Returns the groups of similar services. The names of a group's services differ only in their numbers. Each
- * service is in a different sector, and these sectors have equal rates for the failures that affect only one
- * sector.
+ * Returns the groups of similar services. Their names differ only in numbers or in a final letter, and their
+ * sectors have equal rates for the failures that affect only one sector. Services that share a sector must
+ * also have the same requirements and faults.
  */
 export function similarServiceGroups(model: Model): number[][] {
   const { names, ofPart } = sectorsOf(model);
@@ -28,10 +32,24 @@ export function similarServiceGroups(model: Model): number[][] {
     if (!isShared && odds === undefined) rates[clock] += `${sourceClass} ${rate.toPrecision(2)}, `;
   }
   const kindOf = (service: number): string =>
-    rates[homeOf(service)] + maskNumbersInName(model.services[service].name);
-  return groupByKey([...model.services.keys()], kindOf)
-    .map(([, group]) => group)
-    .filter((group) => group.length > 1 && new Set(group.map(homeOf)).size === group.length);
+    rates[homeOf(service)] + maskNumbersInName(model.services[service].name).replace(/-[a-z]$/, "-#");
+  return groupByKey([...model.services.keys()], kindOf).flatMap(([, group]) => {
+    if (new Set(group.map(homeOf)).size === group.length) return group.length > 1 ? [group] : [];
+    return groupByKey(group, (service) => shapeOf(model, service))
+      .map(([, alike]) => alike)
+      .filter(({ length }) => length >= POOLED_NEIGHBORS_MIN);
+  });
+}
+
+/** Describes the k-of-n requirements below a service, and its own faults, without any names. */
+function shapeOf(model: Model, index: number): string {
+  const requirements = transitiveDependencies(model, { kind: "service", index })
+    .flatMap((part) => serviceOrQuorumRequirements(model, part))
+    .map(({ need, parts }) => [need, parts.length, parts[0]?.kind]);
+  const faults = model.processes
+    .filter(({ owner, subject }) => owner === "service" && subject === index)
+    .map(({ lifetime, repair }) => [mean(lifetime), mean(repair)]);
+  return JSON.stringify([requirements, faults]);
 }
 
 /** Returns `pilot` with the statistics of each service in one of `groups` replaced by the group's mean. */
@@ -46,10 +64,9 @@ export function withServiceGroupMeans(
   for (let block = 0; block < STATISTICS_PER_SERVICE; block++) {
     for (const group of groups) {
       const statistics = group.map((service) => block * services + service);
-      const meanOf = (of: (statistic: number) => number): number =>
-        statistics.reduce((sum, statistic) => sum + of(statistic), 0) / group.length;
-      const total = meanOf((statistic) => pilot.totals[statistic]);
-      const square = pilot.branches.map((_, cell) => meanOf((statistic) => pilot.squares[statistic][cell]));
+      const total = statistics.reduce((sum, statistic) => sum + pilot.totals[statistic], 0) / group.length;
+      const square = new Map<number, number>();
+      for (const statistic of statistics) addSquares(square, pilot.squares[statistic], 1 / group.length);
       for (const statistic of statistics) [totals[statistic], squares[statistic]] = [total, square];
     }
   }

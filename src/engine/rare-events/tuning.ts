@@ -19,8 +19,13 @@ export const BRANCH_ALLOCATION_ITERATIONS = 30;
  * path with a large weight could start a very large number of branches.
  */
 export const ON_DEMAND_FAILURE_BRANCHES_MAX = 4;
+/**
+ * A class is frequent if it has at least this many failures per replication in a sector. Only then may its
+ * remote failures happen in the background.
+ */
+export const FREQUENT_FAILURES_PER_REPLICATION = 10;
 
-// branch-plan.ts
+// branch-plan.ts, measured-cells.ts and plan-from-pilot.ts
 /**
  * Failures of a class are forced only if each forced failure stands for fewer than this many natural ones.
  * The limit is above 1 because forced failures are evenly spaced, so they give less variance than the same
@@ -89,6 +94,8 @@ export const SHARED_RATE_RATIO_MAX = 3;
  * during a very long outage looks costly, and could otherwise attract all the effort.
  */
 export const FIRST_FAILURE_BUDGET_SHARE = 0.3;
+/** The fewest branches that weaken a group, per equally costly branch that then takes a further member. */
+export const FIRST_PER_SECOND_FAILURE_MIN = 0.6;
 /**
  * The factor by which the relative variance of outage counts and of infrastructure downtime may exceed that
  * of the other statistics. These two statistics may be less precise because SLOs and the stopping rule do not
@@ -103,6 +110,13 @@ export const SECONDARY_VARIANCE_RATIO = 3;
  *   not forced, and occur only naturally.
  */
 export const FAILURE_OVERLAP_MAX = 0.7;
+/** Remote failures are left to chance above this score, because every few episodes then have one anyway. */
+export const REMOTE_FAILURE_OVERLAP_MAX = 0.2;
+/**
+ * The assumed `probability` that a cell can cause an outage as long as its failures, and the `hitChance` that
+ * one branch then shows it. A cell with more than `branchesToRuleOut` branches is taken as measured.
+ */
+export const UNTRIED_CELL_PRIOR = { probability: 0.1, hitChance: 0.25, branchesToRuleOut: 16 };
 
 // branching-simulation.ts
 /**
@@ -113,6 +127,8 @@ export const FAILURE_OVERLAP_MAX = 0.7;
  * models where something is nearly always failed.
  */
 export const REPLICATION_EVENT_LIMIT = { base: 500_000, perNominalEvent: 10 };
+/** A natural failure in a branch is a fluke if a branch of that length expects fewer than this many. */
+export const FLUKE_CHANCE_MAX = 0.1;
 
 // countdowns.ts
 /**
@@ -170,6 +186,26 @@ export const MAX_OVERSAMPLING = 1e6;
  * start bursts of branches in those states.
  */
 export const EXPLORATION_BRANCHES_MIN = 0.5;
+/** The largest factor by which exploration concentrates a cell's branches on a brief part of its stratum. */
+export const EXPLORATION_FOCUS_MAX = 30;
+
+// failure-sequences.ts and sequence-coverage.ts
+/**
+ * A sequence has at most `length` failures, and begins with one of the group's `classes` least available
+ * classes. It is among the likeliest if it has more than `share` of the downtime of the group's sequences.
+ */
+export const LIKELIEST_SEQUENCES = { length: 6, classes: 6, share: 0.02 };
+/**
+ * The samples of each step of a sequence per replication: an equal part of `total`, between `least` and
+ * `most`. A run then needs 8 to 25 replications to expect ten.
+ */
+export const SEQUENCE_SAMPLES = { least: 0.4, most: 1.25, total: 150 };
+/**
+ * A plan covers a sequence that could add more than `downtimeShare` to a service's downtime. Other failures
+ * share its cells, each of which gets at most `branchesPerStep` for each step in it, and `branchesPerCell` in
+ * all.
+ */
+export const SEQUENCE_COVERAGE = { downtimeShare: 0.005, branchesPerStep: 30, branchesPerCell: 300 };
 
 // lasting-effects.ts
 /**
@@ -350,6 +386,10 @@ export const BRANCH_EVENTS_MIN = 2000;
 export const RELAXED_BRANCH_COST_SHARE_MIN = 0.5;
 /** The factor by which a branch plan's rates are multiplied at each step of the search for a smaller plan. */
 export const PLAN_SCALE_DOWN_STEP = 0.8;
+/** The limit on the cost of a default run, in events of a small model. */
+export const DEFAULT_RUN_EVENTS_MAX = 20_000_000;
+/** A plan that needs many replications may grow until its branches cost this many times the nominal path. */
+export const GROWN_BRANCH_COST_RATIO_MAX = 8;
 
 // probes.ts
 /**
@@ -378,6 +418,20 @@ export const PROBE_BASELINES_MIN = 3;
  */
 export const POISSON_CHANCE_MAX = 0.04;
 
+// relevance/
+/**
+ * A redundant group is small if it has at most `members` members, or their clusters at most that many hosts.
+ * A group other than a datastore is also small if it can lose at most `tolerance` members.
+ */
+export const SMALL_GROUP_MAX = { members: 9, tolerance: 2 };
+/** A large group counts as weakened once its margin is at most this many times its lost members. */
+export const WEAKENED_MARGIN_RATIO = 3;
+/**
+ * In a group with more members than this, the lost members get the relevance of the others. Telling them
+ * apart would take a pass over the group for each change.
+ */
+export const TRACKED_GROUP_MEMBERS_MAX = 64;
+
 // scheduled-outages.ts
 
 /**
@@ -386,6 +440,10 @@ export const POISSON_CHANCE_MAX = 0.04;
  * lead time = min(`repairs` * typical repair time, `most`)
  */
 export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
+
+// similar-services.ts
+/** The fewest services of one sector that are pooled. A pilot can measure fewer than these one by one. */
+export const POOLED_NEIGHBORS_MIN = 4;
 
 // source-classes.ts
 /**
@@ -400,9 +458,8 @@ export const SEPARATE_CLASS_RATE_RATIO = 10;
  */
 export const MASS_OUTAGE_COST_MODEL = { sectors: 8, perInstance: 2 };
 /**
- * Importance sampling picks the failures to inject from groups of similar hosts. Hosts that form a quorum, or
- * that a service requires, get their own group if they make up less than this share of their cluster.
- * Otherwise two of them would hardly ever be picked to fail together.
+ * Hosts that form a quorum, or that a service requires, get their own class if they make up less than this
+ * share of their cluster. Otherwise the probes for lasting effects would hardly ever pick one.
  */
 export const SEPARATE_CLASS_HOST_FRACTION = 1 / 6;
 /**
@@ -461,21 +518,3 @@ export const UNLUCKY_PLACEMENT_SERVICES_MAX = 3;
  * `UNLUCKY_PLACEMENT_SERVICES_MAX`).
  */
 export const UNLUCKY_PLACEMENT_EXAMPLES = 3;
-
-// unseen-outages.ts
-/**
- * The prior probability that some combination of components in one cell (a pair of system state and failure
- * class) causes a long outage that the pilot has not seen.
- */
-export const UNSEEN_OUTAGE_PRIOR = 0.1;
-/**
- * The assumed number of components in a failure class whose loss matters to a service, such as the members of
- * a small quorum.
- */
-export const ASSUMED_CRITICAL_COMPONENTS = 2.5;
-/**
- * The expected number of branches that must hit a cell's critical components (see
- * `ASSUMED_CRITICAL_COMPONENTS`) to rule out a hidden long outage in that cell. A cell pairs a stratum with a
- * failure class.
- */
-export const CRITICAL_HITS_TO_RULE_OUT_OUTAGE = 4;

@@ -25,6 +25,8 @@ export interface UnluckyPlacements {
   readonly service: number;
   /** The probability that a replication has such a placement. */
   readonly probability: number;
+  /** The number of such placements that the screening found. */
+  readonly found: number;
   /**
    * The numbers of a few replications that have such a placement when run with `PLACEMENT_SCREENING_SEED`.
    */
@@ -57,7 +59,14 @@ export function unluckyPlacements(model: Model): UnluckyPlacements[] {
       const probability = worst.length / exposures.length;
       const isRare = probability > 0 && probability < COMMON_PLACEMENT_PROBABILITY;
       return isRare
-        ? [{ service, probability, replications: worst.slice(0, UNLUCKY_PLACEMENT_EXAMPLES) }]
+        ? [
+            {
+              service,
+              probability,
+              found: worst.length,
+              replications: worst.slice(0, UNLUCKY_PLACEMENT_EXAMPLES),
+            },
+          ]
         : [];
     })
     .sort((a, b) => a.probability - b.probability)

@@ -57,6 +57,8 @@ export class CurrentSamplePath {
    * start of an outage.
    */
   sectorBehind = (_part: number): number => 0;
+  /** Returns whether `duration` may favor long durations for an incident. */
+  mayBias = (_incident: number): boolean => true;
 
   constructor(arrays: StateArrays, clusters = 1) {
     this.weightNow = arrays.float64(1).fill(1);
@@ -124,8 +126,8 @@ export class CurrentSamplePath {
    * copy of the simulation with an extra injected failure), the first few draws favor long durations. To
    * compensate, each such draw multiplies the branch's statistical weight by the draw's likelihood ratio.
    */
-  duration(distribution: Distribution, streams: RandomStreams, stream: number): number {
-    if (this.branch === NONE || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
+  duration(distribution: Distribution, streams: RandomStreams, stream: number, incident = NONE): number {
+    if (this.branch === NONE || !this.mayBias(incident) || this.branchDraws[0]++ >= MAX_BIASED_DRAWS)
       return sample(distribution, streams, stream);
     let sampler = this.samplers.get(distribution);
     if (sampler === undefined) {

@@ -127,6 +127,8 @@ export class ClusterState extends HostState {
   readonly rules: PlacementRuleTracker;
   /** Tracks the affinity group of each instance. It is undefined if the model has no affinity groups. */
   readonly affinity: AffinityGroupTracker | undefined;
+  /** A callback that runs whenever an instance gets a host. */
+  instanceLinked = (_instance: number): void => {};
   /** The settings of each instance: those of its group, with any overrides for that replica applied. */
   private readonly groups: readonly InstanceGroup[];
   private readonly positionOfHost: Int32Array;
@@ -454,6 +456,7 @@ export class ClusterState extends HostState {
     // that arrived last.
     this.firstOn[host] = instance;
     this.countOn[host]++;
+    this.instanceLinked(instance);
   }
 
   /** Removes `instance` from the linked list of `host`, and releases its capacity there. */

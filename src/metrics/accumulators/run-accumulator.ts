@@ -4,13 +4,14 @@
  */
 
 import { ACTIVITY_COUNTERS } from "../../engine/observers/activity.ts";
+import type { BranchPlan } from "../../engine/rare-events/branch-plan.ts";
 import {
   type LastingEffect,
-  type LastingEffectFindings,
   lastingEffectsMissedByBranches,
 } from "../../engine/rare-events/lasting-effects.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/outage-prescan.ts";
 import { nonPoissonFailureChances } from "../../engine/rare-events/regular-causes.ts";
+import { effectsOfFailureSequences } from "../../engine/rare-events/sequence-coverage.ts";
 import { type FailureClass, forcibleFailureClasses } from "../../engine/rare-events/source-classes.ts";
 import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
 import type { CostModel } from "../../model/cost.ts";
@@ -138,25 +139,22 @@ export interface PlacementRuleSummary {
   readonly observed: number;
 }
 
-/**
- * Returns the summary of `model`. `findings` holds the lasting effects that were found while planning the
- * run's importance sampling. It is empty if the run has no such plan.
- */
+/** Returns the summary of `model`. `plan` is the importance sampling plan of the run, if it has one. */
 export function summarizeModel(
   model: Model,
-  findings: LastingEffectFindings = {},
+  plan?: BranchPlan,
   prescanned: readonly PrescannedOutage[] = [],
 ): ModelSummary {
-  const effects = lastingEffectsMissedByBranches(findings);
+  const effects = plan
+    ? [...lastingEffectsMissedByBranches(plan), ...effectsOfFailureSequences(model, plan)]
+    : [];
   return {
     name: model.name,
     services: model.services,
     causes: causeNames(model),
     softwareCauses: nonInfrastructureCauses(model),
     sources: forcibleFailureClasses(model).map((each) =>
-      findings.lasting?.includes(each.name)
-        ? { ...each, lasts: Math.max(each.lasts, model.horizon / 2) }
-        : each,
+      plan?.lasting?.includes(each.name) ? { ...each, lasts: Math.max(each.lasts, model.horizon / 2) } : each,
     ),
     lastingEffects: model.services.map(({ name }) => effects.filter(({ service }) => service === name)),
     prescanned,

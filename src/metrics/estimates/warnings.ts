@@ -3,12 +3,16 @@
  * rate.
  */
 
+import { FLOOR_TOLERANCE_SHARE, negligibleDowntimeForSlo } from "../../engine/rare-events/downtime-floor.ts";
 import { type LastingEffect, replicationsToSampleEffect } from "../../engine/rare-events/lasting-effects.ts";
 import type { DefaultFailureRate } from "../../scenario/index.ts";
 import { fewestReplicationsCoveringShare, kishEffectiveSize } from "../../statistics/concentration.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../statistics/nines.ts";
 import { countNonZero } from "../../statistics/pilot.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { YEAR } from "../../text/units.ts";
 import type { WarningFinding } from "../../warnings/catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { roundUpToTwoSignificantDigits } from "../../warnings/wording/precision-catalog.ts";
@@ -75,7 +79,22 @@ export function smallSampleWarnings({
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
   });
-  return [...lastingEffectWarnings(services.flatMap(undersampledLastingEffects)), ...thin];
+  const effects = services.flatMap((accumulator, i) => {
+    const floor = Math.max(ANNUAL_DOWNTIME_FLOOR, negligibleDowntimeForSlo(model.services[i]));
+    const tolerance = (FLOOR_TOLERANCE_SHARE * floor * accumulator.observed) / YEAR;
+    const undersampled = undersampledLastingEffects(accumulator);
+    const bound = sumBy(undersampled, ({ sequence, failures, seconds }) =>
+      sequence ? failures * seconds : 0,
+    );
+    return bound > tolerance ? undersampled : undersampled.filter(({ sequence }) => sequence === undefined);
+  });
+  return [...lastingEffectWarnings(effects), ...thin];
+}
+
+function warningKindOf({ measure, unforced, sequence, isPlacement }: LastingEffect): string {
+  if (sequence !== undefined) return "sequence";
+  if (isPlacement) return "placement";
+  return unforced === undefined || measure === "overlaps" ? measure : "unforced";
 }
 
 /**
@@ -83,10 +102,9 @@ export function smallSampleWarnings({
  * needed to sample them.
  */
 export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warning[] {
-  return groupByKey(effects, ({ measure, unforced }) =>
-    unforced === undefined ? measure : measure === "overlaps",
-  ).map(([, group]) => {
-    const [{ measure }] = group;
+  return groupByKey(effects, warningKindOf).map(([, group]) => {
+    const [worst] = group.toSorted((a, b) => b.failures * b.seconds - a.failures * a.seconds);
+    const { measure, sequence, isPlacement } = worst;
     const needed = group.reduce((most, effect) => Math.max(most, replicationsToSampleEffect(effect)), 0);
     const parts = [...new Set(group.map(({ service }) => service))];
     const sources = [...new Set(group.flatMap(({ unforced }) => unforced ?? []))];
@@ -98,6 +116,12 @@ export function lastingEffectWarnings(effects: readonly LastingEffect[]): Warnin
       ),
       needed: roundUpToTwoSignificantDigits(needed),
     };
+    if (sequence !== undefined) {
+      const needed = roundUpToTwoSignificantDigits(replicationsToSampleEffect(worst));
+      return toWarning({ code: "unsampled-redundancy-loss", parts, figures: { ...sequence, needed } });
+    }
+    if (isPlacement)
+      return toWarning({ code: "unsampled-placement", parts, figures: { needed: figures.needed } });
     if (measure === "overlaps") return toWarning({ code: "unsampled-overlaps", parts, figures });
     if (sources.length > 0) return toWarning({ code: "unforced-failure", parts, figures });
     return toWarning({

@@ -12,6 +12,7 @@ const LASTING_EFFECT = z.strictObject({
   outages: z.number(),
   unforced: z.string().optional(),
   oversampling: z.number().positive().optional(),
+  isPlacement: z.literal(true).optional(),
 });
 
 /**

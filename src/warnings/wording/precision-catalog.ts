@@ -80,7 +80,33 @@ export const PRECISION_WARNINGS = {
       `with other failures are unsampled, and the downtime may be higher. Approximate the rate with mtbf, or ` +
       `use --method plain --replications ${BigInt(needed)}.`,
   },
+  "unsampled-placement": {
+    description: "The run is too short for a rare initial placement that adds a single point of failure.",
+    message: (services: readonly string[], { needed }: { readonly needed: number }): string =>
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: A rare placement puts redundant members in one ` +
+      "failure domain. This run may have missed it, so the interval is widened. Add an apart rule, or use " +
+      `--replications ${BigInt(needed)} or more.`,
+  },
+  "unsampled-redundancy-loss": {
+    description:
+      "The run is too short for the overlapping failures that are likeliest to break a redundant group.",
+    message: (services: readonly string[], { group, cause, length, needed }: RedundancyLossFigures): string =>
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run may have missed ${length} overlapping ` +
+      `failures, such as "${cause}", that take down ${group}, so the interval is widened. Use ` +
+      `--replications ${BigInt(needed)} or more.`,
+  },
 };
+
+/** Describes the most harmful sequence of `length` overlapping failures that a run has hardly sampled. */
+export interface RedundancyLossFigures {
+  /** The quorum, service, datastore, host or domain that the failures take down. */
+  readonly group: string;
+  /** The cause of the first failure. */
+  readonly cause: string;
+  readonly length: number;
+  /** The number of replications that sample the sequence ten times on average. */
+  readonly needed: number;
+}
 
 export interface UnforceableFailureFigures {
   /** The names of the failures that importance sampling cannot force, joined into one phrase. */

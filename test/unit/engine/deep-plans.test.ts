@@ -6,6 +6,7 @@ import {
   mergeBranchPlans,
   withOutlyingSharedRatesReplaced,
 } from "../../../src/engine/rare-events/branch-plan.ts";
+import { CRITICAL } from "../../../src/engine/rare-events/relevance/levels.ts";
 import { forcibleFailureClasses } from "../../../src/engine/rare-events/source-classes.ts";
 import {
   strataOf,
@@ -13,6 +14,8 @@ import {
   UNDISTURBED_STRATUM,
 } from "../../../src/engine/rare-events/strata.ts";
 import { modelFor } from "../../support/simulate.ts";
+
+const rateIn = (plan, stratum) => forcedFailureRate(plan, { level: CRITICAL, stratum, sourceClass: 0 });
 
 /** Returns a model with two classes of failure, and a function that makes plans of one frequency for it. */
 function planned(objective: string) {
@@ -33,15 +36,15 @@ test("deep plans share the highest first frequency, and the geometric mean of la
   const { model, sources, planOf, strata } = planned("{rto: 1h}");
   const shared = mergeBranchPlans([planOf(1), planOf(100)], sources, model);
   const second = stratumForFailureCount(2, 1, strata);
-  expect(forcedFailureRate(shared, UNDISTURBED_STRATUM, 0)).toBe(100);
-  expect(forcedFailureRate(shared, second, 0)).toBeCloseTo(10);
-  expect(forcedFailureRate(withOutlyingSharedRatesReplaced(shared, planOf(1)), second, 0)).toBe(1);
-  expect(forcedFailureRate(withOutlyingSharedRatesReplaced(shared, planOf(5)), second, 0)).toBeCloseTo(10);
+  expect(rateIn(shared, UNDISTURBED_STRATUM)).toBe(100);
+  expect(rateIn(shared, second)).toBeCloseTo(10);
+  expect(rateIn(withOutlyingSharedRatesReplaced(shared, planOf(1)), second)).toBe(1);
+  expect(rateIn(withOutlyingSharedRatesReplaced(shared, planOf(5)), second)).toBeCloseTo(10);
 });
 
 test("a model without an RTO takes only the strata of up to one failure from a deep plan", () => {
   const { model, sources, planOf, strata } = planned("99.9%");
   const shared = mergeBranchPlans([planOf(1), planned("{rto: 1h}").planOf(100)], sources, model);
-  expect(forcedFailureRate(shared, stratumForFailureCount(1, 1, strata), 0)).toBe(100);
-  expect(forcedFailureRate(shared, stratumForFailureCount(2, 1, strata), 0)).toBe(1);
+  expect(rateIn(shared, stratumForFailureCount(1, 1, strata))).toBe(100);
+  expect(rateIn(shared, stratumForFailureCount(2, 1, strata))).toBe(1);
 });

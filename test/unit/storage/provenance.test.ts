@@ -64,6 +64,7 @@ test("the columns of the tables do not change without a new format number", () =
     12: "3923ec39",
     13: "887cf7c6",
     14: "af098233",
+    15: "af098233",
   };
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });

@@ -105,6 +105,11 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
     },
   },
   "unsampled-overlaps": { parts: ["api"], figures: { causes: '"board"', needed: 60000 } },
+  "unsampled-placement": { parts: ["api"], figures: { needed: 990 } },
+  "unsampled-redundancy-loss": {
+    parts: ["api"],
+    figures: { group: "etcd", cause: "host hardware", length: 2, needed: 25 },
+  },
   "no-outages": { parts: ["api"], figures: { replications: 1 } },
   "few-outages": { parts: ["api"], figures: { replications: 9, with_outages: 2 } },
   "long-outages-dominate": { parts: ["api"], figures: { replications: 90, with_half_of_downtime: 2 } },

@@ -3,6 +3,8 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { sectorsOf } from "../../../src/engine/rare-events/sectors.ts";
+import { ComponentNumbering } from "../../../src/model/parts.ts";
 import { tuneImportanceSampling } from "../../../src/runner/pool/branches.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { taskRowsForTable } from "../../../src/tables/batch-rows.ts";
@@ -20,10 +22,15 @@ const IGNORED_COLUMNS = ["outage", "incident", "weight"];
 /**
  * Returns the outage rows of each branch as text, except for outages that are censored before the horizon.
  */
-function outagesByBranch(batches: readonly ColumnBatch[], horizon: number): Map<number, string[]> {
+function outagesByBranch(
+  batches: readonly ColumnBatch[],
+  horizon: number,
+  isCounted = (_service: number) => true,
+): Map<number, string[]> {
   const { rows, columns } = taskRowsForTable(batches, OUTAGES_TABLE);
   const byBranch = new Map<number, string[]>();
   for (let row = 0; row < rows; row++) {
+    if (!isCounted(columns.service[row])) continue;
     const end = columns.start_s[row] + columns.duration_s[row];
     if (columns.censored[row] === 1 && end < horizon - 1) continue;
     const values = Object.entries(columns).flatMap(([name, column]) => {
@@ -49,6 +56,8 @@ test.each([["common-cause-beta", 2] as const, ["harvester-two-nodes", 1] as cons
     const plan = learned?.plan ?? expect.unreachable();
     simulation.run("1", 3, plan);
     const outages = outagesByBranch(simulation.take(), model.horizon);
+    const { ofPart, names } = sectorsOf(model);
+    const { firstService } = new ComponentNumbering(model);
     let deepest = 0;
     const branches = [...outages].filter(([number]) => number >= 0);
     const stride = Math.floor(branches.length / REPLAYED_BRANCHES);
@@ -59,8 +68,10 @@ test.each([["common-cause-beta", 2] as const, ["harvester-two-nodes", 1] as cons
       const alone = beginBranchReplay(model, "1", 3, branchPath, {});
       alone.end(alone.advance(branchPath.end));
       // An outage that is still in progress when a further failure occurs belongs to other branches, so it is
-      // not compared.
-      expect(outagesByBranch(alone.take(), model.horizon).get(branch)).toEqual(expected);
+      // not compared. Nor is an outage in a sector for which the branch does not count.
+      const { sectors } = branchPath.branchPoints.at(-1);
+      const isCounted = (service) => ofPart[firstService + service].some((i) => sectors.includes(names[i]));
+      expect(outagesByBranch(alone.take(), model.horizon, isCounted).get(branch)).toEqual(expected);
     }
     expect(deepest).toBeGreaterThanOrEqual(depth);
     expect(simulation.findBranchPath(1_000_000, "1", 3, plan)).toBeUndefined();

@@ -4,11 +4,9 @@
  */
 import { test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
-import {
-  stratumCount,
-  stratumForFailureCount,
-  UNDISTURBED_STRATUM,
-} from "../../../src/engine/rare-events/strata.ts";
+import { cellCount, cellIndex } from "../../../src/engine/rare-events/cells.ts";
+import { CRITICAL, SUPPORTING } from "../../../src/engine/rare-events/relevance/levels.ts";
+import { stratumForFailureCount, UNDISTURBED_STRATUM } from "../../../src/engine/rare-events/strata.ts";
 import { modelFor, SEED } from "../../support/simulate.ts";
 import { expectMean } from "../closed-forms/expect-exact.ts";
 
@@ -25,14 +23,17 @@ services: {line: {needs: 1 of shop}}
   {},
 );
 
+const cellOf = (level, stratum) => cellIndex({ level, stratum, sourceClass: 0 }, { classes: 1 });
+
 test.each([5, 13, 40, 200])(
   "the unavailability is exact when %i second failures are planned during a repair",
   (planned) => {
     const simulation = new BranchingSimulation(model);
-    const frequencies = new Float64Array(stratumCount({ classes: 1 }));
-    frequencies[UNDISTURBED_STRATUM] = 20 / model.horizon;
-    const weightOfFirst = 2 / MTBF / frequencies[UNDISTURBED_STRATUM];
-    frequencies[stratumForFailureCount(1, 0, { classes: 1 })] = planned / REPAIR / weightOfFirst;
+    const frequencies = new Float64Array(cellCount({ classes: 1 }));
+    frequencies[cellOf(SUPPORTING, UNDISTURBED_STRATUM)] = 20 / model.horizon;
+    const weightOfFirst = 2 / MTBF / frequencies[cellOf(SUPPORTING, UNDISTURBED_STRATUM)];
+    frequencies[cellOf(CRITICAL, stratumForFailureCount(1, 0, { classes: 1 }))] =
+      planned / REPAIR / weightOfFirst;
     const plan = { classes: simulation.classes.map(({ name }) => name), frequencies };
     const shares = Array.from({ length: 100 }, (_, replication) => {
       simulation.run(SEED, replication, plan);

@@ -19,7 +19,7 @@ const prescanOf = (model) => scaleOutagesToModelRates(model, prescanOutages(with
 /** Returns the first service of a plain run for each of the seeds 1 to `seeds`, with its unseen failure. */
 function plainRuns(text: string, replications: number, seeds: number) {
   const model = modelOf(text);
-  const summary = summarizeModel(model, {}, prescanOf(model));
+  const summary = summarizeModel(model, undefined, prescanOf(model));
   const simulation = new Simulation(model);
   return Array.from({ length: seeds }, (_, seed) => {
     const accumulator = new RunAccumulator(summary);

@@ -154,11 +154,11 @@ export class Responders implements Mechanism {
     const open = nextTimeWithinHours(hours, called);
     let time: number;
     if (onCall !== undefined && open > called) {
-      time = called + path.duration(onCall, engine.streams, stream);
+      time = called + path.duration(onCall, engine.streams, stream, incident);
       if (time > open)
         time = Math.min(time, open + sample(response, engine.streams, this.noticeStream[team]));
     } else {
-      const duration = path.duration(response, engine.streams, stream);
+      const duration = path.duration(response, engine.streams, stream, incident);
       time =
         hours === undefined || onCall !== undefined
           ? called + duration

@@ -79,6 +79,8 @@ export class StorageReplicaTracker {
    */
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
+  /** A callback that runs whenever a replica of a data set may have moved, failed or returned. */
+  dataSetChanged = (_set: number): void => {};
   private readonly previousOn: Int32Array;
   private readonly model: Model;
   private readonly cluster: ClusterState;
@@ -206,6 +208,13 @@ export class StorageReplicaTracker {
    */
   isUp(set: number): boolean {
     return this.isUpDespite(set, this.isMissing, this.takesNoWrites);
+  }
+
+  /**
+   * Returns the number of replicas and witnesses of `set` that do not serve, in the unit of its `tolerance`.
+   */
+  missingCount(set: number): number {
+    return this.slotsWith(set, this.sets.firstReplica[set + 1], this.isMissing);
   }
 
   /**
@@ -353,6 +362,7 @@ export class StorageReplicaTracker {
     if (this.state[replica] !== REPLICA_STALE || this.isReachable[host] === 0)
       this.peered.set(replica, false);
     this.degraded.set(replica, !this.serves(replica) || (host < draining.length && draining[host] > 0));
+    this.dataSetChanged(this.sets.setOf[replica]);
   }
 
   /**

@@ -48,6 +48,17 @@ export function undersampledLastingEffects(accumulator: ServiceAccumulator): Las
 }
 
 /**
+ * Returns the replications that a service needs to sample its undersampled failure sequences and unlucky
+ * placements, or 0 if it has none. Those that would take more than `most` are left out.
+ */
+export function replicationsToSampleRedundancyLoss(accumulator: ServiceAccumulator, most: number): number {
+  return undersampledLastingEffects(accumulator)
+    .filter(({ sequence, isPlacement }) => sequence !== undefined || isPlacement)
+    .map(replicationsToSampleEffect)
+    .reduce((needed, count) => (count <= most ? Math.max(needed, count) : needed), 0);
+}
+
+/**
  * Returns the margins by which undersampled lasting effects widen the interval of `quantity`. Each margin is
  * multiplied by `scale`.
  */

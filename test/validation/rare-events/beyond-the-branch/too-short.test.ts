@@ -6,7 +6,8 @@ import { expect, test } from "vitest";
 import { nightlyTest } from "../../../support/cases.ts";
 import { modelText, runModel } from "./run.ts";
 
-const warningOf = ({ diagnostics }) => diagnostics.find(({ code }) => code === "lasting-effect");
+const warningOf = ({ diagnostics }, measure = "downtime") =>
+  diagnostics.find(({ code, figures }) => code === "lasting-effect" && figures.measure === measure);
 
 function expectToCover({ lower, upper }, exact: number): void {
   expect(lower).toBeLessThan(exact);
@@ -55,13 +56,13 @@ test("crowding that only two overlapping failures cause widens the degraded time
   expectToCover(metric("degraded_per_year"), exact);
   expect(metric("degraded_per_year").upper).toBeLessThan(3 * exact);
   expect(run.objectives[0].verdict).toBe("undecided");
-  expect(warningOf(run).message).toContain("--method plain");
+  expect(warningOf(run, "degraded").message).toContain("--method plain");
 });
 
 test("a second failure that occurs by chance in a branch is not counted twice", async () => {
   // The pilot of this seed has such a failure. Ten double failures take 10 / (0.3 * 0.2 * 5 / 365) years.
   const { run } = await runModel(modelText("crowded-after-two"), { seed: "4", replications: 40 });
-  expect(Math.abs(warningOf(run).figures.needed / 12_167 - 1)).toBeLessThan(0.25);
+  expect(Math.abs(warningOf(run, "degraded").figures.needed / 12_167 - 1)).toBeLessThan(0.25);
 });
 
 test.each([

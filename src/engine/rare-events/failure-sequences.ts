@@ -1,0 +1,197 @@
+/**
+ * Derives from a model's structure the likeliest sequences of overlapping failures that break each redundant
+ * group. To be cautious, it assumes that a member stays down until the repair, and that a broken group takes
+ * its services down.
+ */
+import { StateArrays } from "../../kernel/arrays.ts";
+import { isNever } from "../../kernel/distributions.ts";
+import type { Model } from "../../model/model.ts";
+import { sumBy } from "../../statistics/sum.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
+import { cellIndex } from "./cells.ts";
+import { ActiveFailureCounter } from "./disturbances.ts";
+import { RELEVANCE_LEVELS, relevanceOf, rolesOfMembers } from "./relevance/levels.ts";
+import { type PlacedGroup, placedGroupsOf } from "./relevance/placed-groups.ts";
+import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
+import { type StrataLayout, strataOf } from "./strata.ts";
+import { LIKELIEST_SEQUENCES } from "./tuning.ts";
+
+/** One failure of a `FailureSequence`. */
+export interface SequenceStep {
+  readonly cell: number;
+  /** The number of times per replication that the sequence naturally gets this far. */
+  readonly failures: number;
+  /** The seconds per replication that, times the cell's frequency, give the branches that force this step. */
+  readonly exposure: number;
+}
+
+/** Overlapping failures that break a redundant group of a service, or any of several similar groups. */
+export interface FailureSequence {
+  readonly service: number;
+  /** The name of the first such group (see `PlacedGroup.name`). */
+  readonly group: string;
+  /** The cause of the first failure. */
+  readonly cause: string;
+  readonly steps: readonly SequenceStep[];
+  /** The time for which the sequence keeps its groups broken, in seconds per replication. */
+  readonly downtime: number;
+}
+
+type GroupSequence = Omit<FailureSequence, "service">;
+
+/** A source of failure that would take members from a group. */
+interface Threat {
+  readonly source: number;
+  readonly sourceClass: number;
+  readonly rate: number;
+  readonly victims: readonly number[];
+}
+
+const known = new WeakMap<Model, readonly FailureSequence[]>();
+
+/** Returns the sequences of all services. They are computed once per model and cached. */
+export function failureSequencesOf(model: Model): readonly FailureSequence[] {
+  const sequences = known.get(model) ?? new SequenceFinder(model).findAll();
+  known.set(model, sequences);
+  return sequences;
+}
+
+function cellsOf({ steps }: GroupSequence): string {
+  return steps.map(({ cell }) => cell).join();
+}
+
+class SequenceFinder {
+  private readonly model: Model;
+  private readonly classes: readonly FailureClass[];
+  private readonly strata: StrataLayout;
+  private readonly groups: readonly PlacedGroup[];
+  private readonly levels: Int32Array;
+  private readonly forcible = new Map<number, Omit<Threat, "victims">>();
+  /** For each class and level of relevance, its share of the class's rate while nothing has failed. */
+  private readonly shares: readonly Float64Array[];
+  /** For each source, the number of small groups that it weakens. Their members then share the branches. */
+  private readonly groupsHit: Int32Array;
+  private readonly disturbances: ActiveFailureCounter;
+
+  constructor(model: Model) {
+    const { groups, levels } = placedGroupsOf(model);
+    this.model = model;
+    this.groups = groups;
+    this.levels = levels;
+    this.classes = forcibleFailureClasses(model);
+    this.strata = strataOf(model, this.classes.length);
+    this.disturbances = new ActiveFailureCounter(new StateArrays(), 1, this.classes, this.strata);
+    this.shares = this.classes.map(() => new Float64Array(RELEVANCE_LEVELS));
+    for (const [sourceClass, { members, rates, rate }] of this.classes.entries())
+      for (const [i, source] of members.entries()) {
+        this.forcible.set(source, { source, sourceClass, rate: rates[i] });
+        this.shares[sourceClass][levels[source]] += rates[i] / rate;
+      }
+    this.groupsHit = new Int32Array(levels.length);
+    for (const { victims, requirement } of groups)
+      if (requirement.isSmall) for (const source of victims.keys()) this.groupsHit[source]++;
+  }
+
+  findAll(): FailureSequence[] {
+    const pooled = new Map<string, FailureSequence>();
+    for (const group of this.groups) {
+      for (const sequence of this.likeliestOf(group))
+        for (const service of group.services) {
+          const key = `${service} ${cellsOf(sequence)}`;
+          const earlier = pooled.get(key);
+          pooled.set(key, { ...(earlier ? this.sumOf(earlier, sequence) : sequence), service });
+        }
+    }
+    return [...pooled.values()];
+  }
+
+  /** Tries each class for the first failure with each class for the others, and keeps the likeliest. */
+  private likeliestOf(group: PlacedGroup): GroupSequence[] {
+    // A single point of failure needs no overlap, and is forced like any first failure.
+    const threats = [...group.victims].flatMap(([source, victims]) => {
+      const failure = this.forcible.get(source);
+      return failure === undefined || victims.length > group.requirement.tolerance
+        ? []
+        : { ...failure, victims };
+    });
+    const byClass = groupByKey(threats, ({ sourceClass }) => sourceClass)
+      .map(([, alike]) => alike)
+      .sort((a, b) => this.unavailabilityOf(b) - this.unavailabilityOf(a));
+    const leading = byClass.slice(0, LIKELIEST_SEQUENCES.classes);
+    const tried = leading.flatMap((first) =>
+      leading.flatMap((later) => this.follow(group, first, [later, ...byClass]) ?? []),
+    );
+    const distinct = groupByKey(tried, cellsOf).map(([, [sequence]]) => sequence);
+    const total = sumBy(distinct, ({ downtime }) => downtime);
+    return distinct.filter(({ downtime }) => downtime > LIKELIEST_SEQUENCES.share * total);
+  }
+
+  /**
+   * Fails one of `initial`, and then further members, each by the first class in `byClass` that can. Returns
+   * undefined if that does not break the group within `LIKELIEST_SEQUENCES.length` failures.
+   */
+  private follow(
+    { name, requirement, rolesOfOwner }: PlacedGroup,
+    initial: readonly Threat[],
+    byClass: readonly Threat[][],
+  ): GroupSequence | undefined {
+    const { model, disturbances } = this;
+    const lost = new Set<number>();
+    const isHarmful = ({ victims }: Threat): boolean => victims.some((victim) => !lost.has(victim));
+    const first = initial[0].source;
+    const steps: SequenceStep[] = [];
+    /** The time per replication in which all failures so far overlap. */
+    let seconds = model.horizon - model.warmUp;
+    let repairRate = 0;
+    disturbances.failures[0] = 0;
+    while (lost.size <= requirement.tolerance) {
+      const threats =
+        lost.size === 0 ? initial : byClass.find((alike) => alike.some(isHarmful))?.filter(isHarmful);
+      if (threats === undefined || steps.length === LIKELIEST_SEQUENCES.length) return undefined;
+      const [{ source, sourceClass, victims }] = threats;
+      const { rate: ofClass, sectorRate } = this.classes[sourceClass];
+      const rate = sumBy(threats, (threat) => threat.rate);
+      const level = Math.max(
+        this.levels[source],
+        relevanceOf(rolesOfMembers(requirement, rolesOfOwner, lost.size)),
+      );
+      const rivals = level > this.levels[source] ? Math.max(1, this.groupsHit[first]) : 1;
+      const share = Math.min(1, Math.max(this.shares[sourceClass][level], (rivals * rate) / sectorRate));
+      steps.push({
+        cell: cellIndex({ level, stratum: disturbances.stratumOf(0), sourceClass }, this.strata),
+        failures: seconds * rate,
+        exposure: (seconds * rate) / (share * ofClass),
+      });
+      repairRate += 1 / this.durationOf(sourceClass);
+      seconds *= Math.min(1, rate / repairRate);
+      disturbances.addFailure(0, sourceClass);
+      for (const victim of victims) lost.add(victim);
+    }
+    const { cause } = model.processes[first] ?? model.commonCauses[first - model.processes.length];
+    return { group: name, cause: model.causes[cause], steps, downtime: seconds };
+  }
+
+  /** Returns the mean duration of a failure. One that is never repaired lasts until the horizon. */
+  private durationOf(sourceClass: number): number {
+    const { lasts, members } = this.classes[sourceClass];
+    const process = this.model.processes[members[0]];
+    const isPermanent = process !== undefined && isNever(process.repair) && process.resetBy === undefined;
+    return isPermanent ? this.model.horizon : Math.min(lasts, this.model.horizon);
+  }
+
+  private unavailabilityOf(threats: readonly Threat[]): number {
+    return sumBy(threats, ({ rate, sourceClass }) => rate * this.durationOf(sourceClass));
+  }
+
+  private sumOf(earlier: GroupSequence, { steps, downtime }: GroupSequence): GroupSequence {
+    return {
+      ...earlier,
+      downtime: earlier.downtime + downtime,
+      steps: earlier.steps.map(({ cell, failures, exposure }, i) => ({
+        cell,
+        failures: failures + steps[i].failures,
+        exposure: Math.min(this.model.horizon, exposure + steps[i].exposure),
+      })),
+    };
+  }
+}

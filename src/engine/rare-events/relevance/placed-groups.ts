@@ -1,0 +1,96 @@
+/** Lists the redundant groups of a model under one placement, with the failures that cost them members. */
+import { NONE } from "../../../kernel/none.ts";
+import { groupPositionsByKey } from "../../../model/lists.ts";
+import type { Model } from "../../../model/model.ts";
+import { allComponentNames } from "../../../model/parts.ts";
+import { Simulation } from "../../simulation.ts";
+import type { Roles } from "./levels.ts";
+import type { Requirement } from "./requirements.ts";
+import { RelevanceTracker } from "./tracker.ts";
+
+/** The seed of the placement. It is fixed, so that the groups depend only on the model. */
+const SEED = "redundant groups";
+
+export interface PlacedGroup {
+  /**
+   * The name of the service, quorum, host or domain that needs the group, or that of a volume or datastore.
+   */
+  readonly name: string;
+  readonly requirement: Requirement;
+  readonly rolesOfOwner: Roles;
+  /** The services that depend on the group. */
+  readonly services: readonly number[];
+  /** For each timed source of failure that takes members down on its own, the positions of those members. */
+  readonly victims: ReadonlyMap<number, readonly number[]>;
+}
+
+export interface PlacedGroups {
+  readonly groups: readonly PlacedGroup[];
+  /** The relevance of each source of failure at the start of a replication. */
+  readonly levels: Int32Array;
+}
+
+/** Returns the redundant groups that a service needs, directly or through small groups. */
+export function placedGroupsOf(model: Model): PlacedGroups {
+  const { simulation, tracker } = startedTracker(model);
+  const { graph, owned, roles, nodeOfSource } = tracker;
+  const { parts, sources } = simulation.context;
+  const { sets } = simulation.mechanisms.volumes.replicas;
+  const requirementsOf = (node: number): Requirement[] =>
+    Array.from(owned.items.subarray(owned.start[node], owned.start[node + 1]), (i) => graph.requirements[i]);
+  /** Returns `root` and the nodes that it needs through requirements that pass `isFollowed`. */
+  const nodesBelow = (root: number, isFollowed: (requirement: Requirement) => boolean): Set<number> => {
+    const nodes = new Set([root]);
+    for (const node of nodes)
+      for (const requirement of node === NONE ? [] : requirementsOf(node).filter(isFollowed))
+        for (const member of requirement.members) nodes.add(tracker.nodeOfMember(requirement, member));
+    nodes.delete(NONE);
+    return nodes;
+  };
+  const isNeeded = ({ owner }: Requirement): boolean => roles[owner] !== 0;
+  const servicesOf = Array.from({ length: graph.nodes }, (): number[] => []);
+  for (const service of model.services.keys())
+    for (const node of nodesBelow(parts.firstService + service, isNeeded)) servicesOf[node].push(service);
+  const timed = groupPositionsByKey(graph.nodes, nodeOfSource.subarray(0, sources.firstDiskLoss));
+  const victimsOf = (group: Requirement): Map<number, number[]> => {
+    const victims = new Map<number, number[]>();
+    for (const [position, member] of group.members.entries()) {
+      // The hosts of one place of a striped datastore count as one member.
+      const isPooled = group.kind === "replicas" && sets.copiesPerSlot[sets.setOf[member]] === 1;
+      const victim = isPooled ? sets.slotOf[member] : position;
+      for (const node of nodesBelow(tracker.nodeOfMember(group, member), ({ tolerance }) => tolerance === 0))
+        for (const source of timed.items.subarray(timed.start[node], timed.start[node + 1])) {
+          const known = victims.get(source) ?? [];
+          if (known.at(-1) !== victim) known.push(victim);
+          victims.set(source, known);
+        }
+    }
+    return victims;
+  };
+  const names = allComponentNames(model)
+    .slice(0, graph.firstDataSet)
+    .concat(sets.store.map(({ name }) => name));
+  const groups = graph.requirements
+    .filter((requirement) => requirement.tolerance > 0 && isNeeded(requirement))
+    .map((requirement) => ({
+      name: names[requirement.owner],
+      requirement,
+      rolesOfOwner: roles[requirement.owner],
+      services: servicesOf[requirement.owner],
+      victims: victimsOf(requirement),
+    }));
+  return { groups, levels: nodeOfSource.map((_, source) => tracker.of(source)) };
+}
+
+function startedTracker(model: Model): { simulation: Simulation; tracker: RelevanceTracker } {
+  let tracker!: RelevanceTracker;
+  const simulation = new Simulation(model, {
+    extension: (context, mechanisms) => {
+      tracker = new RelevanceTracker(context, mechanisms);
+      return { listeners: [] };
+    },
+  });
+  simulation.begin(SEED, 0);
+  tracker.begin();
+  return { simulation, tracker };
+}
