@@ -21,7 +21,7 @@ import {
   precisionReached,
   type RunSizePlan,
   type RunSizingEstimate,
-  relativeHalfWidthOf,
+  replicationsForEstimate,
   replicationsForPrecision,
   type ServicePrecisionPlan,
   targetPrecisionsByService,
@@ -93,9 +93,7 @@ export function extendForPrecision(previous: RunSizePlan, shares: readonly RunSi
   const { maximum } = previous.goal;
   const done = previous.replications;
   const needed = targetPrecisionsByService(previous.goal, shares.length).map(({ index, precision }) =>
-    shares[index].exemption
-      ? 1
-      : replicationsForPrecision(done, relativeHalfWidthOf(shares[index]), precision),
+    replicationsForEstimate(done, shares[index], precision),
   );
   const services = previous.services.map(({ service, precision }, i): ServicePrecisionPlan => {
     return {

@@ -8,12 +8,7 @@ import type { Estimate } from "../text/format/estimate.ts";
 import { downtimeTextOrUnderOneSecond } from "../text/format/floored.ts";
 import { DURATION_UNIT_SCALE, formatRoughInterval, joinEstimateAndInterval } from "../text/format/rough.ts";
 import { YEAR } from "../text/units.ts";
-import {
-  type RunSizePlan,
-  relativeHalfWidthOf,
-  replicationsForPrecision,
-  targetPrecisionsByService,
-} from "./precision.ts";
+import { type RunSizePlan, replicationsForEstimate, targetPrecisionsByService } from "./precision.ts";
 import { runSizingEstimates } from "./slo-intervals.ts";
 
 export function formatProvisionalDowntime(seconds: Estimate): string {
@@ -60,9 +55,7 @@ export function expectedReplicationCount(
   if (goal === undefined || done < FORECAST_AFTER) return planned;
   const intervals = runSizingEstimates(accumulator, goal, confidence);
   const needs = targetPrecisionsByService(goal, intervals.length).map(({ index, precision }) =>
-    intervals[index].exemption
-      ? 0
-      : replicationsForPrecision(done, relativeHalfWidthOf(intervals[index]), precision),
+    replicationsForEstimate(done, intervals[index], precision),
   );
   return Math.max(planned, Math.min(goal.maximum, Math.max(...needs)));
 }

@@ -3,7 +3,11 @@
  * run stops.
  */
 
-import { maxMeanDowntimeForSlos, negligibleDowntimeForSlo } from "../engine/rare-events/downtime-floor.ts";
+import {
+  FLOOR_TOLERANCE_SHARE,
+  maxMeanDowntimeForSlos,
+  negligibleDowntimeForSlo,
+} from "../engine/rare-events/downtime-floor.ts";
 import type { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
 import type { RunAccumulator } from "../metrics/accumulators/run-accumulator.ts";
 import {
@@ -21,8 +25,10 @@ import { momentsOf } from "../statistics/moments.ts";
 import { ANNUAL_DOWNTIME_FLOOR } from "../statistics/nines.ts";
 import { YEAR } from "../text/units.ts";
 import {
+  DEFAULT_PRECISION_GOAL,
   isDefaultPrecisionGoal,
   type PrecisionGoal,
+  precisionNeededBy,
   type RunSizingEstimate,
   relativeHalfWidthOf,
 } from "./precision.ts";
@@ -50,7 +56,10 @@ function sloIntervals(accumulator: RunAccumulator, confidence: number): RunSizin
       values,
     );
   };
-  const widthOf = (interval: Interval): number => relativeHalfWidthOf(interval) ?? Infinity;
+  const widthOf = (interval: RunSizingEstimate): number =>
+    (relativeHalfWidthOf(interval) ?? Infinity) /
+    precisionNeededBy(interval, DEFAULT_PRECISION_GOAL.precision);
+  const isPriced = (accumulator.model.cost?.downtime.length ?? 0) > 0;
   const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
   const widened = accumulator.uncertainty.isNone ? totals : unavailabilitiesOfRun(accumulator, confidence);
   const leading = [...totals.keys()]
@@ -70,6 +79,7 @@ function sloIntervals(accumulator: RunAccumulator, confidence: number): RunSizin
     const floor = negligibleDowntimeForSlo(objectives);
     const isDegraded =
       YEAR * momentsOf(degradedShares.values()).mean >= Math.max(ANNUAL_DOWNTIME_FLOOR, floor);
+    const tolerance = isPriced || isDegraded ? 0 : (FLOOR_TOLERANCE_SHARE * floor) / YEAR;
     const isNegligible =
       YEAR * widened[service].upper < floor ||
       (YEAR * total.upper < ANNUAL_DOWNTIME_FLOOR &&
@@ -78,10 +88,11 @@ function sloIntervals(accumulator: RunAccumulator, confidence: number): RunSizin
     const intervals: RunSizingEstimate[] = exemption
       ? []
       : [
-          ...(countsAll ? [total] : []),
+          ...(countsAll ? [{ ...total, tolerance }] : []),
           ...counted.map(({ shares }) => ({
             ...intervalOf(shares.values()),
             figure: "the downtime that an SLO counts",
+            tolerance,
           })),
         ];
     if (objectives.degraded !== undefined) {

@@ -1,10 +1,11 @@
 /** Tests that a downtime far below its error budget is not refined, and that no other one is left out. */
 import { describe, expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { cellCount } from "../../../src/engine/rare-events/cells.ts";
 import { negligibleDowntimeForSlo } from "../../../src/engine/rare-events/downtime-floor.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { chooseSampling, negligibleDowntimeFlags } from "../../../src/runner/method.ts";
-import { DEFAULT_PRECISION_GOAL } from "../../../src/runner/precision.ts";
+import { DEFAULT_PRECISION_GOAL, replicationsForEstimate } from "../../../src/runner/precision.ts";
 import { runSizingEstimates } from "../../../src/runner/slo-intervals.ts";
 import { ciTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
@@ -75,31 +76,31 @@ test("a negligible design does not share the plan of a larger design", async () 
 });
 
 ciTest("a negligible downtime gets a shorter pilot and fewer branches", async () => {
-  const pairAmongMany = (objective: string) =>
+  const fourOfSeven = (objective: string) =>
     modelFor(
       `
 horizon: 1y
 clusters:
   site:
     platform: plain
-    hosts: {host: {count: 30, failures: {crash: {mtbf: 10y, mttr: 48h}}}}
-    instances: {vm: {count: 3, apart: host}}
-services: {api: {needs: 2 of vm, objective: ${objective}}}
+    hosts: {host: {count: 30, failures: {crash: {mtbf: 2y, mttr: 48h}, hang: {mtbf: 1y, mttr: 24h}, disk: {mtbf: 4y, mttr: 96h}}}}
+    instances: {vm: {count: 7, apart: host}}
+services: {api: {needs: 4 of vm, objective: ${objective}}}
 `,
       {},
     );
-  const [[loose], [strict]] = [
-    await setupsOf(pairAmongMany("99.9%")),
-    await setupsOf(pairAmongMany("99.9999%")),
-  ];
+  const [[loose], [strict]] = [await setupsOf(fourOfSeven("99.9%")), await setupsOf(fourOfSeven("99.9999%"))];
   expect(loose.events).toBeLessThan(strict.events / 2);
   expect(loose.pilotReplications).toBeLessThan(strict.pilotReplications);
 });
 
 describe("the stopping rule", () => {
+  /** Frequencies at which every overlap is sampled. */
+  const AMPLE = new Float64Array(cellCount({ classes: 1 })).fill(1);
+
   function exemptionOf(objective: string, goal = DEFAULT_PRECISION_GOAL, effects = []) {
     const model = modelWith(objective);
-    const run = new RunAccumulator(summarizeModel(model, { classes: [], frequencies: [], effects }));
+    const run = new RunAccumulator(summarizeModel(model, { classes: [], frequencies: AMPLE, effects }));
     for (let i = 0; i < 30; i++) run.services[0].addReplication(9 + (i % 3), 1, 0);
     return runSizingEstimates(run, goal, 0.95)[0].exemption;
   }
@@ -110,6 +111,25 @@ describe("the stopping rule", () => {
     ["", undefined],
   ])("treats 10 s a year with the SLO %j as %s", (objective, exemption) => {
     expect(exemptionOf(objective)).toBe(exemption);
+  });
+
+  /** Returns the replications needed after 30 that alternate between 10 s - `spread` and 10 s + `spread`. */
+  function needAt(spread: number, goal = DEFAULT_PRECISION_GOAL, cost = undefined) {
+    const run = new RunAccumulator({ ...summarizeModel(modelWith("99.999%")), cost });
+    for (let i = 0; i < 30; i++) run.services[0].addReplication(10 + (i % 2 ? spread : -spread), 1, 0);
+    return replicationsForEstimate(30, runSizingEstimates(run, goal, 0.95)[0], goal.precision);
+  }
+
+  // The margin is 2.045 * spread / sqrt(29), and half the floor is 1.577 s, which a spread of 4.15 s reaches.
+  test("accepts a margin of half the floor, and aims at it otherwise", () => {
+    expect(needAt(4)).toBeLessThanOrEqual(30);
+    expect(needAt(4.3)).toBeGreaterThan(30);
+    expect(needAt(4.3)).toBeLessThan(45);
+  });
+
+  test("needs ±5 % with an explicit precision, or if downtime has a price", () => {
+    expect(needAt(4, { precision: 0.05, maximum: 1000 })).toBeGreaterThan(270);
+    expect(needAt(4, DEFAULT_PRECISION_GOAL, { downtime: [{ service: 0 }] })).toBeGreaterThan(270);
   });
 
   test("exempts nothing from an explicit precision", () => {
