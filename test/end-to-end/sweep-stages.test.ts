@@ -129,3 +129,28 @@ test("the duration that a sweep expects grows with its replications", async () =
   };
   expect(await expected(10_000_000)).toBeGreaterThan(1000 * (await expected(10)));
 });
+
+test("a design that a rare placement makes miss its SLO is never met", async () => {
+  // The VMs share a rack in 1 placement of 39. That costs 4 h / 39 = 369 s a year, and the budget is 95 s.
+  writeFileSync(
+    inFolder("pair.yaml"),
+    `domains: {rack: {count: 20, failures: {outage: {mtbf: 2y, mttr: 8h}}}}
+clusters: {site: {platform: plain, hosts: {host: {count: 40, in: rack, failures: none}}, instances: {vm: {count: 2, apart: host}}}}
+services: {pair: {needs: 1 of vm, objective: 99.9997%, failures: {glitch: {mtbf: 30d, mttr: 2s}}}}
+`,
+  );
+  // The first 30 replications of this seed have no such placement.
+  const line = "sweep pair.yaml --set clusters.site.instances.vm.apart=host,rack --seed 1";
+  await command(`${line} -n 30 -o short`);
+  const short = await rowsIn(inFolder("short", "sweep.arrow"));
+  expect(short[0].downtime_per_year_s).toBeLessThan(40);
+  expect(short[0].downtime_per_year_s_upper).toBeGreaterThan(369);
+  expect(short.map(({ verdict }) => verdict)).toEqual(["undecided", "met"]);
+  expect(runIn("short").diagnostics.map(({ code }) => code)).toContain("unsampled-placement");
+  await command(`${line} -o out`);
+  expect(counts()[0]).toBeGreaterThan(300);
+  expect((await rowsIn(inFolder("out", "sweep.arrow"))).map(({ verdict }) => verdict)).toEqual([
+    "missed",
+    "met",
+  ]);
+});

@@ -16,6 +16,7 @@ import type { ResumableJob } from "../../runner/checkpoints/job.ts";
 import { type PilotChoice, pilotChoiceOf } from "../../runner/checkpoints/pilot-store.ts";
 import { chooseSampling } from "../../runner/method.ts";
 import { withImportanceSampling } from "../../runner/pool/branches.ts";
+import { DEFAULT_PRECISION_GOAL } from "../../runner/precision.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { PlannedSweep, SweepRunOptions } from "./outcome.ts";
@@ -190,6 +191,13 @@ export class SweepPilots {
       0,
       ...this.#ofStructure(point).flatMap(({ leastReplications = [] }) => leastReplications),
     );
+  }
+
+  /** Returns the replications of the design `point` that fit within the limits of a default run. */
+  affordableReplications(point: number): number {
+    const { events: limit, maximum } = DEFAULT_PRECISION_GOAL;
+    const costs = this.#ofStructure(point).map(({ events = Infinity }) => events);
+    return costs.length === 0 ? 0 : Math.min(maximum, limit / Math.max(...costs));
   }
 
   /**

@@ -11,6 +11,7 @@ import type { RecoverySavingsAccumulator } from "../../metrics/accumulators/reco
 import { forEachOutageWithChainRows, type ModelSummary } from "../../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { ServiceAccumulators, serviceTablesOf } from "../../metrics/accumulators/service-accumulators.ts";
+import { replicationsToSampleRedundancyLoss } from "../../metrics/definitions/service/lasting-margins.ts";
 import { sloMeasureByReplication } from "../../metrics/definitions/service/slo-values.ts";
 import { type Slo, slosOf } from "../../metrics/definitions/service/thresholds.ts";
 import { estimateUnavailabilities } from "../../metrics/definitions/service/unavailability.ts";
@@ -219,6 +220,14 @@ export class DesignAccumulator implements DesignObservations {
       const { thresholds } = estimateService(service, this.#records.of(service.index), shares[i], confidence);
       return thresholds.some(({ verdict }) => verdict === "undecided");
     });
+  }
+
+  /** Returns the replications, up to `most`, that would sample the ways in which redundancy is lost. */
+  replicationsToSampleRedundancyLoss(most: number): number {
+    return Math.max(
+      0,
+      ...this.#watched.map(({ index }) => replicationsToSampleRedundancyLoss(this.#records.of(index), most)),
+    );
   }
 
   #unavailabilities(confidence: number): Interval[] {

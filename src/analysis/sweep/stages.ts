@@ -45,7 +45,12 @@ export function replicationCountRuleOf(
       return Math.max(least, extendForPrecision(soFar, intervals).replications);
     };
   if (!isDefaultSize || (design.plan.kind !== "grid" && design.plan.kind !== "table")) return undefined;
-  return (_, record, result) => twoStageReplicationTotal(record, result, replications, confidence);
+  return (point, record, result) => {
+    const total = twoStageReplicationTotal(record, result, replications, confidence);
+    if (total <= record.replications) return total;
+    // Unsampled harm widens the interval, so a second stage that is too short for it would decide nothing.
+    return Math.max(total, record.replicationsToSampleRedundancyLoss(pilots.affordableReplications(point)));
+  };
 }
 
 /**
