@@ -6,7 +6,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { ROWS } from "./answers/rows.ts";
+import { ROWS, SCALE_ROWS } from "./answers/rows.ts";
 import { timeToAnswer } from "./answers/time-to-answer.ts";
 
 /** The benchmarks that are programs in this folder. */
@@ -42,11 +42,16 @@ const pairs = values.smoke ? 1 : Number(values.pairs);
 if (!Number.isInteger(pairs) || pairs < 1) refuse("--pairs takes a whole number of at least 1.");
 const rows = Object.keys(ROWS);
 const all = values.quick ? ["guard"] : values.smoke ? rows : [...rows, ...PROGRAMS];
-const names =
-  positionals.length === 0 ? all : positionals.flatMap((name) => (name === "answers" ? rows : name));
+const groups = new Map([
+  ["answers", rows],
+  ["scale", Object.keys(SCALE_ROWS)],
+]);
+const names = positionals.length === 0 ? all : positionals.flatMap((name) => groups.get(name) ?? name);
 const unknown = names.find((name) => !rows.includes(name) && !PROGRAMS.includes(name));
 if (unknown !== undefined)
-  refuse(`There is no benchmark ${unknown}. Choose from: ${["answers", ...rows, ...PROGRAMS].join(", ")}.`);
+  refuse(
+    `There is no benchmark ${unknown}. Choose from: ${[...groups.keys(), ...rows, ...PROGRAMS].join(", ")}.`,
+  );
 
 const chosenRows = names.filter((name) => rows.includes(name));
 if (chosenRows.length > 0) await timeToAnswer(chosenRows, { pairs, smoke: values.smoke });

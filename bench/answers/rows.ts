@@ -5,6 +5,7 @@ import { MACHINE_REPAIR } from "../machine-repair.ts";
 import { site } from "../sites.ts";
 import type { Baseline } from "./before.ts";
 import type { Measured } from "./commands.ts";
+import { cloud, rooms, twoOfThree } from "./scale-scenarios.ts";
 import { estate, HA_ETCD } from "./scenarios.ts";
 
 /** A quorate command, run by this checkout or by the earlier one. */
@@ -42,6 +43,8 @@ export interface AnswerRow {
 /** Variance falls in proportion to time, so their product compares runs that stop at different precisions. */
 const WORST_SERVICE = ({ precisions, seconds }: Measured): number => Math.max(...precisions) ** 2 * seconds;
 
+const CPU_TIME = ({ cpuSeconds = Number.NaN }: Measured): number => cpuSeconds;
+
 function againstBefore(side: Omit<QuorateSide, "build">): AnswerRow["sides"] {
   return [
     { ...side, build: "now" },
@@ -73,8 +76,12 @@ function lossOfStudy(now: Measured, before: Measured): string | undefined {
 
 /** Compares the CPU time of a command with that of release 0.6.0. */
 function studyRow(side: Omit<QuorateSide, "build">, atMost: number): AnswerRow {
-  const figure = ({ cpuSeconds = Number.NaN }: Measured): number => cpuSeconds;
-  return { sides: againstBefore({ ...side, baseline: "0.6.0" }), figure, loss: lossOfStudy, atMost };
+  return {
+    sides: againstBefore({ ...side, baseline: "0.6.0" }),
+    figure: CPU_TIME,
+    loss: lossOfStudy,
+    atMost,
+  };
 }
 
 const TWELVE_DESIGNS = [
@@ -85,7 +92,49 @@ const TWELVE_DESIGNS = [
 
 const fileOf = (name: string) => (): string => readFileSync(`bench/answers/${name}.yaml`, "utf8");
 
+type Scenario = QuorateSide["scenario"];
+
+/** The factor by which a row of `SCALE_ROWS` may raise the peak memory for the same scenario. */
+const SCALE_MEMORY_GROWTH = 1.25;
+
+/** Compares the CPU time for `scenario` with that of release 0.7.0 for `earlier`. */
+function scaleRow(scenario: Scenario, earlier: Scenario, atMost: number, ...options: string[]): AnswerRow {
+  const loss = (now: Measured, before: Measured): string | undefined => {
+    if (!now.isPrecise) return "misses its precision";
+    const isLarger = scenario === earlier && now.peakBytes > SCALE_MEMORY_GROWTH * before.peakBytes;
+    return isLarger ? "needs more memory" : undefined;
+  };
+  return {
+    sides: [
+      { build: "now", baseline: "0.7.0", scenario, options: [...options, "--no-report"] },
+      { build: "before", baseline: "0.7.0", scenario: earlier, options: ["--no-report"] },
+    ],
+    figure: CPU_TIME,
+    loss,
+    atMost,
+  };
+}
+
+const HOSTS_18 = (): string => twoOfThree(18, 1);
+const CLOUD_12 = (): string => cloud(12);
+const ROOMS_18 = (): string => rooms(1);
+const REFERENCE = "scenarios/opencenter-vsphere.yaml";
+
+/** The rows of the benchmark `scale`. */
+export const SCALE_ROWS: Readonly<Record<string, AnswerRow>> = {
+  "hosts-18-1": scaleRow(HOSTS_18, HOSTS_18, 1),
+  "hosts-180-1": scaleRow(() => twoOfThree(180, 1), HOSTS_18, 1),
+  "hosts-600-1": scaleRow(() => twoOfThree(600, 1), HOSTS_18, 1),
+  "hosts-180-10": scaleRow(() => twoOfThree(180, 10), HOSTS_18, 2),
+  "hosts-600-30": scaleRow(() => twoOfThree(600, 30), HOSTS_18, 4, "--precision", "15%"),
+  "cloud-200": scaleRow(() => cloud(200), CLOUD_12, 1),
+  "cloud-600": scaleRow(() => cloud(600), CLOUD_12, 2),
+  "rooms-18": scaleRow(ROOMS_18, ROOMS_18, 0.25),
+  "opencenter-vsphere": scaleRow(REFERENCE, REFERENCE, 1),
+};
+
 export const ROWS: Readonly<Record<string, AnswerRow>> = {
+  ...SCALE_ROWS,
   metro: { sides: againstBefore({ command: "advise", scenario: fileOf("metro") }), atMost: 0.3 },
   shop: {
     sides: againstBefore({
