@@ -94,7 +94,9 @@ export class MeasuredCells {
     const { sources, pilot } = this;
     const { probability, hitChance, branchesToRuleOut } = UNTRIED_CELL_PRIOR;
     const lengthOf = ({ lasts, odds }: FailureClass): number => (odds === undefined ? lasts : Infinity);
-    return Float64Array.from(this.cells, ({ stratum, sourceClass, branches }, position) => {
+    return Float64Array.from(this.cells, ({ stratum, sourceClass, branches, failures }, position) => {
+      // Any run samples a failure that occurs in most replications, whatever the plan.
+      if (failures >= 1) return 0;
       const last = sources[sourceClass];
       // Only the strata with one failure in progress tell the class of the earlier failure.
       const isSecond = stratum >= FIRST_FAILURE_STRATUM && stratum < FIRST_FAILURE_STRATUM + pilot.classes;

@@ -1,8 +1,11 @@
 /** Tests that the pilot and the plan of a sweep take less effort than those of a comparison. */
 import { expect } from "vitest";
+import { twoOfThree } from "../../../bench/answers/scale-scenarios.ts";
+import { forcedFailureRate } from "../../../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { SUPPORTING } from "../../../src/engine/rare-events/relevance/levels.ts";
+import { UNDISTURBED_STRATUM } from "../../../src/engine/rare-events/strata.ts";
 import { chooseSampling } from "../../../src/runner/method.ts";
-import { sum } from "../../../src/statistics/sum.ts";
 import { ciTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
 import { LocalRunner } from "../../support/simulator.ts";
@@ -51,17 +54,21 @@ ciTest("a costly design does not keep the plan of the other negligible designs l
   const forcedRateOf = async (...models) => {
     const [{ isNegligible, runner }] = (await pilotsOf(models, true)).setups;
     expect(isNegligible).toBe(true);
-    return sum(runner.plan.frequencies);
+    return forcedFailureRate(runner.plan, {
+      level: SUPPORTING,
+      stratum: UNDISTURBED_STRATUM,
+      sourceClass: 0,
+    });
   };
   // The mean cost of the four nominal paths is about a quarter of that of the costly one.
   expect(await forcedRateOf(costly, cheap, cheap, cheap)).toBeLessThan((await forcedRateOf(costly)) / 2);
 });
 
 ciTest("the extra pilot rounds of a sweep have fewer branches than those of a run", async () => {
-  const [ofSweep, ofRun] = [
-    await pilotsOf([siteWith("99.9999%")], true),
-    await pilotsOf([siteWith("99.9999%")], false),
-  ];
+  // Thirty services with unrelated names are tuned one by one, which takes extra rounds.
+  const text = twoOfThree(100, 30).replace(/api-(\d+)/g, (_, number) => "a".repeat(Number(number)));
+  const model = modelFor(text, {});
+  const [ofSweep, ofRun] = [await pilotsOf([model], true), await pilotsOf([model], false)];
   // The budget is 40 % of that of a run, and the actual number of events varies around it.
   expect(ofSweep.mostEvents).toBeLessThan(0.6 * ofRun.mostEvents);
 });
