@@ -23,6 +23,7 @@ export async function runModel(text: string, options = {}) {
   const rows = metricRows(result, model).filter(({ subject }) => subject === model.services[0].name);
   return {
     run: result.run,
+    services: result.services,
     metric: (name: string) => rows.find(({ metric }) => metric.split("/")[0] === name)!,
   };
 }
