@@ -91,8 +91,8 @@ export const PRECISION_WARNINGS = {
     description:
       "The run is too short for the overlapping failures that are likeliest to break a redundant group.",
     message: (services: readonly string[], { group, cause, length, needed }: RedundancyLossFigures): string =>
-      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run may have missed ${length} overlapping ` +
-      `failures, such as "${cause}", that take down ${group}, so the interval is widened. Use ` +
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run may have missed the loss of ${group} ` +
+      `through ${length} failures at once, starting with "${cause}", so the interval is widened. Use ` +
       `--replications ${BigInt(needed)} or more.`,
   },
 };
