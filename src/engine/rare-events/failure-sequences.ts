@@ -12,6 +12,7 @@ import { cellIndex } from "./cells.ts";
 import { ActiveFailureCounter } from "./disturbances.ts";
 import { RELEVANCE_LEVELS, relevanceOf, rolesOfMembers } from "./relevance/levels.ts";
 import { type PlacedGroup, placedGroupsOf } from "./relevance/placed-groups.ts";
+import type { Requirement } from "./relevance/requirements.ts";
 import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
 import { type StrataLayout, strataOf } from "./strata.ts";
 import { LIKELIEST_SEQUENCES } from "./tuning.ts";
@@ -37,7 +38,17 @@ export interface FailureSequence {
   readonly downtime: number;
 }
 
-type GroupSequence = Omit<FailureSequence, "service">;
+interface GroupSequence extends Omit<FailureSequence, "service"> {
+  /** The sum of the repair rates of all its failures, per second. */
+  readonly repairRate: number;
+}
+
+/** A way to take down one member of an outer group, by breaking `group` with the failures in `byClass`. */
+interface MemberLoss {
+  readonly group: PlacedGroup;
+  readonly byClass: readonly Threat[][];
+  readonly downtime: number;
+}
 
 /** A source of failure that would take members from a group. */
 interface Threat {
@@ -64,7 +75,8 @@ class SequenceFinder {
   private readonly model: Model;
   private readonly classes: readonly FailureClass[];
   private readonly strata: StrataLayout;
-  private readonly groups: readonly PlacedGroup[];
+  private readonly groups: ReadonlyMap<Requirement, PlacedGroup>;
+  private readonly losses = new Map<Requirement, MemberLoss>();
   private readonly levels: Int32Array;
   private readonly forcible = new Map<number, Omit<Threat, "victims">>();
   /** For each class and level of relevance, its share of the class's rate while nothing has failed. */
@@ -76,7 +88,7 @@ class SequenceFinder {
   constructor(model: Model) {
     const { groups, levels } = placedGroupsOf(model);
     this.model = model;
-    this.groups = groups;
+    this.groups = new Map(groups.map((group) => [group.requirement, group]));
     this.levels = levels;
     this.classes = forcibleFailureClasses(model);
     this.strata = strataOf(model, this.classes.length);
@@ -93,8 +105,8 @@ class SequenceFinder {
   }
 
   findAll(): FailureSequence[] {
-    const pooled = new Map<string, FailureSequence>();
-    for (const group of this.groups) {
+    const pooled = new Map<string, FailureSequence & GroupSequence>();
+    for (const group of this.groups.values()) {
       for (const sequence of this.likeliestOf(group))
         for (const service of group.services) {
           const key = `${service} ${cellsOf(sequence)}`;
@@ -105,45 +117,97 @@ class SequenceFinder {
     return [...pooled.values()];
   }
 
-  /** Tries each class for the first failure with each class for the others, and keeps the likeliest. */
-  private likeliestOf(group: PlacedGroup): GroupSequence[] {
+  /** Returns the threats to `group` by class, starting with the least available class. */
+  private threatsTo(group: PlacedGroup): Threat[][] {
     // A single point of failure needs no overlap, and is forced like any first failure.
     const threats = [...group.victims].flatMap(([source, victims]) => {
       const failure = this.forcible.get(source);
-      return failure === undefined || victims.length > group.requirement.tolerance
+      return failure === undefined || victims.length > Math.max(1, group.requirement.tolerance)
         ? []
         : { ...failure, victims };
     });
-    const byClass = groupByKey(threats, ({ sourceClass }) => sourceClass)
+    return groupByKey(threats, ({ sourceClass }) => sourceClass)
       .map(([, alike]) => alike)
       .sort((a, b) => this.unavailabilityOf(b) - this.unavailabilityOf(a));
+  }
+
+  /** Tries each class for the first failure with each class for the others, and keeps the likeliest. */
+  private likeliestOf(group: PlacedGroup): GroupSequence[] {
+    const byClass = this.threatsTo(group);
     const leading = byClass.slice(0, LIKELIEST_SEQUENCES.classes);
     const tried = leading.flatMap((first) =>
       leading.flatMap((later) => this.follow(group, first, [later, ...byClass]) ?? []),
     );
-    const distinct = groupByKey(tried, cellsOf).map(([, [sequence]]) => sequence);
+    const distinct = groupByKey(tried.concat(this.throughInnerGroups(group) ?? []), cellsOf).map(
+      ([, [sequence]]) => sequence,
+    );
     const total = sumBy(distinct, ({ downtime }) => downtime);
     return distinct.filter(({ downtime }) => downtime > LIKELIEST_SEQUENCES.share * total);
+  }
+
+  /** Breaks `outer` by its least available members, if any of those is lost through a group of its own. */
+  private throughInnerGroups(outer: PlacedGroup): GroupSequence | undefined {
+    const { requirement, rolesOfOwner } = outer;
+    if (outer.inner.every(({ length }) => length === 0)) return undefined;
+    const byDowntime = (a: MemberLoss, b: MemberLoss): number => b.downtime - a.downtime;
+    const likeliest = outer.inner.map((_, member) => this.lossesOf(outer, member).sort(byDowntime)[0]);
+    const chosen = [...new Set(likeliest)].sort(byDowntime).slice(0, requirement.tolerance + 1);
+    if (chosen.length <= requirement.tolerance || chosen.some(({ downtime }) => downtime === 0))
+      return undefined;
+    if (chosen.every(({ group }) => group.requirement.tolerance === 0)) return undefined;
+    const observed = this.model.horizon - this.model.warmUp;
+    let sequence: GroupSequence | undefined;
+    for (const [lost, { group, byClass }] of chosen.entries()) {
+      const roles = group.rolesOfOwner | rolesOfMembers(requirement, rolesOfOwner, lost);
+      sequence = this.follow({ ...group, rolesOfOwner: roles }, byClass[0], byClass, sequence);
+      if (sequence === undefined) return undefined;
+    }
+    // The steps follow one order of the failures, but the downtime covers all orders.
+    const downtime = chosen.reduce((seconds, loss) => (seconds * loss.downtime) / observed, observed);
+    return sequence && { ...sequence, group: outer.name, downtime };
+  }
+
+  /** Returns the ways to lose one member of `outer`: by a single failure, or by any of its inner groups. */
+  private lossesOf(outer: PlacedGroup, member: number): MemberLoss[] {
+    const alone = {
+      ...outer,
+      rolesOfOwner: 0,
+      requirement: { ...outer.requirement, tolerance: 0 },
+      victims: new Map([...outer.victims].filter(([, victims]) => victims.includes(member))),
+    };
+    return [alone, ...outer.inner[member].flatMap((inner) => this.groups.get(inner) ?? [])].map((group) => {
+      const loss = this.losses.get(group.requirement) ?? this.lossThrough(group);
+      this.losses.set(group.requirement, loss);
+      return loss;
+    });
+  }
+
+  private lossThrough(group: PlacedGroup): MemberLoss {
+    const byClass = this.threatsTo(group);
+    const sequence = byClass.length > 0 ? this.follow(group, byClass[0], byClass) : undefined;
+    return { group, byClass, downtime: sequence?.downtime ?? 0 };
   }
 
   /**
    * Fails one of `initial`, and then further members, each by the first class in `byClass` that can. Returns
    * undefined if that does not break the group within `LIKELIEST_SEQUENCES.length` failures.
+   * `earlier` continues the sequence that the previous call returned.
    */
   private follow(
     { name, requirement, rolesOfOwner }: PlacedGroup,
     initial: readonly Threat[],
     byClass: readonly Threat[][],
+    earlier?: GroupSequence,
   ): GroupSequence | undefined {
     const { model, disturbances } = this;
     const lost = new Set<number>();
     const isHarmful = ({ victims }: Threat): boolean => victims.some((victim) => !lost.has(victim));
     const first = initial[0].source;
-    const steps: SequenceStep[] = [];
+    const steps: SequenceStep[] = [...(earlier?.steps ?? [])];
     /** The time per replication in which all failures so far overlap. */
-    let seconds = model.horizon - model.warmUp;
-    let repairRate = 0;
-    disturbances.failures[0] = 0;
+    let seconds = earlier?.downtime ?? model.horizon - model.warmUp;
+    let repairRate = earlier?.repairRate ?? 0;
+    if (earlier === undefined) disturbances.failures[0] = 0;
     while (lost.size <= requirement.tolerance) {
       const threats =
         lost.size === 0 ? initial : byClass.find((alike) => alike.some(isHarmful))?.filter(isHarmful);
@@ -168,7 +232,13 @@ class SequenceFinder {
       for (const victim of victims) lost.add(victim);
     }
     const { cause } = model.processes[first] ?? model.commonCauses[first - model.processes.length];
-    return { group: name, cause: model.causes[cause], steps, downtime: seconds };
+    return {
+      group: name,
+      cause: earlier?.cause ?? model.causes[cause],
+      steps,
+      downtime: seconds,
+      repairRate,
+    };
   }
 
   /** Returns the mean duration of a failure. One that is never repaired lasts until the horizon. */

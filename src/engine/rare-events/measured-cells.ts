@@ -4,6 +4,7 @@ import { sumBy } from "../../statistics/sum.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { cellAt, cellsOfAllLevels, type SamplingCell } from "./cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
+import { WEAKENING } from "./relevance/levels.ts";
 import type { FailureClass } from "./source-classes.ts";
 import { FIRST_FAILURE_STRATUM, firstFailureClassOf } from "./strata.ts";
 import {
@@ -74,13 +75,14 @@ export class MeasuredCells {
     return Array.from(totals, (total, statistic) => {
       const expected = total / replications;
       if (expected === 0) return new Float64Array(this.cells.length);
-      const largestPrior = ({ stratum, failures }: MeasuredCell): number => {
-        const impact = (PRIOR_SHARE_MAX * expected) / failures;
-        return stratum < FIRST_FAILURE_STRATUM ? Infinity : impact * impact;
+      const largestPrior = ({ stratum, level, failures }: MeasuredCell): number => {
+        if (stratum < FIRST_FAILURE_STRATUM || (!isDeep && level >= WEAKENING)) return Infinity;
+        const impact = (PRIOR_SHARE_MAX[isDeep ? "deep" : "usual"] * expected) / failures;
+        return impact * impact;
       };
       const means = this.shrunkenMeans(
         ({ index, share }) => (squares[statistic].get(index) ?? 0) / (share * share),
-        isDeep ? largestPrior : undefined,
+        largestPrior,
       );
       const added = statistic < services ? untried : undefined;
       return means.map(
@@ -89,19 +91,35 @@ export class MeasuredCells {
     });
   }
 
+  /** Returns whether the cell at `position` has one earlier failure, whose class its stratum then tells. */
+  isSecond(position: number): boolean {
+    const { stratum } = this.cells[position];
+    return stratum >= FIRST_FAILURE_STRATUM && stratum < FIRST_FAILURE_STRATUM + this.pilot.classes;
+  }
+
+  /**
+   * Returns roughly how long an outage from the cell at `position` could last, or Infinity if that is
+   * unknown.
+   */
+  durationOf(position: number): number {
+    const { stratum, sourceClass } = this.cells[position];
+    const first = this.isSecond(position) ? firstFailureClassOf(stratum, this.pilot) : sourceClass;
+    const lengthOf = ({ lasts, odds }: FailureClass): number => (odds === undefined ? lasts : Infinity);
+    return Math.min(
+      this.lengths[position] || Infinity,
+      lengthOf(this.sources[first]),
+      lengthOf(this.sources[sourceClass]),
+    );
+  }
+
   /** Returns the mean square of the downtime per failure that each cell's branches may have missed. */
   private untriedMeanSquares(): Float64Array {
-    const { sources, pilot } = this;
     const { probability, hitChance, branchesToRuleOut } = UNTRIED_CELL_PRIOR;
-    const lengthOf = ({ lasts, odds }: FailureClass): number => (odds === undefined ? lasts : Infinity);
-    return Float64Array.from(this.cells, ({ stratum, sourceClass, branches, failures }, position) => {
+    return Float64Array.from(this.cells, ({ sourceClass, branches, failures }, position) => {
       // Any run samples a failure that occurs in most replications, whatever the plan.
       if (failures >= 1) return 0;
-      const last = sources[sourceClass];
-      // Only the strata with one failure in progress tell the class of the earlier failure.
-      const isSecond = stratum >= FIRST_FAILURE_STRATUM && stratum < FIRST_FAILURE_STRATUM + pilot.classes;
-      const first = isSecond ? sources[firstFailureClassOf(stratum, pilot)] : last;
-      const seconds = Math.min(this.lengths[position] || Infinity, lengthOf(first), lengthOf(last));
+      const last = this.sources[sourceClass];
+      const seconds = this.durationOf(position);
       if (seconds === Infinity || branches > branchesToRuleOut) return 0;
       const chance = probability * exp(-branches * hitChance) * hitChance;
       return chance * (last.sectorRate / last.rate) * seconds * seconds;

@@ -6,9 +6,10 @@
  * - E: the number of events needed to simulate one branch.
  */
 import { sumBy } from "../../statistics/sum.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import { minimaxBranchAllocation, relativeVariancesOfAllocation } from "./allocation.ts";
 import type { BranchPlan } from "./branch-plan.ts";
-import { cellCount, cellIndex, cellsOfAllLevels } from "./cells.ts";
+import { cellCount, cellsOfAllLevels } from "./cells.ts";
 import { evenExplorationBranches, focusLimit, withExplorationBranches } from "./exploration.ts";
 import { type MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
@@ -17,7 +18,6 @@ import type { FailureClass } from "./source-classes.ts";
 import {
   FIRST_FAILURE_STRATUM,
   firstFailureClassOf,
-  MAINTENANCE_STRATUM,
   stratumCount,
   stratumForFailureCount,
   UNDISTURBED_STRATUM,
@@ -26,6 +26,7 @@ import {
   FAILURE_OVERLAP_MAX,
   FIRST_FAILURE_BUDGET_SHARE,
   FIRST_PER_SECOND_FAILURE_MIN,
+  LIKELY_OVERLAP_BUDGET_SHARE,
   NATURAL_PER_FORCED_FAILURE_MAX,
   REMOTE_FAILURE_OVERLAP_MAX,
   SECONDARY_VARIANCE_RATIO,
@@ -79,21 +80,60 @@ export function planFromPilotStatistics(
   };
   const wary = allocate(true);
   const best = allocate(false).map((branches, i) => branches + waryShare * (wary[i] - branches));
+  if (!pilot.isDeep) shareAmongLikelyOverlaps(best, expected, measured);
   const least = branchesToFeedSecondFailures(best, measured, pilot);
   for (const i of cells.keys()) if (expected[i] > 0) best[i] = Math.max(best[i], least[i]);
-  // A failure can be a hundred times as harmful while particular hosts are out of service, so maintenance
-  // gets at least `evenShare` times the branches of the undisturbed stratum.
-  const byIndex = new Map(cells.map(({ index }, i) => [index, best[i]]));
-  for (const [i, cell] of cells.entries()) {
-    if (cell.stratum !== MAINTENANCE_STRATUM || expected[i] === 0) continue;
-    const undisturbed = byIndex.get(cellIndex({ ...cell, stratum: UNDISTURBED_STRATUM }, pilot)) ?? 0;
-    best[i] = Math.max(best[i], evenShare * undisturbed * focusLimit(cell));
-  }
+  const duringWork = branchesDuringWork(best, cells, sources.length);
+  for (const i of cells.keys()) if (expected[i] > 0) best[i] = Math.max(best[i], evenShare * duringWork[i]);
   const open = { strata: pilot, cells, expected, costs, destructive };
   const branches = pilot.isDeep
     ? withExplorationBranches(best, open, evenShare * events)
     : evenExplorationBranches(open, evenShare * events).map((extra, i) => best[i] + extra);
   return { classes: sources.map(({ name }) => name), frequencies: frequenciesOf(branches, cells, pilot) };
+}
+
+/**
+ * Returns the branches with which each class would be forced as often during planned work, and while a group
+ * recovers from it, as in all undisturbed time. A failure can be a hundred times as harmful then.
+ */
+function branchesDuringWork(
+  branches: Float64Array,
+  cells: readonly MeasuredCell[],
+  classes: number,
+): number[] {
+  const undisturbed = new Float64Array(classes);
+  for (const [i, { stratum, sourceClass }] of cells.entries())
+    if (stratum === UNDISTURBED_STRATUM) undisturbed[sourceClass] += branches[i];
+  return cells.map((cell) => {
+    const { stratum, level, sourceClass, share, exposure, stratumExposure } = cell;
+    if (stratum >= FIRST_FAILURE_STRATUM || (stratum === UNDISTURBED_STRATUM && level < WEAKENING)) return 0;
+    return (
+      undisturbed[sourceClass] * (level === REMOTE ? (share * exposure) / stratumExposure : focusLimit(cell))
+    );
+  });
+}
+
+/**
+ * Raises the `branches` of the likeliest failures in weakened groups to a share of the effort at their depth.
+ * A small pilot otherwise gives nearly all of it to the few cells in which it happened to see an outage.
+ */
+function shareAmongLikelyOverlaps(
+  branches: Float64Array,
+  expected: Float64Array,
+  measured: MeasuredCells,
+): void {
+  const { cells, costs } = measured;
+  const overlaps = [...cells.keys()].filter(
+    (i) => cells[i].level >= WEAKENING && measured.durationOf(i) < Infinity,
+  );
+  const weightOf = (i: number): number => (expected[i] * measured.durationOf(i)) / Math.sqrt(costs[i]);
+  for (const [, pool] of groupByKey(overlaps, (i) =>
+    measured.isSecond(i) ? FIRST_FAILURE_STRATUM : cells[i].stratum,
+  )) {
+    const events = LIKELY_OVERLAP_BUDGET_SHARE * sumBy(pool, (i) => branches[i] * costs[i]);
+    const total = sumBy(pool, (i) => weightOf(i) * costs[i]);
+    if (total > 0) for (const i of pool) branches[i] = Math.max(branches[i], (events * weightOf(i)) / total);
+  }
 }
 
 /**
@@ -148,8 +188,8 @@ function overlappingCells(
   { cells, lengths }: MeasuredCells,
 ): number[] {
   const overlaps = cells.map(({ stratum, sourceClass, failures, stratumExposure }, i) => {
-    const { rate, sectorRate } = sources[sourceClass];
-    const seconds = lengths[i] || episodeLength(stratum, pilot);
+    const { rate, sectorRate, lasts, odds } = sources[sourceClass];
+    const seconds = lengths[i] || Math.max(episodeLength(stratum, pilot), odds === undefined ? lasts : 0);
     return (seconds * failures * sectorRate) / (stratumExposure * rate);
   });
   const sums = new Float64Array(stratumCount(pilot));

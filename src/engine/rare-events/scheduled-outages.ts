@@ -6,11 +6,12 @@
 
 import { FIXED } from "../../kernel/distributions.ts";
 import { plannedCauses, scriptedCauses } from "../../model/causes/planned-work.ts";
+import { nextTimeWithinHours } from "../../model/hours.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import { sectorsOf } from "./sectors.ts";
+import { hasRedundancyAcrossClusters, sectorsOf } from "./sectors.ts";
 import { type FailureClass, forcibleFailureClasses } from "./source-classes.ts";
-import { SCRIPTED_EVENT_LEAD_TIME } from "./tuning.ts";
+import { SCRIPTED_EVENT_LEAD_TIME, WORK_LEAD_TIME_SHARE_MAX } from "./tuning.ts";
 import { unforcedFailureClasses } from "./unforced-classes.ts";
 
 /** A callback for the start (1) or the end (-1) of a scheduled outage that concerns `sectors`. */
@@ -31,6 +32,13 @@ export class ScheduledOutageTracker extends Listener {
    * lead time (see `leadTime`), and the other ends it.
    */
   private readonly timer: number;
+  /** Like `timer`, with two timers per change for the lead time of its next stage. */
+  private readonly workTimer: number;
+  /** For each change, the sectors in which its work can begin despite a failure. */
+  private readonly sectorsOfWork: readonly (readonly number[])[];
+  /** For each change, 1 during the lead time of a stage. */
+  private readonly isWorkNear: Uint8Array;
+  private readonly lead: number;
 
   constructor(context: MechanismContext, causeOf: (incident: number) => number, count: OutageCounter) {
     super();
@@ -52,20 +60,65 @@ export class ScheduledOutageTracker extends Listener {
       const subject = part.kind === "cluster" ? parts.firstCluster + part.index : parts.of(part);
       count(this.sectorsOfPart[subject], timer % 2 === 0 ? 1 : -1);
     });
+    this.lead = leadTime(forcibleFailureClasses(model));
+    // Work on hosts waits for the failed hosts of its own cluster, but not for those of another.
+    const includesHosts = hasRedundancyAcrossClusters(model);
+    this.sectorsOfWork = model.changes.map(({ stages }) => {
+      const targets = stages
+        .filter(({ kind, work }) => work !== undefined || (includesHosts && kind === "host"))
+        .flatMap(({ kind, subjects }) => subjects.map((index) => parts.of({ kind, index })));
+      return [...new Set(targets.flatMap((part) => this.sectorsOfPart[part]))];
+    });
+    this.isWorkNear = engine.arrays.uint8(model.changes.length);
+    this.workTimer = engine.timers.block(2 * model.changes.length, (timer) =>
+      this.setWorkNear(timer >> 1, timer % 2 === 0),
+    );
   }
 
   /**
-   * Schedules the start and end of a lead period before each scripted event, for a new replication. That
-   * period counts as a scheduled outage, because a failure that begins in it may still be unrepaired when the
-   * event occurs.
+   * Schedules the start and end of a lead period before each scripted event and first rollout, for a new
+   * replication. That period counts as a scheduled outage, because a failure that begins in it may still be
+   * unrepaired when the event occurs.
    */
   begin(): void {
     const { model, engine } = this.context;
-    const lead = leadTime(forcibleFailureClasses(model));
+    for (const [change, { first }] of model.changes.entries()) this.expectRollout(change, first);
     model.script.forEach(({ at }, event) => {
-      engine.queue.schedule(this.timer + 2 * event, Math.max(0, at - lead));
+      engine.queue.schedule(this.timer + 2 * event, Math.max(0, at - this.lead));
       engine.queue.schedule(this.timer + 2 * event + 1, at);
     });
+  }
+
+  override stageEnded(change: number): void {
+    const { model, engine } = this.context;
+    this.expectWork(change, engine.queue.now + model.changes[change].pause);
+  }
+
+  override rolloutEnded(change: number): void {
+    const { model, engine } = this.context;
+    const { first, every } = model.changes[change];
+    this.expectRollout(change, first + every * (1 + Math.floor((engine.queue.now - first) / every)));
+  }
+
+  private expectRollout(change: number, due: number): void {
+    const { every, hours } = this.context.model.changes[change];
+    if (every < Infinity) this.expectWork(change, nextTimeWithinHours(hours, due));
+  }
+
+  /** Schedules the lead time of work that begins at `time`. */
+  private expectWork(change: number, time: number): void {
+    if (this.sectorsOfWork[change].length === 0) return;
+    const { model, engine } = this.context;
+    const lead = Math.min(this.lead, WORK_LEAD_TIME_SHARE_MAX * model.changes[change].every);
+    this.setWorkNear(change, false);
+    engine.queue.schedule(this.workTimer + 2 * change, Math.max(engine.queue.now, time - lead));
+    engine.queue.schedule(this.workTimer + 2 * change + 1, time);
+  }
+
+  private setWorkNear(change: number, isNear: boolean): void {
+    if (this.isWorkNear[change] === Number(isNear)) return;
+    this.isWorkNear[change] = Number(isNear);
+    this.count(this.sectorsOfWork[change], isNear ? 1 : -1);
   }
 
   override maintenanceBegan(host: number): void {

@@ -77,11 +77,11 @@ export const PLACEMENT_COST_IN_EVENTS = 1;
  */
 export const PRIOR_WEIGHT_IN_BRANCHES = 20;
 /**
- * Caps a cell's prior mean impact (see `PRIOR_WEIGHT_IN_BRANCHES`) when `StrataLayout.isDeep` is true. The
+ * Caps a cell's prior mean impact (see `PRIOR_WEIGHT_IN_BRANCHES`) during a failure. The
  * prior may account for at most this share of a statistic's total. Without the cap, a failure class that once
  * completed a rare chain of failures would look harmful in every common state.
  */
-export const PRIOR_SHARE_MAX = 0.1;
+export const PRIOR_SHARE_MAX = { deep: 0.1, usual: 0.5 };
 /**
  * The largest factor by which a rate of forced failures that several models share may differ from the rate
  * that a model's own pilot chose. It applies in deep strata (see `StrataLayout.isDeep`).
@@ -94,6 +94,8 @@ export const SHARED_RATE_RATIO_MAX = 3;
  * during a very long outage looks costly, and could otherwise attract all the effort.
  */
 export const FIRST_FAILURE_BUDGET_SHARE = 0.3;
+/** The share of the effort in weakened groups that follows how frequent and long their failures are. */
+export const LIKELY_OVERLAP_BUDGET_SHARE = 0.5;
 /** The fewest branches that weaken a group, per equally costly branch that then takes a further member. */
 export const FIRST_PER_SECOND_FAILURE_MIN = 0.6;
 /**
@@ -440,6 +442,11 @@ export const TRACKED_GROUP_MEMBERS_MAX = 64;
  * lead time = min(`repairs` * typical repair time, `most`)
  */
 export const SCRIPTED_EVENT_LEAD_TIME = { repairs: 3, most: 7 * DAY };
+/**
+ * The largest lead time of planned work, as a share of its interval. A failure that lasts longer meets the
+ * work often enough by chance.
+ */
+export const WORK_LEAD_TIME_SHARE_MAX = 0.02;
 
 // similar-services.ts
 /** The fewest services of one sector that are pooled. A pilot can measure fewer than these one by one. */

@@ -43,6 +43,16 @@ test.each([
   expect(sequence.downtime / YEAR / (36 / 17_520) ** length).toBeCloseTo(choose(members, length), 6);
 });
 
+test("the bound for a group of groups is the product of their unavailabilities", () => {
+  const hosts = "{count: 3, failures: {crash: {mtbf: 1000h, mttr: 1h}}}";
+  const text = `
+clusters: {site: {platform: plain, hosts: {a: ${hosts}, b: ${hosts}}}}
+services: {east: {needs: 2 of a}, west: {needs: 2 of b}, either: {needs: 1 of east + west}}`;
+  const { steps, downtime } = failureSequencesOf(modelFor(text, {})).find(({ group }) => group === "either");
+  expect(steps).toHaveLength(4);
+  expect(downtime / YEAR / 3e-6 ** 2).toBeCloseTo(1, 6);
+});
+
 describe("two of three among 60 hosts, beside frequent glitches", () => {
   const { text, exact } = groupAmongHosts({ need: 2, members: 3, hosts: 60, hasGlitches: true });
   const model = modelFor(text, {});

@@ -1,6 +1,7 @@
 /** Checks failures during planned work and scripted outages against closed forms. */
 import { expect, test } from "vitest";
 import { nightlyTest } from "../../support/cases.ts";
+import { expectInterval } from "../closed-forms/expect-exact.ts";
 import { runModel } from "./beyond-the-branch/run.ts";
 
 const YEAR = 31_536_000;
@@ -53,6 +54,20 @@ services: {s: {needs: 1 of a + b}}`,
 ])("30 replications find the failures during %s", async (_, text, exact) => {
   const { metric } = await runModel(text, { seed: "4" });
   expect(Math.abs(metric("downtime_per_year").estimate / exact - 1)).toBeLessThan(0.05);
+});
+
+test.each(["1", "5", "7"])("a run finds work that begins during a failure, with seed %s", async (seed) => {
+  const text = `
+domains:
+  feed: {count: 2, failures: {from: none, outage: {mtbf: 2y, repair: 6h}}}
+  psu-a: {per: h, needs: feed-1, failures: none}
+  psu-b: {per: h, needs: feed-2, failures: none}
+clusters: {c: {platform: plain, hosts: {h: {count: 3, start: 0s, needs: 1 of psu-a + psu-b}}}}
+changes: {work: {to: feed-1, every: 73d, takes: 8h}}
+services: {s: {needs: 1 of h}}`;
+  const down = (3 * 3600) / YEAR;
+  const { metric } = await runModel(text, { seed, replications: undefined });
+  expectInterval(metric("downtime_per_year"), YEAR * down * down + 5 * 8 * 3600 * down, 0.06);
 });
 
 nightlyTest.each([

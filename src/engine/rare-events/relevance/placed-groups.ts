@@ -22,6 +22,8 @@ export interface PlacedGroup {
   readonly services: readonly number[];
   /** For each timed source of failure that takes members down on its own, the positions of those members. */
   readonly victims: ReadonlyMap<number, readonly number[]>;
+  /** For each member of a small group, the redundant groups whose loss takes that member down. */
+  readonly inner: readonly (readonly Requirement[])[];
 }
 
 export interface PlacedGroups {
@@ -52,13 +54,19 @@ export function placedGroupsOf(model: Model): PlacedGroups {
   for (const service of model.services.keys())
     for (const node of nodesBelow(parts.firstService + service, isNeeded)) servicesOf[node].push(service);
   const timed = groupPositionsByKey(graph.nodes, nodeOfSource.subarray(0, sources.firstDiskLoss));
+  const supportOf = (group: Requirement, member: number): Set<number> =>
+    nodesBelow(tracker.nodeOfMember(group, member), ({ tolerance }) => tolerance === 0);
+  const innerGroupsOf = (group: Requirement): Requirement[][] =>
+    group.members.map((member) =>
+      [...supportOf(group, member)].flatMap(requirementsOf).filter(({ tolerance }) => tolerance > 0),
+    );
   const victimsOf = (group: Requirement): Map<number, number[]> => {
     const victims = new Map<number, number[]>();
     for (const [position, member] of group.members.entries()) {
       // The hosts of one place of a striped datastore count as one member.
       const isPooled = group.kind === "replicas" && sets.copiesPerSlot[sets.setOf[member]] === 1;
       const victim = isPooled ? sets.slotOf[member] : position;
-      for (const node of nodesBelow(tracker.nodeOfMember(group, member), ({ tolerance }) => tolerance === 0))
+      for (const node of supportOf(group, member))
         for (const source of timed.items.subarray(timed.start[node], timed.start[node + 1])) {
           const known = victims.get(source) ?? [];
           if (known.at(-1) !== victim) known.push(victim);
@@ -78,6 +86,7 @@ export function placedGroupsOf(model: Model): PlacedGroups {
       rolesOfOwner: roles[requirement.owner],
       services: servicesOf[requirement.owner],
       victims: victimsOf(requirement),
+      inner: requirement.isSmall ? innerGroupsOf(requirement) : [],
     }));
   return { groups, levels: nodeOfSource.map((_, source) => tracker.of(source)) };
 }
