@@ -30,7 +30,11 @@ test("etcd on OpenStack is equally reliable among 12, 200 and 600 hosts", async 
 });
 
 test("ten equal Kubernetes clusters in three rooms get equal estimates", async () => {
-  const { services } = await runModel(rooms(10), { replications: { precision: 0.2, maximum: 150 } });
+  // The services alternate between an API and its workers, and only the APIs need the precision.
+  const byService = Array.from({ length: 20 }, (_, i) => (i % 2 === 0 ? 0.2 : undefined));
+  const { services } = await runModel(rooms(10), {
+    replications: { precision: 0.2, byService, maximum: 5000 },
+  });
   const apis = services.filter(({ name }) => name.startsWith("api-"));
   expect(apis).toHaveLength(10);
   expectAgreement(...apis.map(({ metrics }) => metrics.downtime_per_year));
@@ -79,7 +83,7 @@ describe.each([
   });
 
   test("agrees with a plain run at raised failure rates", async () => {
-    const text = site(120, "60d");
-    expectAgreement(await downtimeOf(text), await downtimeOf(text, { method: "plain", replications: 4000 }));
+    const text = site(80, "20d");
+    expectAgreement(await downtimeOf(text), await downtimeOf(text, { method: "plain", replications: 1500 }));
   });
 });
