@@ -22,7 +22,6 @@ import { WEAKENING } from "./relevance/levels.ts";
 import { forcibleFailureClasses } from "./source-classes.ts";
 import {
   BRANCH_EVENTS_MIN,
-  DEFAULT_RUN_EVENTS_MAX,
   DEFAULT_TARGET_VARIANCE,
   GROWN_BRANCH_COST_RATIO_MAX,
   PLAN_SCALE_DOWN_LIMITS,
@@ -196,10 +195,10 @@ export class BranchPlanForecaster {
 
   /**
    * Returns the factor, at least 1, by which `plan` should grow. Where the nominal path is costly, more
-   * branches reach the precision sooner than more replications. A default run must still afford
+   * branches reach the precision sooner than more replications. A run of `limit` events must still afford
    * `REPLICATIONS_MIN`.
    */
-  growthOf(plan: BranchPlan): number {
+  growthOf(plan: BranchPlan, limit: number): number {
     const { model, pilot, measured, nominalEvents } = this;
     if (this.isCoarse || model.unknowns !== undefined || this.branchEvents(plan) === 0) return 1;
     const hasSlos = model.services.some(hasObjective);
@@ -216,7 +215,7 @@ export class BranchPlanForecaster {
     const variance = Math.max(0, ...branchingVariances(measured, values, plan));
     const events = Math.min(
       GROWN_BRANCH_COST_RATIO_MAX * nominalEvents,
-      DEFAULT_RUN_EVENTS_MAX / REPLICATIONS_MIN / relativeEventCost(model) - nominalEvents,
+      limit / REPLICATIONS_MIN / relativeEventCost(model) - nominalEvents,
     );
     return Math.max(
       1,

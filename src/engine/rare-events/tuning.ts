@@ -388,8 +388,6 @@ export const BRANCH_EVENTS_MIN = 2000;
 export const RELAXED_BRANCH_COST_SHARE_MIN = 0.5;
 /** The factor by which a branch plan's rates are multiplied at each step of the search for a smaller plan. */
 export const PLAN_SCALE_DOWN_STEP = 0.8;
-/** The limit on the cost of a default run, in events of a small model. */
-export const DEFAULT_RUN_EVENTS_MAX = 20_000_000;
 /** A plan that needs many replications may grow until its branches cost this many times the nominal path. */
 export const GROWN_BRANCH_COST_RATIO_MAX = 8;
 
