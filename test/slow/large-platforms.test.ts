@@ -87,3 +87,40 @@ describe.each([
     expectAgreement(await downtimeOf(text), await downtimeOf(text, { method: "plain", replications: 1500 }));
   });
 });
+
+/** Each VM fills a host, and one host is free. The service waits for a repair if another VM has taken it. */
+const FULL_CLUSTER = `
+only: infrastructure
+clusters:
+  prod:
+    platform: openstack
+    recovery: masakari
+    management: none
+    overcommit: {memory: 1}
+    hosts: ${hostsOf(100, "1y")}
+    instances:
+      vm: {cpu: 16, memory: 400GiB, failures: none}
+      other: {count: 98, cpu: 16, memory: 400GiB, failures: none}
+services: {app: {needs: vm}}
+`;
+
+/** One person repairs all hosts, and is busy over half of the time. */
+const BUSY_TEAM = `
+people: {engineers: {count: 1}}
+clusters:
+  prod:
+    platform: plain
+    hosts: {host: {count: 200, failures: {hardware: {mtbf: 1y, mttr: 24h, by: engineers}}}}
+    instances: {vm: {count: 3, apart: host}}
+services: {app: {needs: 2 of vm}}
+`;
+
+// Without the shortage, the downtimes would be a few minutes for a restart, and 3 / 365^2 years or 710 s.
+test.each([
+  ["capacity", FULL_CLUSTER],
+  ["responders", BUSY_TEAM],
+])("harm from remote failures through a lack of %s agrees with a plain run", async (_, text) => {
+  const forced = await downtimeOf(text);
+  expect(forced.lower).toBeGreaterThan(3000);
+  expectAgreement(forced, await downtimeOf(text, { method: "plain", replications: 8000 }));
+});
