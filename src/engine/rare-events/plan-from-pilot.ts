@@ -6,27 +6,24 @@
  * - E: the number of events needed to simulate one branch.
  */
 import { sumBy } from "../../statistics/sum.ts";
-import { groupByKey } from "../../text/format/grouped.ts";
 import { minimaxBranchAllocation, relativeVariancesOfAllocation } from "./allocation.ts";
 import type { BranchPlan } from "./branch-plan.ts";
 import { cellCount, cellsOfAllLevels } from "./cells.ts";
-import { evenExplorationBranches, focusLimit, withExplorationBranches } from "./exploration.ts";
+import { evenExplorationBranches, withExplorationBranches } from "./exploration.ts";
+import {
+  branchesDuringWarnings,
+  branchesDuringWork,
+  branchesToFeedSecondFailures,
+  shareAmongLikelyOverlaps,
+} from "./least-branches.ts";
 import { type MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
-import { REMOTE, SUPPORTING, WEAKENING } from "./relevance/levels.ts";
+import { REMOTE } from "./relevance/levels.ts";
 import type { FailureClass } from "./source-classes.ts";
-import {
-  FIRST_FAILURE_STRATUM,
-  firstFailureClassOf,
-  stratumCount,
-  stratumForFailureCount,
-  UNDISTURBED_STRATUM,
-} from "./strata.ts";
+import { FIRST_FAILURE_STRATUM, firstFailureClassOf, stratumCount, UNDISTURBED_STRATUM } from "./strata.ts";
 import {
   FAILURE_OVERLAP_MAX,
   FIRST_FAILURE_BUDGET_SHARE,
-  FIRST_PER_SECOND_FAILURE_MIN,
-  LIKELY_OVERLAP_BUDGET_SHARE,
   NATURAL_PER_FORCED_FAILURE_MAX,
   REMOTE_FAILURE_OVERLAP_MAX,
   SECONDARY_VARIANCE_RATIO,
@@ -81,79 +78,17 @@ export function planFromPilotStatistics(
   const wary = allocate(true);
   const best = allocate(false).map((branches, i) => branches + waryShare * (wary[i] - branches));
   if (!pilot.isDeep) shareAmongLikelyOverlaps(best, expected, measured);
-  const least = branchesToFeedSecondFailures(best, measured, pilot);
-  for (const i of cells.keys()) if (expected[i] > 0) best[i] = Math.max(best[i], least[i]);
-  const duringWork = branchesDuringWork(best, cells, sources.length);
-  for (const i of cells.keys()) if (expected[i] > 0) best[i] = Math.max(best[i], evenShare * duringWork[i]);
+  const raiseTo = (least: readonly number[]): void => {
+    for (const i of cells.keys()) if (expected[i] > 0) best[i] = Math.max(best[i], least[i]);
+  };
+  raiseTo(branchesToFeedSecondFailures(best, measured, pilot));
+  raiseTo(branchesDuringWarnings(best, cells, sources, pilot));
+  raiseTo(branchesDuringWork(best, cells, sources.length).map((count) => evenShare * count));
   const open = { strata: pilot, cells, expected, costs, destructive };
   const branches = pilot.isDeep
     ? withExplorationBranches(best, open, evenShare * events)
     : evenExplorationBranches(open, evenShare * events).map((extra, i) => best[i] + extra);
   return { classes: sources.map(({ name }) => name), frequencies: frequenciesOf(branches, cells, pilot) };
-}
-
-/**
- * Returns the branches with which each class would be forced as often during planned work, and while a group
- * recovers from it, as in all undisturbed time. A failure can be a hundred times as harmful then.
- */
-function branchesDuringWork(
-  branches: Float64Array,
-  cells: readonly MeasuredCell[],
-  classes: number,
-): number[] {
-  const undisturbed = new Float64Array(classes);
-  for (const [i, { stratum, sourceClass }] of cells.entries())
-    if (stratum === UNDISTURBED_STRATUM) undisturbed[sourceClass] += branches[i];
-  return cells.map((cell) => {
-    const { stratum, level, sourceClass, share, exposure, stratumExposure } = cell;
-    if (stratum >= FIRST_FAILURE_STRATUM || (stratum === UNDISTURBED_STRATUM && level < WEAKENING)) return 0;
-    return (
-      undisturbed[sourceClass] * (level === REMOTE ? (share * exposure) / stratumExposure : focusLimit(cell))
-    );
-  });
-}
-
-/**
- * Raises the `branches` of the likeliest failures in weakened groups to a share of the effort at their depth.
- * A small pilot otherwise gives nearly all of it to the few cells in which it happened to see an outage.
- */
-function shareAmongLikelyOverlaps(
-  branches: Float64Array,
-  expected: Float64Array,
-  measured: MeasuredCells,
-): void {
-  const { cells, costs } = measured;
-  const overlaps = [...cells.keys()].filter(
-    (i) => cells[i].level >= WEAKENING && measured.durationOf(i) < Infinity,
-  );
-  const weightOf = (i: number): number => (expected[i] * measured.durationOf(i)) / Math.sqrt(costs[i]);
-  for (const [, pool] of groupByKey(overlaps, (i) =>
-    measured.isSecond(i) ? FIRST_FAILURE_STRATUM : cells[i].stratum,
-  )) {
-    const events = LIKELY_OVERLAP_BUDGET_SHARE * sumBy(pool, (i) => branches[i] * costs[i]);
-    const total = sumBy(pool, (i) => weightOf(i) * costs[i]);
-    if (total > 0) for (const i of pool) branches[i] = Math.max(branches[i], (events * weightOf(i)) / total);
-  }
-}
-
-/**
- * Returns the fewest branches that each first failure needs, given the `branches` of the second failures that
- * follow it. A pilot undervalues a failure that does no harm alone, because it cannot tell that failure's
- * variance from the noise of its few nested branches.
- */
-function branchesToFeedSecondFailures(
-  branches: Float64Array,
-  { cells, costs }: MeasuredCells,
-  pilot: PilotStatistics,
-): number[] {
-  const efforts = new Float64Array(stratumCount(pilot));
-  for (const [i, { stratum, level }] of cells.entries())
-    if (level >= WEAKENING) efforts[stratum] += branches[i] * Math.sqrt(costs[i]);
-  return cells.map((cell, i) => {
-    if (cell.stratum !== UNDISTURBED_STRATUM || cell.level !== SUPPORTING) return 0;
-    const effort = efforts[stratumForFailureCount(1, cell.sourceClass, pilot)];
-    return (FIRST_PER_SECOND_FAILURE_MIN * focusLimit(cell) * effort) / Math.sqrt(costs[i]);
-  });
 }
 
 /**

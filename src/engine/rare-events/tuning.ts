@@ -25,7 +25,7 @@ export const ON_DEMAND_FAILURE_BRANCHES_MAX = 4;
  */
 export const FREQUENT_FAILURES_PER_REPLICATION = 10;
 
-// branch-plan.ts, measured-cells.ts and plan-from-pilot.ts
+// branch-plan.ts, least-branches.ts, measured-cells.ts and plan-from-pilot.ts
 /**
  * Failures of a class are forced only if each forced failure stands for fewer than this many natural ones.
  * The limit is above 1 because forced failures are evenly spaced, so they give less variance than the same
