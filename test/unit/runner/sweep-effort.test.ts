@@ -65,8 +65,8 @@ ciTest("a costly design does not keep the plan of the other negligible designs l
 });
 
 ciTest("the extra pilot rounds of a sweep have fewer branches than those of a run", async () => {
-  // Thirty services with unrelated names are tuned one by one, which takes extra rounds.
-  const text = twoOfThree(100, 30).replace(/api-(\d+)/g, (_, number) => "a".repeat(Number(number)));
+  // Fifty services with unrelated names are tuned one by one, so the extra rounds reach the full budget.
+  const text = twoOfThree(100, 50).replace(/api-(\d+)/g, (_, number) => "a".repeat(Number(number)));
   const model = modelFor(text, {});
   const [ofSweep, ofRun] = [await pilotsOf([model], true), await pilotsOf([model], false)];
   // The budget is 40 % of that of a run, and the actual number of events varies around it.
