@@ -1,6 +1,6 @@
 /**
  * Plans importance sampling for a sweep. A few designs get a full pilot. For each remaining model structure,
- * one design gets a brief pilot that looks for lasting effects, which are harms that outlast a repair.
+ * one design gets a brief pilot that looks for lasting effects and unlucky placements.
  */
 
 import type { ReplicationRunner } from "../../../workers/task.ts";
