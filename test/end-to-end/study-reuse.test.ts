@@ -115,3 +115,23 @@ test("the library returns the same results for a reused batch", async () => {
   const first = await runBatch();
   expect(await runBatch()).toEqual(first);
 });
+
+test.each([
+  ["the cheapest", "cost: 1 kUSD/y, ", false],
+  ["selected as the cheapest", "cost: 1 kUSD/y, ", true],
+  ["selected for its downtime", "", true],
+])("a design is not %s if a service that only it has misses its SLO", async (_, cost, select) => {
+  const priced = (mttr) => site(mttr).replace("99.9999%", "99%").replace("count", `${cost}count`);
+  writeFileSync(inFolder("a.yaml"), priced("200h").replace("1 kUSD", "2 kUSD"));
+  writeFileSync(inFolder("base.yaml"), priced("10h"));
+  const chosenWith = async (objective) => {
+    // The three hosts are up together for 99.93 % of the time.
+    const shop = `services: {shop: {needs: 3 of host, objective: ${objective}}}`;
+    writeFileSync(inFolder("b.yaml"), `include: base.yaml\n${shop}`);
+    const sites = await Promise.all(["a.yaml", "b.yaml"].map((file) => loadScenario(inFolder(file))));
+    const { conclusion, points, warnings } = await sweep(sites, { select, workers: 1 });
+    return [conclusion.design, points.at(-1).verdict, warnings[0].figures.unmet];
+  };
+  expect(await chosenWith("99.99%")).toEqual([0, "missed", 1]);
+  expect(await chosenWith("99%")).toEqual([1, "met", 0]);
+});

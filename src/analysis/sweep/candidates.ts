@@ -41,7 +41,7 @@ export function summarizeSweepDesign(model: Model): SweepDesignSummary {
 }
 
 /**
- * Returns the names of the services to report: those that exist at every design point and have an SLO at one
+ * Returns the names of the services to compare: those that exist at every design point and have an SLO at one
  * or more. If none has an SLO, it returns all services that exist at every design point.
  */
 export function reportedServiceNames(candidates: readonly SweepDesignSummary[]): string[] {
@@ -54,12 +54,13 @@ export function reportedServiceNames(candidates: readonly SweepDesignSummary[]):
   return wanted.length > 0 ? wanted : everywhere;
 }
 
-/** Looks up the index and SLOs of each service in `names` at one design point. */
+/** Returns the services `names` of one design point, followed by its other services that have an SLO. */
 export function reportedServicesOfDesign(
   { services }: SweepDesignSummary,
   names: readonly string[],
 ): ReportedService[] {
-  return names.map((name) => {
+  const withSlo = services.filter(hasObjective).map(({ name }) => name);
+  return [...new Set([...names, ...withSlo])].map((name) => {
     const index = services.findIndex((service) => service.name === name);
     return { ...services[index], index };
   });

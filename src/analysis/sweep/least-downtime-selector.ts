@@ -70,7 +70,7 @@ export class LeastDowntimeSelector implements DesignSelector {
     const stated = byPoint.map((each) => each[this.#service].objective).filter((objective) => objective < 1);
     const allowed = 1 - Math.max(...stated);
     this.#minIndifference = stated.length > 0 ? DEFAULT_INDIFFERENCE_SHARE * allowed * YEAR : INDIFFERENCE;
-    this.#error = (1 - options.confidence) / (wanted < 0 ? 1 : 2);
+    this.#error = (1 - options.confidence) / (byPoint.flat().some(hasObjective) ? 2 : 1);
     this.#pilotSize = Math.min(PILOT, options.maximum);
     this.#remaining = input.eligible;
     this.update();

@@ -210,7 +210,7 @@ export function sweepManifest(outcome: SweepOutcome): SweepManifest {
   return {
     ...run,
     diagnostics: sweepWarnings(run, points, [
-      ...omittedServiceWarnings(sweep.candidates, outcome.services),
+      ...omittedServiceWarnings(points, outcome.services),
       ...designWarnings(namesOfParameters(sweep.parameters), checked),
     ]),
   };

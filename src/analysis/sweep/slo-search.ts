@@ -17,10 +17,13 @@ import {
   type SelectionStatus,
 } from "./selector.ts";
 
-/** One SLO of one service, with its limit at each design point. */
+/** An SLO with the index of its service among those that its design point reports. */
+type ReportedSlo = Slo & { readonly service: number };
+
+/** One SLO of each design point. The SLOs belong to one service, if every point has that service. */
 interface Constraint {
   readonly service: number;
-  readonly slos: ReadonlyMap<number, Slo>;
+  readonly slos: ReadonlyMap<number, ReportedSlo>;
 }
 
 export interface SequentialSloTesterOptions extends DesignSelectorOptions {
@@ -96,9 +99,8 @@ export class SequentialSloTester {
       const observations = this.#input.observations[point];
       const received = this.#received.get(point) ?? 0;
       if (observations.replications === received) return;
-      const { service, slos } = this.#constraints[this.#current];
-      const slo = slos.get(point) as Slo;
-      const values = observations.sloValues(service, slo);
+      const slo = this.#constraints[this.#current].slos.get(point) as ReportedSlo;
+      const values = observations.sloValues(slo.service, slo);
       this.#received.set(point, observations.replications);
       const limit = limitOf(slo);
       test.add(
@@ -197,15 +199,20 @@ export class SequentialSloTester {
 
 /**
  * Returns the SLOs to test. If a service has fewer SLOs at one design point than at another, its last SLO is
- * repeated to fill the list.
+ * repeated to fill the list. So is the last service of a point that has fewer services.
  */
 function constraintsOf(
   { candidates, services }: DesignSelectorInput,
   order: readonly number[],
 ): Constraint[] {
-  const byPoint = order.map((point) => reportedServicesOfDesign(candidates[point], services).map(slosOf));
-  return services.flatMap((_, service) => {
-    const lists = byPoint.map((byService) => byService[service]);
+  const byPoint = order.map((point) =>
+    reportedServicesOfDesign(candidates[point], services).map((each, service) =>
+      slosOf(each).map((slo) => ({ ...slo, service })),
+    ),
+  );
+  const count = Math.max(0, ...byPoint.map(({ length }) => length));
+  return [...Array(count).keys()].flatMap((service) => {
+    const lists = byPoint.map((byService) => byService[Math.min(service, byService.length - 1)]);
     return Array.from({ length: Math.max(0, ...lists.map(({ length }) => length)) }, (_, k) => ({
       service,
       slos: new Map(lists.map((slos, i) => [order[i], slos[Math.min(k, slos.length - 1)]])),

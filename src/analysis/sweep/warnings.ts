@@ -1,12 +1,11 @@
 /** Builds the warnings of a sweep. */
 
-import { hasObjective } from "../../model/services.ts";
+import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
 import { toWarning, type Warning, warningCategoryOf, warningGroupKey } from "../../warnings/warning.ts";
-import type { SweepDesignSummary } from "./candidates.ts";
 import type { DesignMatrix } from "./design.ts";
-import type { DesignFindings } from "./point-record.ts";
+import type { DesignFindings, SweepDesignResult } from "./point-record.ts";
 import { type DesignParameterValues, describeDesignSubset } from "./scope.ts";
 import { SENSITIVITY_REPLICATIONS_MIN } from "./sensitivity.ts";
 
@@ -103,14 +102,17 @@ function detailsSentence(
   return `The details are those ${isExact && alike.length > 1 ? text : `of design ${alike[0].design.number}`}.`;
 }
 
-/** Warns about the services with an SLO that are not among the `reported` ones. */
+/** Warns about the services with an SLO that are not among the `compared` ones. */
 export function omittedServiceWarnings(
-  candidates: readonly SweepDesignSummary[],
-  reported: readonly string[],
+  points: readonly SweepDesignResult[],
+  compared: readonly string[],
 ): Warning[] {
-  const withSlo = candidates.flatMap(({ services }) => services.filter(hasObjective).map(({ name }) => name));
-  const parts = [...new Set(withSlo)].filter((name) => !reported.includes(name));
-  return parts.length === 0 ? [] : [toWarning({ code: "sweep-omits-services", parts })];
+  const others = points.map(({ services }) => services.slice(compared.length));
+  const parts = [...new Set(others.flat().map(({ name }) => name))];
+  const unmet = others.filter((own) => own.some(({ thresholds }) => overallVerdict(thresholds) !== "met"));
+  return parts.length === 0
+    ? []
+    : [toWarning({ code: "sweep-omits-services", parts, figures: { unmet: unmet.length } })];
 }
 
 /** The fields of a sweep's run.json from which its warnings are derived. */

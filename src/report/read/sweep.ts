@@ -42,7 +42,7 @@ export interface DesignResult {
   readonly values: readonly (string | undefined)[];
   readonly cost: number | undefined;
   readonly replications: number;
-  /** The result of each service, in the order of `run.services`. */
+  /** The results of `run.services`, followed by those of services that only some designs have. */
   readonly services: readonly DesignServiceResult[];
 }
 

@@ -64,9 +64,10 @@ export const SWEEP_WARNINGS = {
   },
   "sweep-omits-services": {
     description: "A service with an SLO is missing from some designs.",
-    message: (services: Names) =>
-      `The results omit ${names(services)}, because a sweep reports only the services that every design has. ` +
-      "Give each service the same name in all designs.",
+    message: (services: Names, { unmet }: { readonly unmet: number }) =>
+      `Only some designs have ${names(services)}, whose results are in sweep.arrow. Their SLOs count, ` +
+      `and ${unmet === 0 ? "are met" : `are missed or undecided in ${formatCountWithNoun(unmet, "design")}`}. ` +
+      "To compare a service, give it the same name in all designs.",
   },
   "unprobed-design": {
     description: "A design of a sweep was not probed for lasting effects.",

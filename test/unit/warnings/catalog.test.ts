@@ -158,7 +158,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "sweep-interrupted": { parts: [], figures: { designs: 3, complete: 1, partial: 1 } },
   "sweep-fixes-uncertain-parameters": { parts: [], figures: { parameters: 2 } },
   "sweep-ignores-yearly-slos": { parts: ["api"] },
-  "sweep-omits-services": { parts: ["api"] },
+  "sweep-omits-services": { parts: ["api"], figures: { unmet: 1 } },
   "unprobed-design": { parts: [] },
   "sweep-without-sensitivity": { parts: [], figures: { replications: 4, minimum: 10 } },
   "stored-text": { parts: [], figures: { text: "Nothing stands in for array." } },
