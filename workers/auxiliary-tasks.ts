@@ -13,6 +13,7 @@ import type { Model } from "../src/model/model.ts";
 import { withUniformFailureRates } from "../src/model/structure/structure.ts";
 import type { ReloadableScenario } from "../src/model/uncertainty/uncertain-parameters.ts";
 import type { LayoutFindings } from "../src/warnings/layout.ts";
+import type { DesignOverload } from "../src/warnings/overload/overload.ts";
 import {
   findSamplePath,
   type RecordedSamplePath,
@@ -24,6 +25,7 @@ import { type TaskFailure, toTaskFailure } from "./task.ts";
 export type AuxiliaryTask =
   | { readonly kind: "placements"; readonly count: number }
   | { readonly kind: "layout"; readonly scenario: ReloadableScenario }
+  | { readonly kind: "overload"; readonly services: readonly number[] }
   | { readonly kind: "prescan" | "unlucky" | "sequences" }
   | {
       readonly kind: "path";
@@ -40,6 +42,7 @@ export type AuxiliaryTaskValue =
   | readonly UnluckyPlacements[]
   | readonly FailureSequence[]
   | LayoutFindings
+  | DesignOverload
   | RecordedSamplePath
   | undefined;
 
@@ -56,6 +59,10 @@ export async function runAuxiliaryTask(
     if (task.kind === "layout") {
       const { layoutFindings } = await import("../src/warnings/layout.ts");
       return { ok: true, value: layoutFindings(task.scenario, model) };
+    }
+    if (task.kind === "overload") {
+      const { findFirstOverload } = await import("../src/warnings/overload/overload.ts");
+      return { ok: true, value: findFirstOverload(model, task.services) };
     }
     if (task.kind === "sequences") return { ok: true, value: failureSequencesOf(model) };
     if (task.kind === "placements") return { ok: true, value: sampledPlacements(model, task.count) };

@@ -24,7 +24,14 @@ export interface CoordinatorFailure extends TaskFailure {
   readonly code: string;
 }
 
-export type ForwardedRunnerMethod = "run" | "placements" | "layout" | "prescan" | "searchUnlucky" | "record";
+export type ForwardedRunnerMethod =
+  | "run"
+  | "placements"
+  | "layout"
+  | "overload"
+  | "prescan"
+  | "searchUnlucky"
+  | "record";
 
 /** A `Progress` whose functions are replaced by their values. */
 export interface ProgressValues extends Omit<Progress, "current" | "overall" | "provisional"> {

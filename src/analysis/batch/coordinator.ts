@@ -102,6 +102,7 @@ function connect(
     run: (task) => call("run", task),
     placements: (count) => call("placements", count),
     layout: (scenario) => call("layout", scenario),
+    overload: (services) => call("overload", services),
     prescan: () => call("prescan"),
     searchUnlucky: () => call("searchUnlucky"),
     // The scenario's own model is not sent, because the workers already have it.

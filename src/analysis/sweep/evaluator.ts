@@ -1,5 +1,6 @@
 /** Sends the designs of a sweep through the evaluation pipeline. */
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
+import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { type ResumableJob, type Shard, shardRange } from "../../runner/checkpoints/job.ts";
 import {
   Evaluation,
@@ -8,12 +9,15 @@ import {
   simulateInStages,
 } from "../../runner/evaluation/evaluation.ts";
 import { firstStageSize, leastReplicationsOf, studyRunSizePlan } from "../../runner/plan.ts";
+import { unlessAborted } from "../../runner/pool/in-order.ts";
 import { deliverReplicationsInOrder } from "../../runner/pool/replicate.ts";
 import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
+import type { DesignOverload } from "../../warnings/overload/overload.ts";
+import { findFirstOverload } from "../../warnings/overload/overload.ts";
 import { reportedServiceNames, reportedServicesOfDesign } from "./candidates.ts";
 import { DesignWarningFinder } from "./design-checks.ts";
-import type { PlannedSweep, RequestedSweepOptions } from "./outcome.ts";
+import type { OverloadsByDesign, PlannedSweep, RequestedSweepOptions } from "./outcome.ts";
 import { DesignAccumulator, EMPTY_SWEEP_DESIGN_RESULT, type SweepDesignResult } from "./point-record.ts";
 import { type SweepDesign, SweepPreparer } from "./preparation.ts";
 import { SweepProgress } from "./progress.ts";
@@ -125,6 +129,37 @@ export class SweepEvaluator {
     return { results, replications, choice: undecidedIfUnseenFailuresMatter(selector.choice(), results) };
   }
 
+  /** Returns the designs that cannot carry their load after a failure that they must survive. */
+  async overloaded(): Promise<OverloadsByDesign> {
+    const points = [...this.#sweep.candidates.keys()];
+    const found = await forEachDesign(points, this.#options, (point) => this.#overloadOf(point));
+    return new Map(found.flatMap((overload, point) => (overload ? [[point, overload]] : [])));
+  }
+
+  /**
+   * Checks the designs that meet every SLO, cheapest first, until one can carry its load, and returns those
+   * that cannot. An interrupted sweep needs this too, because it also names its cheapest design.
+   */
+  async overloadedAmongCheapest(results: readonly SweepDesignResult[]): Promise<OverloadsByDesign> {
+    const costs = this.#sweep.candidates.map(({ cost }) => cost?.total);
+    const overloaded = new Map<number, DesignOverload>();
+    if (new Set(costs).size === 1) return overloaded;
+    const meeting = [...results.keys()].filter(
+      (point) =>
+        costs[point] !== undefined &&
+        overallVerdict(results[point].services.flatMap(({ thresholds }) => thresholds)) === "met",
+    );
+    for (const point of meeting.sort((a, b) => Number(costs[a]) - Number(costs[b]))) {
+      let overload = await this.#overloadOf(point);
+      // An interruption stops the workers.
+      if (this.#options.signal?.aborted)
+        overload ??= findFirstOverload(this.#sweep.designOf(point).model, this.#serviceIndexesOf(point));
+      if (overload === undefined) break;
+      overloaded.set(point, overload);
+    }
+    return overloaded;
+  }
+
   /** Saves one shard as checkpoints. A shard is a contiguous range of the first stages of all designs. */
   async simulateShard(shard: Shard): Promise<void> {
     const { length } = this.#sweep.candidates;
@@ -146,6 +181,15 @@ export class SweepEvaluator {
         this.#options,
       );
     });
+  }
+
+  #overloadOf(point: number): Promise<DesignOverload | undefined> {
+    const { threads } = this.#preparer.compile(point);
+    return unlessAborted(threads.overload(this.#serviceIndexesOf(point)), this.#options.signal);
+  }
+
+  #serviceIndexesOf(point: number): number[] {
+    return reportedServicesOfDesign(this.#sweep.candidates[point], this.services).map(({ index }) => index);
   }
 
   #finish(

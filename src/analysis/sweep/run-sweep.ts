@@ -16,7 +16,6 @@ import {
   type SweepOutcome,
   type SweepRunOptions,
 } from "./outcome.ts";
-import { findOverloadedAmongCheapest, findOverloadedDesigns } from "./overloaded.ts";
 import { sweepRandom } from "./random.ts";
 import { type SensitivityRow, sensitivityOf } from "./sensitivity.ts";
 import { scenarioFolders, writeScenarios, writeSweepTables } from "./store.ts";
@@ -36,17 +35,15 @@ const YOUNG_GENERATION_MB = 12;
 export async function runSweep(sweep: PlannedSweep, requested: RequestedSweepOptions): Promise<SweepOutcome> {
   const start = performance.now();
   return withEvaluator(sweep, requested, async (evaluator, job, pool) => {
-    const excluded: OverloadsByDesign = requested.select
-      ? await findOverloadedDesigns(sweep, requested.signal)
-      : new Map();
+    const excluded: OverloadsByDesign = requested.select ? await evaluator.overloaded() : new Map();
     const eligible = [...sweep.candidates.keys()].filter((point) => !excluded.has(point));
     const { results, choice, ...size } = await (requested.select
       ? evaluator.select(eligible)
       : evaluator.evaluateAll());
+    const overloaded = choice === undefined ? await evaluator.overloadedAmongCheapest(results) : excluded;
     await pool.close();
     const options = { ...requested, ...size };
     const { services } = evaluator;
-    const overloaded = choice === undefined ? await findOverloadedAmongCheapest(sweep, results) : excluded;
     const points = results.map(
       (result, number): SimulatedDesign => ({
         ...result,

@@ -19,6 +19,7 @@ import type { UnluckyPlacements } from "../../engine/rare-events/unlucky-placeme
 import type { Model } from "../../model/model.ts";
 import type { ReloadableScenario } from "../../model/uncertainty/uncertain-parameters.ts";
 import type { LayoutFindings } from "../../warnings/layout.ts";
+import type { DesignOverload } from "../../warnings/overload/overload.ts";
 import { OutagePrescanCache } from "./outage-prescans.ts";
 import { ThreadCountEstimator } from "./thread-count.ts";
 import { WorkerPool, type WorkerPoolOptions } from "./worker-pool.ts";
@@ -38,6 +39,8 @@ export interface PooledRunner extends ReplicationRunner {
   /** Finds the failure sequences on a worker, so that the calling thread need not build a simulation. */
   prefetchSequences?(): Promise<void>;
   layout(scenario: ReloadableScenario): Promise<LayoutFindings>;
+  /** Checks whether `services` can carry their load after the failures that they must survive. */
+  overload(services: readonly number[]): Promise<DesignOverload | undefined>;
   /** Returns the outages that the failures of the model can cause, with their expected numbers. */
   prescan(): Promise<PrescannedOutage[]>;
   /**
@@ -94,6 +97,7 @@ export class ReplicationPool extends WorkerPool<
       placements: (count) => analyze({ kind: "placements", count }),
       prefetchSequences: () => prefetchFailureSequences(model, () => analyze({ kind: "sequences" })),
       layout: (scenario) => analyze({ kind: "layout", scenario }),
+      overload: (services) => analyze({ kind: "overload", services }),
       prescan: () => this.#prescans.of(model, () => analyze({ kind: "prescan" })),
       searchUnlucky: () => analyze({ kind: "unlucky" }),
       record: (request) =>
