@@ -10,6 +10,7 @@ import { runSizingEstimates } from "../../../src/runner/slo-intervals.ts";
 import { ciTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
 import { LocalRunner } from "../../support/simulator.ts";
+import { tune } from "../../validation/rare-events/unlucky-pair.ts";
 
 /** Three of four hosts are down for 6 (mttr / mtbf)^2 of the time, which is 9.9 s a year with 2 h. */
 const modelWith = (objective: string, mttr = "2h") =>
@@ -71,7 +72,7 @@ async function setupsOf(...models) {
 test("a negligible design does not share the plan of a larger design", async () => {
   const [small, large] = await setupsOf(modelWith("99.9%"), modelWith("99.9%", "2d"));
   const [alone] = await setupsOf(modelWith("99.9%"));
-  expect([small.isNegligible, large.isNegligible]).toEqual([true, undefined]);
+  expect(small.runner.plan.frequencies).not.toEqual(large.runner.plan.frequencies);
   expect(small.runner.plan.frequencies).toEqual(alone.runner.plan.frequencies);
 });
 
@@ -141,4 +142,17 @@ describe("the stopping rule", () => {
     const effects = [{ ...effect, failures: 0.01, seconds: 100_000 }];
     expect(exemptionOf("99.99%", DEFAULT_PRECISION_GOAL, effects)).toBeUndefined();
   });
+});
+
+ciTest("a design adopts a shared plan only if it is about as efficient as its own", async () => {
+  const model = modelWith("99.99999%");
+  const own = (await tune(model, "1")).runner.plan;
+  const adopts = async (scaled) => {
+    const shared = { ...own, frequencies: own.frequencies.map(scaled) };
+    const { frequencies } = (await tune(model, "1", { shared })).runner.plan;
+    return String(frequencies) !== String(own.frequencies);
+  };
+  expect(await adopts((frequency) => 1.2 * frequency)).toBe(true);
+  expect(await adopts((frequency) => frequency / 20)).toBe(false);
+  expect(await adopts((frequency) => 20 * frequency)).toBe(false);
 });

@@ -48,14 +48,14 @@ export function exactUnavailability(racks: number): number {
 }
 
 /** Runs the pilot of `model` in this process. */
-export async function tune(model: Model, seed: string): Promise<SamplingSetup> {
+export async function tune(model: Model, seed: string, options = {}): Promise<SamplingSetup> {
   const simulation = new BranchingSimulation(model);
   const runner = new LocalRunner(
     () => simulation,
     1,
     async () => {},
   );
-  const [sampling] = (await chooseSampling([runner], [model], { seed })) ?? [];
+  const [sampling] = (await chooseSampling([runner], [model], { seed, ...options })) ?? [];
   return sampling;
 }
 
