@@ -124,3 +124,16 @@ export function changeStatusOf(saving: DowntimeSaving, threshold: number, dataLo
   if (weighted.lower > 0 || saving.isBound) return "too-small";
   return weighted.upper < 0 && -weighted.estimate >= threshold ? "harmful" : "no-gain";
 }
+
+/** Returns the status of a helpful change after its `saving` was measured again. */
+export function confirmedStatusOf(
+  status: ChangeStatus,
+  saving: DowntimeSaving,
+  threshold: number,
+): ChangeStatus {
+  const holds =
+    status === "protects-data" ? Number(saving.data?.estimate) > 0 : isSignificantSaving(saving, threshold);
+  if (holds) return status;
+  if (saving.weighted.estimate >= threshold) return "inconclusive";
+  return saving.weighted.lower > 0 ? "too-small" : "no-gain";
+}

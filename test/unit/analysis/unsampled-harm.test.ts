@@ -1,9 +1,12 @@
 /** Tests that searches allow for the harm that their replications have not sampled. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { confirmedStatusOf } from "../../../src/analysis/advise/findings.ts";
 import { savingBetween } from "../../../src/analysis/advise/savings.ts";
+import { DesignEvaluation } from "../../../src/analysis/designs/evaluation.ts";
 import { EvaluationRunner } from "../../../src/analysis/designs/evaluation-runner.ts";
 import { PairedDesignExperiment } from "../../../src/analysis/designs/experiment.ts";
 import { summedDowntimeEstimate } from "../../../src/analysis/designs/figures.ts";
+import { PlatformDesignEvaluator } from "../../../src/analysis/size/measurement.ts";
 import { undecidedIfUnseenFailuresMatter } from "../../../src/analysis/sweep/unseen-doubts.ts";
 import { ReplicationPool } from "../../../src/runner/pool/replication-pool.ts";
 import { BestSelectionProcedure } from "../../../src/statistics/best-selection.ts";
@@ -37,6 +40,18 @@ ciTest.each(["plan", "bounds"])(
     expect(saving.weightedAtLeast).toBeLessThan(-exact / 2);
   },
 );
+
+ciTest("an undecided sizing gets the minimum of a run, even beyond its limit on work", async () => {
+  const pool = new ReplicationPool({ workers: 1 });
+  const work = vi.spyOn(DesignEvaluation.prototype, "workPerReplication", "get").mockReturnValue(1e9);
+  onTestFinished(() => pool.close().then(() => work.mockRestore()));
+  const model = pairModel(30);
+  const services = [{ ...model.services[0], objective: 1 - exactUnavailability(30) }];
+  const design = { model: { ...model, services } };
+  const options = { seed: "1", confidence: 0.95, services: ["pair"] };
+  const sizing = await PlatformDesignEvaluator.open(new EvaluationRunner(pool, {}), design, options);
+  expect((await sizing.precise(design)).replications).toBeGreaterThan(300);
+});
 
 test("a selection decides nothing before the minimum", () => {
   const cheapest = new CheapestSelectionProcedure({
@@ -76,4 +91,14 @@ test.each([
     statuses: ["standing", "eliminated"],
   };
   expect(undecidedIfUnseenFailuresMatter(choice, results).isDecided).toBe(isDecided);
+});
+
+test.each([
+  [100, 5, "overlapping"],
+  [100, -5, "inconclusive"],
+  [8, 5, "too-small"],
+  [8, -5, "no-gain"],
+])("an alternative that saves %i s, and at least %i s, is %s", (estimate, lower, status) => {
+  const saving = { weighted: { estimate, lower }, weightedAtLeast: lower };
+  expect(confirmedStatusOf("overlapping", saving, 10)).toBe(status);
 });
