@@ -102,3 +102,10 @@ export function warningGroupKey({ code, figures }: Warning): string {
   );
   return JSON.stringify([code, shape.sort()]);
 }
+
+const CAVEATS: readonly WarningCode[] = ["unprobed-design"];
+
+/** Returns whether a warning is a caveat: one that puts the answer in doubt, so that no command omits it. */
+export function isCaveat({ code }: Warning): boolean {
+  return CAVEATS.includes(code);
+}

@@ -145,9 +145,7 @@ export const SEARCH_MANIFEST_FIELDS = {
   confidence: z.number().gt(0).lt(1),
   interrupted: z.boolean(),
   unprobed: z.literal(true).optional(),
-  /**
-   * Warnings about information that the import could not determine and that the scenario does not yet supply.
-   */
+  /** The caveats, and the gaps of an import that the scenario has not closed. */
   diagnostics: z.array(WARNING_SCHEMA).optional(),
   tables: z.record(z.string(), z.int().nonnegative()),
   timing: z.object({ workers: z.number(), wall_s: z.number(), events: z.number() }),

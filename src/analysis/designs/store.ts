@@ -13,7 +13,7 @@ import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { type CellValue, writeRows } from "../../storage/write-rows.ts";
 import type { TableDefinition } from "../../tables/table.ts";
-import { diagnosticsField } from "../../warnings/warning.ts";
+import { diagnosticsField, toWarning } from "../../warnings/warning.ts";
 import type { SearchControls } from "./evaluation-runner.ts";
 import type { SEARCH_MANIFEST_FIELDS } from "./figures.ts";
 
@@ -84,7 +84,10 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
       interrupted: signal?.aborted ?? false,
       ...notes,
       ...body,
-      ...diagnosticsField(scenario.gaps?.()),
+      ...diagnosticsField([
+        ...(scenario.gaps?.() ?? []),
+        ...(notes.unprobed ? [toWarning({ code: "unprobed-design", parts: [] })] : []),
+      ]),
       tables: Object.fromEntries(tables.map(([{ file }, rows]) => [file, rows.length])),
       timing: { workers: pool.threads, wall_s: secondsSince(start), events: pool.events },
     };

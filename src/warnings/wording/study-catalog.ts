@@ -70,7 +70,7 @@ export const SWEEP_WARNINGS = {
       "To compare a service, give it the same name in all designs.",
   },
   "unprobed-design": {
-    description: "A design of a sweep was not probed for lasting effects.",
+    description: "A design was not probed for lasting effects.",
     message: () =>
       "The design is too large to probe for lasting effects, so the intervals " +
       "may omit harm that outlasts the repair of a rare failure. Check the design that you choose with quorate run.",

@@ -17,6 +17,7 @@ import {
   table,
   text,
 } from "../../document/document.ts";
+import { caveatLines } from "../caveats.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import {
   allChangesTable,
@@ -52,6 +53,7 @@ export function adviceReport(advice: Advice): Document {
         text(
           ...changesToMeetSloLines(advice),
           fewerHostsSentence(advice),
+          ...caveatLines(advice.diagnostics),
           importGapsLine(advice.diagnostics, "below", advice.services),
         ),
         costFigure(advice),

@@ -41,6 +41,7 @@ import {
   warningToneLine,
 } from "../../document/document.ts";
 import { flooredYearlyDowntimeText, moneyScaleOf } from "../advise/phrases.ts";
+import { caveatLines } from "../caveats.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { currentEstateCapacityWarnings, sizingClaimLines } from "./claims.ts";
 import {
@@ -70,6 +71,7 @@ export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull:
     title: conclusion(sizing),
     blocks: [
       summary(sizing, isFull),
+      text(...caveatLines(sizing.diagnostics)),
       isFull && [importGapsSection(sizing.diagnostics), details(sizing)],
       closing,
     ],
@@ -81,7 +83,12 @@ export function sizingReport(sizing: Sizing): Document {
   return {
     title: conclusion(sizing),
     blocks: [
-      section({ id: "summary", title: "Summary" }, summary(sizing, true), costFigure(sizing)),
+      section(
+        { id: "summary", title: "Summary" },
+        summary(sizing, true),
+        text(...caveatLines(sizing.diagnostics)),
+        costFigure(sizing),
+      ),
       importGapsSection(sizing.diagnostics),
       details(sizing),
       section(
