@@ -97,17 +97,19 @@ async function run(file: string, logFile: string, options: BacktestArguments): P
   );
   if (result.isAlarm) process.exitCode = EXIT_OBJECTIVE_MISSED;
   const { diagnosticsField } = await import("../warnings/warning.ts");
-  const { withImportGaps } = await import("../report/views/import-gaps.ts");
-  const gaps = scenario.gaps?.();
+  const { withCaveatsAndGaps } = await import("../report/views/import-gaps.ts");
+  const caveats = scenario.caveats?.();
   if (options.json) {
     const { backtestJson } = await import("../report/json/backtest.ts");
     process.stdout.write(
-      jsonText({ ...backtestJson(model.name, logFile, seed, result), ...diagnosticsField(gaps) }),
+      jsonText({ ...backtestJson(model.name, logFile, seed, result), ...diagnosticsField(caveats) }),
     );
     return;
   }
   const { backtestView } = await import("../report/views/backtest.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const view = backtestView(model.name, logFile, result, options.full);
-  process.stdout.write(renderTerminal(withImportGaps(view, gaps), terminalAppearanceOf(process.stdout)));
+  process.stdout.write(
+    renderTerminal(withCaveatsAndGaps(view, caveats), terminalAppearanceOf(process.stdout)),
+  );
 }

@@ -105,10 +105,10 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
   writeOutputFile(out, calibratedScenarioYaml(original, result), force);
   const { leadingManifestFields } = await import("../metrics/estimates/manifest.ts");
   const { diagnosticsField } = await import("../warnings/warning.ts");
-  const { withImportGaps } = await import("../report/views/import-gaps.ts");
-  const { importGapWarnings } = await import("../warnings/import-gaps.ts");
+  const { withCaveatsAndGaps } = await import("../report/views/import-gaps.ts");
+  const { caveatsAndGaps } = await import("../warnings/caveats.ts");
   const { compile } = await import("../scenario/index.ts");
-  const gaps = importGapWarnings(resolved, compile(resolved));
+  const caveats = caveatsAndGaps(resolved, compile(resolved));
   process.stdout.write(
     options.json
       ? jsonText({
@@ -118,10 +118,10 @@ async function run(file: string, logFile: string, options: CalibrateArguments): 
           seed,
           file: out,
           ...result,
-          ...diagnosticsField(gaps),
+          ...diagnosticsField(caveats),
         })
       : renderTerminal(
-          withImportGaps(calibrationView(resolved.name, out, result, options.allowFolder), gaps),
+          withCaveatsAndGaps(calibrationView(resolved.name, out, result, options.allowFolder), caveats),
           terminalAppearanceOf(process.stdout),
         ),
   );

@@ -61,9 +61,11 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
     return standsFor === undefined || standsFor === row.value ? row : { ...row, standsFor };
   });
   const { diagnosticsField } = await import("../warnings/warning.ts");
+  const { caveatLines } = await import("../report/views/caveats.ts");
+  const document = await import("../report/document/document.ts");
   const { importGapsSection } = await import("../report/views/import-gaps.ts");
-  const { importGapWarnings } = await import("../warnings/import-gaps.ts");
-  const gaps = resolved.scenario.gaps && importGapWarnings(resolved, compile(resolved));
+  const { caveatsAndGaps } = await import("../warnings/caveats.ts");
+  const caveats = caveatsAndGaps(resolved, compile(resolved));
   process.stdout.write(
     json
       ? jsonText({
@@ -72,10 +74,10 @@ async function explain(file: string, { json = false, variant, set }: ExplainArgu
           name,
           ...(set && { changes: resolved.overrides }),
           values,
-          ...diagnosticsField(gaps),
+          ...diagnosticsField(caveats),
         })
       : renderBlocksForTerminal(
-          [explainView(values), importGapsSection(gaps)],
+          [explainView(values), document.text(...caveatLines(caveats)), importGapsSection(caveats)],
           terminalAppearanceOf(process.stdout),
         ),
   );

@@ -122,7 +122,7 @@ export async function gateAndReport(
     services,
     expected_changes: expected,
     inconclusive: servicesWithUnconfirmedRise(expected, request.tolerate_s),
-    ...diagnosticsField(now.scenario.gaps?.()),
+    ...diagnosticsField(now.scenario.caveats?.()),
   };
   process.stdout.write(
     options.json

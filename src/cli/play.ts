@@ -43,11 +43,12 @@ async function play(paths: string[], options: PlayStartOptions & { readonly out?
   const { simulateTopologySnapshot } = await import("../report/topology/snapshot.ts");
   const { renderPlaygroundHtml } = await import("../playground/document.tsx");
   const { playView } = await import("../report/views/play.ts");
+  const { caveatLines } = await import("../report/views/caveats.ts");
   const { importGapsLine } = await import("../report/views/import-gaps.ts");
   const { text, warningToneLine } = await import("../report/document/document.ts");
   const { renderBlocksForTerminal } = await import("../report/document/terminal.ts");
   const inputs = await Promise.all(paths.map((path) => readPlayStart(path, options)));
-  const [{ model, opening, gaps }] = inputs;
+  const [{ model, opening, caveats }] = inputs;
   const still = simulateTopologySnapshot(model, opening.history, opening.at);
   const page = renderPlaygroundHtml(
     inputs.map((input) => input.opening),
@@ -58,7 +59,7 @@ async function play(paths: string[], options: PlayStartOptions & { readonly out?
   writeOutputFile(file, page);
   const warnings = new Set(inputs.flatMap((input) => input.opening.warning ?? []));
   const blocks = [
-    text(...[...warnings].map(warningToneLine), importGapsLine(gaps)),
+    text(...[...warnings].map(warningToneLine), ...caveatLines(caveats), importGapsLine(caveats)),
     playView(file, still, opening.at),
   ];
   process.stdout.write(renderBlocksForTerminal(blocks, terminalAppearanceOf(process.stdout)));

@@ -108,11 +108,13 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
   const limits = options.json ? JSON_INCIDENT_LIMITS : TEXT_INCIDENT_LIMITS;
   const selection = selectForReplay(source.model, samplePath, overview, query, limits);
   const { diagnosticsField } = await import("../warnings/warning.ts");
+  const { caveatLines } = await import("../report/views/caveats.ts");
   const { importGapsLine } = await import("../report/views/import-gaps.ts");
-  const gaps = source.scenario.gaps?.();
-  const gapsLine = importGapsLine(gaps, undefined, service === undefined ? undefined : [service]);
+  const caveats = source.scenario.caveats?.();
+  const gapsLine = importGapsLine(caveats, undefined, service === undefined ? undefined : [service]);
   const notes = [
     ...why,
+    ...caveatLines(caveats).map(({ text }) => text),
     ...(gapsLine ? [gapsLine.text] : []),
     ...(matches === false ? ["The outages that the run stored are in its outages.arrow."] : []),
     ...(options.arrow ? [`The full timeline was written to ${options.arrow}.`] : []),
@@ -123,7 +125,7 @@ async function replay(path: string, options: ReplayArguments): Promise<void> {
       jsonText({
         ...replayJson(source, selection, version(), { matches, warning }),
         ...(source.design && { design: source.design.number, new_simulation: warning !== undefined }),
-        ...diagnosticsField(gaps),
+        ...diagnosticsField(caveats),
       }),
     );
     return;

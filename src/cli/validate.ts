@@ -3,7 +3,7 @@ import { jsonText } from "../report/json/text.ts";
 import { terminalAppearanceOf } from "../report/terminal/appearance.ts";
 import type { ValidScenarioSummary } from "../report/views/validate.ts";
 import type { Problem } from "../scenario/index.ts";
-import type { ScenarioWarning } from "../warnings/warnings.ts";
+import type { ScenarioWarning } from "../warnings/located.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import {
   createScenarioOverrideOption,
@@ -89,7 +89,8 @@ async function contentsOf(
   const [resolved, ...variants] =
     only === undefined ? parseVariants(text, file, changes) : [parseVariant(text, file, only, changes)];
   const { clusterCapacityAndDemand, impactsOfLosingLargestHost } = await import("../warnings/capacity.ts");
-  const { plainWarning, scenarioWarnings } = await import("../warnings/warnings.ts");
+  const { plainWarning } = await import("../warnings/located.ts");
+  const { scenarioWarnings } = await import("../warnings/warnings.ts");
   const [model, ...models] = runAllOrThrowProblems(
     [resolved, ...variants].map((scenario) => () => compile(scenario)),
   );

@@ -16,6 +16,7 @@ import { placementRefusalPhrase } from "../text/format/refusal.ts";
 import { type SuspectSettingEffect, suspectSettingEffectText } from "./setting-effects.ts";
 import type { PlacementRuleAdvice } from "./single-points/rule-advice.ts";
 import { DOWNTIME_CAUSE_WARNINGS } from "./wording/cause-catalog.ts";
+import { CAVEAT_WARNINGS } from "./wording/caveat-catalog.ts";
 import { INEFFECTIVE_FAULT_WARNINGS } from "./wording/effect-catalog.ts";
 import { IMPORT_WARNINGS } from "./wording/import-catalog.ts";
 import { CAPACITY_WARNINGS } from "./wording/overload-catalog.ts";
@@ -256,6 +257,7 @@ const SCENARIO = {
       `The replicas of ${datastore} are on different hosts, but they can all be in one ${domain_kind}. ` +
       `For a stretched cluster, write apart: ${domain_kind}.`,
   },
+  ...CAVEAT_WARNINGS,
   ...INEFFECTIVE_FAULT_WARNINGS,
   ...SITE_WARNINGS,
   ...POD_WARNINGS,

@@ -10,6 +10,7 @@ import {
   type WarningCode,
   type WarningFinding,
 } from "./catalog.ts";
+import { CAVEAT_WARNINGS } from "./wording/caveat-catalog.ts";
 
 export interface Warning {
   /** The identifier of the kind of warning. Codes are stable, whereas messages may be reworded. */
@@ -103,9 +104,7 @@ export function warningGroupKey({ code, figures }: Warning): string {
   return JSON.stringify([code, shape.sort()]);
 }
 
-const CAVEATS: readonly WarningCode[] = ["unprobed-design"];
-
 /** Returns whether a warning is a caveat: one that puts the answer in doubt, so that no command omits it. */
 export function isCaveat({ code }: Warning): boolean {
-  return CAVEATS.includes(code);
+  return code === "unprobed-design" || Object.hasOwn(CAVEAT_WARNINGS, code);
 }

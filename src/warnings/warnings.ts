@@ -1,13 +1,9 @@
-/**
- * Runs the checks for scenario settings that are valid but probably not intended, and adds the position in
- * the scenario file to each warning.
- */
+/** Runs the checks for scenario settings that are valid but probably not intended. */
 
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { scenarioOutageLogNotes } from "../scenario/load/outage-record.ts";
-import { locateDiagnostic, type Problem } from "../scenario/load/problems.ts";
 import { valueAt } from "../scenario/paths.ts";
 import { managementPlaneDefaults } from "../scenario/schema/management.ts";
 import {
@@ -16,6 +12,7 @@ import {
 } from "../scenario/schema/platform-software.ts";
 import { ambiguousNeedWarnings } from "./ambiguous-needs.ts";
 import { restartBlockingRuleWarnings } from "./assumed-keep-apart.ts";
+import { caveatFindings } from "./caveats.ts";
 import { noFailoverMemoryWarnings, selfHostedManagementWarnings } from "./failover.ts";
 import { guessedFailureScopeWarnings, unstatedFailoverNeedWarnings } from "./failover-managers.ts";
 import { guessedQuorumKindWarnings } from "./guessed-quorums.ts";
@@ -39,6 +36,7 @@ import {
   volumeIgnoredByRecoveryWarnings,
 } from "./kubernetes/stuck-pods.ts";
 import { suppressedFailureModeWarnings } from "./late-failures.ts";
+import { locatedWarnings, type ScenarioWarning } from "./located.ts";
 import { failoverOverloadWarnings } from "./overload/overload.ts";
 import {
   controlPlaneHostWarnings,
@@ -55,20 +53,7 @@ import { unpairedDependencyWarnings } from "./unpaired.ts";
 import { missingAntiAffinityWarnings } from "./unruled-vms.ts";
 import { unusedDomainWarnings } from "./unused-domains.ts";
 import { mistypedVariantPathWarnings } from "./variant-paths.ts";
-import {
-  formatWarningLine,
-  type ScenarioFinding,
-  toWarning,
-  type Warning,
-  type WarningLocation,
-} from "./warning.ts";
-
-/**
- * A warning about a scenario setting. It also has the fields of `Problem`, which `validate --json` prints.
- */
-export interface ScenarioWarning extends Warning, Problem {
-  readonly location: WarningLocation;
-}
+import type { ScenarioFinding } from "./warning.ts";
 
 /**
  * Returns the warnings about a scenario in file order, with those from an included file last. `model` is the
@@ -80,28 +65,7 @@ export function scenarioWarnings(
   model: Model,
   structural = structuralFindings(resolved.scenario, model),
 ): readonly ScenarioWarning[] {
-  const warnings = findingsIn(resolved, model, structural)
-    .map((finding): ScenarioWarning => {
-      const warning = toWarning(finding);
-      const { path, atKey } = finding;
-      const problem = locateDiagnostic(resolved.source, { path, atKey, message: warning.message });
-      const { file, line, column } = problem;
-      return { ...warning, ...problem, location: { file, line, column, path: problem.path } };
-    })
-    .sort(
-      (a, b) =>
-        Number(a.included ?? false) - Number(b.included ?? false) || a.line - b.line || a.column - b.column,
-    );
-  return [...new Map(warnings.map((warning) => [formatWarningLine(warning), warning])).values()];
-}
-
-/**
- * Converts a scenario warning to a plain `Warning` by dropping the extra fields that `validate --json`
- * prints. `file` replaces the file name in its location.
- */
-export function plainWarning(warning: ScenarioWarning, file = warning.file): Warning {
-  const { code, parts, figures, location, message } = warning;
-  return { code, parts, figures, location: { ...location, file }, message };
+  return locatedWarnings(resolved, findingsIn(resolved, model, structural));
 }
 
 /**
@@ -145,6 +109,7 @@ function findingsIn(
 ): ScenarioFinding[] {
   return [
     ...mistypedVariantPathWarnings(resolved),
+    ...caveatFindings(resolved, model),
     ...structural.capacity,
     ...platformShortfallWarnings(resolved, model),
     ...restartBlockingRuleWarnings(resolved, model),

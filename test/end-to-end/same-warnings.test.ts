@@ -149,3 +149,22 @@ test("a sweep names a service with an SLO that it cannot report", async () => {
   const { diagnostics } = await json("sweep", "base.yaml", "more.yaml");
   expect(diagnostics[0]).toMatchObject({ code: "sweep-omits-services", parts: ["shop"] });
 });
+
+test.each([
+  "validate",
+  "explain",
+  "run -n 2",
+  "compare base.yaml -n 2",
+  "sweep base.yaml -n 2",
+  "contingency --size 1",
+  "replay -k 0",
+  "play",
+  "advise",
+  "size",
+])("%s warns of a host in two racks", async (line) => {
+  const hosts = "clusters: {prod: {hosts: {host: {in: [rack-1, rack-2]}}}}";
+  writeFileSync(inFolder("both.yaml"), `include: base.yaml\n${hosts}`);
+  const [command, ...options] = line.split(" ");
+  const { stdout } = await quorate([command, "both.yaml", ...options], inFolder());
+  expect(stdout.replace(/\s+/g, " ")).toContain("write in: {rack-1: 3, rack-2: 3}");
+});

@@ -303,7 +303,7 @@ function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
     sets: { asked: outcome.asked, finished: outcome.finished },
     ...(outcome.placements && { placements: outcome.placements }),
     interrupted: outcome.interrupted,
-    ...diagnosticsField(scenario.gaps?.()),
+    ...diagnosticsField(scenario.caveats?.()),
     services: outcome.services.map(({ service, needsNoFailure, counts }) => ({
       service,
       needs_no_failure: needsNoFailure,

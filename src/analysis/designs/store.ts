@@ -85,7 +85,7 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
       ...notes,
       ...body,
       ...diagnosticsField([
-        ...(scenario.gaps?.() ?? []),
+        ...(scenario.caveats?.() ?? []),
         ...(notes.unprobed ? [toWarning({ code: "unprobed-design", parts: [] })] : []),
       ]),
       tables: Object.fromEntries(tables.map(([{ file }, rows]) => [file, rows.length])),

@@ -22,7 +22,7 @@ import { SCENARIO_FILE } from "../../storage/run-folder.ts";
 import { formatCount, formatDuration } from "../../text/format/format.ts";
 import { returnPeriodText } from "../../text/format/return-period.ts";
 import { UsageError } from "../../usage-error.ts";
-import { importGapWarnings } from "../../warnings/import-gaps.ts";
+import { caveatsAndGaps } from "../../warnings/caveats.ts";
 import type { Warning } from "../../warnings/warning.ts";
 
 export interface PlayStartOptions {
@@ -40,7 +40,7 @@ export interface PlayStartOptions {
 export async function readPlayStart(
   path: string,
   options: PlayStartOptions,
-): Promise<{ model: Model; opening: InitialView; gaps: Warning[] }> {
+): Promise<{ model: Model; opening: InitialView; caveats: Warning[] }> {
   const { scenario, seed, run } = readReplaySource(path, options.seed);
   if (run !== undefined && options.variant !== undefined)
     throw new UsageError(
@@ -70,7 +70,7 @@ export async function readPlayStart(
     why: worst && whyWorst(worst),
     warning,
   };
-  return { model, opening, gaps: importGapWarnings(resolved, model) };
+  return { model, opening, caveats: caveatsAndGaps(resolved, model) };
 }
 
 /**

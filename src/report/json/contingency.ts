@@ -28,7 +28,7 @@ export function contingencyJson(outcome: ContingencyOutcome, folder: string): Re
     apart_s: outcome.apart,
     for_s: outcome.duration,
     interrupted: outcome.interrupted,
-    ...diagnosticsField(scenario.gaps?.()),
+    ...diagnosticsField(scenario.caveats?.()),
     sets: { asked: outcome.asked, finished: outcome.finished },
     ...(outcome.placements && { placements: outcome.placements }),
     parts: candidates.map(({ kind, name }) => ({ kind: kind.slice(0, -1), name })),

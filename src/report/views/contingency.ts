@@ -29,6 +29,7 @@ import {
   text,
   warningToneLine,
 } from "../document/document.ts";
+import { caveatLines } from "./caveats.ts";
 import { importGapsLine } from "./import-gaps.ts";
 import { disasterRecoverySection } from "./recoveries.ts";
 
@@ -58,6 +59,7 @@ export function contingencyView(
     recoveries && disasterRecoverySection(recoveries, outcome),
     text(
       quietLine(setupOf(outcome)),
+      ...caveatLines(scenario.caveats?.()),
       importGapsLine(scenario.gaps?.()),
       interrupted &&
         warningToneLine(

@@ -19,6 +19,7 @@ import {
   text,
   warningToneLine,
 } from "../document/document.ts";
+import { caveatLines } from "./caveats.ts";
 import { baselineDifferenceCell } from "./compare/change.ts";
 import { costTable } from "./compare/costs.ts";
 import { type ComparedRuns, differencesInMetric, leadingMetric } from "./compare/variant-pairs.ts";
@@ -115,6 +116,7 @@ export function regressionGateView(
         edits,
         section({ title: "Downtime per year" }, effects, hasSameCosts && costTable(runs, differences), notes),
         section({ title: "Data lost per year" }, lossTable(expected, after, most)),
+        text(...caveatLines(after.run.diagnostics)),
         isFull
           ? importGapsSection(after.run.diagnostics)
           : text(importGapsLine(after.run.diagnostics, "--full")),

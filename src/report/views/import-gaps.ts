@@ -14,6 +14,7 @@ import {
   text,
   warningToneLine,
 } from "../document/document.ts";
+import { caveatLines } from "./caveats.ts";
 
 /** The longest line that fits an 80-column terminal after the warning mark, in characters. */
 const LINE_MAX = 76;
@@ -60,12 +61,12 @@ export function importGapsLine(
   return warningToneLine([3, 2].map(lineWith).find(({ length }) => length <= LINE_MAX) ?? lineWith(1));
 }
 
-/** Returns `document` with the one-line summary of import gaps above its other blocks. */
-export function withImportGaps(
+/** Returns `document` with the caveats and the one-line summary of import gaps above its other blocks. */
+export function withCaveatsAndGaps(
   { title, blocks }: Document,
   warnings: readonly Warning[] | undefined,
 ): Document {
-  return { title, blocks: [text(importGapsLine(warnings)), blocks] };
+  return { title, blocks: [text(...caveatLines(warnings), importGapsLine(warnings)), blocks] };
 }
 
 export function importGapsSection(

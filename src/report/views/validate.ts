@@ -4,7 +4,7 @@ import { type DefaultFailureRate, isSoftwareSetting } from "../../scenario/load/
 import { parseKeyPath } from "../../scenario/paths.ts";
 import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
 import type { ClusterCapacityAndDemand, HostLossImpact } from "../../warnings/capacity.ts";
-import { formatWarningLine, type Warning } from "../../warnings/warning.ts";
+import { formatWarningLine, isCaveat, type Warning } from "../../warnings/warning.ts";
 import {
   type Document,
   numericColumn,
@@ -13,7 +13,7 @@ import {
   text,
   warningToneLine,
 } from "../document/document.ts";
-import { isImportGapWarning, withImportGaps } from "./import-gaps.ts";
+import { isImportGapWarning, withCaveatsAndGaps } from "./import-gaps.ts";
 import { groupSimilarWarnings, mergedWarning } from "./merged-warnings.ts";
 
 /** The capacity of a cluster. `without` describes the effect of losing its largest host. */
@@ -40,14 +40,14 @@ export interface ValidScenarioSummary {
 export function validationOutput(valid: readonly ValidScenarioSummary[]): Document[] {
   const scenarios = valid.map(({ file, diagnostics }) => ({
     name: file,
-    diagnostics: diagnostics.filter((warning) => !isImportGapWarning(warning)),
+    diagnostics: diagnostics.filter((warning) => !isImportGapWarning(warning) && !isCaveat(warning)),
   }));
   const shared = groupSimilarWarnings(scenarios).filter((group) =>
     group.some(({ scenario }) => scenario !== group[0].scenario),
   );
   const moved = new Set(shared.flat().map(({ warning }) => warning));
   const views = valid.map((scenario, i) =>
-    withImportGaps(
+    withCaveatsAndGaps(
       validateView(
         { ...scenario, diagnostics: scenarios[i].diagnostics.filter((warning) => !moved.has(warning)) },
         shortClusters(scenario),

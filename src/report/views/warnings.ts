@@ -7,7 +7,7 @@ import { engineMismatchNotice, type StoredProvenance } from "../../storage/prove
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
-import { formatWarningLine, type Warning } from "../../warnings/warning.ts";
+import { formatWarningLine, isCaveat, type Warning } from "../../warnings/warning.ts";
 import {
   type Blocks,
   type Section,
@@ -116,7 +116,7 @@ const URGENT: readonly WarningCode[] = [
  */
 export function urgencyOf(warning: Warning): number {
   if (warning.code === "interrupted") return -1;
-  if (URGENT.includes(warning.code)) return 0;
+  if (URGENT.includes(warning.code) || isCaveat(warning)) return 0;
   return isSinglePointWarning(warning) ? 1 : 2;
 }
 

@@ -110,6 +110,7 @@ export function leadingRequestFields(
         defaultRates: _rates,
         warnings: _warnings,
         gaps: _gaps,
+        caveats: _caveats,
         imported: _imported,
         ...scenario
       }) => scenario,

@@ -11,10 +11,12 @@ import {
   scenarioHash,
 } from "../../scenario/index.ts";
 import { type EstateValueLookup, estateValueLookup } from "../../scenario/load/imported-values.ts";
+import { caveatsAndGaps } from "../../warnings/caveats.ts";
 import { importGapWarnings } from "../../warnings/import-gaps.ts";
+import { warningsWithoutLocalPaths } from "../../warnings/located.ts";
 import { suspectOverrides, suspectOverrideWarning } from "../../warnings/override-paths.ts";
 import type { Warning } from "../../warnings/warning.ts";
-import { plainWarning, type ScenarioWarning, scenarioWarnings } from "../../warnings/warnings.ts";
+import { scenarioWarnings } from "../../warnings/warnings.ts";
 
 /** The source text, overrides and resolved values of the scenario that a run simulates. */
 export interface RunScenario {
@@ -45,6 +47,8 @@ export interface RunScenario {
    * lacks or the model leaves out.
    */
   readonly gaps?: () => readonly Warning[];
+  /** Returns the caveats and gaps, for a command that does not list all `warnings`. */
+  readonly caveats?: () => readonly Warning[];
   readonly imported?: () => EstateValueLookup | undefined;
 }
 
@@ -80,24 +84,9 @@ export function describeScenarioForRun(
         ...warningsWithoutLocalPaths(resolved, scenarioWarnings(resolved, model), file),
       ]),
     gaps: () => importGapWarnings(resolved, model),
+    caveats: () => caveatsAndGaps(resolved, model, file),
     imported: () => estateValueLookup(resolved),
   };
-}
-
-/**
- * Returns the scenario's warnings without local paths. Locations refer to the scenario as `file`, and to an
- * included file by the path that the scenario uses.
- */
-export function warningsWithoutLocalPaths(
-  resolved: ResolvedScenario,
-  warnings: readonly ScenarioWarning[],
-  file: string,
-): Warning[] {
-  const { fileName } = resolved.source;
-  const folderLength = fileName.length - basename(fileName).length;
-  return warnings.map((warning) =>
-    plainWarning(warning, warning.included ? warning.file.slice(folderLength) : file),
-  );
 }
 
 /** Returns the `scenario` field of run.json. */

@@ -21,6 +21,7 @@ import type { FailureModeSpec } from "../schema/failures.ts";
 import type { NameAtPath } from "../schema/reference.ts";
 import type { Scenario } from "../schema/scenario.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
+import type { CompilerDoubt } from "./doubts.ts";
 import { backingGroupsByName } from "./groups.ts";
 import type { ModelSizeLimiter } from "./limits.ts";
 import {
@@ -59,6 +60,7 @@ export class Compilation {
   readonly scenario: Scenario;
   readonly limits: ModelSizeLimiter;
   readonly diagnostics: Diagnostic[] = [];
+  readonly doubts: CompilerDoubt[] = [];
   readonly names = new ScenarioNameTable(this);
   readonly nestGroups: ReturnType<typeof backingGroupsByName>;
   readonly domains: (Domain & { readonly requirements: DomainRequirement[] })[] = [];

@@ -26,6 +26,7 @@ import { declaredItemCount } from "./counts.ts";
 import { dedupeRequirements } from "./dependencies.ts";
 import { addDomains } from "./domains/domains.ts";
 import { addBackupPower } from "./domains/standbys.ts";
+import type { CompilerDoubt } from "./doubts.ts";
 import { addCommonCauses } from "./failures/common-causes.ts";
 import { compileOutageLog } from "./failures/recorded-outages.ts";
 import { addFailureTriggers } from "./failures/triggers.ts";
@@ -72,6 +73,7 @@ export function compile(resolved: ResolvedScenario): Model {
 export function compileAtMedians(resolved: ResolvedScenario): Model {
   const { model: assembled, compilation } = runCompiler(resolved);
   FAILURE_MODES.set(resolved, [...compilation.processGroups.values()]);
+  DOUBTS.set(resolved, compilation.doubts);
   const assumptions = compileAssumptions(resolved, compilation, assembled);
   return { ...finished(resolved, assembled), ...(assumptions && { assumptions }) };
 }
@@ -114,6 +116,12 @@ const FAILURE_MODES = new WeakMap<ResolvedScenario, readonly FailureProcessGroup
 /** Returns each failure mode of a scenario with its path and its processes in the model. */
 export function failureModesOf(resolved: ResolvedScenario): readonly FailureProcessGroup[] {
   return FAILURE_MODES.get(resolved) ?? [...runCompiler(resolved).compilation.processGroups.values()];
+}
+
+const DOUBTS = new WeakMap<ResolvedScenario, readonly CompilerDoubt[]>();
+
+export function doubtsOf(resolved: ResolvedScenario): readonly CompilerDoubt[] {
+  return DOUBTS.get(resolved) ?? runCompiler(resolved).compilation.doubts;
 }
 
 function runCompiler(resolved: ResolvedScenario): { model: Model; compilation: Compilation } {

@@ -17,6 +17,7 @@ import {
 } from "./dependencies.ts";
 import { withAncestorDomains } from "./domains/domain-graph.ts";
 import { interSiteLinkRequirements } from "./domains/links.ts";
+import { checkSingleLocation } from "./domains/several-locations.ts";
 import { addFailureProcesses } from "./failures/processes.ts";
 import { expandHostOrDomainGroup, type HostOrDomainMember } from "./members.ts";
 import { type BackingInstance, backingInstancesOf } from "./nesting.ts";
@@ -57,6 +58,11 @@ export function addHosts(
       addFailureProcesses(compilation, "host", index, "host", spec, at);
       return index;
     });
+    checkSingleLocation(
+      compilation,
+      indices.map((host) => hosts[host]),
+      at,
+    );
     return { name: `${clusterName}/${group}`, indices };
   });
   const clusterHosts = groups.flatMap(({ indices }) => indices);

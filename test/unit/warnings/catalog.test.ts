@@ -63,6 +63,13 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "all-members-required": { parts: ["shop", "web"], figures: { members: 6, needs: "web" } },
   "members-counted-together": { parts: ["shop", "web", "db"], figures: { members: 6, needed: 2 } },
   "replicas-not-stretched": { parts: ["prod/vsan"], figures: { domain_kind: "site" } },
+  "several-locations": {
+    parts: ["esx-01", "rack-1", "rack-2"],
+    figures: { domain_kind: "rack", members: 4 },
+  },
+  "location-opens-host": { parts: ["zone-3", "controllers-03"] },
+  "idle-standby": { parts: ["generator"] },
+  "untriggered-start": { parts: ["bus"], figures: { setting: "start" } },
   "no-effect": { parts: ["link"], figures: { reason: "no-hosts" } },
   "never-repaired": { parts: ["api"], figures: { mode: "fault" } },
   "guessed-quorum-kind": { parts: ["orders", "pg"], figures: { quorum: "patroni", fix: "primary" } },

@@ -24,6 +24,7 @@ import {
   text,
   withNote,
 } from "../../document/document.ts";
+import { caveatLines } from "../caveats.ts";
 import { flooredAvailability, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { importGapsLine, inferredCallsWarningLine } from "../import-gaps.ts";
 import { omittedCausesLine } from "../omissions.ts";
@@ -174,6 +175,7 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
       omittedCausesLine([result], services[0]?.name),
       ...assumedRecoveryLines([result]),
       inferredCallsWarningLine(run.diagnostics, services[0]?.name),
+      ...caveatLines(run.diagnostics),
       importGapsLine(run.diagnostics, "below"),
     ),
     text(

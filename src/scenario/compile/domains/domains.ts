@@ -22,6 +22,7 @@ import { expandHostOrDomainGroup, type HostOrDomainMember } from "../members.ts"
 import { groupIndicesBy } from "../positions-by.ts";
 import { ancestorDomainsOf, domainParentsLookup, withAncestorDomains } from "./domain-graph.ts";
 import { checkLinkEnds, linkedLocationPairs } from "./links.ts";
+import { checkSingleLocation } from "./several-locations.ts";
 
 /** The domains that one entry of the scenario creates. */
 interface DeclaredDomains {
@@ -80,6 +81,11 @@ export function addDomains(compilation: Compilation): void {
         ["domains", name, "in"],
         "circular dependency: the domain is in itself, directly or indirectly",
       );
+    checkSingleLocation(
+      compilation,
+      indices.map((index) => domains[index]),
+      ["domains", name],
+    );
   }
   for (const { name, spec, indices } of declared)
     for (const index of indices)

@@ -1,0 +1,8 @@
+/** Defines the doubts of the compiler: settings that it accepts, but probably does not read as intended. */
+import type { KeyPath } from "../paths.ts";
+
+/** A doubt has the code, names and figures of the warning that reports it. */
+export type CompilerDoubt = { readonly path: KeyPath; readonly parts: readonly string[] } & (
+  | { readonly code: "location-opens-host" | "idle-standby" }
+  | { readonly code: "several-locations"; readonly figures: { domain_kind: string; members: number } }
+);

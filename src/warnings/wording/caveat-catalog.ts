@@ -1,0 +1,39 @@
+/** Defines the wording of the warnings that a setting is probably misread. See catalog.ts. */
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+
+type Names = readonly string[];
+
+export const CAVEAT_WARNINGS = {
+  "several-locations": {
+    description: "A list under `in` puts one host or domain in several locations of one kind.",
+    message: ([member, ...places]: Names, figures: { domain_kind: string; members: number }) =>
+      `${member} stands in ${formatAbridgedNameList(places, 3, " and ")} at once, and fails with each ${figures.domain_kind}. ` +
+      (figures.members === 1
+        ? `Name one ${figures.domain_kind}.`
+        : `To distribute the group, write in: {${evenShares(places, figures.members).join(", ")}}.`),
+  },
+  "location-opens-host": {
+    description: "Instances are confined to a location that has only controllers or witnesses.",
+    message: ([place, ...hosts]: Names) =>
+      `${place} has only dedicated controllers or witnesses, so these instances may run on ` +
+      `${formatAbridgedNameList(hosts, 3, " and ")}. If your platform allows that, name the host instead of the location. ` +
+      "Otherwise add a host there, or choose another location.",
+  },
+  "idle-standby": {
+    description: "A generator or battery is an alternative to no supply.",
+    message: ([standby]: Names) =>
+      `${standby} backs up no supply, so nothing triggers its "chance" or "start". ` +
+      `Make it an alternative, as in needs: 1 of mains + ${standby}.`,
+  },
+  "untriggered-start": {
+    description: "Nothing triggers a `chance` or `start`.",
+    message: ([component]: Names, { setting }: { setting: string }) =>
+      `The "${setting}" of ${component} applies when its power returns, but nothing cuts its power, ` +
+      `so the setting has no effect. Move it to equipment that has "needs" or "in", or to a domain with kind: generator.`,
+  },
+};
+
+function evenShares(places: Names, members: number): string[] {
+  const before = (place: number): number => Math.ceil((place * members) / places.length);
+  return places.map((place, i) => `${place}: ${before(i + 1) - before(i)}`);
+}
