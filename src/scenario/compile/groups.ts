@@ -70,3 +70,9 @@ export function backingGroupsByName(
   }
   return known;
 }
+
+/** Returns the name of the copy of `group` that `per` gives to `service`: `a/db` becomes `a/tenant-1-db`. */
+export function groupNameForService(group: string, service: string): string {
+  const start = group.indexOf("/") + 1;
+  return `${group.slice(0, start)}${service}-${group.slice(start)}`;
+}

@@ -9,6 +9,7 @@ import type { NameAtPath } from "../../schema/reference.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
 import { nearestDomains } from "../dependencies.ts";
 import { withAncestorDomains } from "../domains/domain-graph.ts";
+import { groupNameForService } from "../groups.ts";
 import { candidatesWithKeywords } from "../name-suggestions.ts";
 import type { ComponentKind, NameMatch } from "../names.ts";
 import { groupIndicesBy } from "../positions-by.ts";
@@ -94,7 +95,9 @@ function perService(
   name: string,
 ): readonly number[] {
   const { owner, subject } = processes[process];
-  return owner === "service" ? names.indicesOf(`${services[subject].name}-${name}`, ["instance"]) : [];
+  return owner === "service"
+    ? names.indicesOf(groupNameForService(name, services[subject].name), ["instance"])
+    : [];
 }
 
 /**

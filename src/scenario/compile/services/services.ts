@@ -7,7 +7,7 @@ import type { ComponentReference } from "../../schema/reference.ts";
 import type { ServiceSpec } from "../../schema/services.ts";
 import type { Compilation } from "../compilation.ts";
 import { addFailureProcesses } from "../failures/processes.ts";
-import { expandedServiceNames } from "../groups.ts";
+import { expandedServiceNames, groupNameForService } from "../groups.ts";
 import { checkChainDepth } from "../limits.ts";
 import type { ComponentKind, ScenarioNameTable } from "../names.ts";
 import { groupIndicesBy } from "../positions-by.ts";
@@ -27,11 +27,6 @@ interface ExpandedService {
   readonly name: string;
   readonly key: string;
   readonly spec: ServiceSpec;
-  /**
-   * The service's name plus a hyphen, such as "tenant-1-". The scenario key `per` can give each service its
-   * own copy of an instance group. This service's copy of the group `db` is then named "tenant-1-db".
-   */
-  readonly prefix: string;
 }
 
 /** A quorum as a service declares it. `called` is its name under the service's scenario key `quorum`. */
@@ -43,7 +38,7 @@ interface DeclaredQuorum {
 
 function expandServices({ scenario }: Compilation): ExpandedService[] {
   return Object.entries(scenario.services ?? {}).flatMap(([key, spec]) =>
-    expandedServiceNames(scenario, key).map((name) => ({ name, key, spec, prefix: `${name}-` })),
+    expandedServiceNames(scenario, key).map((name) => ({ name, key, spec })),
   );
 }
 
@@ -240,12 +235,13 @@ function memberKinds(names: ScenarioNameTable, { names: memberNames }: Component
  */
 function scopedToService(
   names: ScenarioNameTable,
-  { prefix }: ExpandedService,
+  service: ExpandedService,
   reference: ComponentReference,
 ): ComponentReference {
-  const scoped = reference.names.map((name) =>
-    names.has(`${prefix}${name}`, ["instance"]) ? `${prefix}${name}` : name,
-  );
+  const scoped = reference.names.map((name) => {
+    const own = groupNameForService(name, service.name);
+    return names.has(own, ["instance"]) ? own : name;
+  });
   return { ...reference, names: scoped };
 }
 
