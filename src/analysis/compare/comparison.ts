@@ -15,7 +15,6 @@ import {
 } from "../../metrics/definitions/service/lasting-margins.ts";
 import { markWidenedForUnseenFailures } from "../../metrics/definitions/service/unseen-failures.ts";
 import { DesignRankingTest } from "../../metrics/estimates/plausible-order.ts";
-import { identicalServiceSets } from "../../metrics/estimates/sets.ts";
 import type { Model } from "../../model/model.ts";
 import { sampleErrorsWithSiteFactor } from "../../scenario/uncertainty/assumed-errors.ts";
 import { momentsOf } from "../../statistics/moments.ts";
@@ -70,12 +69,10 @@ interface ComparedQuantity extends Pick<Difference, "service" | "metric" | "unit
 }
 
 /**
- * Compares every pair of variants, the later against the earlier, for each service that both have. A set of
- * identical services is represented by its aggregate only. For one service and metric, the confidence
- * intervals of all pairs hold simultaneously at the level `confidence`. The variants' `models` determine
- * whether infrastructure downtime and rebalancing are compared too. `formerNames` maps renamed services to
- * their old names. If it is given, every service of the last variant is compared, including the members of
- * sets.
+ * Compares every pair of variants, the later against the earlier, for each service that both have. For one
+ * service and metric, the confidence intervals of all pairs hold simultaneously at the level `confidence`.
+ * The variants' `models` determine whether infrastructure downtime and rebalancing are compared too.
+ * `formerNames` maps the renamed services of the last variant to their old names.
  */
 export function compareVariants(
   variants: readonly RunAccumulator[],
@@ -89,7 +86,7 @@ export function compareVariants(
   const changes = variantModelDifferences(models);
   const compared = formerNames
     ? (variants.at(-1)?.model.services ?? []).map(({ name }) => name)
-    : comparedServices(variants);
+    : [...new Set(variants.flatMap(({ model }) => model.services.map(({ name }) => name)))];
   const services = compared.map((service) =>
     serviceDifferences(variants, namesOf(service), changes, intervalOptions),
   );
@@ -265,18 +262,6 @@ function totalCostDifferences(
   if (priced.length === 0) return [];
   const { currency: unit, period: over } = priced[0].cost;
   return pairsOf({ service: ALL_SERVICES, metric: "cost_in_all", unit, over }, priced, intervalOptions);
-}
-
-/**
- * Returns the names of the services to compare, in order of first appearance. Services that are one of
- * several identical copies are omitted.
- */
-function comparedServices(variants: readonly RunAccumulator[]): string[] {
-  const names = variants.flatMap(({ model: { services } }) => {
-    const setMembers = new Set(identicalServiceSets(services).flatMap(({ members }) => members));
-    return services.filter((_, service) => !setMembers.has(service)).map(({ name }) => name);
-  });
-  return [...new Set(names)];
 }
 
 function pairsOf(

@@ -124,11 +124,13 @@ export function areAllScripted(runs: readonly Result[]): boolean {
   return runs.every(({ run }) => run.happened !== undefined);
 }
 
-/** Returns the names of the services of all runs, those with an SLO first. */
+/** Returns the names of all services. Those with an SLO come first, and further members of sets last. */
 export function serviceNamesSloFirst(runs: readonly Result[]): string[] {
   const services = runs.flatMap((result) => servicesInDisplayOrder(result));
   const withSlo = services.filter(({ thresholds }) => thresholds.length > 0);
-  return [...new Set([...withSlo, ...services].map(({ name }) => name))];
+  return [
+    ...new Set([...withSlo, ...services, ...runs.flatMap((run) => run.services)].map(({ name }) => name)),
+  ];
 }
 
 /** Returns the names of as many services as fit in a table of `rows` rows, but at least one. */
