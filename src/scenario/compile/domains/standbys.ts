@@ -6,31 +6,64 @@
 import { mean } from "../../../kernel/distributions.ts";
 import type { DomainRequirement } from "../../../model/domains.ts";
 import { type Compilation, NEVER } from "../compilation.ts";
+import { reachableFrom } from "../reach.ts";
 
 /**
  * Models backup power: the time that generators take to start, and the chance that a generator or battery
  * fails when it is needed. Call this after hosts and services have been added.
  */
 export function addBackupPower(compilation: Compilation): void {
-  const { domains, hosts, services, domainSpecs } = compilation;
-  const needs: Pick<DomainRequirement, "domains" | "batteries">[] = [
-    ...[...domains, ...hosts].flatMap(({ requirements }) => requirements),
+  const { domains, domainSpecs, doubts, scenario } = compilation;
+  const standbys = [...domains.keys()].filter((domain) =>
+    ["generator", "battery"].includes(domains[domain].level),
+  );
+  if (standbys.length === 0) return;
+  const termsWith = supplyTermsByDomain(compilation);
+  const onStandby = domainsOnStandbyPower(compilation, termsWith);
+  const isOnStandby = (domain: number): boolean => onStandby.has(domain);
+  const fedBy = (domain: number): number[] =>
+    termsWith[domain].flatMap((term) => (term.domains.every(isOnStandby) ? (term.dependent ?? []) : []));
+  for (const standby of standbys) {
+    const terms = [...reachableFrom([standby], fedBy)].flatMap((domain) => termsWith[domain]);
+    const supplies = [...new Set(terms.flatMap((term) => term.domains))].filter(
+      (other) => other !== standby && !isOnStandby(other),
+    );
+    addDemands(compilation, standby, supplies);
+    if (supplies.length > 0 && domains[standby].level === "generator")
+      addStart(compilation, standby, supplies);
+    if (supplies.length > 0 || terms.length === 0) continue;
+    for (const [name, spec] of Object.entries(scenario.domains ?? {}))
+      if (spec === domainSpecs[standby])
+        doubts.push({ code: "idle-standby", parts: [name], path: ["domains", name] });
+  }
+}
+
+/** Domains that are alternatives to each other. `dependent` is set if another domain needs them. */
+type SupplyTerm = Pick<DomainRequirement, "domains" | "batteries"> & { readonly dependent?: number };
+
+function supplyTermsByDomain({ domains, hosts, services }: Compilation): SupplyTerm[][] {
+  const all: SupplyTerm[] = [
+    ...domains.flatMap(({ requirements }, dependent) => requirements.map((term) => ({ ...term, dependent }))),
+    ...hosts.flatMap(({ requirements }) => requirements),
     ...services.flatMap(({ terms }) =>
       terms.map(({ parts }) => ({
         domains: parts.flatMap(({ kind, index }) => (kind === "domain" ? index : [])),
       })),
     ),
   ];
-  const isGenerator = (domain: number) => domainSpecs[domain].kind === "generator";
-  for (const domain of domains.keys()) {
-    if (!isGenerator(domain) && domainSpecs[domain].kind !== "battery") continue;
-    const others = needs.filter((need) => need.domains.includes(domain) || need.batteries?.includes(domain));
-    const subjects = [...new Set(others.flatMap((need) => need.domains))].filter(
-      (other) => other !== domain && !isGenerator(other),
-    );
-    addDemands(compilation, domain, subjects);
-    if (isGenerator(domain) && subjects.length > 0) addStart(compilation, domain, subjects);
-  }
+  const termsWith = domains.map((): SupplyTerm[] => []);
+  for (const term of all)
+    for (const domain of term.domains.concat(term.batteries ?? [])) termsWith[domain].push(term);
+  return termsWith;
+}
+
+/** Returns the generators, and the domains that only generators can feed, such as their bus. */
+function domainsOnStandbyPower({ domains }: Compilation, termsWith: readonly SupplyTerm[][]): Set<number> {
+  const found = new Set([...domains.keys()].filter((domain) => domains[domain].level === "generator"));
+  for (const domain of found)
+    for (const { dependent, domains: supplies } of termsWith[domain])
+      if (dependent !== undefined && supplies.every((supply) => found.has(supply))) found.add(dependent);
+  return found;
 }
 
 /**
