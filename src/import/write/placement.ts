@@ -58,8 +58,10 @@ export function instanceGroupPlacement(
   const pinned = vms.filter(({ isPinnedToZone }) => isPinnedToZone !== false);
   const zoneHosts = bound === undefined && pinned.length > 0 ? ownZone : undefined;
   const allowed = bound ?? zoneHosts ?? input.open;
+  // An affinity to a zone would close the controllers that run VMs today, so their zone's hosts are named.
+  const named = bound ?? (input.hasControllers ? zoneHosts : undefined);
   const limits =
-    bound?.map((host) => names.of(host)) ?? zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
+    named?.map((host) => names.of(host)) ?? zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
   const only = sortByName([...new Set(limits ?? (input.hasControllers ? [names.of(cluster)] : []))], String);
   // If each VM is confined to a different zone, the group is modeled with anti-affinity by zone.
   const isOnePerZone =

@@ -217,11 +217,27 @@ function allowedHosts(
     for (const host of hosts) allowed[host] = closed.includes(host) ? 0 : 1;
     return allowed;
   }
-  for (const place of places) for (const host of requireHostsAt(compilation, scope, place)) allowed[host] = 1;
+  for (const place of places) for (const host of hostsOpenedBy(compilation, scope, place)) allowed[host] = 1;
   // A host affinity rule can allow instances on a dedicated controller, but only if that controller has
   // disks. The controllers that `translate` adds, for example, have none.
   for (const host of closed) if (compilation.hosts[host].disk === 0) allowed[host] = 0;
   return allowed;
+}
+
+/**
+ * Returns the hosts that an affinity to `place` allows. A domain includes its closed hosts only if it has no
+ * others, whereas the name of a host, host group or cluster always does.
+ */
+function hostsOpenedBy(compilation: Compilation, scope: PlacementRuleScope, place: NameAtPath): number[] {
+  const { names, hosts, doubts } = compilation;
+  const matched = requireHostsAt(compilation, scope, place);
+  if (names.has(place.name, ["host"])) return matched;
+  const open = matched.filter((host) => !scope.closed.includes(host));
+  if (open.length > 0) return open;
+  const opened = matched.filter((host) => hosts[host].disk !== 0).map((host) => hosts[host].name);
+  if (opened.length > 0)
+    doubts.push({ code: "location-opens-host", parts: [place.name, ...opened], path: place.path });
+  return matched;
 }
 
 /**
