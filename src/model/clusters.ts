@@ -38,6 +38,11 @@ export interface Cluster {
   /** The hosts that serve as the witness of a datastore. */
   readonly witnesses?: readonly number[];
   readonly instances: readonly number[];
+  /**
+   * For each host of the model, the datastore that holds a shared disk first placed there, or -1. It is set
+   * only if the hosts have different nearest arrays.
+   */
+  readonly storeOfHost?: Int32Array;
   readonly pools: readonly ResourcePool[];
   /**
    * The management plane, as an index into `Model.services`, or -1 if it never fails. No migration,

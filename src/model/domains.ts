@@ -79,6 +79,12 @@ export interface Domain {
  */
 export const STORAGE_SOFTWARE_DOMAIN_KIND = "datastore-software";
 
+/**
+ * The kind of domain that stands for all that one disk needs, if that is more than one array: several arrays,
+ * or an array and its network. It has no failures of its own.
+ */
+export const ARRAY_PATH_DOMAIN_KIND = "array-path";
+
 /** Returns whether a domain stands for software, such as a control plane, and not for equipment. */
 export function isSoftwareDomain({ level }: Domain): boolean {
   return level === "software" || level === STORAGE_SOFTWARE_DOMAIN_KIND;

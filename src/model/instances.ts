@@ -101,7 +101,10 @@ export interface InstanceGroup {
    * - "store": in a datastore.
    */
   readonly storage: "shared" | "local" | "ephemeral" | "store";
-  /** The datastore that holds the instance's volume, as an index into `Model.stores`, or -1 for none. */
+  /**
+   * The datastore that holds the instance's volume, as an index into `Model.stores`, or -1 for none. For
+   * "shared" disks, `Cluster.storeOfHost` takes precedence once the instance has an initial host.
+   */
   readonly store: number;
   /** The longest storage stall that the guest survives, in seconds. The default is the cluster's setting. */
   readonly diskTimeout?: Distribution;

@@ -8,6 +8,7 @@ import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
 import type { InstanceGroup } from "../model/instances.ts";
 import type { Model } from "../model/model.ts";
 import { enclosingSite, siteOfDomain } from "../model/sites.ts";
+import { nearestArraysOf } from "../model/structure/disk-arrays.ts";
 import type { ResolvedScenario, Scenario } from "../scenario/index.ts";
 import { declaredDatastores } from "./stretched-storage.ts";
 import type { ScenarioFinding } from "./warning.ts";
@@ -27,9 +28,9 @@ export function twoSiteOmissionWarnings(
 }
 
 /**
- * Finds stretched clusters that use two arrays without declaring a mirror. In these clusters, hosts can use
- * both arrays, or instances restart on the other site's array. The simulation therefore behaves as if the
- * arrays had a mirror that never fails.
+ * Finds stretched clusters that use two arrays without declaring a mirror. If hosts can use either, the
+ * arrays act as a mirror that never fails. If each site uses its own, instances cannot restart without their
+ * site.
  */
 function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
   const { domains, hosts, stores, groups } = model;
@@ -37,7 +38,8 @@ function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
     needed.length > 0 && needed.every((domain) => domains[domain].level === "array");
   return model.clusters.flatMap(({ name, hosts: members, recovery }, cluster): ScenarioFinding[] => {
     const needs = members.map((host) => hosts[host].requirements.filter(isOfArrays));
-    const arrays = [...new Set(needs.flat().flatMap((need) => need.domains))];
+    const nearest = nearestArraysOf(model, cluster).filter((array) => domains[array].level === "array");
+    const arrays = [...new Set([...nearest, ...needs.flat().flatMap((need) => need.domains)])];
     if (arrays.length !== 2 || needs.some((own) => own.length > 1 || own[0]?.need > 1)) return [];
     const canMove = (group: InstanceGroup): boolean =>
       group.cluster === cluster && group.storage === "shared" && (group.recovery ?? recovery).by !== "nobody";
@@ -53,7 +55,8 @@ function unmirroredArrays(scenario: Scenario, model: Model): ScenarioFinding[] {
       .flatMap(({ needs = [] }) => needs)
       .find((reference) => reference.names.some(isArray));
     const { path } = written ?? scenario.clusters[name].storage;
-    return [{ code: "arrays-not-mirrored", parts: [name, ...names], path }];
+    const figures = { relation: nearest.length > 0 ? ("nearest" as const) : undefined };
+    return [{ code: "arrays-not-mirrored", parts: [name, ...names], figures, path }];
   });
 }
 

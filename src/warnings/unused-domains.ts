@@ -1,6 +1,7 @@
 /** Warns about failure domains that have no effect on the results. */
 import type { Model } from "../model/model.ts";
 import { linkAndVoterDomains } from "../model/sites.ts";
+import { arraysOf } from "../model/structure/disk-arrays.ts";
 import { ancestorDomainsOf } from "../scenario/compile/domains/domain-graph.ts";
 import type { ResolvedScenario } from "../scenario/index.ts";
 import { isMap } from "../scenario/paths.ts";
@@ -30,6 +31,7 @@ export function unusedDomainWarnings({ scenario, raw }: ResolvedScenario, model:
 function neededDomains({ domains, hosts, stores, services, commonCauses }: Model): Set<number> {
   const direct = [
     ...linkAndVoterDomains({ domains, stores }),
+    ...stores.flatMap(arraysOf),
     ...hosts.flatMap(({ requirements }) => requirements.flatMap((requirement) => requirement.domains)),
     ...services
       .flatMap(({ terms }) => terms.flatMap(({ parts }) => parts))

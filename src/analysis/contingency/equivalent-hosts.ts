@@ -49,7 +49,9 @@ function hostTraits(model: Model): (string | number)[][] {
   // Two equivalent hosts either share that location, are each alone in their own, or both have none.
   const topologies = clusters.flatMap(({ nodes }) => nodes?.topologies ?? []);
   for (const placeOfHost of new Set(
-    [...rules, ...replicated, ...topologies].map((each) => each.placeOfHost),
+    [...rules, ...replicated, ...topologies]
+      .map((each) => each.placeOfHost)
+      .concat(clusters.flatMap(({ storeOfHost }) => (storeOfHost ? [storeOfHost] : []))),
   )) {
     const placed = all.filter((host) => placeOfHost[host] >= 0);
     distinguish(placed);

@@ -293,7 +293,7 @@ export class DownReasonRecords {
     this.holders.visitHolders(instance, (part) => {
       if (this.up[part] === 0) down.push(part);
     });
-    for (const part of this.votersOf[this.state.groupOf(instance).store] ?? [])
+    for (const part of this.votersOf[this.state.storeOf(instance)] ?? [])
       if (this.up[part] === 0 && !down.includes(part)) down.push(part);
     this.lastHolders = { set, moment: this.moment, down };
     return down;
@@ -305,7 +305,7 @@ export class DownReasonRecords {
    */
   volumeOf(instance: number): number {
     const set = this.holders.dataSetOf(instance);
-    return set === NONE ? this.state.groupOf(instance).store : this.model.stores.length + set;
+    return set === NONE ? this.state.storeOf(instance) : this.model.stores.length + set;
   }
 
   /**
@@ -313,7 +313,7 @@ export class DownReasonRecords {
    * if there is none.
    */
   backendOf(instance: number): number {
-    const { store } = this.state.groupOf(instance);
+    const store = this.state.storeOf(instance);
     const datastore = store < 0 ? undefined : this.model.stores[store];
     return datastore?.kind === "external" ? this.parts.firstDomain + datastore.domain : NONE;
   }

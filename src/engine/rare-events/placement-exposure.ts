@@ -7,6 +7,7 @@ import { isNever, mean } from "../../kernel/distributions.ts";
 import type { Model } from "../../model/model.ts";
 import { ComponentNumbering } from "../../model/parts.ts";
 import type { ComponentRef } from "../../model/services.ts";
+import { arraysOf, datastoreUnder, usesNearestArray } from "../../model/structure/disk-arrays.ts";
 import {
   requirementsToKeepServing,
   serviceOrQuorumRequirements,
@@ -69,10 +70,18 @@ export class PlacementExposureScorer {
     );
   }
 
+  private pointsOfInstance(instance: number): Points {
+    const { model, hostOf } = this;
+    if (hostOf[instance] < 0) return [];
+    const ofHost = this.pointsOf({ kind: "host", index: hostOf[instance] });
+    if (!usesNearestArray(model.groups[model.instances[instance].group])) return ofHost;
+    const [array] = arraysOf(model.stores[datastoreUnder(model, hostOf, instance)]);
+    return [...new Set([...ofHost, ...this.pointsOf({ kind: "domain", index: array })])];
+  }
+
   private pointsOf(part: ComponentRef): Points {
     const { kind, index } = part;
-    if (kind === "instance")
-      return this.hostOf[index] < 0 ? [] : this.pointsOf({ kind: "host", index: this.hostOf[index] });
+    if (kind === "instance") return this.pointsOfInstance(index);
     const number = this.parts.of(part);
     const known = this.fixed[number] ?? this.placed.get(number);
     if (known !== undefined) return known;

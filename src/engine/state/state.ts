@@ -18,6 +18,7 @@ import {
   restarterAfterHostFailure,
 } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
+import { datastoreUnder, usesNearestArray } from "../../model/structure/disk-arrays.ts";
 import { AffinityGroupTracker } from "./affinity.ts";
 import { EXCLUDED_HOST_CAPACITY } from "./capacity-index.ts";
 import { FreeCapacityIndexes } from "./free-capacity.ts";
@@ -78,6 +79,8 @@ export class ClusterState extends HostState {
    * its data is lost.
    */
   readonly volumeDown: Uint8Array;
+  /** The datastore of each instance. It is empty unless the initial placement decides any. */
+  private readonly stores: Int32Array;
   /** 1 for each running instance whose disk I/O is stalled. */
   readonly hangs: Uint8Array;
   /** 1 for each instance whose storage has returned after a stall but whose guest has not resumed yet. */
@@ -172,6 +175,7 @@ export class ClusterState extends HostState {
     this.phase = this.instanceJournal.uint8();
     this.hostOf = this.instanceJournal.int32().fill(NONE);
     this.targetOf = this.instanceJournal.int32().fill(NONE);
+    this.stores = arrays.int32(model.groups.some(usesNearestArray) ? instances : 0);
     this.conditionJournal = arrays.journal(instances);
     this.volumeDown = this.conditionJournal.uint8();
     this.hangs = this.conditionJournal.uint8();
@@ -238,6 +242,17 @@ export class ClusterState extends HostState {
 
   clusterOf(instance: number): number {
     return this.groupOf(instance).cluster;
+  }
+
+  /** Returns the datastore that holds the disk of `instance`, or -1 if there is none. */
+  storeOf(instance: number): number {
+    return this.stores.length === 0 ? this.groups[instance].store : this.stores[instance];
+  }
+
+  /** Puts each disk on the array that is nearest to its instance. Call this after the initial placement. */
+  placeDisks(): void {
+    for (let instance = 0; instance < this.stores.length; instance++)
+      this.stores[instance] = datastoreUnder(this.model, this.hostOf, instance);
   }
 
   groupOf(instance: number): InstanceGroup {

@@ -3,6 +3,7 @@
 import type { Model } from "../model.ts";
 import { ComponentNumbering } from "../parts.ts";
 import type { ComponentRef } from "../services.ts";
+import { nearestArraysOf } from "../structure/disk-arrays.ts";
 import { serviceOrQuorumRequirements } from "../structure/terms.ts";
 import { isSoftwareStage, nonInfrastructureCauses } from "./infrastructure.ts";
 
@@ -134,6 +135,7 @@ export function criticalityByDependency(
       if (clusters.has(cluster)) return;
       clusters.add(cluster);
       for (const host of model.clusters[cluster].hosts) visit({ kind: "host", index: host }, false);
+      for (const array of nearestArraysOf(model, cluster)) visit({ kind: "domain", index: array }, false);
     } else {
       const nestedIn = kind === "host" ? model.hosts[index].nestedIn : undefined;
       if (nestedIn !== undefined) visit({ kind: "instance", index: nestedIn }, isCritical);

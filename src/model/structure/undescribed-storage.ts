@@ -11,6 +11,7 @@ import { hostsAllowedByAffinity } from "./host-roles.ts";
  */
 export function hostsOnUndescribedStorage(model: Model, cluster: Cluster): number[] {
   const { domains, hosts, groups, instances } = model;
+  if (cluster.storeOfHost !== undefined) return [];
   if (!cluster.instances.some((instance) => groups[instances[instance].group].storage === "shared"))
     return [];
   const needsArray = (requirements: readonly DomainRequirement[]): boolean =>

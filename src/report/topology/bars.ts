@@ -4,7 +4,9 @@
  * a host gets its own bar.
  */
 import type { DomainRequirement } from "../../model/domains.ts";
+import { ARRAY_PATH_DOMAIN_KIND } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
+import { arraysOf } from "../../model/structure/disk-arrays.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { DependencyBar, TopologyBox } from "./boxes.ts";
 import { type BoxNesting, OUTERMOST_BOX_DOMAIN } from "./nesting.ts";
@@ -66,7 +68,7 @@ function place(needed: BarDependency, hosts: ReadonlySet<number>, box: TopologyB
  * enclosing boxes or as links between sites.
  */
 function neededBy(
-  { hosts, domains, stores }: Model,
+  { hosts, domains, stores, clusters }: Model,
   host: number,
   boxes: ReadonlyMap<number, TopologyBox>,
 ): BarDependency[] {
@@ -89,13 +91,19 @@ function neededBy(
     }
     const bars =
       need < members.length ? [needed] : members.map((domain) => ({ ...needed, domains: [domain], need: 1 }));
-    const needsBar = (domain: number): boolean => !boxes.has(domain) && domains[domain].between === undefined;
+    const needsBar = (domain: number): boolean =>
+      !boxes.has(domain) &&
+      domains[domain].between === undefined &&
+      domains[domain].level !== ARRAY_PATH_DOMAIN_KIND;
     found.push(...bars.filter((bar) => bar.domains.some(needsBar)));
   };
   for (const requirement of hosts[host].requirements) visit(requirement);
-  for (const store of stores) {
-    if (store.kind === "external" && store.cluster === hosts[host].cluster)
-      visit({ effect: "stall", need: 1, domains: [store.domain] });
+  const { storeOfHost } = clusters[hosts[host].cluster];
+  for (const [index, store] of stores.entries()) {
+    const isShown = storeOfHost?.includes(index)
+      ? storeOfHost[host] === index
+      : store.kind === "external" && store.cluster === hosts[host].cluster;
+    if (isShown) visit({ effect: "stall", need: 1, domains: arraysOf(store) });
   }
   return found;
 }

@@ -85,7 +85,7 @@ function mirrorProblem(
  */
 export function compileRemoteArray(
   compilation: Compilation,
-  scope: PlacementRuleScope,
+  scope: Pick<PlacementRuleScope, "hosts">,
   array: number,
 ): MirrorFields | undefined {
   const { domains, hosts, sites } = compilation;

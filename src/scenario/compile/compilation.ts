@@ -82,6 +82,8 @@ export class Compilation {
    */
   readonly sites: number[] = [];
   readonly hosts: Host[] = [];
+  /** The hosts that `bindDisksToNearestArrays` has changed, as they were before. */
+  readonly hostsWithNearestArrays = new Map<number, Host>();
   readonly groups: InstanceGroup[] = [];
   readonly instances: Instance[] = [];
   readonly clusters: Cluster[] = [];

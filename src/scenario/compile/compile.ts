@@ -38,6 +38,7 @@ import { addPodNeeds } from "./kubernetes/pod-needs.ts";
 import { addWorkloads, withStaticPods } from "./kubernetes/workloads.ts";
 import { checkLateJoiningHosts } from "./late-hosts.ts";
 import { ModelSizeLimiter, ModelTooLargeError } from "./limits.ts";
+import { bindDisksToNearestArrays } from "./nearest-arrays.ts";
 import { checkClusterNesting } from "./nesting.ts";
 import { ASSUMED_RESPONSE_SECONDS, compileCrews } from "./people.ts";
 import { addAffinityGroups, addInitialPlacement, compilePlacementRules } from "./rules.ts";
@@ -215,6 +216,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
   addFailureTriggers(compilation);
   addBackupPower(compilation);
   const changes = compileChanges(compilation);
+  if (compilation.diagnostics.length === 0) bindDisksToNearestArrays(compilation);
   const script = compileScript(compilation);
   const traces = compileOutageLog(compilation, record);
   const assembled: Model = {

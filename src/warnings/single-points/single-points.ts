@@ -5,8 +5,10 @@
 
 import type { SampledPlacement } from "../../engine/failure-tests/sampled-placements.ts";
 import type { DomainRequirement } from "../../model/domains.ts";
+import { ARRAY_PATH_DOMAIN_KIND } from "../../model/domains.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentRef } from "../../model/services.ts";
+import { arraysOf, datastoreUnder } from "../../model/structure/disk-arrays.ts";
 import { requirementsToKeepServing, singlePointsOfFailureOf } from "../../model/structure/terms.ts";
 import { DOMAIN_KINDS } from "../../scenario/schema/kinds.ts";
 
@@ -91,8 +93,8 @@ export class SinglePointFinder {
       }
       case "instance": {
         const host = placement[index];
-        const { store, hangsWithHost, workload } = groups[instances[index].group];
-        const datastore = stores[store];
+        const { hangsWithHost, workload } = groups[instances[index].group];
+        const datastore = stores[datastoreUnder(this.#model, placement, index)];
         // A pod in a VM depends on that VM's disk, even if the pod has no volume of its own.
         const isInVm = workload !== undefined && hosts[host]?.nestedIn !== undefined;
         const hostPoints =
@@ -100,11 +102,10 @@ export class SinglePointFinder {
             ? []
             : this.of({ kind: "host", index: host }, placement, disks && (hangsWithHost || isInVm));
         if (!disks || datastore === undefined || datastore.kind === "replicated") return hostPoints;
-        const arrays = datastore.kind === "external" ? [datastore.domain] : datastore.arrays;
         return [
           ...new Set([
             ...hostPoints,
-            ...this.#unmetBy([{ effect: "stall", need: 1, domains: arrays }], true),
+            ...this.#unmetBy([{ effect: "stall", need: 1, domains: arraysOf(datastore) }], true),
           ]),
         ];
       }
@@ -115,7 +116,9 @@ export class SinglePointFinder {
 
   /** Returns `domain` and the domains that it cannot run without. */
   ofDomain(domain: number): readonly HostOrDomainId[] {
-    this.#ofDomains[domain] ??= [domain, ...this.#unmetBy(this.#model.domains[domain].requirements, true)];
+    const { level, requirements } = this.#model.domains[domain];
+    const itself = level === ARRAY_PATH_DOMAIN_KIND ? [] : [domain];
+    this.#ofDomains[domain] ??= [...itself, ...this.#unmetBy(requirements, true)];
     return this.#ofDomains[domain];
   }
 

@@ -37,10 +37,13 @@ export const SITE_WARNINGS = {
         : `domains: {witness: {}} and storage: {replicated: {apart: ${kind}, witness: witness}}.`),
   },
   "arrays-not-mirrored": {
-    description: "Two arrays stand in for a mirror across sites.",
-    message: ([cluster, ...arrays]: Names) =>
-      `${cluster} uses ${arrays.join(" and ")} as copies of each other, without a pause, a witness or a ` +
-      `resynchronization, which is too optimistic. Write storage: {mirrored: {arrays: [${arrays.join(", ")}]}}, ` +
+    description: "A cluster across sites has two arrays, but no mirror.",
+    message: ([cluster, ...arrays]: Names, { relation }: { relation?: "nearest" }) =>
+      (relation === "nearest"
+        ? `Each disk of ${cluster} stays on ${arrays.join(" or ")}, and is down with that array's site. For a mirror, write `
+        : `${cluster} uses ${arrays.join(" and ")} as copies of each other, without a pause, a witness or a ` +
+          "resynchronization, which is too optimistic. Write ") +
+      `storage: {mirrored: {arrays: [${arrays.join(", ")}]}}, ` +
       "with its witness if it has one.",
   },
   "no-site-link": {

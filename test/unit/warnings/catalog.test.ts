@@ -76,7 +76,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "unknown-manager-needs": { parts: ["db"], figures: { missing: "operator" } },
   "guessed-failure-scope": { parts: ["panic"], figures: { scope: "process" } },
   "undescribed-storage": { parts: ["prod"], figures: { domain_kind: "room", domains: 3, example: "room-1" } },
-  "arrays-not-mirrored": { parts: ["prod", "array-1", "array-2"] },
+  "arrays-not-mirrored": { figures: {}, parts: ["prod", "array-1", "array-2"] },
   "no-site-link": { parts: ["prod/vsan", "site-1", "site-2"] },
   "unstated-monitors": { parts: ["prod/ceph"], figures: { domain_kind: "zone" } },
   "unfenced-failover": { parts: ["orders"] },

@@ -172,7 +172,7 @@ export class ServiceDataCopyTracker {
       state.phase[instance] === INSTANCE_RUNNING && state.faults[instance] + state.hangs[instance] === 0;
     // An instance whose disk is on a datastore stops working when it is cut off. During a partition, the
     // datastore serves only the side on which its cluster keeps operating.
-    return works && state.groupOf(instance).store === NONE && this.isCutOff(state.hostOf[instance]);
+    return works && state.groupOf(instance).storage !== "store" && this.isCutOff(state.hostOf[instance]);
   }
 
   private isCutOff(part: number): boolean {

@@ -90,7 +90,7 @@ export class DataHolderTracker {
   private hasArray(part: number): boolean {
     const { model, state, parts } = this.context;
     if (part >= parts.firstDomain) return true;
-    const store = model.stores[state.groupOf(part - parts.firstInstance).store];
+    const store = model.stores[state.storeOf(part - parts.firstInstance)];
     return store?.kind !== "mirrored" || store.arrays.some((array) => this.isUp(parts.firstDomain + array));
   }
 

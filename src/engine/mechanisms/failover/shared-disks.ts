@@ -44,7 +44,7 @@ export class SharedStorageLoss {
     const { model, state, events } = this.context;
     this.isDestroyed[array] = 1;
     for (let instance = 0; instance < model.instances.length; instance++) {
-      const store = model.stores[state.groupOf(instance).store];
+      const store = model.stores[state.storeOf(instance)];
       if (store?.kind === "external" && store.domain === array) events.instanceDiskLost(instance);
     }
     this.arraysOf.forEach((arrays, cluster) => {
@@ -71,6 +71,7 @@ export class SharedStorageLoss {
     if (this.clusterLostIn[cluster] === engine.queue.incident) return;
     this.clusterLostIn[cluster] = engine.queue.incident;
     for (const instance of model.clusters[cluster].instances)
-      if (state.groupOf(instance).storage === "shared") events.instanceDiskLost(instance);
+      if (state.groupOf(instance).storage === "shared" && state.storeOf(instance) === NONE)
+        events.instanceDiskLost(instance);
   }
 }

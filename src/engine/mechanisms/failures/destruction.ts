@@ -4,6 +4,7 @@
  * batteries protect a host as in any other failure. The arrays that go down are destroyed too.
  */
 import { NONE } from "../../../kernel/none.ts";
+import { ARRAY_PATH_DOMAIN_KIND } from "../../../model/domains.ts";
 import { hasSiteLinksOrVoters } from "../../../model/sites.ts";
 import {
   dependentRequirementsByDomain,
@@ -124,7 +125,13 @@ export class DestructiveFailures implements Mechanism {
       const stream = this.arrayStreams.get(domain);
       if (stream === undefined || this.arrayReachedIn[domain] === incident) continue;
       this.arrayReachedIn[domain] = incident;
-      if (domain === failed || losesDisks(stream)) events.arrayDestroyed(domain);
+      if (domain !== failed && !losesDisks(stream)) continue;
+      events.arrayDestroyed(domain);
+      for (const dependent of this.dependents[domain]) {
+        const isPath =
+          dependent.owner === "domain" && model.domains[dependent.subject].level === ARRAY_PATH_DOMAIN_KIND;
+        if (isPath && this.dependencies.isInEffect(dependent)) events.arrayDestroyed(dependent.subject);
+      }
     }
   }
 }

@@ -93,7 +93,7 @@ export class HiddenFaultRevealer implements Mechanism {
   inspectDatastoreOf(instance: number): void {
     if (this.mayHaveHidden[0] === 0) return;
     const { model, state, parts } = this.context;
-    const store = model.stores[state.groupOf(instance).store];
+    const store = model.stores[state.storeOf(instance)];
     if (store.kind === "external") return;
     if (store.kind === "replicated") this.inspectHosts(store.cluster);
     for (const voter of namedVotersOf(store)) this.inspect(parts.of(voter));

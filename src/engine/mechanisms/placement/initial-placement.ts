@@ -53,6 +53,7 @@ export function placeAllInstances(context: MechanismContext, placers: InitialPla
       placed(instance, host);
     }
   }
+  state.placeDisks();
   return penalty;
 }
 

@@ -55,7 +55,7 @@ export class StorageLossResponse implements Mechanism {
       const isStopped = state.phase[instance] !== INSTANCE_RUNNING && !this.restart.isHung(instance);
       const { storage, store } = state.groupOf(instance);
       const isOnMirror = model.stores[store]?.kind === "mirrored" && state.groupOf(instance).hangsWithHost;
-      const hangs = !isStopped && (storage === "shared" || isOnMirror);
+      const hangs = !isStopped && ((storage === "shared" && state.volumeDown[instance] === 0) || isOnMirror);
       if (hangs && this.placement.hasPlaceFor(instance, options)) this.restart.kill(instance);
       instance = next;
     }

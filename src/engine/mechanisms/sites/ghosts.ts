@@ -106,11 +106,11 @@ export class GhostVmStopper {
     if (this.isAbandoned[host] === 0 && !stopsPartitionedInstances(recovery) && !isForResponders) return [];
     const isSevered = this.map.isSevered[host] === 1;
     return state.instancesOn(host).filter((instance) => {
-      const { storage, store, restartsElsewhere } = state.groupOf(instance);
+      const { storage, restartsElsewhere } = state.groupOf(instance);
       if (state.phase[instance] < INSTANCE_STARTING || !restartsElsewhere) return false;
-      if (storage === "shared") return isSevered;
-      const arbiter = this.arbiters.get(store);
-      if (arbiter === undefined) return isSevered && this.isServedElsewhere(instance);
+      const arbiter = this.arbiters.get(state.storeOf(instance));
+      if (arbiter === undefined)
+        return isSevered && (storage === "shared" || this.isServedElsewhere(instance));
       const isLeftOut = arbiter.rules.sides.some(
         ({ hosts }, side) => !arbiter.takesPart(side) && hosts.includes(host),
       );

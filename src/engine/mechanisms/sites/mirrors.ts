@@ -9,6 +9,7 @@ import { BitSet } from "../../../kernel/bit-set.ts";
 import { type Distribution, sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { MirroredDatastore } from "../../../model/datastores.ts";
+import { possibleClientsByDatastore } from "../../../model/structure/disk-arrays.ts";
 import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 import { canRestoreElseReschedule } from "../storage/backups.ts";
@@ -36,7 +37,7 @@ export class MirroredArrays {
   private readonly responders: Responders;
   private readonly listener: MirrorListener;
   private readonly stores: readonly number[];
-  private readonly instancesOf: readonly (readonly number[])[];
+  private readonly possibleClients: readonly (readonly number[])[];
   private readonly timer: number;
   private readonly streams: Int32Array;
   /** For each datastore, the sides whose arrays have all the data, as a bit mask. */
@@ -52,14 +53,10 @@ export class MirroredArrays {
     this.context = context;
     this.responders = responders;
     this.listener = listener;
-    const { model, engine, state } = context;
+    const { model, engine } = context;
     const { length } = model.stores;
     this.stores = model.stores.flatMap(({ kind }, store) => (kind === "mirrored" ? [store] : []));
-    this.instancesOf = model.stores.map(({ kind, cluster }, store) =>
-      kind === "mirrored"
-        ? model.clusters[cluster].instances.filter((each) => state.groupOf(each).store === store)
-        : [],
-    );
+    this.possibleClients = possibleClientsByDatastore(model);
     this.timer = engine.timers.block(length * TIMERS, (at) =>
       this.expired(Math.floor(at / TIMERS), at % TIMERS),
     );
@@ -98,7 +95,7 @@ export class MirroredArrays {
     const arrays = this.mirror(store)
       .arrays.filter((_, side) => (this.reachable[store] & (1 << side)) !== 0)
       .map((array) => firstDomain + array);
-    for (const instance of this.instancesOf[store]) {
+    for (const instance of this.instancesOf(store)) {
       this.held.set(instance, isCrossing([firstInstance + instance, ...arrays]));
       this.reportVolume(store, instance);
     }
@@ -110,7 +107,7 @@ export class MirroredArrays {
       if (side === NONE || (this.current[store] & (1 << side)) === 0) continue;
       this.current[store] &= ~(1 << side);
       if (this.current[store] === 0)
-        for (const instance of this.instancesOf[store]) this.context.events.volumeLost(instance);
+        for (const instance of this.instancesOf(store)) this.context.events.volumeLost(instance);
       this.listener.changed();
     }
   }
@@ -178,7 +175,8 @@ export class MirroredArrays {
 
   private report(store: number, hasStopped: boolean): void {
     const { state, events } = this.context;
-    const instances = this.instancesOf[store];
+    const instances = this.instancesOf(store);
+    if (instances.length === 0) return;
     const isReported = (state.volumeDown[instances[0]] === 1) === this.isStopped(store);
     if (!hasStopped && isReported && !this.held.has(instances[0])) return;
     for (const instance of instances) {
@@ -194,6 +192,13 @@ export class MirroredArrays {
     state.conditionJournal.changing(instance);
     state.volumeDown[instance] = isDown;
     events.volumeChanged(instance);
+  }
+
+  private instancesOf(store: number): readonly number[] {
+    const { model, state } = this.context;
+    const clients = this.possibleClients[store];
+    const isFixed = model.clusters[this.mirror(store).cluster].storeOfHost === undefined;
+    return isFixed ? clients : clients.filter((instance) => state.storeOf(instance) === store);
   }
 
   private isStopped(store: number): boolean {

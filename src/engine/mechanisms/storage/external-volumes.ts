@@ -2,21 +2,22 @@
  * Tracks volumes on external datastores, such as arrays, which are down while their backing domain is down.
  */
 import { type PackedLists, packLists } from "../../../model/lists.ts";
+import { possibleClientsByDatastore } from "../../../model/structure/disk-arrays.ts";
 import type { MechanismContext } from "../context.ts";
 
 export class ExternalVolumes {
   private readonly context: MechanismContext;
-  /** For each failure domain, the instances whose volumes it stores. */
+  /** For each failure domain, the instances whose volumes it may store. */
   private readonly instances: PackedLists;
 
   constructor(context: MechanismContext) {
     this.context = context;
     const { model } = context;
     const instances: number[][] = model.domains.map(() => []);
-    model.instances.forEach(({ group }, instance) => {
-      const { store } = model.groups[group];
-      const datastore = store < 0 ? undefined : model.stores[store];
-      if (datastore?.kind === "external") instances[datastore.domain].push(instance);
+    possibleClientsByDatastore(model).forEach((clients, store) => {
+      const datastore = model.stores[store];
+      if (datastore.kind === "external")
+        instances[datastore.domain] = instances[datastore.domain].concat(clients);
     });
     this.instances = packLists(instances);
   }
@@ -33,6 +34,8 @@ export class ExternalVolumes {
     for (let i = start[domain]; i < start[domain + 1]; i++) {
       const instance = items[i];
       if (state.volumeDown[instance] === (up ? 0 : 1)) continue;
+      const datastore = model.stores[state.storeOf(instance)];
+      if (datastore.kind !== "external" || datastore.domain !== domain) continue;
       state.conditionJournal.changing(instance);
       state.volumeDown[instance] = up ? 0 : 1;
       if (!up) events.volumeDown(instance);

@@ -6,6 +6,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import { ComponentNumbering } from "../../../model/parts.ts";
 import type { ComponentRef, ServiceRequirement } from "../../../model/services.ts";
+import { arraysOf, usesNearestArray } from "../../../model/structure/disk-arrays.ts";
 import { serviceOrQuorumRequirements } from "../../../model/structure/terms.ts";
 import type { ReplicatedDataSets } from "../../mechanisms/storage/data-sets.ts";
 import { SMALL_GROUP_MAX } from "../tuning.ts";
@@ -13,8 +14,11 @@ import { SMALL_GROUP_MAX } from "../tuning.ts";
 /** What one node needs. A requirement with a `tolerance` above 0 is a redundant group. */
 export interface Requirement {
   readonly owner: number;
-  /** Whether `members` lists nodes, or the instances or replicas whose current hosts are needed. */
-  readonly kind: "nodes" | "instances" | "replicas";
+  /**
+   * Whether `members` lists nodes, instances or replicas whose current hosts are needed, or instances whose
+   * arrays are needed ("disks").
+   */
+  readonly kind: "nodes" | "instances" | "replicas" | "disks";
   readonly members: readonly number[];
   /** The number of members that may be lost. What remains of it at a given time is the group's margin. */
   readonly tolerance: number;
@@ -35,6 +39,7 @@ export function requirementGraphOf(model: Model, sets: ReplicatedDataSets): Requ
   const firstDataSet = parts.firstCluster;
   const declared = declaredRequirements(model, parts);
   const needed = new Set(declared.flatMap(({ members }) => members));
+  for (const array of model.stores.flatMap(arraysOf)) needed.add(parts.firstDomain + array);
   const isNeeded = (instance: number): boolean => needed.has(parts.firstInstance + instance);
   const indirect = indirectlyNeeded(model).map((part) => parts.of(part));
   const unexplained = model.domains
@@ -48,6 +53,9 @@ export function requirementGraphOf(model: Model, sets: ReplicatedDataSets): Requ
       kind: "instances",
     }),
   );
+  const disks = placements
+    .filter(({ members: [instance] }) => usesNearestArray(model.groups[model.instances[instance].group]))
+    .map((placement): Requirement => ({ ...placement, kind: "disks" }));
   const storage = Array.from({ length: sets.count }, (_, set): Requirement[] => {
     const { start, items } = sets.instances;
     const clients = [...items.subarray(start[set], start[set + 1])].filter(isNeeded);
@@ -65,7 +73,7 @@ export function requirementGraphOf(model: Model, sets: ReplicatedDataSets): Requ
   return {
     nodes: firstDataSet + sets.count,
     firstDataSet,
-    requirements: [...declared, ...placements, ...storage, ...commonCauses],
+    requirements: [...declared, ...placements, ...disks, ...storage, ...commonCauses],
     unexplained,
   };
 }
@@ -138,8 +146,8 @@ function declaredRequirements(model: Model, parts: ComponentNumbering): Requirem
       add("host", host, { need: 1, parts: [{ kind: "instance", index: nestedIn }] });
   for (const [instance, { group }] of model.instances.entries()) {
     const store = model.stores[model.groups[group].store];
-    if (store?.kind === "external") add("instance", instance, ofDomains(1, [store.domain]));
-    if (store?.kind === "mirrored") add("instance", instance, ofDomains(1, store.arrays));
+    if (store === undefined || store.kind === "replicated" || usesNearestArray(model.groups[group])) continue;
+    add("instance", instance, ofDomains(1, arraysOf(store)));
   }
   return requirements;
 }

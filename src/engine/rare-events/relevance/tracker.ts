@@ -5,6 +5,7 @@
 import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { groupPositionsByKey, type PackedLists, packLists } from "../../../model/lists.ts";
+import { arraysOf } from "../../../model/structure/disk-arrays.ts";
 import type { Mechanisms } from "../../mechanisms/all.ts";
 import type { MechanismContext } from "../../mechanisms/context.ts";
 import { Listener } from "../../mechanisms/dispatcher.ts";
@@ -124,6 +125,7 @@ export class RelevanceTracker extends Listener {
     if (kind === "nodes") return member;
     const { state, parts } = this.context;
     if (kind === "instances") return state.hostOf[member];
+    if (kind === "disks") return parts.firstDomain + arraysOf(state.model.stores[state.storeOf(member)])[0];
     // A domain that acts as a witness is numbered after the hosts.
     const host = this.replicas.hostOf[member];
     return host < parts.firstInstance ? host : parts.firstDomain + host - parts.firstInstance;

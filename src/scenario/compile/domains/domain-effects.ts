@@ -59,7 +59,9 @@ export function scriptedDomainEffects(
   );
   const failed = named.filter((domain) => !impaired.includes(domain));
   if (impaired.length === 0) return { failed, impaired, inside: [], outside: [] };
-  const dependents = dependentRequirementsByDomain(domains, hosts);
+  // An effect such as a slowdown exists only for hosts, so that of an array reaches the hosts nearest to it.
+  const attached = hosts.map((host, i) => compilation.hostsWithNearestArrays.get(i) ?? host);
+  const dependents = dependentRequirementsByDomain(domains, attached);
   const inside = new Set<RequirementWithDependent>();
   for (const origin of impaired) {
     const next = (domain: number): number[] => {
