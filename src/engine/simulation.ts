@@ -23,6 +23,7 @@ import { connectListeners, type EventHandlers, type EventSubscriber } from "./me
 import { Events } from "./mechanisms/events.ts";
 import { createIsUp } from "./mechanisms/is-up.ts";
 import { InitialPlacementSampler } from "./mechanisms/placement/placement-draws.ts";
+import { checkDiskInvariants, checkHasDisk } from "./mechanisms/storage/disk-invariants.ts";
 import { checkVolumeInvariants } from "./mechanisms/storage/volume-invariants.ts";
 import { Observers, type ObserversSnapshot } from "./observers/observers.ts";
 import { scheduleInitialEvents, startAllComponents } from "./startup.ts";
@@ -135,7 +136,10 @@ export class Simulation {
     this.conditions = conditions;
     this.incidents = engine.counts.int32(1);
     const extension = options.extension?.(this.context, this.mechanisms, this.observers.incidents);
-    this.connect(extension?.listeners ?? []);
+    const checks: EventHandlers = {
+      instanceRunning: (instance) => checkHasDisk(context, this.mechanisms.dependencies, instance),
+    };
+    this.connect([...(extension?.listeners ?? []), ...(options.checked ? [checks] : [])]);
     engine.seal();
     this.placements = new InitialPlacementSampler(context, this.mechanisms);
     this.isListedOrder = options.hostOrder === "listed";
@@ -353,6 +357,7 @@ export class Simulation {
 
   private check(): void {
     checkInvariants(this.context);
+    checkDiskInvariants(this.context, this.mechanisms.dependencies);
     checkVolumeInvariants(this.context, this.mechanisms.volumes);
   }
 }

@@ -15,7 +15,7 @@ import type { PrimaryWaitReason } from "../../model/service-data.ts";
 import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
-import { INSTANCE_LOST, INSTANCE_OFF, INSTANCE_RUNNING } from "../state/phases.ts";
+import { INSTANCE_LOST, INSTANCE_OFF, INSTANCE_RUNNING, INSTANCE_STARTING } from "../state/phases.ts";
 import type { ClusterState } from "../state/state.ts";
 import {
   BOOT_PHASE,
@@ -274,6 +274,11 @@ export class DownReasonRecorder extends Listener {
     this.reasons.isPaused[instance] = 0;
     this.reasons.instanceHost[instance] = this.state.hostOf[instance];
     this.reasons.changes.add(this.parts.firstInstance + instance);
+  }
+
+  /** A start that waits for its disk is down for the same reasons as a running instance. */
+  override disksHang(instance: number, hang: boolean): void {
+    if (hang && this.state.phase[instance] === INSTANCE_STARTING) this.instanceRunning(instance);
   }
 
   override instanceMoved(instance: number): void {

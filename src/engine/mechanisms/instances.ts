@@ -130,14 +130,13 @@ export class InstanceLifecycle implements Mechanism {
   refresh(instance: number): void {
     const { state, parts, events } = this.context;
     const host = state.hostOf[instance];
-    const isStalled = state.stalled[host] === 1 && state.groupOf(instance).hangsWithHost;
-    const isRunning = state.phase[instance] === INSTANCE_RUNNING && state.hostPhase[host] === HOST_UP;
-    const hangs = isRunning && (isStalled || state.volumeDown[instance] === 1);
-    if (hangs !== (state.hangs[instance] === 1)) {
-      state.conditionJournal.changing(instance);
-      state.hangs[instance] = hangs ? 1 : 0;
-      events.disksHang(instance, hangs);
+    if (state.phase[instance] === INSTANCE_STARTING && state.hangs[instance] === 1) {
+      this.continueStart(instance);
+      return;
     }
+    const isRunning = state.phase[instance] === INSTANCE_RUNNING && state.hostPhase[host] === HOST_UP;
+    const hangs = isRunning && state.lacksDiskOn(instance, host);
+    this.setHanging(instance, hangs);
     const isAvailable =
       isRunning &&
       !state.isCutOff(host) &&
@@ -161,10 +160,30 @@ export class InstanceLifecycle implements Mechanism {
     return this.voters.has(instance) || this.context.state.groupOf(instance).workload?.isDirect === true;
   }
 
+  private setHanging(instance: number, hangs: boolean): void {
+    const { state, events } = this.context;
+    if (hangs === (state.hangs[instance] === 1)) return;
+    state.conditionJournal.changing(instance);
+    state.hangs[instance] = hangs ? 1 : 0;
+    events.disksHang(instance, hangs);
+  }
+
+  /** Finishes a start that has waited for its disk, if the disk is back. */
+  private continueStart(instance: number): void {
+    const { state, engine } = this.context;
+    if (!state.lacksDiskOn(instance, state.hostOf[instance]))
+      engine.queue.schedule(this.startTimer + instance, engine.queue.now);
+  }
+
+  /** Ends a start. Without its disk, the guest hangs instead, and can time out like a running one. */
   private started(instance: number): void {
     const { state, events } = this.context;
     if (this.getsStuck[instance] === 1) {
       events.startStuck(instance);
+      return;
+    }
+    if (state.lacksDiskOn(instance, state.hostOf[instance])) {
+      this.setHanging(instance, true);
       return;
     }
     state.setPhase(instance, INSTANCE_RUNNING);

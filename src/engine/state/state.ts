@@ -249,6 +249,13 @@ export class ClusterState extends HostState {
     return this.stores.length === 0 ? this.groups[instance].store : this.stores[instance];
   }
 
+  /** Returns whether the disk of `instance` is down, or out of the reach of `host`. */
+  lacksDiskOn(instance: number, host: number): boolean {
+    return (
+      this.volumeDown[instance] === 1 || (this.stalled[host] === 1 && this.groups[instance].hangsWithHost)
+    );
+  }
+
   /** Puts each disk on the array that is nearest to its instance. Call this after the initial placement. */
   placeDisks(): void {
     for (let instance = 0; instance < this.stores.length; instance++)

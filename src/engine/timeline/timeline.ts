@@ -256,7 +256,8 @@ export class TimelineRecorder extends TimelineRows {
   override instanceStranded(instance: number): void {
     if (this.isStranded[instance] === 0) {
       const row = this.addLostInstance("instance stranded", instance);
-      const reason = this.whyUnplaced(instance);
+      const reason =
+        this.whyUnplaced(instance) ?? (this.state.volumeDown[instance] === 1 ? "storage" : undefined);
       if (reason !== undefined) this.setDetail(row, reason);
     }
     this.isStranded[instance] = 1;

@@ -239,6 +239,7 @@ function kindOf({ event, part, cause, detail }: ReplayedEvent, now: Instant): Ti
 }
 
 function unplacedText(refusal: string): string {
+  if (refusal === "storage") return "the storage is unavailable";
   if (!isPlacementRefusal(refusal))
     return `the remaining nodes ${placementRefusalPhrase(refusal as NodeRefusal, true)}`;
   return `the ${refusal === "out of service" ? "" : "remaining "}hosts ${placementRefusalPhrase(refusal, true)}`;

@@ -89,3 +89,18 @@ test("only an array with the disks of all members is a single point of failure",
   };
   expect(["esx-01", "esx-04"].map(arraysWith)).toEqual([[], ["array-2"]]);
 });
+
+test.each([
+  ["vsphere", ""],
+  ["kubernetes", "kind: StatefulSet, "],
+])("on %s, a start ends only after its disk is back", (platform, kind) => {
+  const text = `
+horizon: 1d
+domains: {array: {}}
+clusters:
+  prod: {platform: ${platform}, storage: array, hosts: {h: 2}, instances: {db: {${kind}storage: array, start: 10m}}}
+services: {db: {needs: db}}`;
+  const drill = new Drill(text, ["{at: 1h, fail: prod/db-1}", fail("array", HOUR + 300, 900)]);
+  expect(drill.outages("db")).toMatchObject([{ causes: expect.arrayContaining(["array"]) }]);
+  expect(drill.durations("db")).toEqual([kind ? 1800 : 1200]);
+});

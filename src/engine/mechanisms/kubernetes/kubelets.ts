@@ -159,7 +159,7 @@ export class Kubelets {
     const missing = this.startNeeds.hold(pod, isSetUp);
     if (missing !== NONE) {
       if (replicas.isAwaited(pod)) events.dependencyAwaited(replica, missing);
-    } else if (state.volumeDown[replica] === 1) {
+    } else if (state.lacksDiskOn(replica, node)) {
       if (replicas.isAwaited(pod)) events.instanceStranded(replica);
     } else if (!this.hasRoomFor(pod)) this.lacksRoom[node] = 1;
     else {
@@ -203,8 +203,10 @@ export class Kubelets {
       this.sync(pod);
       return;
     }
-    pods.status[pod] = POD_RUNNING;
+    const lacksDisk = this.context.state.lacksDiskOn(replicaOfPod(pod), pods.node[pod]);
+    pods.status[pod] = lacksDisk ? POD_BOUND : POD_RUNNING;
     replicas.refresh(replicaOfPod(pod));
+    if (lacksDisk) this.startIfPossible(pod, true);
     this.report(pod);
   }
 }

@@ -6,7 +6,6 @@
  */
 
 import { sample } from "../../../kernel/distributions.ts";
-import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import { restartPlacementOptions } from "../placement/options.ts";
 import type { HostSelector } from "../placement/placement.ts";
@@ -52,7 +51,7 @@ export class StorageLossResponse implements Mechanism {
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      const isStopped = state.phase[instance] !== INSTANCE_RUNNING && !this.restart.isHung(instance);
+      const isStopped = state.hangs[instance] === 0 && !this.restart.isHung(instance);
       const { storage, store } = state.groupOf(instance);
       const isOnMirror = model.stores[store]?.kind === "mirrored" && state.groupOf(instance).hangsWithHost;
       const hangs = !isStopped && ((storage === "shared" && state.volumeDown[instance] === 0) || isOnMirror);
