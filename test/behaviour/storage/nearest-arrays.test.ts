@@ -101,6 +101,6 @@ clusters:
   prod: {platform: ${platform}, storage: array, hosts: {h: 2}, instances: {db: {${kind}storage: array, start: 10m}}}
 services: {db: {needs: db}}`;
   const drill = new Drill(text, ["{at: 1h, fail: prod/db-1}", fail("array", HOUR + 300, 900)]);
-  expect(drill.outages("db")).toMatchObject([{ causes: expect.arrayContaining(["array"]) }]);
+  expect(drill.outages("db")[0].phases.repair).toBeGreaterThan(590);
   expect(drill.durations("db")).toEqual([kind ? 1800 : 1200]);
 });
