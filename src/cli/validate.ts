@@ -39,14 +39,15 @@ async function validate(
   const { readScenarioText } = await import("../scenario/input-files.ts");
   const { renderTerminal } = await import("../report/document/terminal.ts");
   const { validationOutput } = await import("../report/views/validate.ts");
+  const { topologyTreeLines } = await import("../report/views/topology-tree/tree.ts");
   const scenarios = [];
   const valid: ValidScenarioSummary[] = [];
   for (const file of files) {
     try {
       const text = readScenarioText(file);
-      const contents = await contentsOf(file, text, variant, await parseSetOverrides({ set }));
+      const { model, ...contents } = await contentsOf(file, text, variant, await parseSetOverrides({ set }));
       scenarios.push(contents);
-      valid.push(contents);
+      if (!json) valid.push({ ...contents, topology: topologyTreeLines(model) });
     } catch (error) {
       if (!(error instanceof ScenarioError)) throw error;
       await refuseMultiValueSettings(set, error.problems);
@@ -64,8 +65,8 @@ async function validate(
 }
 
 /**
- * Returns the `--json` entry for a scenario file. Throws a ScenarioError if the scenario or one of its
- * variants is invalid.
+ * Returns the model and the `--json` entry of a scenario file. Throws a ScenarioError if the scenario or one
+ * of its variants is invalid.
  */
 async function contentsOf(
   file: string,
@@ -109,6 +110,7 @@ async function contentsOf(
   const singlePoints = singlePointWarnings(model);
   const losses = impactsOfLosingLargestHost(model);
   return {
+    model,
     file,
     valid: true,
     name: model.name,

@@ -23,7 +23,8 @@ test("the commands of docs/guides/layouts.md work as written", { tags: ["docs"] 
   const [two, three, replay] = [...PAGE.matchAll(/^ {4}quorate (.*)$/gm)].map(([, line]) => line.split(" "));
   await outputOf(two);
   await outputOf(three);
-  const [sweep] = consoleBlocksIn(PAGE);
+  const [validation, sweep] = consoleBlocksIn(PAGE);
+  expect(PAGE).toContain((await outputOf(validation.args)).split("\n\n")[1]);
   const screen = await outputOf([...sweep.args, "--quiet"]);
   const { diagnostics, ties } = JSON.parse(readFileSync(inFolder("study", "run.json"), "utf8"));
   expect(diagnostics.map(({ code }) => code)).not.toContain("unequal-capacity");

@@ -6,8 +6,10 @@ import { formatCount, formatCountWithNoun } from "../../text/format/format.ts";
 import type { ClusterCapacityAndDemand, HostLossImpact } from "../../warnings/capacity.ts";
 import { formatWarningLine, isCaveat, type Warning } from "../../warnings/warning.ts";
 import {
+  code,
   type Document,
   numericColumn,
+  section,
   type TableBlock,
   table,
   text,
@@ -28,6 +30,8 @@ export interface ValidScenarioSummary {
   readonly instances: number;
   readonly services: number;
   readonly variants: readonly string[];
+  /** The lines of the topology tree. */
+  readonly topology: readonly string[];
   readonly clusters: readonly ClusterCapacity[];
   /** The failure rates that the scenario does not set. */
   readonly defaults: readonly DefaultFailureRate[];
@@ -96,6 +100,7 @@ function validateView(
     title: `${file} is valid.`,
     blocks: [
       text(`It has ${counts.join(", ")}.`),
+      section({ title: "Topology, with one initial placement" }, code(scenario.topology.join("\n"))),
       capacityTable(clusters),
       text(
         ...clusters.map((cluster) => hostLossSentence(cluster, overruled)),
