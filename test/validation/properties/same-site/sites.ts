@@ -80,7 +80,7 @@ export function siteFor(
     ...(site.domains.link ? ["link"] : []),
   ];
   let at = 600;
-  site.script = numbers(5).map(() => {
+  site.script = numbers(4).map(() => {
     at += pick([47, 101, 1009, 10_007]);
     const [host, room] = [`host-${pick(numbers(4 * rooms))}`, `room-${pick(numbers(rooms))}`];
     const rarer = pick([
@@ -91,6 +91,11 @@ export function siteFor(
     const usual = { fail: pick(targets) };
     return { at: `${at}s`, ...pick([usual, usual, usual, rarer]), for: pick(["23s", "907s", "14401s"]) };
   });
+  // Every site also needs its generators, and loses a room, while nothing else is broken.
+  site.script.push(
+    { at: "24h", fail: "mains", for: "1511s" },
+    { at: "36h", fail: `room-${pick(numbers(rooms))}`, for: "6h" },
+  );
   return site;
 }
 
