@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=schema.json
 #
-# One OpenShift Virtualization hosting cluster runs the control plane VMs of three target clusters, each with
+# One OpenShift Virtualization hosting cluster runs the control plane VMs of four target clusters, each with
 # a different placement rule across racks: required anti-affinity (`required`), preferred anti-affinity
-# (`preferred`), and a topology spread constraint with a maximum skew of 1 (`spread`). The design follows
-# "Understanding virtualized control planes". Five nodes in three racks run the VMs, so the third rack has
-# only one. The workers of the target clusters and the shared storage are not modeled.
+# (`preferred`), a topology spread constraint with a maximum skew of 1 (`spread`), and a node selector for
+# one rack on each VM (`pinned`). The first three follow "Understanding virtualized control planes". Five
+# nodes in three racks run the VMs, so the third rack has only one. The workers of the target clusters and the
+# shared storage are not modeled.
 #
 # Question: Which placement rule protects a control plane best?
 #
@@ -12,13 +13,12 @@
 # - With `required`, a member whose rack fails waits for the rack to return, and the other two continue
 #   without redundancy. No member can migrate, because its own pod excludes its rack and the other racks are
 #   taken. Every patch rollout therefore skips their three nodes.
-# - With `preferred`, the member moves to a rack that already holds another member, and never moves back,
-#   because the descheduler enforces only required rules. The first patch rollout has the same effect when it
-#   drains the node in the third rack. Two members therefore share a rack for most of the year, as the
-#   report's placement rule metrics show. That rack or node is then a single point of failure, and the
-#   downtime is about ten times that of `required`.
-# - With three members in three racks, `spread` protects as well as `required`, and lets a member migrate
-#   within its rack.
+# - With `preferred`, a failure or a live migration moves a member to a rack that already holds another. The
+#   descheduler does not move it back. That rack is then a single point of failure, and the downtime is dozens
+#   of times that of `required`.
+# - `spread` is no better, although it is strict. The scheduler counts the old pod of a migrating member, so
+#   all racks tie.
+# - `pinned` keeps the members apart, and lets each migrate within its rack. It loses a few seconds a year.
 #
 # Answer (95 % intervals of quorate run):
 #   required-api: available 99.9999976 % (99.9999924 to 99.9999985 %)
@@ -48,10 +48,12 @@ clusters:
         priority: high
         spread: {over: rack, skew: 1, strict: true}
         in: compute
+      pinned: {count: 3, cpu: 8, memory: 32GB, priority: high, spread: {over: rack, pinned: true}, in: compute}
 changes:
   patches: {to: hosting, every: 30d}
 services:
   required-api: {quorum: {required: required}, election-timeout: 1s, objective: 99.95%}
   preferred-api: {quorum: {preferred: preferred}, election-timeout: 1s, objective: 99.95%}
   spread-api: {quorum: {spread: spread}, election-timeout: 1s, objective: 99.95%}
+  pinned-api: {quorum: {pinned: pinned}, election-timeout: 1s, objective: 99.95%}
   hosting-management: {quorum: {hosting-etcd: controller}}

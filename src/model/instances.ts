@@ -217,3 +217,7 @@ export function restarterAfterHostFailure(
 ): RecoveryPolicy["by"] {
   return group.restartsElsewhere ? (group.recovery ?? policy).by : "nobody";
 }
+
+export function migratesWhenEvicted({ migratable, eviction }: InstanceGroup): boolean {
+  return migratable && eviction !== "restart";
+}

@@ -34,6 +34,14 @@ export interface PlacementRule {
    * within its current host or domain.
    */
   readonly countsOldPod?: boolean;
+  /**
+   * Set for a spread that counts a migrating instance at its source when its target is chosen. With one
+   * instance in each place, all places then tie. The value says whether a source that is being drained counts
+   * too.
+   */
+  readonly countsSource?: "always" | "unless-drained";
+  /** Set if the rule decides only the first place of each instance, which the instance then never leaves. */
+  readonly isPinned?: true;
 }
 
 /** Instances of one cluster that must run on one host. No instance is in two affinity groups. */

@@ -161,6 +161,10 @@ export const openstack: Platform = {
     },
     placement: {
       strategy: sourced("weighers", "nova/weights.py, nova/conf/scheduler.py"),
+      needsZones: sourced(
+        true,
+        "nova/scheduler/weights/affinity.py counts a group's members on one host; availability-zones.rst: a host has one zone, and unforced moves keep a pinned server in it",
+      ),
       needsHostThreads: sourced(true, `${INVENTORY}: max_unit of VCPU`),
       needsHostMemory: sourced(true, `${INVENTORY}: max_unit of MEMORY_MB`),
       affinity: sourced(

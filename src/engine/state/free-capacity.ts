@@ -83,6 +83,8 @@ export class FreeCapacityIndexes {
     let fewest: DisjointCapacityIndexes | undefined;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
       const rule = items[position];
+      const place = this.rules.pinnedPlace(position);
+      if (place !== NONE && this.ofRule[rule] !== undefined) return [this.ofRule[rule][place]];
       if (this.ofRule[rule] === undefined || !isEnforced(this.model.rules[rule])) continue;
       const isPin = this.rules.byCount[rule] === undefined;
       const candidates = isPin

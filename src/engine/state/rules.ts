@@ -81,13 +81,23 @@ export class PlacementRuleTracker {
     { readonly isThere: Uint8Array; readonly rules: number[] }
   >();
 
-  constructor(model: Model, arrays: StateArrays) {
+  /** For each (instance, rule) pair, the place to which it is pinned, or -1. Empty if no rule pins. */
+  private readonly pinned: Int32Array;
+  private readonly instanceAt: Int32Array;
+  private readonly isBeingDrained: (instance: number) => boolean;
+
+  constructor(model: Model, arrays: StateArrays, isBeingDrained: (instance: number) => boolean) {
     const { rules, instances } = model;
     const rulesOf: number[][] = instances.map(() => []);
     rules.forEach((rule, index) => {
       for (const instance of rule.instances) rulesOf[instance].push(index);
     });
     this.ofInstance = packLists(rulesOf);
+    this.instanceAt = Int32Array.from(rulesOf.flatMap((own, instance) => own.map(() => instance)));
+    this.isBeingDrained = isBeingDrained;
+    this.pinned = arrays
+      .int32(rules.some(({ isPinned }) => isPinned) ? this.instanceAt.length : 0)
+      .fill(NONE);
     this.rules = rules;
     this.placeOfHost = placesOf(rules);
     const sizes = (times: number) =>
@@ -106,8 +116,8 @@ export class PlacementRuleTracker {
       if (!isCrowded || clusterHostsOfRule(model, rule).length <= LINEAR_SCAN_HOSTS_MAX) return undefined;
       return new QueueSet(arrays, rule.instances.length + 2, rule.places);
     });
-    rules.forEach(({ kind, placeOfHost, places }, rule) => {
-      if (kind !== "spread" && this.byCount[rule] === undefined) return;
+    rules.forEach(({ kind, placeOfHost, places, countsSource }, rule) => {
+      if (kind !== "spread" && countsSource === undefined && this.byCount[rule] === undefined) return;
       const entry = this.awaiting.get(placeOfHost) ?? { isThere: arrays.uint8(places), rules: [] };
       entry.rules.push(rule);
       this.awaiting.set(placeOfHost, entry);
@@ -144,6 +154,7 @@ export class PlacementRuleTracker {
       const at = host === NONE ? NONE : this.placeOfHost[rule][host];
       const to = host === NONE || target === NONE ? at : this.placeOfHost[rule][target];
       if (at === this.at[i] && to === this.to[i]) continue;
+      if (this.rules[rule].isPinned && this.pinned[i] === NONE) this.pinned[i] = at;
       this.atSource.move(rule, this.at[i], at);
       this.atTarget.move(rule, this.to[i], to);
       this.atBoth.move(rule, this.at[i], at);
@@ -155,6 +166,18 @@ export class PlacementRuleTracker {
       this.at[i] = at;
       this.to[i] = to;
     }
+  }
+
+  /** Returns the only place that a pinned rule still allows an instance, or -1 if it is free to choose. */
+  pinnedPlace(position: number): number {
+    return this.pinned.length === 0 ? NONE : this.pinned[position];
+  }
+
+  /** Returns whether the scheduler counts an instance at its present place when it chooses the next one. */
+  private countsSource(position: number): boolean {
+    const { countsSource } = this.rules[this.ofInstance.items[position]];
+    if (countsSource === undefined || this.at[position] === NONE) return false;
+    return countsSource === "always" || !this.isBeingDrained(this.instanceAt[position]);
   }
 
   isSatisfied(rule: number): boolean {
@@ -173,7 +196,7 @@ export class PlacementRuleTracker {
    */
   willBeTooManyAt(rule: number, host: number): boolean {
     const place = this.placeOfHost[rule][host];
-    if (place === NONE) return false;
+    if (place === NONE || this.rules[rule].isPinned) return false;
     const count = this.atTarget.at(rule, place);
     if (this.rules[rule].kind === "spread" && count < this.atTarget.most[rule]) return false;
     return count > this.mostAllowed(rule, this.atTarget.fewest[rule]);
@@ -186,6 +209,7 @@ export class PlacementRuleTracker {
    */
   allows(position: number, host: number): boolean {
     const rule = this.ofInstance.items[position];
+    if (this.pinnedPlace(position) !== NONE) return this.placeOfHost[rule][host] === this.pinned[position];
     if (this.placeOfHost[rule][host] === NONE) return this.rules[rule].kind !== "spread";
     return this.othersAt(position, host) < this.limitFor(position);
   }
@@ -200,6 +224,7 @@ export class PlacementRuleTracker {
     const at = this.at[position];
     const to = this.to[position];
     let fewest = this.atBoth.fewest[rule];
+    if (this.countsSource(position)) return fewest + (this.rules[rule].maxSkew ?? 1);
     if (at !== NONE) fewest = Math.min(fewest, this.atBoth.at(rule, at) - 1);
     if (to !== NONE) fewest = Math.min(fewest, this.atBoth.at(rule, to) - 1);
     return this.mostAllowed(rule, fewest);
@@ -208,13 +233,15 @@ export class PlacementRuleTracker {
   /**
    * Returns how many other instances of a placement rule are on `host` or migrating to it. If the rule is
    * about failure domains, the host's whole domain is counted. `position` is an index into
-   * `ofInstance.items`, and identifies both the rule and the instance that is not counted.
+   * `ofInstance.items`, and identifies both the rule and the instance. It counts only if `countsSource`
+   * applies.
    */
   othersAt(position: number, host: number): number {
     const rule = this.ofInstance.items[position];
     const place = this.placeOfHost[rule][host];
     if (place === NONE) return 0;
-    return this.atBoth.at(rule, place) - (place === this.at[position] || place === this.to[position] ? 1 : 0);
+    const isOwn = place === this.at[position] ? !this.countsSource(position) : place === this.to[position];
+    return this.atBoth.at(rule, place) - (isOwn ? 1 : 0);
   }
 
   /**

@@ -192,7 +192,11 @@ export class ClusterState extends HostState {
     this.arriving = new SortedListSet(arrays, hosts, instances);
     this.departing = this.hostJournal.int32();
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
-    this.rules = new PlacementRuleTracker(model, arrays);
+    this.rules = new PlacementRuleTracker(
+      model,
+      arrays,
+      (instance) => this.draining[this.hostOf[instance]] > 0,
+    );
     this.affinity = model.affinityGroups?.length
       ? new AffinityGroupTracker(model.affinityGroups, instances, arrays)
       : undefined;

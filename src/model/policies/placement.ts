@@ -33,6 +33,8 @@ export interface PlacementPolicy {
    * Infinity means that there is no recheck, because the scheduler already counts the moves in progress.
    */
   readonly lateCheckAfter?: number;
+  /** Whether the scheduler separates instances only by host, so that larger domains need pinning. */
+  readonly needsZones?: boolean;
   /** Whether an instance that finds no room shuts down instances of a lower priority. */
   readonly preempts?: boolean;
   /** The maximum number of instances on one host. */

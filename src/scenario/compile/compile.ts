@@ -18,6 +18,7 @@ import { checkUncertainExtremes } from "../uncertainty/extremes.ts";
 import { valueAtQuantile } from "../uncertainty/ranges.ts";
 import { assumedRecoveries } from "./assumptions/assumed-recoveries.ts";
 import { compileAssumptions } from "./assumptions/assumptions.ts";
+import { withAvailabilityZones } from "./availability-zones.ts";
 import { compileChanges } from "./changes.ts";
 import { Compilation, CompilationStopped, type FailureProcessGroup } from "./compilation.ts";
 import { areControllersDedicated, controllerHosts } from "./controllers.ts";
@@ -319,8 +320,12 @@ function addRulesAndStores(compilation: Compilation, cluster: number): void {
   const scope = { ...baseScope, closed: [...controllers, ...witnessHosts] };
   const roles = { controllers: controllerHosts(names, name, spec), witnesses: witnessHosts };
   compilation.clusters[cluster] = { ...compilation.clusters[cluster], ...roles };
+  const written = instanceGroupsOf(scenario, name);
+  const groups = spec.policies.placement.needsZones
+    ? withAvailabilityZones(compilation, scope, written)
+    : written;
   let next = 0;
-  for (const group of instanceGroupsOf(scenario, name)) {
+  for (const group of groups) {
     const members = instances.slice(next, next + group.spec.count);
     next += members.length;
     compilation.rules.push(...compilePlacementRules(compilation, scope, group, members));

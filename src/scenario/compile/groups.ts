@@ -14,6 +14,8 @@ export interface ExpandedInstanceGroup {
   /** The key of the group in the scenario. Unlike `name`, it has no service prefix. */
   readonly key: string;
   readonly spec: InstanceGroupSpec;
+  /** The rules that the platform can enforce only by pinning each instance to an availability zone. */
+  readonly zoned?: readonly ("apart" | "spread")[];
 }
 
 /**

@@ -2,6 +2,8 @@
  * Compiles placement rules from the scenario keys `apart` (anti-affinity), `spread` (topology spread), `in`
  * (host affinity) and `together` (VM-VM affinity).
  */
+
+import { migratesWhenEvicted } from "../../model/instances.ts";
 import type { PlacementRule } from "../../model/rules.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { KeyPath } from "../paths.ts";
@@ -22,6 +24,7 @@ export interface PlacementRuleScope {
 }
 
 const NOWHERE = -1;
+const PINNED = { isPinned: true } as const;
 
 type RuleSetting = "apart" | "spread" | "in";
 
@@ -37,7 +40,7 @@ export function placementRuleName(group: string, setting: RuleSetting): string {
 export function compilePlacementRules(
   compilation: Compilation,
   scope: PlacementRuleScope,
-  { name, key, spec }: ExpandedInstanceGroup,
+  { name, key, spec, zoned }: ExpandedInstanceGroup,
   instances: readonly number[],
 ): PlacementRule[] {
   const path = ["clusters", scope.cluster, "instances", key];
@@ -51,10 +54,8 @@ export function compilePlacementRules(
     rules.push({ name: placementRuleName(`${scope.cluster}/${name}`, setting), instances, allowed, ...rule });
   const only = JSON.stringify(spec.in?.only?.map((place) => place.name));
   const allowed = cached(compilation, scope, `in ${only}`, () => allowedHosts(compilation, scope, spec));
-  const placesOver = (over: string, at: KeyPath) =>
-    cached(compilation, scope, `over ${over}`, () =>
-      domainOrdinalsByHost(compilation, hostsToPlace(compilation, scope, over), over, at),
-    );
+  const placesOver = (over: string, at: KeyPath) => hostPlacesOver(compilation, scope, over, at);
+  const { countsOldPod } = compilation.scenario.clusters[scope.cluster].policies.migration;
   if (apart !== undefined) {
     const places = placesOver(apart, [...path, "apart"]);
     if (places.places > 0 && instances.length > places.places)
@@ -62,8 +63,13 @@ export function compilePlacementRules(
         [...path, "apart"],
         `anti-affinity requires a separate ${apart} for each of ${instances.length} instances, but the cluster has only ${places.places}; use "spread" for a soft rule`,
       );
-    const { countsOldPod } = compilation.scenario.clusters[scope.cluster].policies.migration;
-    add("apart", { kind: "separate", must: true, ...places, ...(countsOldPod && { countsOldPod }) });
+    add("apart", {
+      kind: "separate",
+      must: true,
+      ...places,
+      ...(countsOldPod && { countsOldPod }),
+      ...(zoned?.includes("apart") && PINNED),
+    });
   }
   if (spread !== undefined) {
     const places = placesOver(spread.over, [...path, "spread"]);
@@ -74,8 +80,19 @@ export function compilePlacementRules(
     // If there are more instances than domains, some must share a domain, so they are spread as evenly as
     // possible.
     const skew = spread.skew ?? (instances.length > open ? 1 : undefined);
-    if (skew === undefined) add("spread", { kind: "separate", must, ...places });
-    else add("spread", { kind: "spread", must, ...places, placeOfHost, maxSkew: skew });
+    const isPinned = spread.pinned || zoned?.includes("spread");
+    const group = compilation.groups[compilation.instances[instances[0]]?.group];
+    const seesOwnPod =
+      countsOldPod && !isPinned && !spread.excludesSelf && group && migratesWhenEvicted(group);
+    const countsSource = spread.nodeTaintsPolicy === "Honor" ? "unless-drained" : "always";
+    const rule = {
+      must,
+      ...places,
+      ...(isPinned && PINNED),
+      ...(seesOwnPod && ({ placeOfHost, countsSource } as const)),
+    };
+    if (skew === undefined) add("spread", { kind: "separate", ...rule });
+    else add("spread", { kind: "spread", ...rule, placeOfHost, maxSkew: skew });
   }
   if (allowed !== undefined) {
     add("in", { kind: "pin", must: true, ...placesOver("host", path) }, allowed);
@@ -84,6 +101,18 @@ export function compilePlacementRules(
   // (`ties`). Each pair of a rule and a host counts as a tenth of a link.
   compilation.limits.take("ties", (rules.length * compilation.hosts.length) / 10, path);
   return rules;
+}
+
+/** Numbers the domains of the kind `over` that hold the hosts of a cluster, for the rule at `path`. */
+export function hostPlacesOver(
+  compilation: Compilation,
+  scope: PlacementRuleScope,
+  over: string,
+  path: KeyPath,
+): HostPlaces {
+  return cached(compilation, scope, `over ${over}`, () =>
+    domainOrdinalsByHost(compilation, hostsToPlace(compilation, scope, over), over, path),
+  );
 }
 
 /** Adds an affinity group for each `together` label among the `instances` of the cluster `cluster`. */

@@ -91,7 +91,17 @@ const place: SchemaType<string> = value(
 );
 
 const spread = either(
-  { ...text, read: (node) => ({ over: text.read(node), skew: undefined, strict: undefined }) },
+  {
+    ...text,
+    read: (node) => ({
+      over: text.read(node),
+      skew: undefined,
+      strict: undefined,
+      pinned: undefined,
+      excludesSelf: undefined,
+      nodeTaintsPolicy: undefined,
+    }),
+  },
   map({
     over: required(text, "failure domain to spread across: `host`, `rack`, `room`, ..."),
     skew: optional(
@@ -99,6 +109,18 @@ const spread = either(
       "maximum difference in instance count between domains (maxSkew); by default each instance gets a separate domain, or the skew is 1 if there are too few",
     ),
     strict: optional(flag, "makes the spread a hard constraint"),
+    pinned: optional(
+      flag,
+      "keeps each instance in its first domain, as an availability zone or node selector does",
+    ),
+    excludesSelf: optional(
+      flag,
+      "on KubeVirt, the rule's selector excludes the VM's own pod, so a migration keeps the spread",
+    ),
+    nodeTaintsPolicy: optional(
+      word("Ignore", "Honor"),
+      "on KubeVirt, `Honor` keeps the spread in a drain, but not in rebalancing",
+    ),
   }),
   (written) => !isMap(written),
 );

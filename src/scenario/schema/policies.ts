@@ -207,6 +207,7 @@ export const POLICY_SETTINGS: PolicySettings = {
       ["moves-together", "ignored-on-restart", "one-at-a-time", "fixed-host"],
       "how instances that must stay together migrate and restart",
     ),
+    needsZones: does("a rule over racks or rooms needs availability zones, to which instances are pinned"),
     preempts: does("an instance that finds no room shuts down instances of a lower priority"),
     lateCheckAfter: limit(
       "time until a chosen host checks anti-affinity, if the scheduler ignores the moves in progress",
@@ -218,7 +219,7 @@ export const POLICY_SETTINGS: PolicySettings = {
   },
   migration: {
     enabled: does("live migration is enabled"),
-    countsOldPod: does("the old pod of a migrating VM counts for its required anti-affinity"),
+    countsOldPod: does("the old pod of a migrating VM counts for its anti-affinity and spread"),
     awaitsTargetPod: does("a VM cannot migrate again until the pod on its lost target is gone"),
     pendingTimeout: lasts("time for which a migration without a target counts against the limits"),
     perHost: policy(count(), 1000, "maximum concurrent migrations to or from one host"),

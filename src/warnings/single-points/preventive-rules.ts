@@ -1,5 +1,6 @@
 /** Finds the placement rules that keep a single host or domain from taking down a redundant group. */
 
+import { migratesWhenEvicted } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { hostsAllowedByAffinity } from "../../model/structure/host-roles.ts";
 import { locationsOf, withAncestorDomains } from "../../scenario/compile/domains/domain-graph.ts";
@@ -93,8 +94,14 @@ export class PlacementRuleAdvisor {
     const keepsApart = this.#hardRules(group).some(
       (rule) => rule.kind === "separate" && rule.places < eligible.length && !domains[point]?.isPlace,
     );
-    const rule =
-      members.length <= places && !keepsApart ? `apart: ${level}` : `spread: {over: ${level}, strict: true}`;
+    // The old pod of a migrating VM would break a strict spread, and would block `apart` without a free
+    // domain.
+    const seesOwnPod =
+      clusters[cluster].migration.countsOldPod && migratesWhenEvicted(groups[group]) && !isOwnHost;
+    const isApart = members.length <= places - (seesOwnPod ? 1 : 0) && !keepsApart;
+    const rule = isApart
+      ? `apart: ${level}`
+      : `spread: {over: ${level}, ${seesOwnPod ? "pinned" : "strict"}: true}`;
     return adviceToSetRules([...innerRules, `${rule} on ${this.#keyOf(group)}`].join(" and "));
   }
 

@@ -1,4 +1,4 @@
-/** Defines the wording of the warnings that a setting is probably misread. See catalog.ts. */
+/** Defines the wording of the warnings that a setting may not mean what it seems to. See catalog.ts. */
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 
 type Names = readonly string[];
@@ -30,6 +30,18 @@ export const CAVEAT_WARNINGS = {
     message: ([component]: Names, { setting }: { setting: string }) =>
       `The "${setting}" of ${component} applies when its power returns, but nothing cuts its power, ` +
       `so the setting has no effect. Move it to equipment that has "needs" or "in", or to a domain with kind: generator.`,
+  },
+  "assumed-zones": {
+    description: "A rule over racks or rooms on OpenStack needs availability zones.",
+    message: (groups: Names, { domain_kind: kind }: { domain_kind: string }) =>
+      `Nova separates servers only by host. The result requires an availability zone for each ${kind}, and each server of ` +
+      `${formatAbridgedNameList(groups, 3, " and ")} pinned to one. To confirm that, write spread: {over: ${kind}, pinned: true}.`,
+  },
+  "unenforced-rule": {
+    description: "A rule on OpenStack names another level than that of the availability zones.",
+    message: (groups: Names, { domain_kind: kind }: { domain_kind: string }) =>
+      `A host has one availability zone, here its ${kind}, so rules at an inner level are not enforced. They separate the ` +
+      `servers of ${formatAbridgedNameList(groups, 3, " and ")} only by host. Use one level for all rules of the cluster.`,
   },
 };
 

@@ -31,3 +31,25 @@ test.each([
 ])("%s stays within the zone", (_, platform, db, script) => {
   expect(hostsAtEnd(zoned(platform, db, script))["db-1"]).toBe("b");
 });
+
+/** Each zone has one member. Host b, the only other host of zone 1, is the busiest. */
+function tied(spread) {
+  const zones = { a: 1, b: 1, d: 2, e: 2, f: 3, g: 3 };
+  const hosts = Object.fromEntries(Object.entries(zones).map(([host, n]) => [host, { in: `zone-${n}` }]));
+  const instances = {
+    db: { count: 3, in: { a: 1, d: 1, f: 1 }, spread: { over: "zone", ...spread } },
+    other: { on: "b", cpu: 8, memory: "64GiB" },
+  };
+  return site("openshift", { hosts, instances }, DRAIN, { domains: { zone: 3 } });
+}
+
+test.each([
+  [{}, /[eg]/],
+  [{ skew: 1 }, /[eg]/],
+  [{ skew: 1, strict: true }, /[eg]/],
+  [{ pinned: true }, /b/],
+  [{ excludesSelf: true }, /b/],
+  [{ strict: true, nodeTaintsPolicy: "Honor" }, /b/],
+])("a member with the spread %j migrates to %s", (spread, host) => {
+  expect(hostsAtEnd(tied(spread))["db-1"]).toMatch(host);
+});

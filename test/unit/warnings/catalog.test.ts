@@ -70,6 +70,8 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "location-opens-host": { parts: ["zone-3", "controllers-03"] },
   "idle-standby": { parts: ["generator"] },
   "untriggered-start": { parts: ["bus"], figures: { setting: "start" } },
+  "assumed-zones": { parts: ["worker"], figures: { domain_kind: "room" } },
+  "unenforced-rule": { parts: ["worker"], figures: { domain_kind: "room" } },
   "no-effect": { parts: ["link"], figures: { reason: "no-hosts" } },
   "never-repaired": { parts: ["api"], figures: { mode: "fault" } },
   "guessed-quorum-kind": { parts: ["orders", "pg"], figures: { quorum: "patroni", fix: "primary" } },

@@ -132,7 +132,7 @@ export class HostEligibilityCheck {
     const { model, state } = this.context;
     if (!isRestart && this.failoverHosts.has(host)) return "failover host";
     const rule = isEnforced === undefined ? NONE : this.violatedRule(instance, host, isEnforced);
-    if (rule !== NONE) return REFUSAL_OF_RULE[model.rules[rule].kind];
+    if (rule !== NONE) return REFUSAL_OF_RULE[model.rules[rule].isPinned ? "pin" : model.rules[rule].kind];
     const isMigration = !isRestart && state.phase[instance] === INSTANCE_RUNNING;
     if (isMigration && this.isExcludedByOldPod(instance, host)) return "own pod";
     if (isMigration && model.liveState?.mayMigrate(instance, host) === false) return "incompatible";
@@ -145,12 +145,13 @@ export class HostEligibilityCheck {
     return state.numa === undefined || state.numa.fits(group, host) ? undefined : "NUMA nodes full";
   }
 
-  /** Returns the first rule that passes `isEnforced` and keeps `instance` off `host`, or -1. */
+  /** Returns the first rule that is pinned or passes `isEnforced`, and keeps `instance` off `host`, or -1. */
   violatedRule(instance: number, host: number, isEnforced: PlacementRuleFilter): number {
     const { model, state } = this.context;
     const { start, items } = state.rules.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
-      if (isEnforced(model.rules[items[i]]) && !state.rules.allows(i, host)) return items[i];
+      const applies = isEnforced(model.rules[items[i]]) || state.rules.pinnedPlace(i) !== NONE;
+      if (applies && !state.rules.allows(i, host)) return items[i];
     }
     return NONE;
   }

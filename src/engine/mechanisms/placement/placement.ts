@@ -57,12 +57,14 @@ export class HostSelector implements Mechanism {
    */
   private readonly acceptsWithRoom: HostFilter = (host) =>
     this.admits(host) && this.check.acceptsWithRoom(this.instance, host, this.options, this.isEnforced);
-  private readonly isEnforced: PlacementRuleFilter = ({ kind, must }) =>
-    (must || this.enforceSoftRules) && !(this.options.ignoreSeparation && kind !== "pin");
+  private readonly isEnforced: PlacementRuleFilter = ({ kind, must, isPinned }) =>
+    (must || this.enforceSoftRules || (isPinned === true && this.spreadsZonesEvenly)) &&
+    !(this.options.ignoreSeparation && kind !== "pin");
 
   // These fields hold the arguments of the current host search.
   private instance = NONE;
   private enforceSoftRules = true;
+  private spreadsZonesEvenly = false;
   private options = DEFAULT_PLACEMENT_OPTIONS;
   private admits = ANY_HOST;
 
@@ -242,6 +244,11 @@ export class HostSelector implements Mechanism {
    */
   private highestWeighted(group: InstanceGroup): number {
     this.enforceSoftRules = this.options.requireSoftRules ?? false;
+    // Operators choose the zone of a new instance before the scheduler weighs any host.
+    this.spreadsZonesEvenly = true;
+    const host = this.weighers.best(this.instance, this.indexesFor(group), this.accepts);
+    this.spreadsZonesEvenly = false;
+    if (host !== NONE || this.hasSoftRule[this.instance] === 0) return host;
     return this.weighers.best(this.instance, this.indexesFor(group), this.accepts);
   }
 

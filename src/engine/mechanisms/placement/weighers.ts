@@ -5,9 +5,9 @@
  * - Free CPU, scaled in the same way. Nova multiplies cores by an overcommitment factor, which is equal on
  *   all hosts and so does not change the score.
  * - Soft (preferred) placement rules, scaled so that the worst candidate gets 0 and the best gets 1. An
- *   anti-affinity or spread rule subtracts 1 for each related instance on the host or in its failure domain.
- *   A rule that prefers certain hosts adds 1 on those. Nova allows one soft rule per instance, whereas
- *   several are summed here.
+ *   anti-affinity or spread rule subtracts 1 for each related instance on the host. Larger domains need
+ *   availability zones (`PlacementRule.isPinned`). A rule that prefers certain hosts adds 1 on those.
+ *   Nova allows one soft rule per instance, whereas several are summed here.
  *
  * The highest sum wins, with all multipliers at their default of 1 (nova/conf/scheduler.py). Nova gives a tie
  * to the first host in its own list (`host_subset_size` 1), whose order a scenario does not know. Here it
@@ -17,6 +17,7 @@
  * extreme values needed for scaling.
  */
 import { NONE } from "../../../kernel/none.ts";
+import type { PlacementRule } from "../../../model/rules.ts";
 import {
   type CapacityIndex,
   type CapacityScorer,
@@ -111,7 +112,7 @@ export class NovaHostScorer {
     const { start, items } = state.rules.ofInstance;
     let only = NONE;
     for (let position = start[this.instance]; position < start[this.instance + 1]; position++) {
-      if (model.rules[items[position]].must) continue;
+      if (!isWeighed(model.rules[items[position]])) continue;
       if (only !== NONE) return NONE;
       only = position;
     }
@@ -244,8 +245,9 @@ export class NovaHostScorer {
     const { start, items } = state.rules.ofInstance;
     let sum = 0;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
-      const { kind, must, allowed } = model.rules[items[position]];
-      if (!must) sum += kind === "pin" ? allowed[host] : -state.rules.othersAt(position, host);
+      const rule = model.rules[items[position]];
+      if (isWeighed(rule))
+        sum += rule.kind === "pin" ? rule.allowed[host] : -state.rules.othersAt(position, host);
     }
     return sum;
   }
@@ -261,11 +263,16 @@ export class NovaHostScorer {
     const { start, items } = state.rules.ofInstance;
     let sum = 0;
     for (let position = start[instance]; position < start[instance + 1]; position++) {
-      const { kind, must } = model.rules[items[position]];
-      if (!must) sum += kind === "separate" ? state.rules.mostAtOnePlace(items[position]) : Infinity;
+      const rule = model.rules[items[position]];
+      if (isWeighed(rule))
+        sum += rule.kind === "separate" ? state.rules.mostAtOnePlace(items[position]) : Infinity;
     }
     return sum;
   }
+}
+
+function isWeighed({ must, isPinned }: PlacementRule): boolean {
+  return !must && !isPinned;
 }
 
 const byMemory: CapacityScorer = (_, memory) => countedMemory(memory);

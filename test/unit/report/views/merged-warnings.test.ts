@@ -94,6 +94,7 @@ test("validate prints a warning that files share after the last file, and the ot
     clusters: [],
     defaults: [],
     notes: [],
+    topology: [],
     diagnostics: [unused(i === 1 ? "attic" : "lab", file)],
   }));
   const [a, b, c, shared] = validationOutput(files).map(renderMarkdown);
