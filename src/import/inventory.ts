@@ -417,6 +417,8 @@ export interface InventoryRule {
    * that declares it.
    */
   readonly selectsOwnPod?: boolean;
+  /** For a KubeVirt rule, see `PlacementRule.countsSource`. */
+  readonly countsSource?: "always" | "unless-drained";
   /**
    * The number of VMs that may share a host under a mandatory rule. The imported scenario cannot express
    * this, and treats such a rule as soft.

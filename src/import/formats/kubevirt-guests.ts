@@ -30,6 +30,7 @@ const POD_TERM = z.object({
   matchLabelKeys: optionalList(z.string()),
   mismatchLabelKeys: optionalList(z.string()),
   whenUnsatisfiable: text,
+  nodeTaintsPolicy: text,
 });
 
 export type GuestPodAffinityTerm = z.infer<typeof POD_TERM>;

@@ -183,7 +183,9 @@ function apartRules(source: RuleSource): InventoryRule[] {
     if (term.whenUnsatisfiable === "DoNotSchedule") leaveOut(members, "strict-topology-spread-limit");
     const domains = level ?? (must ? term.topologyKey : "host");
     const key = JSON.stringify([must, domains, members.map((member) => indices.get(member)).sort()]);
-    if (!rules.has(key) || (selectsOwnPod && !rules.get(key)?.selectsOwnPod))
+    const countsSource = sourceCountedBy(term, mutual.length > 0);
+    const known = rules.get(key);
+    if (known === undefined || (countsSource !== undefined && known.countsSource !== "always"))
       rules.set(key, {
         name,
         kind: "apart",
@@ -191,10 +193,20 @@ function apartRules(source: RuleSource): InventoryRule[] {
         vms: members.map(({ vm }) => vm),
         byZone: level === "zone",
         selectsOwnPod,
+        countsSource,
         ...(must && level === undefined && { domainOf: labelValues(nodes, term.topologyKey) }),
       });
   }
   return [...rules.values()];
+}
+
+/**
+ * Returns when a migration can break `term`. A strict spread that excludes its own pod gains nothing, because
+ * the scheduler then allows one more pod in each domain (podtopologyspread, selfMatchNum).
+ */
+function sourceCountedBy(term: GuestPodAffinityTerm, selectsOwner: boolean): InventoryRule["countsSource"] {
+  if (!selectsOwner) return term.whenUnsatisfiable === "DoNotSchedule" ? "always" : undefined;
+  return term.nodeTaintsPolicy === "Honor" ? "unless-drained" : "always";
 }
 
 function labelValues(nodes: readonly ListedNode[], key: string): Map<string, string> {
@@ -252,7 +264,14 @@ function sharedTerms(
   });
   const identity = ({ term, must, requirements, namespaces }: (typeof uses)[number]) =>
     JSON.stringify([
-      [must, term.topologyKey, term.whenUnsatisfiable, term.namespaceSelector, namespaces.toSorted()],
+      [
+        must,
+        term.topologyKey,
+        term.whenUnsatisfiable,
+        term.nodeTaintsPolicy,
+        term.namespaceSelector,
+        namespaces.toSorted(),
+      ],
       requirements
         ?.map(({ key, operator, values }) => JSON.stringify([key, operator, values.toSorted()]))
         .sort(),

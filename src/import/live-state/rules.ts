@@ -77,7 +77,7 @@ function describeHostRule(
 function addAntiAffinity(
   { model, assumptions }: LiveSiteDraft,
   { source, hosts, index: cluster }: ClusterDraft,
-  { name, must, byZone, domainOf, selectsOwnPod, mostPerHost, isLimitUnknown }: InventoryRule,
+  { name, must, byZone, domainOf, selectsOwnPod, countsSource, mostPerHost, isLimitUnknown }: InventoryRule,
   instances: readonly number[],
   isAssumed: boolean,
 ): void {
@@ -98,6 +98,7 @@ function addAntiAffinity(
     allowed: new Uint8Array(0),
     mostPerPlace: mostPerHost,
     countsOldPod: selectsOwnPod && model.clusters[cluster].migration.countsOldPod,
+    ...(!must && { countsSource }),
   };
   model.rules.push(rule);
   const lift = (site: LiveSite): LiveSite => {

@@ -63,7 +63,7 @@ export function instanceGroupPlacement(
   const limits =
     named?.map((host) => names.of(host)) ?? zoneHosts?.flatMap((host) => domains.placeOf(host, "zone") ?? []);
   const only = sortByName([...new Set(limits ?? (input.hasControllers ? [names.of(cluster)] : []))], String);
-  // If each VM is confined to a different zone, the group is modeled with anti-affinity by zone.
+  // If each VM is confined to a different zone, the group is modeled as pinned to its zones.
   const isOnePerZone =
     bound === undefined &&
     pinned.length > 1 &&
@@ -88,7 +88,7 @@ export function instanceGroupPlacement(
   const starts = startsOnHosts ? currentHosts(context, vms, bound) : startsInZone;
   const written = {
     ...(isOnePerZone
-      ? { apart: "zone" }
+      ? { spread: { over: "zone", strict: true, pinned: true } }
       : rule && (vms.length > 1 || rule.selectsOwnPod) && apartBy(context, rule, vms.length, places)),
     in: scalarOrList([...only, ...starts]),
   };
@@ -111,9 +111,10 @@ function apartBy(
   // VM would also avoid its own pod, and so could not migrate within its zone.
   const isMutualOnly = rule.selectsOwnPod === false && over === "zone";
   if (rule.must && count <= places[over])
-    return isMutualOnly ? { spread: { over, strict: true } } : { apart: over };
+    return isMutualOnly ? { spread: { over, strict: true, excludesSelf: true } } : { apart: over };
   addNote(context, "softened-rules", rule.must ? [rule] : [], { machines: rule.vms });
-  return { spread: over };
+  if (rule.countsSource === "unless-drained") return { spread: { over, nodeTaintsPolicy: "Honor" } };
+  return { spread: isMutualOnly && rule.countsSource === undefined ? { over, excludesSelf: true } : over };
 }
 
 /**

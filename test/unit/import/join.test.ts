@@ -115,7 +115,7 @@ describe("Kubernetes nodes", () => {
     });
     expect(domainsOfHost(model, "esx04")).toEqual(["z2"]);
     expect(at("clusters.prod.instances")).toMatchObject({
-      "control-plane": { apart: "zone" },
+      "control-plane": { spread: { over: "zone", strict: true, pinned: true } },
       "worker-8x32-z2": { count: 4, in: ["z2", { esx03: 2, esx04: 2 }] },
     });
   });

@@ -220,3 +220,19 @@ describe("the files of KubeVirt VMs", () => {
     expect(totalsOf((await withNodes(...items)).model).vcpus).toBe(2 + 8);
   });
 });
+
+test.each([
+  [{}, false, "zone"],
+  [{}, true, { over: "zone", excludesSelf: true }],
+  [{ nodeTaintsPolicy: "Honor" }, false, { over: "zone", nodeTaintsPolicy: "Honor" }],
+  [{ whenUnsatisfiable: "DoNotSchedule" }, true, "zone"],
+])("a spread with %j that excludes its own VM (%s) is imported as %j", async (more, excludes, spread) => {
+  const vms = ["h1", "h3"].map((host) => {
+    const others = excludes ? [expression("vm", "NotIn", host)] : [];
+    const labelSelector = all(expression("app", "In", "db"), ...others);
+    const term = { topologyKey: ZONE, whenUnsatisfiable: "ScheduleAnyway", labelSelector, ...more };
+    return vmi(host, { topologySpreadConstraints: [term] }, { host, labels: { app: "db", vm: host } });
+  });
+  const { at } = await withNodes(...vms);
+  expect(Object.values(at("clusters.kubevirt.instances")).map((group) => group.spread)).toEqual([spread]);
+});
