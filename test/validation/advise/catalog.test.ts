@@ -164,13 +164,33 @@ test("a relative need keeps its number when the group grows", () => {
   expect(after.model.services[2].terms.map(({ need, parts }) => [need, parts.length])).toContainEqual([2, 5]);
 });
 
-test("on OpenStack, spreading pins each member to its zone, and a larger group is not spread", () => {
+test("on OpenStack, spreading pins each server to its zone", () => {
   const design = designOf(LAX, onPlatform("openstack"));
   expect(changesOf(design, "spread-members").map(({ candidate }) => candidate.patch)).toContainEqual({
-    "clusters.prod.instances.db.apart": "rack",
+    "clusters.prod.instances.db.spread": { over: "rack", pinned: true },
     "clusters.prod.instances.db.in": ["rack-1", "rack-2"],
   });
-  expect(changesOf(design, "spread-workers")).toEqual([]);
+  const [{ candidate }] = changesOf(design, "spread-workers");
+  expect(candidate.setting.text).toMatch(/zone=rack-1.*zone=rack-2.*zone=rack-3.*zone=rack-1/s);
+});
+
+test.each([
+  [null, true],
+  ["rack", true],
+  [{ over: "rack", strict: true }, true],
+  [{ over: "rack", pinned: true }, false],
+  [{ over: "rack", excludesSelf: true }, false],
+])("whether migrating KubeVirt VMs with the spread %j are advised to be pinned: %s", (spread, isAdvised) => {
+  const key = "clusters.prod.instances.cp.spread";
+  const design = designOf(
+    LAX,
+    onPlatform("kubevirt", { "clusters.prod.eviction": "migrate", [key]: spread }),
+  );
+  const found = changesOf(design, "spread-members").filter(({ candidate }) => key in candidate.patch);
+  expect(found.map(({ candidate }) => candidate.patch[key])).toEqual(
+    isAdvised ? [{ over: "rack", pinned: true }] : [],
+  );
+  for (const { candidate } of found) expect(candidate.setting.text).toMatch(/nodeSelector.*rack-3/s);
 });
 
 test("a second switch gives every host two, of which it needs one", () => {

@@ -9,7 +9,7 @@ export const spreadMembers: ChangeCatalogEntry = {
   kind: "setting",
   dependsOnPlacement: true,
   sideEffects:
-    "Members that are farther apart commit writes more slowly. On OpenStack, a server cannot be evacuated out of its zone, and a host must be empty to join one. On KubeVirt, each VM must restart.",
+    "Members that are farther apart commit writes more slowly. On OpenStack, a server cannot be evacuated out of its zone, and a host must be empty to join one. On KubeVirt, each VM must restart, and a pinned VM waits for its own location.",
   propose: (site) =>
     site.vmGroups
       .filter((group) => group.areMembers && isRedundant(group))

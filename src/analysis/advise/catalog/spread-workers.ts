@@ -9,7 +9,7 @@ export const spreadWorkers: ChangeCatalogEntry = {
   kind: "setting",
   dependsOnPlacement: true,
   sideEffects:
-    "The rules leave the scheduler less freedom to balance load. On vSphere, each new VM must be added to a group. On OpenStack, a host must be empty to join a zone. On KubeVirt, each VM must restart.",
+    "The rules leave the scheduler less freedom to balance load. On vSphere, each new VM must be added to a group. On OpenStack, a host must be empty to join a zone. On KubeVirt, each VM must restart, and a pinned VM waits for its own location.",
   propose: (site) =>
     site.vmGroups
       .filter((group) => !group.areMembers && isRedundant(group))

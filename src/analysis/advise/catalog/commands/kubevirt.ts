@@ -1,7 +1,7 @@
 /** Builds the commands that change the templates of KubeVirt VMs. */
 import { groupByKey } from "../../../../text/format/grouped.ts";
 import type { ChangeInstructions } from "../../advice.ts";
-import type { SiteGroup } from "../site.ts";
+import type { LocationsAtLevel, SiteGroup } from "../site.ts";
 import {
   type KubectlTarget,
   kubectlCreateOrExtendListCommand,
@@ -33,7 +33,14 @@ export function perVmInstructions(
   commands: (vm: KubectlTarget) => readonly string[],
   first: readonly string[] = [],
 ): ChangeInstructions {
-  const loops = groupByKey(
+  return withRestartNote(summary, [...first, ...loopsOver(groups, commands)]);
+}
+
+function loopsOver(
+  groups: readonly SiteGroup[],
+  commands: (vm: KubectlTarget) => readonly string[],
+): string[] {
+  return groupByKey(
     groups.flatMap(({ vms }) => vms),
     ({ namespace }) => namespace,
   ).map(([namespace, vms]) => {
@@ -50,10 +57,13 @@ export function perVmInstructions(
     );
     return `${loop}; do\n${indented(body)} ||\n  { echo "The change of $vm failed." >&2; code=1; }\ndone; exit $code)`;
   });
+}
+
+function withRestartNote(summary: string, lines: readonly string[]): ChangeInstructions {
   const restart = "# This takes effect when a VM restarts. Restart them one at a time.";
   return shellInstructions(
     `${summary}, and a restart of each VM`,
-    [...first, ...loops, restart, VM_RESTART_NOTE],
+    [...lines, restart, VM_RESTART_NOTE],
     DOCUMENTATION_URLS.kubevirt,
   );
 }
@@ -95,6 +105,22 @@ export function vmSpreadInstructions(group: SiteGroup, level: string): ChangeIns
     ],
     nodeLocationLabelCommands(group.cluster, level),
   );
+}
+
+/** Returns the commands that assign the VMs of `group` to the `places` in turn. */
+export function vmPinInstructions(group: SiteGroup, { level, places }: LocationsAtLevel): ChangeInstructions {
+  const { cluster } = group;
+  const labeling = nodeLocationLabelCommands(cluster, level);
+  const loops = places.flatMap(({ name, hosts: [node] }, place) => {
+    const known = level === "zone" ? cluster.real.host(node).zone : undefined;
+    const value = labeling.length > 0 ? name : (known ?? `<${level.toUpperCase()}_OF_${node}>`);
+    const nodeSelector = { [topologyKeyForLevel(cluster, level)]: value };
+    const vms = group.vms.filter((_, i) => i % places.length === place);
+    return loopsOver([{ ...group, vms }], (vm) => [
+      kubectlPatchCommand(vm, "merge", { spec: { template: { spec: { nodeSelector } } } }),
+    ]);
+  });
+  return withRestartNote(`a nodeSelector for one ${level}`, [...labeling, ...loops]);
 }
 
 export function vmAntiAffinityInstructions(group: SiteGroup): ChangeInstructions {

@@ -1,7 +1,9 @@
 /** Proposes to spread a group of VMs over racks, rooms or sites, in the way that its platform allows. */
+
+import { migratesWhenEvicted } from "../../../../model/instances.ts";
 import { placementRuleName } from "../../../../scenario/compile/rules.ts";
 import { patchAt } from "../../patch.ts";
-import { vmSpreadInstructions } from "../commands/kubevirt.ts";
+import { vmPinInstructions, vmSpreadInstructions } from "../commands/kubevirt.ts";
 import { powerCliClusterInstructions, powerCliLookupLine, quoteForPowerShell } from "../commands/powercli.ts";
 import {
   NEW_SERVER_NOTE,
@@ -20,21 +22,45 @@ const EMPTY_HOSTS_NOTE = [
 ];
 
 /**
- * Returns a proposal to spread `group` over each kind of location, such as racks. Returns none if a rule
- * already places the group by location.
+ * Returns a proposal to spread `group` over each kind of location, such as racks. If a rule already places
+ * the group by location, the only proposal is to pin a spread that live migrations break.
  */
 export function locationSpreadProposals(site: CatalogDesignView, group: SiteGroup): ChangeProposal[] {
-  const levels = ["apart", "spread"].map(
-    (key) => site.at(group.path, key, "over") ?? site.at(group.path, key),
-  );
-  if (levels.some((level) => level !== undefined && level !== "host")) return [];
-  return openLocations(site, group).flatMap((locations) => {
-    const change = spreadOver(group, locations);
-    const { level } = locations;
-    return change
-      ? { subject: group.label, option: level, title: `Spread ${group.label} over the ${level}s`, ...change }
-      : [];
-  });
+  const { groups, rules } = site.model;
+  const [apart, spread] = ["apart", "spread"]
+    .map((key) => site.at(group.path, key, "over") ?? site.at(group.path, key))
+    .map((level) => (level === "host" ? undefined : level));
+  const rule = rules.find(({ name }) => name === placementRuleName(group.name, "spread"));
+  if (apart !== undefined || (spread !== undefined && rule?.countsSource === undefined)) return [];
+  const migrates = groups.some((each) => each.name === group.name && migratesWhenEvicted(each));
+  const pins = group.cluster.product === "kubevirt" && migrates;
+  // A strict constraint stays on the VMs. It lets a pinned VM migrate only if all locations hold equally
+  // many.
+  const suitsRule = ({ level, places }: LocationsAtLevel): boolean =>
+    spread === undefined || (level === spread && (!rule?.must || group.vms.length % places.length === 0));
+  return openLocations(site, group)
+    .filter(suitsRule)
+    .flatMap((locations) => {
+      const { level } = locations;
+      const change = pins ? pinTo(group, locations) : spreadOver(group, locations);
+      const title = pins
+        ? `Pin each VM of ${group.label} to one ${level}`
+        : `Spread ${group.label} over the ${level}s`;
+      return change ? { subject: group.label, option: level, title, ...change } : [];
+    });
+}
+
+function pinTo(
+  group: SiteGroup,
+  { level, places }: LocationsAtLevel,
+): Pick<ChangeProposal, "patch" | "setting"> {
+  const used = places.slice(0, group.vms.length);
+  const allowed = used.flatMap(({ name, hosts }) => (group.affinity.length > 0 ? hosts : name));
+  const isConfined = used.length < places.length || group.initialPlacements.length > 0;
+  return {
+    patch: patchAt(group.path, { spread: { over: level, pinned: true }, ...(isConfined && { in: allowed }) }),
+    setting: vmPinInstructions(group, { level, places: used }),
+  };
 }
 
 /**
@@ -72,11 +98,7 @@ function spreadOver(
     const setting = vmSpreadInstructions(group, level);
     return setting && { patch, setting };
   }
-  // An OpenStack server stays in its availability zone, even when it is evacuated. A hard anti-affinity rule
-  // models this if each VM has a location of its own, so a group with more VMs than locations gets no
-  // proposal.
-  if (cluster.product !== "openstack" || vms.length > places.length || group.affinity.length > 0)
-    return undefined;
+  if (cluster.product !== "openstack" || group.affinity.length > 0) return undefined;
   const zones = places.slice(0, vms.length);
   const existing = zones.map(({ hosts }) =>
     level === "zone" ? cluster.real.host(hosts[0]).zone : undefined,
@@ -91,13 +113,14 @@ function spreadOver(
     ...(aggregates.length > 0 ? [...EMPTY_HOSTS_NOTE, ...aggregates] : []),
     "# Each new server replaces the old one. Keep any --hint of a server group.",
     NEW_SERVER_NOTE,
-    ...zones.map(({ name }, i) =>
-      openStackCreateServerCommand(sh`--availability-zone=${existing[i] ?? name}`, vms[i].name),
-    ),
+    ...vms.map(({ name }, i) => {
+      const zone = existing[i % zones.length] ?? zones[i % zones.length].name;
+      return openStackCreateServerCommand(sh`--availability-zone=${zone}`, name);
+    }),
   ];
   return {
     kind: "project",
-    patch: patchAt(path, { apart: level, in: zones.map(({ name }) => name) }),
+    patch: patchAt(path, { spread: { over: level, pinned: true }, in: zones.map(({ name }) => name) }),
     setting: shellInstructions(
       `an availability zone for each ${level}, and recreated servers`,
       lines,
