@@ -150,6 +150,7 @@ export const maxPodsOption = (otherwise: SourcedDefault): PlatformOption =>
     "maximum number of instances on a node; subtract the system pods",
     (maxPerHost: number) => ({
       placement: { maxPerHost },
+      rebalancing: { podsPerHost: maxPerHost },
     }),
   );
 
@@ -385,15 +386,11 @@ export const kubevirt: Platform = {
         enabled: sourced(true, "kubernetes-sigs/descheduler"),
         strategy: sourced("low-utilization", "kubernetes-sigs/descheduler README, LowNodeUtilization"),
         interval: sourced("2m", "descheduler chart 0.36, values.yaml: schedule"),
-        podsPerHost: sourced(110, "descheduler chart 0.36: the thresholds also count pods; kubelet maxPods"),
         repairsRules: sourced(true, "descheduler chart 0.36: evicts pods that violate required rules"),
         loopLimit: EVICTION_LOOP_TIME_LIMIT,
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MIGRATION_CPU_CORES,
-        movesPerRun: sourced(
-          5,
-          `${VIRT_CONFIG}: evictions beyond the limit on parallel migrations are queued`,
-        ),
+        movesPerRun: sourced(1_000_000, "descheduler chart 0.36, values.yaml sets no limit on evictions"),
       },
       settings: {
         above: platformOption(

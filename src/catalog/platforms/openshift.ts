@@ -9,6 +9,7 @@ import { type Platform, platformOption } from "./platform.ts";
 import { MIGRATION_CPU_CORES } from "./server.ts";
 
 const OPERATOR = "kubevirt/hyperconverged-cluster-operator, api/v1beta1/hyperconverged_types.go";
+const DESCHEDULER_OPERATOR = "openshift/cluster-kube-descheduler-operator";
 const DESCHEDULER = "OpenShift 4.20, descheduler profile KubeVirtRelieveAndMigrate";
 
 export const openshift: Platform = {
@@ -55,10 +56,9 @@ export const openshift: Platform = {
         interval: sourced("30s", `${DESCHEDULER}, deschedulingIntervalSeconds in the manual's example`),
         stability: assumed("1h", "a migration must pay off within this period of stable load"),
         migrationCpu: MIGRATION_CPU_CORES,
-        movesPerRun: sourced(
-          5,
-          `${OPERATOR} parallelMigrationsPerCluster: evictions beyond this limit are queued`,
-        ),
+        movesPerRun: sourced(5, `${DESCHEDULER_OPERATOR}: evictionLimits.total`),
+        evictionsPerHost: sourced(2, `${DESCHEDULER_OPERATOR}: evictionLimits.node`),
+        countsPendingEvictions: sourced(true, `${DESCHEDULER_OPERATOR} turns on EvictionsInBackground`),
       },
       settings: {
         topologySpread: platformOption(

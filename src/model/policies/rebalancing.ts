@@ -52,6 +52,10 @@ export interface RebalancingPolicy {
   /** The CPU that one migration uses on its source and target together, in cores. */
   readonly migrationCpu: number;
   readonly movesPerRun: number;
+  /** The most instances that one run of the descheduler evicts from one host. */
+  readonly evictionsPerHost?: number;
+  /** Whether the unfinished migrations of earlier runs count against the limits of a run. */
+  readonly countsPendingEvictions?: boolean;
 }
 
 /** Returns whether the rebalancer is the Kubernetes descheduler, which evicts without choosing a target. */

@@ -309,6 +309,8 @@ export const POLICY_SETTINGS: PolicySettings = {
       0,
       "CPU cores that a migration uses on the source and target hosts combined",
     ),
+    evictionsPerHost: policy(count(), 1_000_000, "maximum evictions from one host per descheduler run"),
+    countsPendingEvictions: does("unfinished evictions count against the limits of a descheduler run"),
     movesPerRun: policy(count(), 1, "maximum migrations per rebalancing pass"),
   },
   maintenance: {

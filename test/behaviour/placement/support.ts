@@ -48,18 +48,18 @@ export function hostsAtEnd(scenario, replication = 0) {
 
 const resolve = (scenario) => parseScenario(JSON.stringify(scenario), "site.yaml");
 
-/** Returns the text of `quorate replay --all`. */
-export function replayOf(scenario) {
+export function selectionOf(scenario, query = { all: true }) {
   const model = compile(resolve(scenario));
   const path = { seed: "story", replication: 0 };
-  const { events } = selectForReplay(
-    model,
-    path,
-    simulateReplayOverview(model, path),
-    { all: true },
-    TEXT_INCIDENT_LIMITS,
-  );
-  return linePerEvent(events, 0)
+  const overview = simulateReplayOverview(model, path);
+  return { model, selection: selectForReplay(model, path, overview, query, TEXT_INCIDENT_LIMITS) };
+}
+
+export const eventsOf = (scenario) => selectionOf(scenario).selection.events;
+
+/** Returns the text of `quorate replay --all`. */
+export function replayOf(scenario) {
+  return linePerEvent(eventsOf(scenario), 0)
     .map(({ text }) => text)
     .join("\n");
 }

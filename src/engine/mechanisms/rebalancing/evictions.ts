@@ -11,9 +11,11 @@ import { isDeschedulerStrategy } from "../../../model/policies/rebalancing.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import type { Migrations } from "../migration/migration.ts";
+import { PLACEMENT_RULE_MIGRATION, REBALANCING_MIGRATION } from "../migration/outcomes.ts";
 
 /** An eviction is part of a loop if the instance was last evicted at most this many seconds before. */
 const LOOP_WINDOW = 3600;
+const EVICTION_REASONS: readonly number[] = [REBALANCING_MIGRATION, PLACEMENT_RULE_MIGRATION];
 
 export class DeschedulerEvictions {
   private readonly context: MechanismContext;
@@ -30,6 +32,8 @@ export class DeschedulerEvictions {
   private readonly looped: Float64Array;
   /** For each cluster, the time of the last descheduler run that repeated an eviction, in seconds. */
   private readonly loopedAt: Float64Array;
+  /** The evictions from each host that count against the limit of the current run. */
+  private readonly fromHost = new Map<number, number>();
 
   constructor(context: MechanismContext, migrations: Migrations) {
     const { model, engine } = context;
@@ -43,6 +47,25 @@ export class DeschedulerEvictions {
     this.loopedAt = engine.arrays.float64(this.looped.length);
   }
 
+  /** Begins a run in `cluster`, and returns how many earlier evictions still count against its limits. */
+  beginRun(cluster: number): number {
+    const { migrations } = this;
+    const { rebalancing, instances } = this.context.model.clusters[cluster];
+    if (this.fromHost.size > 0) this.fromHost.clear();
+    if (!rebalancing.countsPendingEvictions || migrations.pendingIn(cluster) === 0) return 0;
+    const pending = instances.filter(
+      (instance) =>
+        migrations.isMigrating(instance) && EVICTION_REASONS.includes(migrations.reasonOf(instance)),
+    );
+    for (const instance of pending) this.countEviction(instance);
+    return pending.length;
+  }
+
+  private countEviction(instance: number): void {
+    const host = this.context.state.hostOf[instance];
+    this.fromHost.set(host, (this.fromHost.get(host) ?? 0) + 1);
+  }
+
   /** Returns whether an eviction shuts `instance` down, so that it restarts instead of migrating. */
   isRestarted(instance: number): boolean {
     const { eviction } = this.context.state.groupOf(instance);
@@ -51,11 +74,13 @@ export class DeschedulerEvictions {
 
   /**
    * Returns whether the descheduler can evict `instance`. It leaves alone an instance that is bound to its
-   * host's disks, that must migrate but cannot, or that operators have exempted.
+   * host's disks, that must migrate but cannot, that operators have exempted, or whose host is at its limit.
    */
   isPossible(instance: number): boolean {
-    const { state } = this.context;
+    const { model, state } = this.context;
+    const { evictionsPerHost = Infinity } = model.clusters[state.clusterOf(instance)].rebalancing;
     return (
+      (this.fromHost.get(state.hostOf[instance]) ?? 0) < evictionsPerHost &&
       state.phase[instance] === INSTANCE_RUNNING &&
       this.evictedAt.of(instance) !== Infinity &&
       !this.migrations.isMigrating(instance) &&
@@ -83,6 +108,7 @@ export class DeschedulerEvictions {
     }
     const isExempt = isLoop && this.looped[cluster] > loopLimit;
     this.evictedAt.set(instance, isExempt ? Infinity : now);
+    if (!isExempt) this.countEviction(instance);
     return !isExempt;
   }
 

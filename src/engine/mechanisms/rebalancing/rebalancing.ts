@@ -31,6 +31,7 @@ import { DeschedulerEvictions } from "./evictions.ts";
 import { OverloadMoveFinder } from "./overload-moves.ts";
 import { RelativeDeviationMoveFinder } from "./relative-deviation-moves.ts";
 import { RuleRepairPlanner } from "./rule-repair.ts";
+import { surplusByPlace } from "./spread-surplus.ts";
 
 const STRATEGIES: Record<
   RebalancingPolicy["strategy"],
@@ -129,7 +130,9 @@ export class Rebalancing implements Mechanism {
     const mayRun = this.context.state.isManaged(cluster) && !isBusy;
     this.missed[cluster] = mayRun ? 0 : 1;
     if (!mayRun) return;
-    this.movesLeft = movesPerRun;
+    const pending = this.evictions.beginRun(cluster);
+    if (pending > 0) this.changed(cluster);
+    this.movesLeft = movesPerRun - pending;
     this.isIncidentOpen = false;
     const { balance, moves } = this.controllers[cluster] as Controller;
     const wereSatisfied = !repairsRules || this.repairRules(cluster);
@@ -164,7 +167,9 @@ export class Rebalancing implements Mechanism {
         const spec = model.rules[rule];
         if (spec.must !== must || state.clusterOf(spec.instances[0]) !== cluster) continue;
         wereSatisfied = false;
-        this.repair(cluster, rule);
+        if (spec.kind === "spread" && isDeschedulerStrategy(model.clusters[cluster].rebalancing))
+          this.evictSurplus(cluster, rule);
+        else this.repair(cluster, rule);
       }
     }
     return wereSatisfied;
@@ -196,9 +201,22 @@ export class Rebalancing implements Mechanism {
       if (!this.rules.isBroken(rule, instance) || this.migrations.isMigrating(instance)) continue;
       const host = this.rules.hostObeying(rule, instance);
       if (host >= 0) this.request(cluster, instance, host, PLACEMENT_RULE_MIGRATION);
-      // If the move restarted the instance, it has no host yet. Only the next rebalancing run can tell
-      // whether the rule is still violated.
-      if (state.phase[instance] !== INSTANCE_RUNNING) return;
+    }
+  }
+
+  /** Evicts the whole surplus of a spread at once, even if that takes a quorum down. */
+  private evictSurplus(cluster: number, rule: number): void {
+    const { model, state } = this.context;
+    const { instances, placeOfHost } = model.rules[rule];
+    const surplus = surplusByPlace(state, model.rules[rule]);
+    for (const instance of instances) {
+      if (this.movesLeft <= 0) return;
+      const place = placeOfHost[state.hostOf[instance]];
+      if (!this.evictions.isPossible(instance) || !(surplus[place] > 0)) continue;
+      const host = this.rules.hostObeying(rule, instance);
+      if (host === NONE) continue;
+      surplus[place]--;
+      this.request(cluster, instance, host, PLACEMENT_RULE_MIGRATION);
     }
   }
 
