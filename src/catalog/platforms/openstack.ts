@@ -35,14 +35,18 @@ const WATCHER = "watcher/decision_engine/strategy/strategies";
 /** Masakari as kolla-ansible deploys it: nothing is fenced, and only the controllers vote in Pacemaker. */
 const UNFENCED = { fencingNeedsPower: false, fencing: "0s", whenSilent: "evacuate", minHealthy: "0%" };
 
+/** Its option `autostart` is independent of evacuation, so every kind of recovery has it. */
+const NO_RECOVERY = noRecovery(`${COMPUTE} resume_guests_state_on_host_boot`);
+
 const RECOVERY: RecoveryOrRebalancingMethods = {
   // Manual evacuation is the default, because OpenStack does not evacuate a failed host by itself, and real
   // operators would not wait a day for its repair.
   people: {
     ...RECOVERY_BY_RESPONDERS,
     does: "Responders are paged and evacuate the instances of a failed host.",
+    settings: NO_RECOVERY.settings,
   },
-  none: noRecovery(`${COMPUTE} resume_guests_state_on_host_boot`),
+  none: NO_RECOVERY,
   masakari: {
     does: "Pacemaker fences a failed host, and Masakari evacuates its instances after 4 to 6 min.",
     recovery: {
@@ -96,6 +100,7 @@ const RECOVERY: RecoveryOrRebalancingMethods = {
       ),
     },
     settings: {
+      ...NO_RECOVERY.settings,
       atOnce: platformOption(
         sourced(3, `${ENGINE} host_failure_recovery_threads`),
         "maximum number of concurrent evacuations per failed host",
