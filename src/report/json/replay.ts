@@ -1,5 +1,6 @@
 /** The output of `quorate replay --json`: the selected outages, incidents and events of a replication. */
 
+import { type IncidentExplanation, incidentExplainer } from "../../analysis/replay/explanations.ts";
 import type { ReplaySelection } from "../../analysis/replay/selection.ts";
 import type { ReplaySource } from "../../analysis/replay/source.ts";
 import { withDeprecatedComponentField } from "../../compat/storage/old-columns.ts";
@@ -25,6 +26,7 @@ export function replayJson(
   { matches, warning }: Fidelity,
 ): Record<string, unknown> {
   const { overview, byIncident, samplePath } = selection;
+  const explain = incidentExplainer(model, selection);
   return {
     version: REPLAY_FORMAT,
     quorate: version,
@@ -46,10 +48,26 @@ export function replayJson(
     })),
     outages: selection.outages.map(outageRow),
     incidents: byIncident.flatMap(({ incident }) =>
-      incident === undefined ? [] : [withDeprecatedComponentField(incidentRow(incident))],
+      incident === undefined
+        ? []
+        : {
+            ...withDeprecatedComponentField(incidentRow(incident)),
+            ...explanationFields(explain(incident.incident)),
+          },
     ),
     timeline: selection.events.map(eventRow).map(withDeprecatedComponentField),
     cut_at_s: selection.cutAt ?? null,
+  };
+}
+
+function explanationFields({ ruleBreaks, notRestarted }: IncidentExplanation): Record<string, unknown> {
+  return {
+    broken_rules: ruleBreaks.map(({ rule, members, move: { time, incident = null, ...move } }) => ({
+      rule,
+      members,
+      move: { ...move, time_s: time, incident },
+    })),
+    not_restarted: notRestarted,
   };
 }
 

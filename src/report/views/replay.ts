@@ -1,5 +1,6 @@
 /** The output of `quorate replay`: a table of outages, then the timeline of each selected incident. */
 
+import { type IncidentExplanation, incidentExplainer } from "../../analysis/replay/explanations.ts";
 import {
   type IncidentEvents,
   REPLAY_EVENTS_MAX,
@@ -28,6 +29,7 @@ import {
 } from "../document/document.ts";
 import { renderBlocksForTerminal, renderTerminal } from "../document/terminal.ts";
 import { type EventLine, linePerEvent, mergedEventLines } from "../narrative/event-text.ts";
+import { explanationLines } from "../narrative/explanation-text.ts";
 import type { TerminalAppearance } from "../terminal/appearance.ts";
 
 /**
@@ -67,10 +69,11 @@ export function replayText(
     outageTable(selection),
     text(emptyResult(model, selection)),
   ];
+  const explain = incidentExplainer(model, selection);
   const timelines = selection.byIncident.map(({ incident, events }) => {
     const start = incident?.start ?? events[0].time;
     const lines = (selection.query.all ? linePerEvent : mergedEventLines)(events, start);
-    const summary = incidentSummary(model, incident, lines[0]?.time ?? Infinity, selection);
+    const summary = incidentSummary(model, incident, lines[0]?.time ?? Infinity, selection, explain);
     return renderTerminal(summary, style) + eventLines(lines, start, style);
   });
   return [
@@ -167,6 +170,7 @@ function incidentSummary(
   incident: IncidentEvents["incident"],
   firstEvent: number,
   { overview, samplePath, byIncident }: ReplaySelection,
+  explain: (incident: number) => IncidentExplanation,
 ): Document {
   if (incident === undefined) return { title: "Events outside any incident", blocks: [] };
   const outages = overview.outages.filter((outage) => outage.incident === incident.incident);
@@ -191,6 +195,7 @@ function incidentSummary(
     title: `Incident #${incident.incident}, ${rootCause(incident)}`,
     blocks: text(
       ...Object.entries(details).map(([name, value]) => value !== "" && quietLine(`${name}: ${value}`)),
+      ...explanationLines(explain(incident.incident), overview.incidents).map(quietLine),
     ),
   };
 }

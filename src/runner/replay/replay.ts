@@ -27,6 +27,7 @@ import {
   TIMELINE_TABLE,
 } from "../../tables/tables.ts";
 import { type MaintenanceDelay, MaintenanceDelayFinder } from "./maintenance-delays.ts";
+import { type RuleBreak, RuleBreakFinder } from "./rule-breaks.ts";
 
 export interface ReplayedOutage {
   readonly service: string;
@@ -78,6 +79,7 @@ export interface ReplayOverview {
   readonly incidents: readonly ReplayedIncident[];
   /** The blocked drains and long waits of rollouts, the most serious first. */
   readonly delays: readonly MaintenanceDelay[];
+  readonly ruleBreaks: readonly RuleBreak[];
 }
 
 export interface ReplayedEvent {
@@ -111,11 +113,13 @@ export function simulateReplayOverview(
 ): ReplayOverview {
   const ends: number[] = [];
   const delays = new MaintenanceDelayFinder();
+  const ruleBreaks = new RuleBreakFinder(model);
   const { events, batches } = simulate(model, samplePath, (batch) => {
     const { columns } = taskRowsForTable([batch], TIMELINE_TABLE);
     for (let row = 0; row < batch.rows; row++) {
       if (columns.incident[row] !== NONE) ends[columns.incident[row]] = columns.time_s[row];
       delays.add(columns, row);
+      ruleBreaks.add(columns, row);
     }
     onEvents?.(batch);
     return true;
@@ -126,6 +130,7 @@ export function simulateReplayOverview(
     outages: outages(model, batches),
     incidents: incidents(model, batches, ends),
     delays: delays.list(),
+    ruleBreaks: ruleBreaks.list(),
   };
 }
 

@@ -23,7 +23,7 @@ export function managementDependencyFlags(model: Model): Uint8Array {
 }
 
 /** Returns all instances that `service` depends on, directly or indirectly. */
-function instancesUnder(model: Model, service: number): Set<number> {
+export function instancesUnder(model: Model, service: number): Set<number> {
   const found = new Set<number>();
   const seen = new Set<string>();
   const open: ComponentRef[] = [{ kind: "service", index: service }];
