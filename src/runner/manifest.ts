@@ -13,6 +13,7 @@ import { isScriptOnly } from "../model/injection/without-random-faults.ts";
 import type { Model } from "../model/model.ts";
 import { singlePointWarnings } from "../warnings/single-points/single-point-warnings.ts";
 import { siteCapacity } from "../warnings/unequal-capacity.ts";
+import { automaticRecoveryOf } from "../warnings/unequal-recovery.ts";
 import { toWarning, type Warning } from "../warnings/warning.ts";
 import { warningsOfDesign } from "./evaluation/warnings.ts";
 import type { RunnerOptions } from "./options.ts";
@@ -83,6 +84,7 @@ export function runManifest(
     ...(model.services.some(({ role, calls }) => role ?? calls) && { dependencies: dependenciesOf(model) }),
     ...(isScripted ? { happened: firstOutages(accumulator) } : { omitted_causes: omittedCauses(model) }),
     capacity: siteCapacity(model),
+    automatic_recovery: automaticRecoveryOf(model),
     warnings: statisticalWarnings.map(({ message }) => message),
     diagnostics: [
       ...(interrupted ? [toWarning({ code: "interrupted", parts: [], figures: replications })] : []),

@@ -3,6 +3,7 @@ import type { Result } from "../../metrics/estimates/result.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
+import { unequalRecoveryWarnings } from "../../warnings/unequal-recovery.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import { omittedInputsWarning } from "./designs-table.ts";
 
@@ -16,8 +17,13 @@ const NAMES_MAX = 6;
  * designs.arrow omits.
  */
 export function studyWarnings(runs: readonly Pick<Result, "run">[], omittedInputs = 0): Warning[] {
-  const found = unequalCapacityWarnings(runs.map(({ run }) => run.capacity)).flatMap((warning, i) =>
-    warning === undefined ? [] : { warning, name: runs[i].run.scenario.name },
+  const found = [
+    unequalCapacityWarnings(runs.map(({ run }) => run.capacity)),
+    unequalRecoveryWarnings(runs.map(({ run }) => run.automatic_recovery)),
+  ].flatMap((byRun) =>
+    byRun.flatMap((warning, i) =>
+      warning === undefined ? [] : { warning, name: runs[i].run.scenario.name },
+    ),
   );
   const unequal = groupByKey(found, ({ warning }) => warning.message).map(([message, same]) => {
     const parts = same.map(({ name }) => name);

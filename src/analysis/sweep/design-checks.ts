@@ -20,6 +20,7 @@ import type { LayoutFindings } from "../../warnings/layout.ts";
 import { warningsWithoutLocalPaths } from "../../warnings/located.ts";
 import { suspectOverrides, suspectOverrideWarning, withoutOverrides } from "../../warnings/override-paths.ts";
 import { siteCapacity } from "../../warnings/unequal-capacity.ts";
+import { automaticRecoveryOf } from "../../warnings/unequal-recovery.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { scenarioWarnings } from "../../warnings/warnings.ts";
 import type { PlannedSweep, RequestedSweepOptions } from "./outcome.ts";
@@ -79,7 +80,10 @@ export class DesignWarningFinder {
         [],
     }).concat(fixedParameterWarnings(resolved));
     const omitted = isScriptOnly(model) ? [] : omittedCauses(model);
-    return { ...result, findings: { warnings, omitted, capacity: siteCapacity(model) } };
+    return {
+      ...result,
+      findings: { warnings, omitted, capacity: siteCapacity(model), recovery: automaticRecoveryOf(model) },
+    };
   }
 
   /**

@@ -14,6 +14,7 @@ import {
 } from "../../metrics/accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../../metrics/accumulators/service-accumulator.ts";
 import { ServiceAccumulators, serviceTablesOf } from "../../metrics/accumulators/service-accumulators.ts";
+import type { ViolationCauseAccumulator } from "../../metrics/accumulators/violation-causes.ts";
 import { sloMeasureByReplication } from "../../metrics/definitions/service/slo-values.ts";
 import type { Slo } from "../../metrics/definitions/service/thresholds.ts";
 import { unavailabilitiesOfRun } from "../../metrics/definitions/service/unavailability.ts";
@@ -42,10 +43,12 @@ import {
   INCIDENTS_TABLE,
   OUTAGES_TABLE,
   REPLICATIONS_TABLE,
+  RULE_VIOLATIONS_TABLE,
   UNFORCED_OUTAGES_TABLE,
 } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import type { SiteCapacity } from "../../warnings/unequal-capacity.ts";
+import type { AutomaticRecovery } from "../../warnings/unequal-recovery.ts";
 import type { Warning } from "../../warnings/warning.ts";
 import type { ReportedService } from "./candidates.ts";
 import type { DesignObservations } from "./selector.ts";
@@ -83,6 +86,7 @@ export interface DesignFindings {
   readonly warnings: readonly Warning[];
   readonly omitted: readonly OmittedCauses[];
   readonly capacity: SiteCapacity;
+  readonly recovery: AutomaticRecovery;
 }
 
 export interface DesignServiceEstimates extends ServiceEstimates {
@@ -119,7 +123,7 @@ const OUTAGES_MAX = 20_000;
  * Returns which tables and rows a `DesignAccumulator` reads. The checkpoints of its design must store them.
  */
 export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "tables" | "thinned"> {
-  const tables = [...serviceTablesOf(model), UNFORCED_OUTAGES_TABLE, ACTIVITY_TABLE];
+  const tables = [...serviceTablesOf(model), UNFORCED_OUTAGES_TABLE, ACTIVITY_TABLE, RULE_VIOLATIONS_TABLE];
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
   return {
     tables: [...tables, CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE],
@@ -137,6 +141,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
   readonly #records: ServiceAccumulators;
   readonly attributed: readonly DowntimeAttributionAccumulator[];
   readonly savings: RecoverySavingsAccumulator | undefined;
+  readonly violationCauses: ViolationCauseAccumulator | undefined;
   readonly #assumed: AssumptionDowntimeAccumulator | undefined;
   readonly activity = Object.fromEntries(
     MAINTENANCE_COLUMNS.map((name) => [name, new NumberList()]),
@@ -148,6 +153,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
     this.#watched = watched;
     this.model = model;
     this.attributed = model.services.map(() => new DowntimeAttributionAccumulator());
+    this.violationCauses = model.createViolationCauses?.();
     this.savings = model.createSavings?.();
     this.#assumed = model.assumptions && new AssumptionDowntimeAccumulator(model.assumptions);
     const needsOutages = model.services.some(
@@ -165,6 +171,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
   /** Adds the next batch of replications, which must arrive in order. */
   add(batches: readonly ColumnBatch[]): void {
     this.#records.add(batches);
+    this.violationCauses?.add(batches);
     const outages = taskRowsForTable(batches, OUTAGES_TABLE);
     addAttributedDowntime(
       this.attributed,

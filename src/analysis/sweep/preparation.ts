@@ -13,7 +13,6 @@ import { simulationKeyOf } from "../../runner/fingerprint.ts";
 import type { MethodOptions, SamplingSetup } from "../../runner/method.ts";
 import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { ScenarioError } from "../../scenario/index.ts";
-import { RULE_VIOLATIONS_TABLE } from "../../tables/tables.ts";
 import { overridesOfDesign } from "./design.ts";
 import type { CompiledDesign, PlannedSweep } from "./outcome.ts";
 import { canonicalValueKey } from "./parameter.ts";
@@ -56,10 +55,7 @@ export class SweepPreparer {
     changes: DesignChanges = overridesOfDesign(this.#sweep.parameters, this.#sweep.design.points[point]),
   ): SweepDesign {
     const design = this.#sweep.designOf(point, changes);
-    // The violations are not stored, but they decide which incidents are.
-    const tables = [...checkpointedTablesOf(design.model).tables, RULE_VIOLATIONS_TABLE].map(
-      ({ name }) => name,
-    );
+    const tables = checkpointedTablesOf(design.model).tables.map(({ name }) => name);
     return { ...design, point, changes, threads: this.#pool.runner(design.model, { tables }) };
   }
 

@@ -3,6 +3,7 @@
 import { overallVerdict } from "../../metrics/definitions/service/thresholds.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { unequalCapacityWarnings } from "../../warnings/unequal-capacity.ts";
+import { unequalRecoveryWarnings } from "../../warnings/unequal-recovery.ts";
 import { toWarning, type Warning, warningCategoryOf, warningGroupKey } from "../../warnings/warning.ts";
 import type { DesignMatrix } from "./design.ts";
 import type { DesignFindings, SweepDesignResult } from "./point-record.ts";
@@ -23,9 +24,14 @@ interface Occurrence {
  * message begins with the parameter values that identify them. `names` lists the sweep parameters.
  */
 export function designWarnings(names: readonly string[], designs: readonly DesignWithFindings[]): Warning[] {
-  const unequal = unequalCapacityWarnings(designs.map(({ capacity }) => capacity));
+  const unequal = [
+    unequalCapacityWarnings(designs.map(({ capacity }) => capacity)),
+    unequalRecoveryWarnings(designs.map(({ recovery }) => recovery)),
+  ];
   const all = [
-    ...designs.flatMap((design, i) => (unequal[i] === undefined ? [] : { design, warning: unequal[i] })),
+    ...unequal.flatMap((found) =>
+      found.flatMap((warning, i) => (warning ? { design: designs[i], warning } : [])),
+    ),
     ...designs.flatMap((design) => design.warnings.map((warning) => ({ design, warning }))),
   ];
   return groupByKey(all, ({ warning }) => subjectOf(warning))
@@ -36,12 +42,12 @@ export function designWarnings(names: readonly string[], designs: readonly Desig
 /** Returns a key that is equal for warnings that make the same statement about the same thing. */
 function subjectOf(warning: Warning): string {
   const { parts, figures, location } = warning;
-  const { path, setting, gap, cause, points, platform, subject: recovered } = figures;
+  const { path, setting, gap, cause, points, platform, kind, subject: recovered } = figures;
   // In a warning about single points of failure, `points` is their number. `parts` lists those components
   // first, followed by what they take down.
   const named = typeof points === "number" ? parts.slice(0, points + 1) : parts[0];
   const subject = location?.path ?? path ?? setting ?? gap ?? cause ?? named;
-  return JSON.stringify([warningGroupKey(warning), subject, platform, recovered]);
+  return JSON.stringify([warningGroupKey(warning), subject, platform, recovered, kind]);
 }
 
 /**

@@ -48,6 +48,7 @@ import { RecoverySavingsAccumulator } from "./recovery-savings.ts";
 import { addRuleViolations, RuleViolationAccumulator } from "./rule-accumulator.ts";
 import type { ServiceAccumulator } from "./service-accumulator.ts";
 import { distinctReplicationNumbers, ServiceAccumulators } from "./service-accumulators.ts";
+import { ViolationCauseAccumulator } from "./violation-causes.ts";
 
 /**
  * The accumulated columns of the activity table, which records platform activity such as restarts and
@@ -128,6 +129,7 @@ export interface ModelSummary {
    * are measured. Undefined if the model has no placement rules.
    */
   readonly rules?: PlacementRuleSummary;
+  readonly createViolationCauses?: () => ViolationCauseAccumulator;
 }
 
 export interface PlacementRuleSummary {
@@ -174,6 +176,7 @@ export function summarizeModel(
     restartingClusters: restartingClusters(model),
     ...(model.rules.length > 0 && {
       rules: { list: model.rules, observed: model.horizon - model.warmUp },
+      createViolationCauses: () => new ViolationCauseAccumulator(model),
     }),
   };
 }
@@ -215,6 +218,7 @@ export class RunAccumulator {
   readonly importance: ImportanceAccumulator;
   readonly activity: Readonly<Record<ActivityColumn, NumberList>>;
   readonly rules: readonly RuleViolationAccumulator[];
+  readonly violationCauses: ViolationCauseAccumulator | undefined;
   readonly #serviceAccumulators: ServiceAccumulators;
   #replications = 0;
   #events = 0;
@@ -230,6 +234,7 @@ export class RunAccumulator {
     this.savings = model.createSavings?.();
     this.importance = new ImportanceAccumulator(model.services.length, !uncertainty.isNone);
     this.rules = (model.rules?.list ?? []).map(() => new RuleViolationAccumulator());
+    this.violationCauses = model.createViolationCauses?.();
     const columns = ACTIVITY_COLUMNS.map((name) => [name, new NumberList()]);
     this.activity = Object.fromEntries(columns) as Record<ActivityColumn, NumberList>;
   }
@@ -271,6 +276,7 @@ export class RunAccumulator {
     this.#addActivity(activity);
     this.#serviceAccumulators.add(batches);
     addAttributedDowntime(this.attributed, this.model.levels, totals, outages);
+    this.violationCauses?.add(batches);
     if (this.rules.length > 0) this.#addRules(activity, taskRowsForTable(batches, RULE_VIOLATIONS_TABLE));
     if (this.model.isMetricsOnly) return;
     this.#addCutSets(

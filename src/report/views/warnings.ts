@@ -117,6 +117,7 @@ const URGENT: readonly WarningCode[] = [
 export function urgencyOf(warning: Warning): number {
   if (warning.code === "interrupted") return -1;
   if (URGENT.includes(warning.code) || isCaveat(warning)) return 0;
+  if (warning.code === "broken-rule" && warning.figures.kind === "shared") return 0;
   return isSinglePointWarning(warning) ? 1 : 2;
 }
 

@@ -1,6 +1,7 @@
 /** Lists the warnings about an evaluated design. */
 import { rebalancerAndRecoveryWarnings } from "../../metrics/estimates/cause-warnings.ts";
 import { maintenanceWarnings } from "../../metrics/estimates/maintenance-warnings.ts";
+import { brokenRuleWarnings } from "../../metrics/estimates/rule-warnings.ts";
 import { type DowntimeSharesByAssumption, defaultRateWarnings } from "../../metrics/estimates/warnings.ts";
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
@@ -11,6 +12,7 @@ import type { RunScenario } from "../stored/scenario.ts";
 interface EvaluationFindings {
   /** The replications, if any were simulated. */
   readonly accumulator?: Parameters<typeof rebalancerAndRecoveryWarnings>[0] &
+    Parameters<typeof brokenRuleWarnings>[0] &
     Parameters<typeof maintenanceWarnings>[0];
   readonly statisticalWarnings: readonly Warning[];
   readonly singlePoints: readonly Warning[];
@@ -30,6 +32,7 @@ export function warningsOfDesign(
     ...scenario.warnings(),
     ...(isRandom ? statisticalWarnings : []),
     ...(accumulator ? rebalancerAndRecoveryWarnings(accumulator) : []),
+    ...(accumulator ? brokenRuleWarnings(accumulator) : []),
     ...singlePoints,
     ...(accumulator ? maintenanceWarnings(accumulator) : []),
     ...(isRandom ? defaultRateWarnings(scenario.defaultRates, assumedShares) : []),

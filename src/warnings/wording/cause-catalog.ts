@@ -17,7 +17,31 @@ export interface AssumedRecoveryFigures {
   readonly setting: string;
 }
 
+const VIOLATION_REMEDIES = {
+  rebalancing: "Pin them with `spread.pinned`, or turn rebalancing off.",
+  maintenance: "Pin them with `spread.pinned`, and keep a spare host in each domain.",
+  restarts: "Move them back with a rebalancer that restores rules, or pin them with `spread.pinned`.",
+  "initial placement": "Check their `in`, and the free capacity of each domain.",
+};
+
+/** What began a violation of a placement rule. */
+export type ViolationCause = keyof typeof VIOLATION_REMEDIES;
+
+export interface BrokenRuleFigures {
+  /** The largest share of the time for which the rule of one of the groups is violated. */
+  readonly share: number;
+  readonly cause: ViolationCause;
+  readonly kind: "shared" | "uneven";
+}
+
 export const DOWNTIME_CAUSE_WARNINGS = {
+  "broken-rule": {
+    description: "A placement rule of a redundant service is violated for at least 2 % of the time.",
+    message: (groups: readonly string[], { share, cause, kind }: BrokenRuleFigures): string =>
+      `Members of ${formatAbridgedNameList(groups, NAMES_MAX, " and ")} ${kind === "shared" ? "share a domain" : "are unevenly spread"} ` +
+      `against their rule for ${groups.length > 1 ? "up to" : "about"} ${formatWholePercent(share)} of the time, ` +
+      `mainly because of ${cause}. ${VIOLATION_REMEDIES[cause]}`,
+  },
   "rebalancer-downtime": {
     description: "A rebalancer causes most of a service's downtime.",
     message: (services: readonly string[], { share, cluster }: { share: number; cluster?: string }): string =>

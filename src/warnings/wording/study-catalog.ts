@@ -31,6 +31,12 @@ export const STUDY_WARNINGS = {
       `instances have ${formatWholePercent(shortfall)} less ${resource} than in other designs. ` +
       "To compare at equal capacity, add hosts.",
   },
+  "unequal-recovery": {
+    description: "Only some designs restart the VMs of a failed host automatically.",
+    message: (clusters: Names) =>
+      `Unlike in other designs, no HA restarts the VMs of ${formatAbridgedNameList(clusters, 3, " and ")}, so their ` +
+      "downtime rests on response and repair times. To compare like with like, set `recovery`.",
+  },
   "inputs-without-column": {
     description: "The designs differ in more inputs than `designs.arrow` has columns.",
     message: (_: Names, { inputs, columns }: { inputs: number; columns: number }) =>

@@ -137,6 +137,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "mirror-without-witness": { parts: ["array-1", "prod/mirrored", "array-2"], figures: CERTAIN },
   "drains-blocked": { parts: [], figures: { blocked_share: 0.25, abandoned_share: 1, blocked_s: 1200 } },
   "rollouts-wait": { parts: [], figures: { waiting_s: 7200, horizon_s: 86_400 } },
+  "broken-rule": { parts: ["prod/etcd"], figures: { share: 0.4, cause: "maintenance", kind: "shared" } },
   "rebalancer-downtime": { parts: ["api"], figures: { share: 0.99, cluster: "prod" } },
   "assumed-recovery": {
     parts: ["api"],
@@ -163,6 +164,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
     parts: [],
     figures: { reason: "control plane", resource: "CPU", shortfall: 0.17, hosts: 18, usable_hosts: 15 },
   },
+  "unequal-recovery": { parts: ["prod"] },
   "inputs-without-column": { parts: [], figures: { inputs: 50, columns: 36 } },
   "sweep-interrupted": { parts: [], figures: { designs: 3, complete: 1, partial: 1 } },
   "sweep-fixes-uncertain-parameters": { parts: [], figures: { parameters: 2 } },

@@ -29,7 +29,12 @@ const WARNINGS_ON_SCREEN = 3;
  * The codes of the warnings that make a comparison of designs unfair. `makesComparisonUnfair` also counts
  * urgent warnings, which cast doubt on any result.
  */
-const UNFAIR: readonly WarningCode[] = ["sweep-interrupted", "sweep-omits-services", "unequal-capacity"];
+const UNFAIR: readonly WarningCode[] = [
+  "sweep-interrupted",
+  "sweep-omits-services",
+  "unequal-capacity",
+  "unequal-recovery",
+];
 
 /**
  * Returns sentences on what a service's downtime table omits: which SLO is missed in which designs, and the
