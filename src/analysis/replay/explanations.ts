@@ -89,11 +89,12 @@ function whyNotRestarted(
   if (!group.restartsElsewhere) return "local-disks";
   if (loss.detail === "volume" && !hasMoved) return "no-disks";
   if (restarter !== "automatic") return restarter === "operator" ? "manual-recovery" : "no-recovery";
-  if (hasMoved) return undefined;
-  const stranded = own.find(({ event }) => event === "instance stranded");
-  if (stranded !== undefined) return stranded.detail === "storage" ? "no-disks" : "no-host";
-  if (hadEvent(loss.part, "power-on failed")) return "no-disks";
   if (hosts.every((host) => hadEvent(model.hosts[host].name, "host lost"))) return "no-host";
+  const hasActed = loss.event !== "instance lost" || hadEvent(loss.at, "host declared dead");
+  if (hasMoved && hasActed) return undefined;
+  const stranded = own.find(({ event }) => event === "instance stranded");
+  if (stranded !== undefined && hasActed) return stranded.detail === "storage" ? "no-disks" : "no-host";
+  if (hadEvent(loss.part, "power-on failed")) return "no-disks";
   if (loss.detail === "storage") return recovery.storageLoss === "wait" ? "storage-response" : "no-host";
   if (loss.detail === "network" && recovery.detection === "primary" && recovery.isolationResponse === "leave")
     return "isolation-response";
