@@ -36,6 +36,16 @@ test("validate prints the size, capacity, defaults and warnings of a scenario", 
     `${REFERENCE} is valid.
 It has 13 failure domains, 20 hosts, 70 instances, 3 services.
 
+Topology, with one initial placement
+    Without a location: uplink, feed-1, feed-2
+    All hosts need 1 of (feed-1, feed-2)
+    site: array; its hosts need array
+      rack-1 (likewise rack-2 to rack-4): prod/host-01 to host-05; its
+          hosts need tor-1
+        tor-1 needs 1 of (feed-1, feed-2)
+    Disks of prod: 70 on array
+    Quorum etcd: 3 in site (rack-1, rack-3)
+
 cluster            available to instances                    requested
 (platform)         hosts      cores  memory                  vCPUs      memory
 prod (vsphere)     20         640    11,000 GB (10,240 GiB)  532        2,085 GB

@@ -77,7 +77,7 @@ export class LocationTree {
   }
 
   entries(): TreeEntry[] {
-    const { contents, needs, children } = this.#describe(this.#items, 0, new Set());
+    const { contents, hostNeeds, children } = this.#describe(this.#items, 0, new Set());
     const links = groupByKey(
       this.#domains.filter(({ between }) => between !== undefined),
       ({ between = [] }) => between.map((end) => this.#domains[end].name).join(" to "),
@@ -85,7 +85,7 @@ export class LocationTree {
     const lines = [
       links.length > 0 ? `Links: ${links.join(", ")}` : "",
       contents && `Without a location: ${contents}`,
-      needs && `All hosts need ${needs}`,
+      hostNeeds && `All hosts need ${hostNeeds}`,
     ];
     return [...lines.filter(Boolean).map((text) => ({ names: [], text, children: [] })), ...children];
   }
@@ -95,14 +95,15 @@ export class LocationTree {
     items: readonly Item[],
     depth: number,
     stated: ReadonlySet<string>,
-  ): { contents: string; needs: string; children: TreeEntry[] } {
+  ): { contents: string; needs: string; hostNeeds: string; children: TreeEntry[] } {
     const own = items
       .filter(({ path, name }) => path.length === depth && name === "")
       .flatMap(({ needs }) => needs);
-    const common = [...own, ...this.#commonNeeds(items, depth)].filter((need) => !stated.has(keyOf(need)));
+    const common = this.#commonNeeds(items, depth).filter((need) => !stated.has(keyOf(need)));
     const known = new Set([...stated, ...common.map(keyOf)]);
     const direct = items.filter(({ path, name }) => path.length === depth && name !== "");
-    const rest = (item: Item): DomainRequirement[] => item.needs.filter((need) => !known.has(keyOf(need)));
+    const rest = (item: Item): DomainRequirement[] =>
+      item.needs.filter((need) => !item.isHost || !known.has(keyOf(need)));
     const dependents = groupByKey(
       direct.filter((item) => rest(item).length > 0),
       (item) => String(rest(item).map((need) => this.#shapeOfNeed(need))),
@@ -113,7 +114,8 @@ export class LocationTree {
     const independent = direct.filter((item) => rest(item).length === 0).map(({ name }) => name);
     return {
       contents: formatAbridgedNameList(independent, 6),
-      needs: this.#needsText(common),
+      needs: this.#needsText(own),
+      hostNeeds: this.#needsText(common),
       children: [...this.#innerLocations(items, depth, known), ...dependents],
     };
   }
@@ -125,8 +127,10 @@ export class LocationTree {
     );
     return groupByKey(inner, ([place, inside]) => this.#shapeOf(place, inside)).map(([, alike]) => {
       const names = alike.map(([place]) => this.#domains[place].name);
-      const { contents, needs, children } = this.#describe(alike[0][1], depth + 1, stated);
-      const details = [contents, needs && `needs ${needs}`].filter(Boolean).join("; ");
+      const { contents, needs, hostNeeds, children } = this.#describe(alike[0][1], depth + 1, stated);
+      const details = [contents, needs && `needs ${needs}`, hostNeeds && `its hosts need ${hostNeeds}`]
+        .filter(Boolean)
+        .join("; ");
       return { names, text: `${foldedNames(names)}${details && `: ${details}`}`, children };
     });
   }

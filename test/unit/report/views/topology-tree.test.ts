@@ -22,7 +22,8 @@ test("equal rooms are folded, and the disks and members are counted by room", ()
   ).toEqual([
     "Without a location: feed-1, feed-2",
     "All hosts need 1 of (feed-1, feed-2)",
-    "room-1 (likewise room-2): c/h-01, h-02, array-1",
+    "room-1 (likewise room-2): c/h-01, h-02",
+    "  array-1 needs 1 of (feed-1, feed-2)",
     "Disks of c: 2 on array-1; 1 on array-2",
     "Quorum etcd: 2 in room-1 (c/h-01, h-02), 1 in room-2 (c/h-03)",
   ]);
@@ -55,4 +56,18 @@ test("an irregular site of 595 hosts fits the screen, and says what it omits", (
   expect(lines.length).toBeLessThan(25);
   expect(Math.max(...lines.map(({ length }) => length))).toBeLessThanOrEqual(76);
   expect(lines.join()).toMatch(/Not shown: room-\d to room-9/);
+});
+
+test.each([
+  ["room", "All hosts need feed", "  array needs feed"],
+  ["rack", "All hosts need feed"],
+  ["array", "  array needs feed"],
+  ["host", "All hosts need feed"],
+])("a feed of the %s is shown on what it feeds", (user, ...expected) => {
+  const needs = (each) => (each === user ? "needs: feed" : "");
+  const lines = treeOf(
+    `feed: {}, room: {${needs("room")}}, rack: {in: room, ${needs("rack")}}, array: {in: room, ${needs("array")}}`,
+    `hosts: {h: {in: rack, ${needs("host")}}}`,
+  );
+  expect(lines.filter((each) => each.includes("need"))).toEqual(expected);
 });
