@@ -3,7 +3,7 @@ import type { KeyPath } from "../paths.ts";
 
 /** A doubt has the code, names and figures of the warning that reports it. */
 export type CompilerDoubt = { readonly path: KeyPath; readonly parts: readonly string[] } & (
-  | { readonly code: "location-opens-host" | "idle-standby" }
+  | { readonly code: "location-opens-host" | "idle-standby" | "instant-generator" }
   | { readonly code: "assumed-zones" | "unenforced-rule"; readonly figures: { domain_kind: string } }
   | { readonly code: "several-locations"; readonly figures: { domain_kind: string; members: number } }
 );

@@ -25,6 +25,12 @@ export const CAVEAT_WARNINGS = {
       `${standby} backs up no supply, so nothing triggers its "chance" or "start". ` +
       `Make it an alternative, as in needs: 1 of mains + ${standby}.`,
   },
+  "instant-generator": {
+    description: "A generator without a start time hides the `chance` or `start` of a feed behind it.",
+    message: ([generator]: Names) =>
+      `${generator} starts at once, so the feeds behind it keep their power in a transfer, and their "chance" and ` +
+      `"start" do not apply. Give ${generator} a start time, such as start: 10s.`,
+  },
   "untriggered-start": {
     description: "Nothing triggers a `chance` or `start`.",
     message: ([component]: Names, { setting }: { setting: string }) =>

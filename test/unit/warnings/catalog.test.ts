@@ -69,6 +69,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   },
   "location-opens-host": { parts: ["zone-3", "controllers-03"] },
   "idle-standby": { parts: ["generator"] },
+  "instant-generator": { parts: ["generator"] },
   "untriggered-start": { parts: ["bus"], figures: { setting: "start" } },
   "assumed-zones": { parts: ["worker"], figures: { domain_kind: "room" } },
   "unenforced-rule": { parts: ["worker"], figures: { domain_kind: "room" } },

@@ -38,6 +38,16 @@ test.each([
   ["mains: {}, generator: 2", "needs: [mains, 1 of generator]", ["idle-standby"]],
   ["generator: {}, bus: {kind: feed, needs: generator}", "needs: bus", ["idle-standby"]],
   ["mains: {}, generator: {start: 1m}, bus: {kind: feed, needs: generator}", "needs: 1 of mains + bus", []],
+  ...[
+    ["0s", CHANCE, ["instant-generator"]],
+    ["0s", "start: 1m", ["instant-generator"]],
+    ["0s", "", []],
+    ["1s", CHANCE, []],
+  ].map(([start, setting, codes]) => [
+    `mains: {}, generator: {start: ${start}}, ats: {kind: feed, needs: 1 of mains + generator, ${setting}}`,
+    "needs: ats",
+    codes,
+  ]),
   ["mains: {}, diesel: {kind: feed, start: 1m}", "needs: 1 of mains + diesel", ["untriggered-start"]],
   [`mains: {}, diesel: {kind: feed, ${CHANCE}}`, "needs: 1 of mains + diesel", ["untriggered-start"]],
   [`mains: {}, switch: {count: 2, needs: mains, start: 1m, ${CHANCE}}`, "needs: switch", []],

@@ -31,11 +31,34 @@ export function addBackupPower(compilation: Compilation): void {
     addDemands(compilation, standby, supplies);
     if (supplies.length > 0 && domains[standby].level === "generator")
       addStart(compilation, standby, supplies);
-    if (supplies.length > 0 || terms.length === 0) continue;
+    const isIdle = supplies.length === 0 && terms.length > 0;
+    if (!isIdle && !hidesStartOfDependent(compilation, standby, terms)) continue;
     for (const [name, spec] of Object.entries(scenario.domains ?? {}))
       if (spec === domainSpecs[standby])
-        doubts.push({ code: "idle-standby", parts: [name], path: ["domains", name] });
+        doubts.push({
+          code: isIdle ? "idle-standby" : "instant-generator",
+          parts: [name],
+          path: ["domains", name],
+        });
   }
+}
+
+/** Returns whether `standby` starts at once, so that a transfer skips the `chance` or `start` of a bus. */
+function hidesStartOfDependent(
+  { domains, domainSpecs, processes }: Compilation,
+  standby: number,
+  terms: readonly SupplyTerm[],
+): boolean {
+  if (domains[standby].level !== "generator" || mean(domainSpecs[standby].start) > 0) return false;
+  return terms.some(
+    ({ dependent }) =>
+      dependent !== undefined &&
+      domains[dependent].level === "feed" &&
+      (mean(domainSpecs[dependent].start) > 0 ||
+        processes.some(
+          ({ owner, subject, atStart }) => owner === "domain" && subject === dependent && atStart,
+        )),
+  );
 }
 
 /** Domains that are alternatives to each other. `dependent` is set if another domain needs them. */
