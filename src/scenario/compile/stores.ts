@@ -253,7 +253,8 @@ function arrayOf(compilation: Compilation, array: NameAtPath): number {
   if (found.length > 1)
     compilation.report(
       array.path,
-      `${JSON.stringify(array.name)} refers to ${found.length} arrays; name one (${compilation.domains[found[0]].name})`,
+      `${JSON.stringify(array.name)} refers to ${found.length} arrays; name one (${compilation.domains[found[0]].name}), ` +
+        `or write storage: ${array.name} on the cluster for the nearest, and storage: empty on groups without disks`,
     );
   return found[0] ?? 0;
 }

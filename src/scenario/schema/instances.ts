@@ -198,7 +198,10 @@ const settingsOn = (platform: Platform) =>
         "guests fill their memory with caches; QEMU skips untouched pages, and vMotion is assumed to",
       ),
     ),
-    storage: optional(storageTypeFor(platform.storage), "overrides the cluster's `storage`"),
+    storage: optional(
+      storageTypeFor(platform.storage),
+      "overrides the cluster's `storage`, but `shared` means the cluster's array if it has one",
+    ),
     recovery: optional(
       choiceTypeFor(manualChoices(platform)),
       "excludes the group from platform HA: `none` waits for the host, `people` restarts manually",

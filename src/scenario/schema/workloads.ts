@@ -229,7 +229,7 @@ const settingsOn = ({ storage }: Platform) =>
     ),
     storage: optional(
       storageTypeFor(storage),
-      "gives each replica a volume; overrides the cluster's `storage`",
+      "gives each replica a volume; overrides the cluster's `storage`, but `shared` means the cluster's array if it has one",
     ),
     disk: setting(byteSizeType, "volume size", assumed("10GB", "a small persistent volume")),
     accessMode: setting(
