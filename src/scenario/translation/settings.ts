@@ -106,7 +106,6 @@ function translateGroup(draft: TranslationDraft, group: RawMap, source?: Platfor
 function withoutHa(recovery: unknown, source: Platform | undefined, target: Platform): unknown {
   const name = choiceName(recovery);
   if (target.recovery[name]?.settings?.autostart === undefined) return name;
-  if (name !== "none" && choiceSettings(recovery).autostart === undefined) return name;
   const usual = source?.recovery.none?.settings?.autostart?.otherwise.value ?? true;
   return { [name]: { autostart: choiceSettings(recovery).autostart ?? usual } };
 }
