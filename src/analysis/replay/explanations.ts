@@ -7,7 +7,7 @@ import type { RuleBreak } from "../../runner/replay/rule-breaks.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import type { ReplaySelection } from "./selection.ts";
 
-/** Why the platform did not restart an instance on another host. */
+/** Why the platform did not restart an instance on another host, or did so late. */
 export type NoRestartReason =
   | "local-disks"
   | "manual-recovery"
@@ -16,6 +16,8 @@ export type NoRestartReason =
   | "no-host"
   | "isolation-response"
   | "storage-response"
+  | "no-fencing"
+  | "too-few-hosts"
   | "management-down"
   | "not-declared-dead";
 
@@ -89,7 +91,21 @@ function whyNotRestarted(
   if (!group.restartsElsewhere) return "local-disks";
   if (loss.detail === "volume" && !hasMoved) return "no-disks";
   if (restarter !== "automatic") return restarter === "operator" ? "manual-recovery" : "no-recovery";
+  if (hadEvent(loss.at, "withheld for power")) return "no-fencing";
+  if (hadEvent(loss.at, "withheld for health")) return "too-few-hosts";
   if (hosts.every((host) => hadEvent(model.hosts[host].name, "host lost"))) return "no-host";
+  const wasUnmanaged = outages.some(
+    ({ service, start, duration }) =>
+      service === model.services[management]?.name &&
+      start <= loss.time + OUTAGE_MIN &&
+      start + duration > loss.time + OUTAGE_MIN,
+  );
+  if (
+    wasUnmanaged &&
+    loss.detail !== "storage" &&
+    (recovery.needsManagement || recovery.detection === "management")
+  )
+    return "management-down";
   const hasActed = loss.event !== "instance lost" || hadEvent(loss.at, "host declared dead");
   if (hasMoved && hasActed) return undefined;
   const stranded = own.find(({ event }) => event === "instance stranded");
@@ -98,14 +114,6 @@ function whyNotRestarted(
   if (loss.detail === "storage") return recovery.storageLoss === "wait" ? "storage-response" : "no-host";
   if (loss.detail === "network" && recovery.detection === "primary" && recovery.isolationResponse === "leave")
     return "isolation-response";
-  const wasUnmanaged = outages.some(
-    ({ service, start, duration }) =>
-      service === model.services[management]?.name &&
-      start <= loss.time + OUTAGE_MIN &&
-      start + duration > loss.time + OUTAGE_MIN,
-  );
-  if (wasUnmanaged && (recovery.needsManagement || recovery.detection === "management"))
-    return "management-down";
   return hadEvent(loss.at, "host declared dead") ? undefined : "not-declared-dead";
 }
 

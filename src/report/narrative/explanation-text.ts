@@ -16,6 +16,8 @@ const REASONS: Record<NoRestartReason, string> = {
   "isolation-response":
     "the isolation response leaves VMs powered on, so they keep their disks; see `recovery: {ha: {isolation: power-off}}`",
   "storage-response": "HA does not react to a loss of storage",
+  "no-fencing": "a host without power cannot be fenced",
+  "too-few-hosts": "too few hosts were healthy to declare one dead",
   "management-down": "the management plane was down",
   "not-declared-dead": "the host was not declared dead before the outage ended",
 };
@@ -37,7 +39,7 @@ export function explanationLines(
   });
   const reasons = notRestarted.map(
     ({ reason, instances }) =>
-      `Not restarted by HA: ${formatAbridgedNameList(instances, 2, " and ")}, because ${REASONS[reason]}`,
+      `No timely restart by HA: ${formatAbridgedNameList(instances, 2, " and ")}, because ${REASONS[reason]}`,
   );
   return [...new Set(moves), ...reasons];
 }

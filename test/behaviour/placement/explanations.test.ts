@@ -85,8 +85,19 @@ test.each([
   [["manual-recovery"], single("a", {}, {}, "openstack")],
   [["no-host"], single("a", {}, { in: "a" })],
   [["no-host"], single("room")],
-  [["management-down"], single("a", { recovery: "masakari", management: "app" }, { in: "a" }, "openstack")],
-  [["not-declared-dead"], single("a", { recovery: "masakari" }, { in: "a" }, "openstack")],
+  [["management-down"], single("a", { management: "app" }, {}, "proxmox")],
+  [["too-few-hosts"], single("a", { recovery: "masakari" }, {}, "openstack")],
+  [
+    ["no-fencing"],
+    single("room", { recovery: "masakari", hosts: { a: { in: "room" }, b: { count: 2 } } }, {}, "openstack"),
+  ],
+  [
+    ["not-declared-dead"],
+    {
+      ...single("switch", { storage: "shared" }, {}, "harvester"),
+      script: [{ at: "1h", fail: "switch", for: "90s" }],
+    },
+  ],
 ])("HA restarts nothing for the reasons %j (%#)", (reasons, scenario) => {
   expect(explanationsOf(scenario).reasons).toEqual(reasons);
 });
