@@ -89,6 +89,16 @@ export class PlacementRuleAdvisor {
     if (Math.ceil(instances.length / places) > tolerated)
       return { advice: `No rule can prevent this with only ${places} ${level}s.` };
     if (Math.ceil(members.length / places) > tolerated) return undefined;
+    const isOtherZoning = ({
+      isPinned,
+      instances: [first],
+      places: zones,
+    }: Model["rules"][number]): boolean =>
+      isPinned === true && zones < places && groups[this.#model.instances[first].group].cluster === cluster;
+    if (!isOwnHost && clusters[cluster].placement.needsZones && this.#model.rules.some(isOtherZoning))
+      return {
+        advice: `Spread ${this.#keyOf(group)} over the availability zones, because no rule separates ${level}s.`,
+      };
     // A group can have only one `apart` rule. If it already has one, suggest `spread` instead, unless the new
     // `apart` rule implies the existing one.
     const keepsApart = this.#hardRules(group).some(
