@@ -22,9 +22,9 @@
 #     quorate run scenarios/domains-two-to-three.yaml --horizon 182d
 #
 # Answer (95 % intervals of quorate run):
-#   foundation-management: available 99.99999159 % (99.99999129 to 99.99999187 %)
-#   hosted-control-plane: available 99.99999159 % (99.99999129 to 99.99999187 %)
-#   three-members: available 99.999719 % (99.999709 to 99.999729 %)
+#   foundation-management: available 99.99999161 % (99.99999129 to 99.99999188 %)
+#   hosted-control-plane: available 99.99999161 % (99.99999129 to 99.99999188 %)
+#   three-members: available 99.999727 % (99.999713 to 99.999739 %)
 title: A database that grows from two failure domains to three
 domains:
   # Each hall includes its power and network. The failure rate is an assumption, as in

@@ -15,11 +15,11 @@
 # not take Rancher down as long as one of its three pods and two of its three nodes remain.
 #
 # Answer (95 % intervals of quorate run):
-#   harvester-control-plane: available 99.999987 % (99.999973 to 99.999993 %)
-#   rancher-etcd: available 99.999969 % (99.999957 to 99.999976 %)
-#   rancher: available 99.999969 % (99.999957 to 99.999976 %)
-#   guest-api: available 99.999970 % (99.999958 to 99.999976 %)
-#   guest-workload: available 99.99944 % (99.99899 to 99.99968 %)
+#   harvester-control-plane: available 99.9999873 % (99.9999852 to 99.9999894 %)
+#   rancher-etcd: available 99.999954 % (99.999944 to 99.999962 %)
+#   rancher: available 99.999953 % (99.999944 to 99.999962 %)
+#   guest-api: available 99.999948 % (99.999873 to 99.999962 %)
+#   guest-workload: available 99.99962 % (99.99953 to 99.99970 %)
 title: Rancher in VMs on the Harvester cluster that it manages
 domains:
   rack: {count: 3}
