@@ -166,6 +166,10 @@ export const openstack: Platform = {
     },
     placement: {
       strategy: sourced("weighers", "nova/weights.py, nova/conf/scheduler.py"),
+      countsStoppedMembers: sourced(
+        true,
+        "nova/scheduler/filters/affinity_filter.py ignores the power state",
+      ),
       needsZones: sourced(
         true,
         "nova/scheduler/weights/affinity.py counts a group's members on one host; availability-zones.rst: a host has one zone, and unforced moves keep a pinned server in it",

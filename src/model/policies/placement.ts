@@ -35,6 +35,8 @@ export interface PlacementPolicy {
   readonly lateCheckAfter?: number;
   /** Whether the scheduler separates instances only by host, so that larger domains need pinning. */
   readonly needsZones?: boolean;
+  /** Whether hard anti-affinity also counts the members that are stopped on a host. */
+  readonly countsStoppedMembers?: boolean;
   /** Whether an instance that finds no room shuts down instances of a lower priority. */
   readonly preempts?: boolean;
   /** The maximum number of instances on one host. */

@@ -207,6 +207,7 @@ export const POLICY_SETTINGS: PolicySettings = {
       ["moves-together", "ignored-on-restart", "one-at-a-time", "fixed-host"],
       "how instances that must stay together migrate and restart",
     ),
+    countsStoppedMembers: does("hard anti-affinity also counts the members that are stopped on a host"),
     needsZones: does("a rule over racks or rooms needs availability zones, to which instances are pinned"),
     preempts: does("an instance that finds no room shuts down instances of a lower priority"),
     lateCheckAfter: limit(

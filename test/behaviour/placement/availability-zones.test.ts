@@ -69,3 +69,14 @@ clusters:
     .map(({ code, parts }) => [code, ...parts]);
   expect(found.sort()).toEqual(expected);
 });
+
+test.each([0, 1, 2, 3])("a stopped member keeps another off its host in replication %i", (replication) => {
+  const hosts = { a: { in: "room" }, b: { in: "room" }, d: { in: "room" } };
+  const instances = { db: { count: 3, apart: "host", in: { a: 1, b: 1, d: 1 } } };
+  const script = [
+    { at: "59m", fail: "a", for: "20h" },
+    { at: "1h", fail: "room", for: "1h" },
+  ];
+  const scenario = site("openstack", { hosts, instances }, script, { domains: { room: {} } });
+  expect(hostsAtEnd(scenario, replication)).toEqual({ "db-2": "b", "db-3": "d" });
+});

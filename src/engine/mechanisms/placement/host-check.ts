@@ -11,7 +11,7 @@ import type { PlacementRule } from "../../../model/rules.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
 import type { PlacementRuleFilter } from "../../state/free-capacity.ts";
-import { INSTANCE_RUNNING } from "../../state/phases.ts";
+import { INSTANCE_RUNNING, INSTANCE_STARTING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
 import { affinityPeersToMove } from "./affinity-check.ts";
 import type { FailoverHosts } from "./failover-hosts.ts";
@@ -151,9 +151,23 @@ export class HostEligibilityCheck {
     const { start, items } = state.rules.ofInstance;
     for (let i = start[instance]; i < start[instance + 1]; i++) {
       const applies = isEnforced(model.rules[items[i]]) || state.rules.pinnedPlace(i) !== NONE;
-      if (applies && !state.rules.allows(i, host)) return items[i];
+      if (applies && (!state.rules.allows(i, host) || this.hasStoppedMember(items[i], instance, host)))
+        return items[i];
     }
     return NONE;
+  }
+
+  /** Returns whether stopped members fill the room that `rule` allows on `host`. */
+  private hasStoppedMember(rule: number, instance: number, host: number): boolean {
+    const { model, state } = this.context;
+    const { kind, must, instances, mostPerPlace = 1 } = model.rules[rule];
+    const { countsStoppedMembers } = model.clusters[model.hosts[host].cluster].placement;
+    if (!countsStoppedMembers || kind !== "separate" || !must) return false;
+    let members = 0;
+    for (const other of instances)
+      if (other !== instance && state.hostOf[other] === host && state.phase[other] < INSTANCE_STARTING)
+        members++;
+    return members >= mostPerPlace;
   }
 
   private isExcludedByOldPod(instance: number, host: number): boolean {
