@@ -80,3 +80,11 @@ test.each([0, 1, 2, 3])("a stopped member keeps another off its host in replicat
   const scenario = site("openstack", { hosts, instances }, script, { domains: { room: {} } });
   expect(hostsAtEnd(scenario, replication)).toEqual({ "db-2": "b", "db-3": "d" });
 });
+
+test("a server that waits for its lost zone does not hold up one in another zone", () => {
+  const script = [
+    { at: "1h", fail: "room-1" },
+    { at: "3h", fail: "d" },
+  ];
+  expect(hostsAtEnd(cloud({ spread: "room" }, script))["db-2"]).toBe("e");
+});

@@ -6,6 +6,8 @@
  * Instances are of the same kind if they have the same resource requirements and placement rules. If one of
  * them finds no host, neither would the others.
  */
+
+import { NONE } from "../../../kernel/none.ts";
 import { denseIds } from "../../../model/lists.ts";
 import type { MechanismContext } from "../context.ts";
 
@@ -29,7 +31,10 @@ export const WAITS_FOR_CAPACITY = WAITS_FOR_HOST | 4;
 
 export class RestartWaitCache {
   private readonly context: MechanismContext;
-  private readonly kindOf: Int32Array;
+  /** The first of each instance's possible kinds. A pinned rule adds one kind for each of its places. */
+  private readonly firstKind: Int32Array;
+  /** For each instance, the position of its pinned rule in `ofInstance.items`, or -1. */
+  private readonly pin: Int32Array;
   /**
    * For each cluster, the wait reason that all instances in its restart queue shared at the last scan. It is
    * the bitwise AND of their reasons.
@@ -89,7 +94,7 @@ export class RestartWaitCache {
           model.clusters[cluster].placement.preempts && !model.groups[group].neverPreempts && priority,
         ]),
     );
-    this.kindOf = denseIds(
+    const classes = denseIds(
       model.instances.map(
         ({ group }, instance) =>
           `${ofGroup[group]} ${state.affinity?.groupOf[instance]} ${items.subarray(start[instance], start[instance + 1]).join()}`,
@@ -98,10 +103,28 @@ export class RestartWaitCache {
     this.commonShortage = engine.arrays.uint8(model.clusters.length);
     this.kinds = engine.arrays.int32(model.clusters.length);
     this.hostChanges = engine.arrays.int32(model.clusters.length);
-    const kinds = new Set(this.kindOf).size;
+    this.pin = classes.map((_, instance) => {
+      const own = items.subarray(start[instance], start[instance + 1]);
+      const offset = own.findIndex((rule) => model.rules[rule].isPinned === true);
+      return offset === NONE ? NONE : start[instance] + offset;
+    });
+    const firstOfClass: number[] = [];
+    let kinds = 0;
+    this.firstKind = classes.map((id, instance) => {
+      if (firstOfClass[id] === undefined) {
+        firstOfClass[id] = kinds;
+        kinds += 1 + (this.pin[instance] === NONE ? 0 : model.rules[items[this.pin[instance]]].places);
+      }
+      return firstOfClass[id];
+    });
     this.staysIn = new Float64Array(kinds);
     this.failedAfter = new Float64Array(kinds);
     this.found = new Uint8Array(kinds);
+  }
+
+  private kindOf(instance: number): number {
+    const pin = this.pin[instance];
+    return this.firstKind[instance] + (pin === NONE ? 0 : 1 + this.context.state.rules.pinnedPlace(pin));
   }
 
   /**
@@ -142,7 +165,7 @@ export class RestartWaitCache {
    * (`WAIT_REASON_UNKNOWN`).
    */
   stays(instance: number, shortage: number): void {
-    const kind = this.kindOf[instance];
+    const kind = this.kindOf(instance);
     this.commonShortage[this.cluster] &= shortage;
     if (this.staysIn[kind] !== this.pass) this.kinds[this.cluster]++;
     this.staysIn[kind] = this.pass;
@@ -154,7 +177,7 @@ export class RestartWaitCache {
    * host.
    */
   foundNone(instance: number, shortage: number): void {
-    const kind = this.kindOf[instance];
+    const kind = this.kindOf(instance);
     this.failedAfter[kind] = this.epoch;
     this.found[kind] = shortage;
     this.failed++;
@@ -167,7 +190,7 @@ export class RestartWaitCache {
    * (`WAITS_FOR_CAPACITY`). Returns `WAIT_REASON_UNKNOWN` if nothing is cached.
    */
   cachedShortageOf(instance: number): number {
-    const kind = this.kindOf[instance];
+    const kind = this.kindOf(instance);
     return this.failedAfter[kind] === this.epoch ? this.found[kind] : WAIT_REASON_UNKNOWN;
   }
 
