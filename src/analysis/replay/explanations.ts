@@ -82,7 +82,11 @@ function whyNotRestarted(
   const own = byPart.get(model.instances[instance].name) ?? [];
   const group = model.groups[model.instances[instance].group];
   const { recovery, kubernetes, management, hosts } = model.clusters[group.cluster];
-  const loss = own.find(isInfrastructureLoss);
+  const isBrief = ({ time: start }: ReplayedEvent): boolean =>
+    own.some(
+      ({ event, time }) => event === "instance available" && start <= time && time < start + OUTAGE_MIN,
+    );
+  const loss = own.find((event) => isInfrastructureLoss(event) && !isBrief(event));
   if (loss === undefined || kubernetes !== undefined) return undefined;
   const restarter = restarterAfterHostFailure(group, recovery);
   const hasMoved = own.some(({ event, at }) => event === "instance starting" && at !== loss.at);

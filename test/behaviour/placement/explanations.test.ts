@@ -105,3 +105,12 @@ test.each([
 test("a replay that ends before the restart claims no reason", () => {
   expect(explanationsOf(single("a"), { all: true, to: 3601 }).reasons).toEqual([]);
 });
+
+test("a VM whose disk only pauses needs no restart", () => {
+  const cluster = {
+    storage: { vsan: { copies: 3, witness: 0 } },
+    hosts: { a: {}, b: {}, d: {} },
+    instances: { vm: { count: 2, start: "5m", in: { a: 1, b: 1 } } },
+  };
+  expect(explanationsOf(site("vsphere", cluster, FAIL)).reasons).toEqual([]);
+});
