@@ -61,6 +61,7 @@ test("every warning code and omission of run appears in a sweep, a comparison, a
     await json("run", ...FILES),
   ];
   const inLibrary = [await library.compare(scenarios, OPTIONS), await library.batch(scenarios, OPTIONS)];
+  const ofStudies = ["unequal-capacity", "unequal-recovery"];
   const sweeps = [sweep.diagnostics, (await library.sweep(scenarios, OPTIONS)).warnings];
   const studies = [compared.runs, batch.runs, ...inLibrary.map(({ runs }) => runs.map(({ run }) => run))];
   for (const warnings of [
@@ -69,7 +70,7 @@ test("every warning code and omission of run appears in a sweep, a comparison, a
     batch.diagnostics,
     ...inLibrary.map(({ warnings }) => warnings),
   ])
-    expect(codesOf(warnings)).toContain("unequal-capacity");
+    expect(codesOf(warnings)).toEqual(expect.arrayContaining(ofStudies));
   const seen = [];
   for (const [i, file] of FILES.entries()) {
     const { diagnostics, omitted_causes } = await json("run", file);
@@ -81,7 +82,7 @@ test("every warning code and omission of run appears in a sweep, a comparison, a
     }
     const expected = diagnostics.filter((warning) => !EXCEPTIONS.some(({ applies }) => applies(warning)));
     for (const warnings of sweeps) {
-      const own = warnings.filter(({ designs, code }) => designs?.includes(i) && code !== "unequal-capacity");
+      const own = warnings.filter(({ designs, code }) => designs?.includes(i) && !ofStudies.includes(code));
       expect(codesOf(own), file).toEqual(codesOf(expected));
     }
     expect(sweep.omitted_causes.find(({ designs }) => designs.includes(i))).toMatchObject(
