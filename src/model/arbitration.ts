@@ -33,6 +33,8 @@ export interface DatastoreArbitration {
   readonly ownerHasMajority: boolean;
   /** Whether the preferred side becomes the owner of the data while neither side can reach the witness. */
   readonly prefersWithoutWitness: boolean;
+  /** Set if every write needs a replica on each side while there is no owner, as in Ceph's stretch mode. */
+  readonly needsBothSides?: true;
 }
 
 /** Returns the component that stands for a side: its domain, or else its only host. */

@@ -40,8 +40,12 @@ export interface ReplicatedDatastore {
   readonly name: string;
   readonly kind: "replicated";
   readonly cluster: number;
-  /** The number of data replicas of each volume. */
+  /** The number of data replicas of each volume. Under erasure coding, each shard counts as a replica. */
   readonly replicas: number;
+  /** The number of replicas from which the data can be read: k under erasure coding, and by default 1. */
+  readonly dataShards?: number;
+  /** For the layout "volumes", the components on distinct hosts of one place that make up each replica. */
+  readonly localProtection?: { readonly components: number; readonly dataShards: number };
   /** The number of witnesses of each volume. A witness votes but holds no data. */
   readonly witnesses: number;
   /** The number of replicas and witnesses that must be reachable for a volume to be available. */
@@ -64,10 +68,24 @@ export interface ReplicatedDatastore {
   /** The number of hosts or failure domains across which the datastore can spread a volume's replicas. */
   readonly places: number;
   /**
-   * For a striped datastore (the "spread" `layout`), the number of replicas in each place (see
+   * For a striped datastore (the "spread" `layout`), the most replicas in one place (see
    * `placeOfHost`). Absent if each place holds one.
    */
   readonly copiesPerPlace?: number;
+  /** Numbers the domains that separate the replicas within one place. By default, hosts separate them. */
+  readonly innerPlaceOfHost?: Int32Array;
+  /** Each host's innermost location, or -1. Present only with `waitsForLocations`. */
+  readonly locationOfHost?: Int32Array;
+  /** Whether the hosts of a rack or larger location are not rebuilt while all of them are down. */
+  readonly waitsForLocations?: boolean;
+  /** The share of the hosts' disks that the rebuild of a striped datastore may fill, or 0 for no limit. */
+  readonly rebuildFillMax?: number;
+  /** The time of missed writes after which a replica does not peer until it is copied again, in seconds. */
+  readonly backfillAfter?: number;
+  /** The number of placement groups with a replica on each host, or 0 if any hosts share some data. */
+  readonly placementGroupsPerHost?: number;
+  /** Whether a spare place records the writes that an unreachable replica misses. */
+  readonly hasDurabilityComponents?: boolean;
   /** The voters, if the datastore is stretched over two sites or has monitors. */
   readonly arbitration?: DatastoreArbitration;
   /** How far the replicas on other hosts are behind, if replication is asynchronous. */
@@ -161,6 +179,24 @@ export function replicaCounts({
   const room = places * copiesPerPlace;
   const copies = Math.min(replicas, room);
   return { copies, total: witnessAt === undefined ? Math.min(replicas + witnesses, room) : copies + 1 };
+}
+
+/** Returns the number of shards that a rebuild reads, which is 1 for full copies. */
+export function dataShardsOf({ dataShards = 1, localProtection }: ReplicatedDatastore): number {
+  return localProtection?.dataShards ?? dataShards;
+}
+
+/** Returns the raw bytes that one byte of data occupies. */
+export function rawSpaceFactorOf(store: ReplicatedDatastore): number {
+  return (store.replicas * (store.localProtection?.components ?? 1)) / dataShardsOf(store);
+}
+
+/** Returns the hosts that each place needs for its local protection. Mirrors need witnesses too. */
+export function hostsForLocalProtection({
+  localProtection,
+}: Pick<ReplicatedDatastore, "localProtection">): number {
+  const { components = 1, dataShards = 1 } = localProtection ?? {};
+  return dataShards === 1 ? 2 * components - 1 : components;
 }
 
 /**

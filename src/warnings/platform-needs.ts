@@ -2,7 +2,7 @@
 
 import { DEFAULT_DATASTORE_MAX_FILL, PRODUCTION_SETUPS, platformOverhead } from "../catalog/production.ts";
 import type { Cluster } from "../model/clusters.ts";
-import type { Datastore, ReplicatedDatastore } from "../model/datastores.ts";
+import { type Datastore, type ReplicatedDatastore, rawSpaceFactorOf } from "../model/datastores.ts";
 import type { Model } from "../model/model.ts";
 import { hostsAllowedByAffinity } from "../model/structure/host-roles.ts";
 import type { ResolvedScenario } from "../scenario/load/load.ts";
@@ -69,7 +69,7 @@ export function rebuildDiskRequirement(
         DEFAULT_DATASTORE_MAX_FILL,
     );
   const rawOf = ({ store, disk }: (typeof volumes)[number]): number =>
-    disk * (measuredRawSpaceFactor(scenario, cluster, store) ?? store.replicas);
+    disk * (measuredRawSpaceFactor(scenario, cluster, store) ?? rawSpaceFactorOf(store));
   const used = volumes.reduce((sum, volume) => sum + rawOf(volume), 0);
   const needed = volumes.reduce((sum, volume) => sum + rawOf(volume) / fillOf(volume.store), 0);
   if (volumes.length === 0) return { holders, used, needed, left: 0, perHost: 0 };
@@ -102,7 +102,7 @@ export function measuredRawSpaceFactor(
 ): number | undefined {
   const factor = exported?.[name]?.copies?.factor;
   if (factor === undefined || datastoreProductName(store) !== "vsan") return undefined;
-  if (store.witnessAt !== undefined) return Math.max(factor, store.replicas);
+  if (store.witnessAt !== undefined) return Math.max(factor, rawSpaceFactorOf(store));
   return clusters[name].storage.store?.hasExplicitCopies ? undefined : factor;
 }
 

@@ -23,6 +23,7 @@ export function twoSiteOmissionWarnings(
     ...unmirroredArrays(scenario, model),
     ...missingLinks(scenario, model),
     ...unstatedMonitors(scenario, model),
+    ...lastCephHosts(scenario, model),
     ...unfencedFailovers(scenario),
   ];
 }
@@ -93,6 +94,18 @@ function unstatedMonitors(scenario: Scenario, model: Model): ScenarioFinding[] {
     return [
       { code: "unstated-monitors", parts: [store.name], figures: { domain_kind: level }, path: spec.path },
     ];
+  });
+}
+
+/** Finds Ceph datastores that can write with one copy, and are small enough to be left with one host. */
+function lastCephHosts(scenario: Scenario, model: Model): ScenarioFinding[] {
+  return declaredDatastores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
+    if (!spec.store?.voting.hasMonitors || store.kind !== "replicated") return [];
+    const { length } = holdersOf(model, store);
+    const isSmall = store.arbitration?.needsBothSides
+      ? store.arbitration.sides.some(({ hosts }) => hosts.length <= 2)
+      : store.need === 1 && length > 1 && length <= Math.max(3, store.replicas);
+    return isSmall ? [{ code: "last-ceph-host", parts: [store.name], path: spec.path }] : [];
   });
 }
 

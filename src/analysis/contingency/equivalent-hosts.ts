@@ -51,6 +51,7 @@ function hostTraits(model: Model): (string | number)[][] {
   for (const placeOfHost of new Set(
     [...rules, ...replicated, ...topologies]
       .map((each) => each.placeOfHost)
+      .concat(replicated.flatMap(({ innerPlaceOfHost }) => (innerPlaceOfHost ? [innerPlaceOfHost] : [])))
       .concat(clusters.flatMap(({ storeOfHost }) => (storeOfHost ? [storeOfHost] : []))),
   )) {
     const placed = all.filter((host) => placeOfHost[host] >= 0);

@@ -1,6 +1,7 @@
 /** Checks a cluster's total demand against its total capacity, without a simulation. */
 
 import type { Cluster } from "../../model/clusters.ts";
+import { hostsForLocalProtection } from "../../model/datastores.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
@@ -260,7 +261,7 @@ export function failedReplicaHostCheck(
       store,
     );
     const parts = store.witnessAt
-      ? store.replicas
+      ? store.replicas * hostsForLocalProtection(store)
       : Math.max(store.replicas + store.witnesses, hostsOfPolicy(factor, sized.hostsToday));
     const spare = needsSpare && !store.witnessAt ? sized.failures : 0;
     if (holders.length < parts + spare)

@@ -20,6 +20,8 @@ export const cephDatastore = (
   copies: sourced(3, "ceph src/common/options osd_pool_default_size"),
   // This is Ceph's default min_size, size - floor(size / 2) (src/common/options, osd_pool_default_min_size).
   need: (copies) => copies - Math.floor(copies / 2),
+  // This is the default min_size of an erasure-coded pool (src/mon/OSDMonitor.cc, prepare_pool_size).
+  erasure: { need: (data, parity) => data + Math.min(1, parity - 1) },
   hasMonitors: true,
   stretch: CEPH_STRETCHED_VOTING_RULES,
   recovery: { resumedWithin: sourced("0s", "RBD requests block without an error, so no guest is paused") },
@@ -29,10 +31,14 @@ export const cephDatastore = (
       "20s..25s",
       "ceph src/common/options: osd_heartbeat_grace 20 s, osd_heartbeat_interval 6 s",
     ),
-    rebuildAfter: sourced(
-      "600s",
-      `${OUT}; a whole rack is never marked out (mon_osd_down_out_subtree_limit)`,
+    rebuildAfter: sourced("600s", OUT),
+    waitsForLocations: assumed(
+      true,
+      "the scenario's locations are in the CRUSH map, and mon_osd_down_out_subtree_limit is rack",
     ),
+    rebuildFillMax: sourced("90%", "ceph src/common/options mon_osd_backfillfull_ratio"),
+    backfillAfter: assumed("30m", "the logs of the placement groups hold the writes of this period"),
+    placementGroupsPerHost: assumed(2500, "ten OSDs, each at the limit of 250 (mon_max_pg_per_osd)"),
     rebuildAfterDiskLoss: sourced("600s", OUT),
     rebuildBandwidth: assumed("200MB/s", "bandwidth that a host devotes to recovery"),
     rebuildsPerHost: assumed(10, "one backfill per OSD (osd_max_backfills 1), with about ten OSDs per host"),

@@ -34,6 +34,9 @@ export interface EnginePolicies {
     | "witnessAt"
     | "zoneOfHost"
     | "copiesPerPlace"
+    | "innerPlaceOfHost"
+    | "locationOfHost"
+    | "localProtection"
     | "arbitration"
     | "replication"
   >;
@@ -119,6 +122,13 @@ export interface PlatformDatastore extends Pick<PolicyDefaults, "store" | "recov
   readonly witnesses?: (copies: number) => number;
   /** Returns how many replicas and witnesses of a volume must be reachable. */
   readonly need: (copies: number, witnesses: number) => number;
+  /** Present if the datastore supports erasure coding. */
+  readonly erasure?: {
+    /** Returns how many shards must be reachable for I/O to continue. */
+    readonly need: (data: number, parity: number) => number;
+    /** The schemes that the product offers, such as "4+2". By default, it offers any. */
+    readonly schemes?: readonly string[];
+  };
   /** How the quorum votes change after the loss of a site. If this is absent, the votes never change. */
   readonly stretch?: StretchedDatastoreVotingRules;
   /**

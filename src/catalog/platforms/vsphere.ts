@@ -134,6 +134,8 @@ const VSAN_STORE: PlatformDatastore = {
   // A vSAN object, such as a virtual disk, stays available while more than half of its votes and one full
   // replica are accessible (vSAN 7.0 GUID-F4E7760E).
   need: (copies, witnesses) => majoritySize(copies + witnesses),
+  // RAID-5 is 3+1, or 2+1 or 4+1 under ESA, and RAID-6 is 4+2 (vSAN 8.0 GUID-AD408FA8).
+  erasure: { need: (data) => data, schemes: ["2+1", "3+1", "4+1", "4+2"] },
   stretch: VSAN_STRETCHED_VOTING_RULES,
   recovery: {
     locksExpire: sourced(
@@ -147,6 +149,7 @@ const VSAN_STORE: PlatformDatastore = {
   },
   store: {
     layout: sourced("volumes", "vSAN places the components of each object on a subset of the hosts"),
+    hasDurabilityComponents: sourced(true, "vSAN 8.0 GUID-55A68E11; for failures since 7.0 U2"),
     pause: sourced("5s..7s", "vSAN 7.0 GUID-CC944D93: I/O pauses for 5 to 7 s"),
     rebuildAfter: sourced("60m", "vSAN 7.0 GUID-CC944D93: object repair timer"),
     rebuildAfterDiskLoss: sourced(

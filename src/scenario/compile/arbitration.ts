@@ -146,6 +146,7 @@ export function datastoreArbitrationOf(
       ...rules,
       sides: preferredFirst(compilation, found, preferred, ({ place }) => [place]),
       witness,
+      ...(hasMonitors && { needsBothSides: true }),
       monitors: [],
     };
   if (hasMonitors || preferred !== undefined)

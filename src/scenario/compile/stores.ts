@@ -20,6 +20,7 @@ import {
 } from "./name-suggestions.ts";
 import type { ScenarioNameTable } from "./names.ts";
 import { domainOrdinalsByHost, type PlacementRuleScope, resolveHostsAndDomains } from "./rules.ts";
+import { compileInnerLevel, innermostLocations } from "./store-levels.ts";
 
 /**
  * Returns whether a `storage` setting refers to an external storage array, which is the case if it names a
@@ -172,18 +173,27 @@ export function compileDatastore(
       : compileRemoteArray(compilation, scope, domain);
     return { ...common, ...(remote ?? { kind: "external", domain }) };
   }
-  const { apart, policies: _, voting, hasExplicitCopies, ...policy } = store;
+  const { apart, policies: _, voting, hasExplicitCopies, innerApart, ...policy } = store;
   const holders = scope.hosts.filter(
     (host) => compilation.hosts[host].disk !== 0 && (witnessAt?.kind !== "host" || host !== witnessAt.index),
   );
   if (holders.length === 0 && scope.hosts.length > 0)
     compilation.report(path, 'no host can hold data; raise "disk" above 0B');
   const { placeOfHost, places } = domainOrdinalsByHost(compilation, holders, apart, path);
-  const { replicas, witnesses, need } = policy;
+  const { replicas, witnesses, need, dataShards = 1 } = policy;
   const arbitration = datastoreArbitrationOf(compilation, holders, store, witnessAt, path);
   const sharesPlaces =
-    policy.layout === "spread" && voting.hasMonitors && hasExplicitCopies && apart !== "host";
-  const copiesPerPlace = sharesPlaces ? copiesInEach(placeOfHost, places, replicas) : 1;
+    policy.layout === "spread" &&
+    voting.hasMonitors &&
+    apart !== "host" &&
+    (innerApart !== undefined || (hasExplicitCopies && dataShards === 1));
+  const copiesPerPlace = sharesPlaces ? Math.ceil(replicas / Math.max(1, places)) : 1;
+  const inner = compileInnerLevel(
+    compilation,
+    holders,
+    { ...store, placeOfHost, places, copiesPerPlace },
+    path,
+  );
   const room = places * copiesPerPlace;
   // Each replica and witness of a volume needs a separate failure domain, except a witness with an explicit
   // location.
@@ -191,12 +201,18 @@ export function compileDatastore(
   // Too few failure domains are an error only if the scenario sets the replica count or the volume has
   // witnesses. The default count may exceed the size of a small cluster, and Ceph and Longhorn then run with
   // fewer replicas.
-  if ((hasExplicitCopies || witnesses > 0) && places > 0 && domainsNeeded > room) {
+  if (dataShards > 1 && places > 0 && replicas > room) {
+    const sharing =
+      voting.hasMonitors && apart !== "host" ? `, or write within: {apart: host} for several in each` : "";
+    compilation.report(
+      path,
+      `${dataShards}+${replicas - dataShards} needs ${replicas} separate ${apart}s, but the cluster has only ${places}; use fewer shards${sharing}`,
+    );
+  } else if ((hasExplicitCopies || witnesses > 0) && places > 0 && domainsNeeded > room) {
     const what =
       domainsNeeded === replicas ? "" : witnesses === 1 ? " and a witness" : ` and ${witnesses} witnesses`;
-    const advice = sharesPlaces
-      ? `; for several copies in each, specify a multiple of ${places}, and at least that many hosts in each`
-      : domainsNeeded === replicas || replicas > places
+    const advice =
+      domainsNeeded === replicas || replicas > places
         ? ""
         : "; if the witness is external, specify its location, as in witness: small-site";
     compilation.report(
@@ -216,21 +232,12 @@ export function compileDatastore(
     places,
     ...policy,
     ...zones,
+    ...inner,
+    ...(policy.waitsForLocations && { locationOfHost: innermostLocations(compilation) }),
     ...(witnessAt && !voting.hasMonitors && { witnessAt }),
     ...(copiesPerPlace > 1 && { copiesPerPlace }),
     ...(arbitration && { arbitration }),
   };
-}
-
-/**
- * Returns how many of the `replicas` each of the `places` failure domains holds. Returns 1 unless the
- * replicas divide evenly and each domain has enough hosts for its share.
- */
-function copiesInEach(placeOfHost: Int32Array, places: number, replicas: number): number {
-  const share = replicas / places;
-  const hostsIn = new Int32Array(places);
-  for (const place of placeOfHost) if (place >= 0) hostsIn[place]++;
-  return Number.isInteger(share) && hostsIn.every((hosts) => hosts >= share) ? share : 1;
 }
 
 /**

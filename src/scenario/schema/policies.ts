@@ -337,6 +337,12 @@ export const POLICY_SETTINGS: PolicySettings = {
   },
   store: {
     replicas: policy(count(1, 100), 1, "number of data replicas, each in a different failure domain"),
+    dataShards: policy(count(1, 100), 1, "number of replicas or shards from which the data can be read"),
+    waitsForLocations: does("the hosts of a rack or room are not marked out while all of them are down"),
+    rebuildFillMax: policy(percentage, "0%", "share of the disks that a rebuild may fill, or 0 for no limit"),
+    backfillAfter: limit("absence after which a replica counts only when it has been copied again"),
+    placementGroupsPerHost: policy(count(0), 0, "number of placement groups with a replica on each host"),
+    hasDurabilityComponents: does("a spare failure domain records the writes that a replica misses"),
     witnesses: policy(count(0, 100), 0, "number of witnesses, which vote but hold no data"),
     need: policy(
       count(1, 100),

@@ -28,6 +28,14 @@ import { POLICY_TYPES, policyDefaultsWithSource } from "./policies.ts";
 import { durationOrNever, quantity } from "./quantities.ts";
 import { type NameAtPath, nameAtPathListType, nameAtPathType } from "./reference.ts";
 import { dataReplicationType } from "./replication.ts";
+import {
+  checkProtection,
+  type InnerProtectionSpec,
+  innerProtectionOf,
+  type ProtectionValues,
+  protectionSettingsOf,
+  statedReplicas,
+} from "./storage-protection.ts";
 import { durationDistribution } from "./time.ts";
 import {
   count,
@@ -52,6 +60,7 @@ const storeSettings = {
     "failure domain that separates replicas and witnesses: `host`, `rack`, `room`, ...",
     sourced("host", "each replica is on a different host"),
   ),
+  pause: optional(durationDistribution, "I/O stall when a replica is lost"),
   rebuildDelay: {
     ...optional(durationOrNever, "repair delay: time before a lost replica is rebuilt elsewhere"),
     formerly: DEPRECATED_KEY_SPELLINGS.rebuildDelay,
@@ -80,6 +89,11 @@ const votingSettings = {
 };
 
 const monitorSettings = {
+  crushLocations: optional(
+    flag,
+    "whether racks and rooms are in the CRUSH map, so that a whole one is never marked out; by default true",
+  ),
+  pgsPerHost: optional(count(1), "number of placement groups with a copy on each host; by default 2500"),
   minSize: optional(count(1, 100), "number of copies that must be reachable for I/O to continue (min_size)"),
   monitors: optional(
     either(count(1, 15), nameAtPathListType, (written) => typeof written === "number"),
@@ -96,6 +110,10 @@ const adaptiveSettings = {
   ),
 };
 
+const durabilitySettings = {
+  durability: optional(flag, "whether durability components record missed writes, as since vSAN 7.0 U2"),
+};
+
 const laggingSettings = {
   replication: optional(
     dataReplicationType,
@@ -103,10 +121,13 @@ const laggingSettings = {
   ),
 };
 
-/** Returns the keys that the datastore `store` accepts. */
-function settingsOfStore({ witnesses, hasMonitors, stretch, mayLag }: PlatformDatastore): Settings {
+/** Returns the keys that `datastore` accepts. */
+function settingsOfStore(datastore: PlatformDatastore): Settings {
+  const { witnesses, hasMonitors, stretch, mayLag, store } = datastore;
   return {
     ...storeSettings,
+    ...protectionSettingsOf(datastore),
+    ...(store?.hasDurabilityComponents && durabilitySettings),
     ...(witnesses && votingSettings),
     ...(hasMonitors && monitorSettings),
     ...(stretch?.ownerHasMajority && adaptiveSettings),
@@ -172,18 +193,20 @@ export interface StorageSpec {
    */
   readonly isName: boolean;
   /** The settings of a datastore that is replicated on the hosts; absent for other storage. */
-  readonly store?: EnginePolicies["store"] & {
-    readonly apart: string;
-    readonly voting: DatastoreVotingSpec;
-    readonly replication?: DataReplicationMode;
-    readonly hasExplicitCopies: boolean;
-    readonly policies: DefaultTree;
-  };
+  readonly store?: EnginePolicies["store"] &
+    InnerProtectionSpec & {
+      readonly apart: string;
+      readonly voting: DatastoreVotingSpec;
+      readonly replication?: DataReplicationMode;
+      readonly hasExplicitCopies: boolean;
+      readonly policies: DefaultTree;
+    };
   /** The settings of a mirrored pair of arrays; absent for other storage. */
   readonly mirror?: MirroredArraysSpec;
 }
 
 type StoreValues = SettingValues<typeof storeSettings> &
+  ProtectionValues &
   Partial<SettingValues<typeof votingSettings & typeof adaptiveSettings & typeof laggingSettings>> &
   Partial<SettingValues<Pick<typeof monitorSettings, "minSize" | "monitors">>>;
 
@@ -240,6 +263,7 @@ export function storageTypeFor(
       const values = withoutNone(inside.read(storeTypes[name]));
       // Stop after an error, so that its consequences are not reported as further errors.
       if (values === undefined || !node.hasNoErrors) return { name, ...common };
+      checkProtection(inside, stores[name], values);
       const voting = votingOf(inside, stores[name], values);
       if (!node.hasNoErrors) return { name, ...common };
       const { store: storeDefaults, ...policies } = storePolicies(stores[name], values, chosen?.written);
@@ -248,13 +272,22 @@ export function storageTypeFor(
         .withDefaults({ policies: storeDefaults })
         .at("policies")
         .read(POLICY_TYPES.store);
-      const { apart, copies, replication } = values;
-      const hasExplicitCopies = copies !== undefined || (voting.hasMonitors && voting.witness !== undefined);
+      const { apart, replication } = values;
+      const hasExplicitCopies =
+        statedReplicas(values) !== undefined || (voting.hasMonitors && voting.witness !== undefined);
       const lags = replication !== undefined && replication.mode !== "synchronous";
       return {
         name,
         ...common,
-        store: { ...effective, apart, voting, ...(lags && { replication }), hasExplicitCopies, policies },
+        store: {
+          ...effective,
+          ...innerProtectionOf(values),
+          apart,
+          voting,
+          ...(lags && { replication }),
+          hasExplicitCopies,
+          policies,
+        },
       };
     },
   };
@@ -291,7 +324,7 @@ function votingOf(node: ConfigNode, store: PlatformDatastore, values: StoreValue
       ["monitors"],
       true,
     );
-  const copies = values.copies ?? Number(defaultCopies(store, values).value);
+  const copies = statedReplicas(values) ?? Number(defaultCopies(store, values).value);
   if (minSize !== undefined && minSize > copies)
     node.report(`"minSize" cannot exceed the number of copies; specify ${copies} or less`, ["minSize"]);
   const rules = movesVotes && adaptiveQuorum !== false ? store.stretch : undefined;
@@ -322,7 +355,8 @@ function defaultCopies({ copies, stretch }: PlatformDatastore, { witness }: Stor
 
 function storePolicies(datastore: PlatformDatastore, values: StoreValues, written: unknown): DefaultTree {
   const { witnesses: witnessesOf, need, hasMonitors, store = {}, recovery } = datastore;
-  const { copies, witness } = values;
+  const { erasure, witness } = values;
+  const copies = statedReplicas(values);
   const fallback = defaultCopies(datastore, values);
   const replicas = copies ?? Number(fallback.value);
   const named = hasMonitors ? 0 : 1;
@@ -332,16 +366,23 @@ function storePolicies(datastore: PlatformDatastore, values: StoreValues, writte
     const store = Object.fromEntries(keys.map((policyKey) => [policyKey, value]));
     return value === undefined ? {} : policyDefaultsWithSource({ store }, { source: `${key}, set by you` });
   };
-  const counts = { replicas, witnesses: votes, need: need(replicas, votes) };
+  const counts =
+    erasure && datastore.erasure
+      ? { replicas, dataShards: erasure.data, need: datastore.erasure.need(erasure.data, erasure.parity) }
+      : { replicas, witnesses: votes, need: need(replicas, votes) };
   return [
     policyDefaultsWithSource(
       { store: counts },
-      copies === undefined ? fallback : { source: "copies, set by you" },
+      copies === undefined ? fallback : { source: `${erasure ? "erasure" : "copies"}, set by you` },
     ),
     ...["rebuildDelay", DEPRECATED_KEY_SPELLINGS.rebuildDelay].map((key) =>
       userOverride(key, "rebuildAfter", "rebuildAfterDiskLoss"),
     ),
     userOverride("minSize", "need"),
+    userOverride("pause", "pause"),
+    userOverride("crushLocations", "waitsForLocations"),
+    userOverride("pgsPerHost", "placementGroupsPerHost"),
+    userOverride("durability", "hasDurabilityComponents"),
     userOverride("rebuildSpeed", "rebuildBandwidth"),
     ...["restore", DEPRECATED_KEY_SPELLINGS.restore].map((key) => userOverride(key, "restore")),
   ].reduce(mergeDefaults, { store, ...(recovery && { recovery }) } as DefaultTree);

@@ -123,8 +123,13 @@ function storageFor(draft: TranslationDraft, written: unknown): unknown {
     Object.hasOwn(target.storage, old)
   )
     return written;
-  const { apart, witness, copies } = choiceSettings(written);
+  const { apart, witness, copies, erasure, within } = choiceSettings(written);
   const [own] = Object.keys(setup.datastores);
+  if (erasure !== undefined || within !== undefined)
+    draft.note(
+      "dropped",
+      `The "erasure" or "within" of ${old} is dropped, because each product has its own rules.`,
+    );
   const isRaised = Number(copies) > Number(target.storage[own].copies.value);
   const usual = { [own]: { ...(apart !== undefined && { apart }), ...(isRaised && { copies }) } };
   const storage = (witness !== "none" && translateStretchedStorage(target.name, written)) || usual;

@@ -8,8 +8,13 @@ import type { Model } from "../../model/model.ts";
 import type { ComponentRef } from "../../model/services.ts";
 import type { WarningFinding } from "../catalog.ts";
 import type { HostOrDomainId, SinglePointFinder } from "./single-points.ts";
+import { stalledPoolWarnings } from "./stalled-pools.ts";
 
 export function storageSinglePointWarnings(model: Model, points: SinglePointFinder): WarningFinding[] {
+  return [...lostMajorityWarnings(model, points), ...stalledPoolWarnings(model, points)];
+}
+
+function lostMajorityWarnings(model: Model, points: SinglePointFinder): WarningFinding[] {
   // Treat all instances as unplaced, so that a nested host has only the dependencies that apply wherever its
   // VM runs.
   const unplaced = new Int32Array(model.instances.length).fill(NONE);

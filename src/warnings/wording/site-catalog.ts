@@ -1,5 +1,7 @@
 /** Defines the wording of the warnings about sites, stretched storage and failover. See catalog.ts. */
 
+import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+
 type Names = readonly string[];
 
 export const SITE_WARNINGS = {
@@ -58,6 +60,12 @@ export const SITE_WARNINGS = {
       `The monitors of ${datastore} are assumed to keep their majority, but with two ${domain_kind}s, one has at ` +
       `least half of them. Specify monitors, or apart: ${domain_kind} and a witness for stretch mode.`,
   },
+  "last-ceph-host": {
+    description: "Ceph is modeled as continuing on one host, which cannot report its peer as down.",
+    message: ([datastore]: Names) =>
+      `The result is too hopeful where only one host of ${datastore} is left. Ceph needs two hosts to report a ` +
+      "failure, so writes then stall for up to 15 min. Add hosts, or set pause: 15m for a bound.",
+  },
   "unfenced-failover": {
     description: "Both sides of a partition can accept writes.",
     message: ([service]: Names) =>
@@ -76,6 +84,13 @@ export interface StorageSinglePointFigures {
   readonly relation: "holds" | "supports";
 }
 
+export interface BlockedWritesFigures extends Omit<StorageSinglePointFigures, "relation"> {
+  readonly domain_kind: string;
+  readonly layout: "stretched" | "plain";
+  /** The number of such domains that the remedy needs, in each site if the datastore is stretched. */
+  readonly domains_needed: number;
+}
+
 export const STORAGE_SINGLE_POINT_WARNINGS = {
   "witness-in-data-site": {
     description: "A witness fails together with one side of its datastore.",
@@ -87,6 +102,15 @@ export const STORAGE_SINGLE_POINT_WARNINGS = {
     description: "Both sides of a datastore fail together.",
     message: ([point, datastore]: Names, { relation }: StorageSinglePointFigures) =>
       `${point} is a single point of failure: it ${relation} both sides of ${datastore}.`,
+  },
+  "domain-blocks-writes": {
+    description: "One domain holds so many copies of some Ceph data that its loss blocks writes.",
+    message: (parts: Names, { points, domain_kind: kind, layout, domains_needed }: BlockedWritesFigures) =>
+      `${points > 1 ? "Each of " : ""}${formatAbridgedNameList(parts.slice(0, points), 3, " and ")} is a single point of failure: ` +
+      `its loss blocks writes to ${parts[points]}. ` +
+      (layout === "stretched"
+        ? `Stretch mode needs a copy in each site. Write within: {apart: ${kind}}, which needs ${domains_needed} of them in each site.`
+        : `Keep one copy or shard in each, with apart: ${kind} and at least ${domains_needed} of them.`),
   },
   "mirror-without-witness": {
     description: "Only people can fail over from the preferred array.",

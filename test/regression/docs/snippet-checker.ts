@@ -72,6 +72,7 @@ const PLACES: readonly Place[] = [
   [`${CLUSTER}.storage`],
   [`${CLUSTER}.storage.vsan`],
   [`${CLUSTER}.storage.vsan`, { apart: "room", witness: "small-site" }],
+  [`${CLUSTER}.storage.ceph`, { apart: "rack" }],
   ...MACHINE_PLATFORM_NAMES.map((platform): Place => [CLUSTER, { platform }]),
   ...[KUBERNETES, `${KUBERNETES}.hosts.node`, `${KUBERNETES}.instances.web`].map((path): Place => [path]),
   ["domains"],
@@ -181,10 +182,17 @@ function scenarioWith(fragment: unknown, [path, context = {}]: Place): unknown {
   const sites = path === "domains.link" ? { domains: { site: { count: 2 }, witness: {} } } : {};
   const isMirror = isMap(fragment) && fragment.storage === "mirrored";
   const arrays = isMirror ? nested("domains.array.count", 2) : {};
-  return [failure, kubernetes, database, sites, arrays, nested(path, context), nested(path, fragment)].reduce(
-    merged,
-    BASE,
-  );
+  const ceph = path.endsWith(".ceph") ? nested(`${CLUSTER}.platform`, "proxmox") : {};
+  return [
+    failure,
+    kubernetes,
+    database,
+    sites,
+    arrays,
+    ceph,
+    nested(path, context),
+    nested(path, fragment),
+  ].reduce(merged, BASE);
 }
 
 function merged(below: unknown, above: unknown): unknown {

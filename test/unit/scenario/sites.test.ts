@@ -95,7 +95,7 @@ test.each([
   [{ storage: "{vsan: {preferred: site-1}}" }, '"preferred" applies only to a stretched datastore'],
   [{ storage: "{replicated: {replication: {lag: 1s, every: 1m}}}" }, "either continuous or periodic"],
   [ceph("witness: witness-site"), "needs copies in exactly two locations"],
-  [ceph("apart: site, copies: 3"), "specify a multiple of 2"],
+  [ceph("apart: site, copies: 30"), "each site needs 15 hosts"],
   [ceph("minSize: 4"), "specify 3 or less"],
   [ceph("monitors: 9"), "specify monitors: 8 or fewer"],
   [{ service: "primary: one" }, "the primary has no standby"],

@@ -82,6 +82,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "arrays-not-mirrored": { figures: {}, parts: ["prod", "array-1", "array-2"] },
   "no-site-link": { parts: ["prod/vsan", "site-1", "site-2"] },
   "unstated-monitors": { parts: ["prod/ceph"], figures: { domain_kind: "zone" } },
+  "last-ceph-host": { parts: ["prod/ceph"] },
   "unfenced-failover": { parts: ["orders"] },
   "agent-behind-service": { parts: ["db", "apps/csi"] },
   "start-cycle": { parts: ["registry"] },
@@ -135,6 +136,10 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "single-storage-array": { parts: ["san", "nas", "shop"], figures: { points: 2, place: "room-1" } },
   "witness-in-data-site": { parts: ["site-1", "prod/vsan"], figures: { ...CERTAIN, relation: "holds" } },
   "copies-in-one-site": { parts: ["feed", "prod/mirrored"], figures: { ...CERTAIN, relation: "supports" } },
+  "domain-blocks-writes": {
+    parts: ["rack-1", "prod/ceph"],
+    figures: { ...CERTAIN, domain_kind: "rack", layout: "plain", domains_needed: 3 },
+  },
   "mirror-without-witness": { parts: ["array-1", "prod/mirrored", "array-2"], figures: CERTAIN },
   "drains-blocked": { parts: [], figures: { blocked_share: 0.25, abandoned_share: 1, blocked_s: 1200 } },
   "rollouts-wait": { parts: [], figures: { waiting_s: 7200, horizon_s: 86_400 } },

@@ -54,7 +54,7 @@ describe("a design with a link and a witness in a third site", () => {
       "Ceph with a third monitor there",
       {
         platform: "proxmox",
-        storage: "{ceph: {monitors: [h-01, h-04, third]}}",
+        storage: "{ceph: {copies: 4, apart: site, monitors: [h-01, h-04, third]}}",
         hosts: "in: {site-1: 3, site-2: 3}",
       },
     ],
@@ -91,14 +91,26 @@ describe("scenario warnings", () => {
   });
 
   test("Ceph on two sites needs its monitors, unlike Ceph on three", () => {
-    expectWarnings({ ...CEPH, storage: "ceph" }, /^unstated-monitors 6: .* with two sites/);
-    expectWarnings({ platform: "proxmox", storage: "ceph", hosts: "in: {site-1: 2, site-2: 2, third: 2}" });
+    expectWarnings(
+      { ...CEPH, storage: "ceph" },
+      /^unstated-monitors 6: .* with two sites/,
+      /^domain-blocks-writes: Each of site-1 and site-2/,
+    );
+    expectWarnings({
+      platform: "proxmox",
+      storage: "{ceph: {apart: site}}",
+      hosts: "in: {site-1: 2, site-2: 2, third: 2}",
+    });
   });
 
   test("a witness that is a host of the cluster is not blamed on the control plane", () => {
     const storage = "{ceph: {apart: site, witness: h-06}}";
     const changes = { platform: "proxmox", storage, hosts: "in: {site-1: 3, site-2: 2, third: 1}" };
-    expectWarnings({ ...changes, management: "" }, /site-1 .* holds 3 of 6 quorum members of corosync/);
+    expectWarnings(
+      { ...changes, management: "" },
+      /^last-ceph-host/,
+      /site-1 .* holds 3 of 6 quorum members of corosync/,
+    );
   });
 
   test("a failover without fencing is pointed out", () => {

@@ -70,7 +70,7 @@ test("skipping a cluster's quiet hours gives the same results as evaluating ever
 
 test.each([
   ["vsphere", "array"],
-  ["openstack", "ceph"],
+  ["openstack", "{ceph: {crushLocations: false}}"],
   ["kubevirt", "longhorn"],
 ])(
   "on %s, many instances that lack capacity or volumes are restarted and attributed as if each were handled separately",

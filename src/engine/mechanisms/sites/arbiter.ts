@@ -146,7 +146,9 @@ export class DatastoreArbiter {
     this.releaseOwner(sides, hasWitness);
     const isServing = this.canContinueIn(within);
     const alone = this.rules.sides.length === 2 && (sides === 1 || sides === 2) ? sides - 1 : ALL_SIDES;
-    this.announce(isServing ? alone : STOPPED);
+    const isDegraded = this.rules.needsBothSides && state.owner[store] !== NONE;
+    const serving = isDegraded ? state.owner[store] : alone;
+    this.announce(isServing ? serving : STOPPED);
     this.awaitOwner(isServing ? alone : NONE);
     copies.apply({ mayWrite: this.hasVotes(within, sides), sides, hasWitness, owner: state.owner[store] });
   }
@@ -195,6 +197,7 @@ export class DatastoreArbiter {
     if (owner !== NONE && !copies.hasCurrent(owner, ANYWHERE)) this.setOwner(NONE);
     if (sides !== 2 ** rules.sides.length - 1 || (owner === NONE && !rules.prefersWithoutWitness)) return;
     if (copies.isResyncing()) return;
+    if (rules.needsBothSides && copies.missingOn(1 - owner) > 0) return;
     if (!hasWitness && rules.sides.some((_, side) => copies.missingOn(side) > 0)) return;
     this.setOwner(rules.prefersWithoutWitness && !this.isWitnessReached() ? 0 : NONE);
   }

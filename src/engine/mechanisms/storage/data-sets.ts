@@ -8,7 +8,7 @@
  * If a failure domain acts as a witness, it gets a host index after those of the real hosts.
  */
 
-import { type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
+import { dataShardsOf, type ReplicatedDatastore, replicaCounts } from "../../../model/datastores.ts";
 import { type PackedLists, packLists } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
@@ -34,19 +34,19 @@ export interface ReplicatedDataSets {
    * striped over all hosts of its datastore, this is the size of all replicas together.
    */
   readonly bytes: Float64Array;
-  /** For each data set, the number of copies of its data. */
-  readonly copies: Int32Array;
+  /** For each data set, the number of missing copies or shards at which its data cannot be read. */
+  readonly fatalLosses: Int32Array;
+  /** For each data set, the components of one slot that can fail before the slot counts as failed. */
+  readonly sparesPerSlot: Int32Array;
+  /** For each replica, its domain within its slot. The failed replicas of one such domain count once. */
+  readonly innerSlotOf: Int32Array;
+  /** For each data set, the number of failed hosts that it survives wherever they are. */
+  readonly assuredTolerance: Int32Array;
   /**
    * For each data set, the number of replicas or witnesses that may be missing while the data set stays
    * available. For a striped data set, it is the number of hosts or failure domains that may be missing.
    */
   readonly tolerance: Int32Array;
-  /**
-   * For each data set, the number of up-to-date, reachable replicas that it needs in order to hold all of its
-   * data. A single volume needs 1. A striped datastore that keeps n copies needs such replicas on n different
-   * hosts or failure domains.
-   */
-  readonly minServing: Int32Array;
   /**
    * The replicas of data set `set`, including witnesses, are numbered from `firstReplica[set]` up to but
    * excluding `firstReplica[set + 1]`.
@@ -65,7 +65,7 @@ export interface ReplicatedDataSets {
    * For each replica or witness, the number of its "slot", a group within which failures are counted
    * together. The failed replicas of one slot count as at most `copiesPerSlot` failures, which is 1 by
    * default. For example, if data is striped over all hosts and its copies are kept in different racks, each
-   * rack is one slot. Without striping, each replica has its own slot.
+   * rack is one slot. Without striping, only the components of one replica share a slot.
    */
   readonly slotOf: Int32Array;
   /**
@@ -103,7 +103,8 @@ export function replicatedDataSetsOf(model: Model): ReplicatedDataSets {
     const instances = model.clusters[store.cluster].instances.filter(
       (instance) => model.groups[model.instances[instance].group].store === storeIndex,
     );
-    const disk = (instance: number) => model.groups[model.instances[instance].group].disk;
+    const disk = (instance: number) =>
+      model.groups[model.instances[instance].group].disk / dataShardsOf(store);
     if (store.layout === "volumes") {
       const volumes = groupByKey(instances, (instance) => {
         const { group } = model.instances[instance];
@@ -131,16 +132,27 @@ export function replicatedDataSetsOf(model: Model): ReplicatedDataSets {
   return columnsOf(sets);
 }
 
-function hostsByPlace({ placeOfHost }: ReplicatedDatastore): number[] {
+function hostsByPlace({ placeOfHost, innerPlaceOfHost: inner = placeOfHost }: ReplicatedDatastore): number[] {
   return [...placeOfHost.keys()]
     .filter((host) => placeOfHost[host] >= 0)
-    .sort((a, b) => placeOfHost[a] - placeOfHost[b] || a - b);
+    .sort((a, b) => placeOfHost[a] - placeOfHost[b] || inner[a] - inner[b] || a - b);
+}
+
+function localSparesOf({ localProtection: local }: ReplicatedDatastore): number {
+  return local === undefined ? 0 : local.components - local.dataShards;
+}
+
+function assuredToleranceOf(store: ReplicatedDatastore): number {
+  const { need, arbitration, copiesPerPlace = 1 } = store;
+  const tolerance = replicaCounts(store).total - need + localSparesOf(store);
+  return arbitration?.needsBothSides ? Math.min(tolerance, copiesPerPlace - 1) : tolerance;
 }
 
 function columnsOf(sets: readonly DataSet[]): ReplicatedDataSets {
   const replicas = sets.flatMap(({ hosts }, set) => hosts.map((host, n) => ({ host, n, set })));
   const firstReplica = packLists(sets.map(({ hosts }) => hosts)).start;
   const isStriped = ({ store }: DataSet) => store.layout === "spread";
+  const componentsOf = ({ store }: DataSet): number => store.localProtection?.components ?? 1;
   return {
     count: sets.length,
     store: sets.map(({ store }) => store),
@@ -148,17 +160,27 @@ function columnsOf(sets: readonly DataSet[]): ReplicatedDataSets {
     isStriped: Uint8Array.from(sets, (set) => (isStriped(set) ? 1 : 0)),
     name: sets.map(({ name }) => name),
     bytes: Float64Array.from(sets, ({ bytes }) => bytes),
-    copies: Int32Array.from(sets, ({ store }) => replicaCounts(store).copies),
+    fatalLosses: Int32Array.from(
+      sets,
+      ({ store }) => replicaCounts(store).copies - (store.dataShards ?? 1) + 1,
+    ),
+    sparesPerSlot: Int32Array.from(sets, ({ store }) => localSparesOf(store)),
+    innerSlotOf: Int32Array.from(
+      replicas,
+      ({ host, n, set }) => sets[set].store.innerPlaceOfHost?.[host] ?? n,
+    ),
+    assuredTolerance: Int32Array.from(sets, ({ store }) => assuredToleranceOf(store)),
     tolerance: Int32Array.from(sets, ({ store }) => replicaCounts(store).total - store.need),
-    minServing: Int32Array.from(sets, (set) => (isStriped(set) ? replicaCounts(set.store).copies : 1)),
     firstReplica,
     firstWitness: Int32Array.from(sets, (set, index) =>
-      isStriped(set) ? firstReplica[index + 1] : firstReplica[index] + replicaCounts(set.store).copies,
+      isStriped(set)
+        ? firstReplica[index + 1]
+        : firstReplica[index] + replicaCounts(set.store).copies * componentsOf(set),
     ),
     instances: packLists(sets.map(({ instances }) => instances)),
     setOf: Int32Array.from(replicas, ({ set }) => set),
     slotOf: Int32Array.from(replicas, ({ host, n, set }) =>
-      isStriped(sets[set]) ? sets[set].store.placeOfHost[host] : n,
+      isStriped(sets[set]) ? sets[set].store.placeOfHost[host] : Math.floor(n / componentsOf(sets[set])),
     ),
     copiesPerSlot: Int32Array.from(sets, ({ store }) => store.copiesPerPlace ?? 1),
     initialHostOf: Int32Array.from(replicas, ({ host }) => host),

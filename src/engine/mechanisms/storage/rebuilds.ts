@@ -10,10 +10,12 @@
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { QueueSet } from "../../../kernel/queue-set.ts";
+import { dataShardsOf } from "../../../model/datastores.ts";
 import type { MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
 import type { ReplicatedDataSets } from "./data-sets.ts";
 import { RebuildCopyOperations } from "./rebuild-copies.ts";
+import { fitsOnReachableHosts } from "./rebuild-limits.ts";
 import { REPLICA_ABSENT, REPLICA_CURRENT, type StorageReplicaTracker } from "./replicas.ts";
 
 export class StorageReplicaRebuilds {
@@ -227,11 +229,15 @@ export class StorageReplicaRebuilds {
     return this.replicas.hostFor(replica, reserved, this.copies.countAt, most);
   }
 
+  private hasRoomElsewhere(set: number): boolean {
+    return this.replicas.couldHoldAll(set) && fitsOnReachableHosts(this.context.model, this.replicas, set);
+  }
+
   /** Returns whether data set `set` has a partial rebuild that can be resumed. */
   private canResume(set: number): boolean {
     if (this.replica[set] === NONE) return false;
     if (this.target[set] !== NONE) return true;
-    return this.sets.isStriped[set] === 1 && this.replicas.couldHoldAll(set);
+    return this.sets.isStriped[set] === 1 && this.hasRoomElsewhere(set);
   }
 
   /**
@@ -256,13 +262,13 @@ export class StorageReplicaRebuilds {
         break;
       }
       if (best !== NONE && !ranks.precedes(hostOf[replica], hostOf[best])) continue;
-      if (isReachable[hostOf[replica]] === 1 || this.replicas.couldHoldAll(set)) best = replica;
+      if (isReachable[hostOf[replica]] === 1 || this.hasRoomElsewhere(set)) best = replica;
     }
     if (best === NONE) return false;
     const isHome = isStriped[set] === 1 && isReachable[hostOf[best]] === 1;
     this.replica[set] = best;
     this.target[set] = isHome ? hostOf[best] : NONE;
-    this.remaining[set] = this.replicas.bytesOf(best);
+    this.remaining[set] = dataShardsOf(this.sets.store[set]) * this.replicas.bytesOf(best);
     return true;
   }
 
@@ -359,6 +365,6 @@ export class StorageReplicaRebuilds {
     const replica = this.replica[set];
     if (this.target[set] !== NONE) this.replicas.countBytes(replica, this.target[set], -1);
     this.target[set] = NONE;
-    this.remaining[set] = this.replicas.bytesOf(replica);
+    this.remaining[set] = dataShardsOf(this.sets.store[set]) * this.replicas.bytesOf(replica);
   }
 }

@@ -71,9 +71,33 @@ export class ReplicaPlacement {
       this.bytesOn[best] += chosen.length < replicas ? bytes : 0;
       chosen.push(best);
     }
+    const hosts = store.localProtection
+      ? chosen.flatMap((first) => this.componentsBeside(first, store, bytes, tieBreaker))
+      : chosen;
     if (witnessAt !== undefined)
-      chosen.push(witnessAt.index + (witnessAt.kind === "host" ? 0 : this.hostCount));
-    return chosen;
+      hosts.push(witnessAt.index + (witnessAt.kind === "host" ? 0 : this.hostCount));
+    return hosts;
+  }
+
+  /** Returns `first` and the other hosts of its place that hold the components of one replica. */
+  private componentsBeside(
+    first: number,
+    store: ReplicatedDatastore,
+    bytes: number,
+    tieBreaker: ReplicaTieBreaker,
+  ): number[] {
+    const { cluster, placeOfHost, localProtection } = store;
+    const free = this.members[cluster].filter(
+      (host) => host !== first && placeOfHost[host] === placeOfHost[first],
+    );
+    const hosts = [first];
+    while (hosts.length < (localProtection?.components ?? 1)) {
+      const best = this.bestOf(free, store, [], tieBreaker);
+      free.splice(free.indexOf(best), 1);
+      this.bytesOn[best] += bytes;
+      hosts.push(best);
+    }
+    return hosts;
   }
 
   /**

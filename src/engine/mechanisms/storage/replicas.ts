@@ -5,6 +5,7 @@
  */
 import { BitSet } from "../../../kernel/bit-set.ts";
 import { NONE } from "../../../kernel/none.ts";
+import { replicaCounts } from "../../../model/datastores.ts";
 import type { Model } from "../../../model/model.ts";
 import type { ClusterState } from "../../state/state.ts";
 import type { MechanismContext } from "../context.ts";
@@ -79,6 +80,16 @@ export class StorageReplicaTracker {
    */
   readonly firstOn: Int32Array;
   readonly nextOn: Int32Array;
+  /**
+   * For each stale replica, the host of the durability component that has its missed writes, or -1. The array
+   * is empty if no datastore has such components.
+   */
+  readonly durableOn: Int32Array;
+  /**
+   * For each data set that lost no placement group although `mayBeLost` holds, the number that it was
+   * expected to lose. Otherwise 0.
+   */
+  readonly survivedLosses: Float64Array;
   /** A callback that runs whenever a replica of a data set may have moved, failed or returned. */
   dataSetChanged = (_set: number): void => {};
   private readonly previousOn: Int32Array;
@@ -88,7 +99,11 @@ export class StorageReplicaTracker {
   private readonly isMissing: ReplicaFilter = (replica) => !this.serves(replica);
   private readonly takesNoWrites: ReplicaFilter = (replica) =>
     !this.serves(replica) && !this.peered.has(replica);
-  private readonly isBehind: ReplicaFilter = (replica) => this.state[replica] !== REPLICA_CURRENT;
+  private readonly isBehind: ReplicaFilter = (replica) =>
+    this.state[replica] !== REPLICA_CURRENT && !this.isDurable(replica);
+  private readonly isAwaited: ReplicaFilter = (replica) => this.isMissing(replica) && !this.isBehind(replica);
+  /** Whether the latest call of `slotsWith` found a slot that has lost all of its copies. */
+  private wasSlotEmptied = false;
 
   constructor({ model, state, engine: { arrays } }: MechanismContext, sets: ReplicatedDataSets) {
     this.model = model;
@@ -99,6 +114,10 @@ export class StorageReplicaTracker {
     const hosts = model.hosts.length + model.domains.length;
     this.state = arrays.uint8(count);
     this.hostOf = arrays.int32(count);
+    this.durableOn = arrays
+      .int32(sets.store.some((store) => store.hasDurabilityComponents) ? count : 0)
+      .fill(NONE);
+    this.survivedLosses = arrays.float64(sets.count);
     this.rule = arrays.uint8(model.stores.length);
     this.degraded = new BitSet(count, (length) => arrays.int32(length));
     this.peered = new BitSet(count, (length) => arrays.int32(length));
@@ -154,7 +173,12 @@ export class StorageReplicaTracker {
 
   setState(replica: number, state: number): void {
     this.state[replica] = state;
+    if (this.isDurable(replica)) this.durableOn[replica] = NONE;
     this.replicaChanged(replica);
+  }
+
+  isDurable(replica: number): boolean {
+    return this.durableOn.length > 0 && this.durableOn[replica] !== NONE;
   }
 
   setReachable(host: number, isReachable: boolean): void {
@@ -211,10 +235,19 @@ export class StorageReplicaTracker {
   }
 
   /**
-   * Returns the number of replicas and witnesses of `set` that do not serve, in the unit of its `tolerance`.
+   * Returns the number of replicas and witnesses of `set` that do not serve, in the unit of its
+   * `assuredTolerance`. The number exceeds that only if the data set is down.
    */
   missingCount(set: number): number {
-    return this.slotsWith(set, this.sets.firstReplica[set + 1], this.isMissing);
+    const { firstReplica, tolerance, assuredTolerance } = this.sets;
+    const end = firstReplica[set + 1];
+    const most = assuredTolerance[set];
+    if (most === tolerance[set]) return this.slotsWith(set, end, this.isMissing);
+    if (!this.isUp(set)) return most + 1;
+    const missing = this.degraded
+      .between(firstReplica[set], end)
+      .filter((replica) => this.state[replica] !== REPLICA_ABSENT && this.isMissing(replica));
+    return Math.min(most, missing.length);
   }
 
   /**
@@ -233,7 +266,9 @@ export class StorageReplicaTracker {
    * read from up-to-date, reachable replicas.
    */
   hasSource(set: number): boolean {
-    return this.slotsWith(set, this.sets.firstWitness[set], this.isMissing) < this.sets.copies[set];
+    const { firstWitness, fatalLosses } = this.sets;
+    if (this.slotsWith(set, firstWitness[set], this.isMissing) < fatalLosses[set]) return true;
+    return this.survivedLosses[set] > 0 && this.slotsWith(set, firstWitness[set], this.isAwaited) === 0;
   }
 
   /**
@@ -256,28 +291,33 @@ export class StorageReplicaTracker {
   }
 
   /**
-   * Returns whether some part of data set `set` has lost all of its up-to-date replicas. A replica on an
+   * Returns whether enough replicas of `set` are out of date to lose some of its data. A replica on an
    * unreachable host does not count as lost.
    */
-  isLost(set: number): boolean {
-    return this.slotsWith(set, this.sets.firstWitness[set], this.isBehind) >= this.sets.copies[set];
+  mayBeLost(set: number): boolean {
+    return this.slotsWith(set, this.sets.firstWitness[set], this.isBehind) >= this.sets.fatalLosses[set];
   }
 
   /**
    * Returns whether the up-to-date, reachable replicas of `set` could hold all of its data. A single volume
-   * needs one such replica. A striped datastore that keeps 3 copies needs them on 3 different hosts or
+   * must be readable. A striped datastore that keeps 3 copies needs them on 3 different hosts or
    * failure domains, so that each copy has a separate location.
    */
   couldHoldAll(set: number): boolean {
-    const { firstReplica, firstWitness, slotOf, minServing, copiesPerSlot } = this.sets;
+    const { firstReplica, firstWitness, slotOf, innerSlotOf, copiesPerSlot, isStriped, store } = this.sets;
+    if (isStriped[set] === 0) return this.hasSource(set);
+    const { copies } = replicaCounts(store[set]);
     let slots = 0;
     let last = NONE;
+    let lastInner = NONE;
     let inSlot = 0;
     for (let replica = firstReplica[set]; replica < firstWitness[set]; replica++) {
       if (!this.serves(replica)) continue;
+      if (slotOf[replica] === last && innerSlotOf[replica] === lastInner) continue;
+      lastInner = innerSlotOf[replica];
       inSlot = slotOf[replica] === last ? inSlot + 1 : 1;
       last = slotOf[replica];
-      if (inSlot <= copiesPerSlot[set] && ++slots >= minServing[set]) return true;
+      if (inSlot <= copiesPerSlot[set] && ++slots >= copies) return true;
     }
     return false;
   }
@@ -291,16 +331,26 @@ export class StorageReplicaTracker {
    * - It is not `reserved`, the target of another rebuild (-1 for none).
    * If replicas are spread over failure domains, another replica or `reserved` rules out its whole domain.
    * A datastore that spreads over zones uses a zone without another replica whenever one has such a host.
+   * Under local protection, a component stays in its place.
    */
   hostFor(replica: number, reserved: number, load: Int32Array, most: number): number {
     const { setOf, store, storeIndex, firstWitness } = this.sets;
-    const { placeOfHost, witnessAt, zoneOfHost } = store[setOf[replica]];
+    const { placeOfHost, witnessAt, zoneOfHost, localProtection } = store[setOf[replica]];
     if (witnessAt !== undefined && replica >= firstWitness[setOf[replica]]) {
       const host = this.hostOf[replica];
       return this.isReachable[host] === 1 ? host : NONE;
     }
     const reservedPlace = reserved === NONE ? NONE : placeOfHost[reserved];
     const index = storeIndex[setOf[replica]];
+    if (localProtection !== undefined) {
+      const own = this.hostOf[replica];
+      const used = this.hostOf.subarray(this.sets.firstReplica[setOf[replica]], firstWitness[setOf[replica]]);
+      return this.emptiest.best(
+        index,
+        (place) => place === placeOfHost[own],
+        (host) => load[host] < most && host !== reserved && (host === own || !used.includes(host)),
+      );
+    }
     const isFree = (place: number) => place !== reservedPlace && !this.isTaken(replica, placeOfHost, place);
     if (zoneOfHost !== undefined) {
       const isInFreeZone = (host: number) => !this.isTaken(replica, zoneOfHost, zoneOfHost[host]);
@@ -371,12 +421,15 @@ export class StorageReplicaTracker {
    * that cannot accept writes.
    */
   private isUpDespite(set: number, isGone: ReplicaFilter, isOut = isGone): boolean {
-    const { firstReplica, firstWitness, tolerance, copies, storeIndex } = this.sets;
+    const { firstReplica, firstWitness, tolerance, fatalLosses, store, storeIndex } = this.sets;
     const rule = this.rule[storeIndex[set]];
     const copiesGone = this.slotsWith(set, firstWitness[set], isGone);
-    if (rule === UNAVAILABLE_WITHOUT_MAJORITY || copiesGone >= copies[set]) return false;
+    if (rule === UNAVAILABLE_WITHOUT_MAJORITY || copiesGone >= fatalLosses[set]) return false;
     if (rule === AVAILABLE_BY_REPLICA_COUNT)
-      return this.slotsWith(set, firstReplica[set + 1], isOut) <= tolerance[set];
+      return (
+        this.slotsWith(set, firstReplica[set + 1], isOut) <= tolerance[set] &&
+        !(this.wasSlotEmptied && store[set].arbitration?.needsBothSides)
+      );
     return rule === AVAILABLE_WITH_ANY_COPY || copiesGone < tolerance[set];
   }
 
@@ -388,9 +441,11 @@ export class StorageReplicaTracker {
    */
   private slotsWith(set: number, end: number, isGone: ReplicaFilter): number {
     const { degraded } = this;
-    const { firstReplica, slotOf, copiesPerSlot } = this.sets;
+    const { firstReplica, firstWitness, slotOf, innerSlotOf, copiesPerSlot, sparesPerSlot } = this.sets;
+    this.wasSlotEmptied = false;
     let slots = 0;
     let last = NONE;
+    let lastInner = NONE;
     let inSlot = 0;
     for (
       let replica = degraded.next(firstReplica[set], end);
@@ -398,9 +453,13 @@ export class StorageReplicaTracker {
       replica = degraded.next(replica + 1, end)
     ) {
       if (this.state[replica] === REPLICA_ABSENT || !isGone(replica)) continue;
+      if (slotOf[replica] === last && innerSlotOf[replica] === lastInner) continue;
+      lastInner = innerSlotOf[replica];
       inSlot = slotOf[replica] === last ? inSlot + 1 : 1;
       last = slotOf[replica];
-      if (inSlot <= copiesPerSlot[set]) slots++;
+      const lost = replica < firstWitness[set] ? inSlot - sparesPerSlot[set] : inSlot;
+      if (lost > 0 && lost <= copiesPerSlot[set]) slots++;
+      if (lost === copiesPerSlot[set]) this.wasSlotEmptied = true;
     }
     return slots;
   }

@@ -50,11 +50,11 @@ export function checkVolumeInvariants(context: MechanismContext, volumes: Volume
 
 function checkPlaces({ sets, hostOf }: StorageReplicaTracker, set: number): void {
   if (sets.isStriped[set] === 1) return;
-  const { placeOfHost, witnessAt } = sets.store[set];
+  const { placeOfHost, witnessAt, localProtection } = sets.store[set];
   const taken = new Set<number>();
   const end = witnessAt === undefined ? sets.firstReplica[set + 1] : sets.firstWitness[set];
   for (let replica = sets.firstReplica[set]; replica < end; replica++) {
-    const place = placeOfHost[hostOf[replica]];
+    const place = localProtection ? hostOf[replica] : placeOfHost[hostOf[replica]];
     check(place >= 0 && !taken.has(place), `a piece of ${sets.name[set]} is at no place of its own`);
     taken.add(place);
   }

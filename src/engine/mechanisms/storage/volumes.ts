@@ -7,16 +7,19 @@
  * lost and is restored from backup.
  */
 
-import { type Distribution, isNever, sample } from "../../../kernel/distributions.ts";
+import { sample } from "../../../kernel/distributions.ts";
 import { NONE } from "../../../kernel/none.ts";
 import { HOST_IN_MAINTENANCE, HOST_UP, INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import type { HostNetworkLinks } from "../links.ts";
 import type { Responders } from "../responders/responders.ts";
+import { ReplicaCatchUp } from "./catch-up.ts";
+import { VolumeLossSampler } from "./data-loss.ts";
 import { type ReplicatedDataSets, replicatedDataSetsOf } from "./data-sets.ts";
 import { StorageDrainGate } from "./drain-gate.ts";
 import { ExternalVolumes } from "./external-volumes.ts";
 import { StorageGrayFailures } from "./gray-hosts.ts";
+import { replicasInLocationOf } from "./rebuild-limits.ts";
 import { StorageReplicaRebuilds } from "./rebuilds.ts";
 import {
   REPLICA_ABSENT,
@@ -42,6 +45,8 @@ export class Volumes implements Mechanism {
   readonly salvages: VolumeSalvageTracker;
   readonly drainGate: StorageDrainGate;
   private readonly restores: BackupRestores;
+  private readonly catchUp: ReplicaCatchUp;
+  private readonly losses: VolumeLossSampler;
 
   /**
    * For each volume or striped datastore, 1 while its I/O is briefly paused after the loss of a replica,
@@ -58,23 +63,11 @@ export class Volumes implements Mechanism {
    */
   private readonly rebuildTimer: number;
   /**
-   * The index of the first in a block of timers, one per replica. Each fires when its replica has caught up
-   * after being unreachable.
-   */
-  private readonly resyncTimer: number;
-  /**
    * The index of the first in a block of timers, one per data set (unit of replication). Each timer resumes
    * I/O after a pause.
    */
   private readonly resumeTimer: number;
-  /**
-   * The index of the first in a block of timers, one per replica. Each fires when a stale replica that has
-   * returned accepts writes again (peering, in Ceph's terms). The block is empty if no datastore has a
-   * peering time.
-   */
-  private readonly peeringTimer: number;
   private readonly pauseStream: Int32Array;
-  private readonly resyncStream: Int32Array;
 
   /** For each replica, the incident in which it was lost. */
   private readonly incident: Int32Array;
@@ -110,17 +103,15 @@ export class Volumes implements Mechanism {
     });
     this.salvages = new VolumeSalvageTracker(context, responders, sets, (set) => this.replicasChanged(set));
     this.rebuildTimer = timers.block(replicaCount, (replica) => this.rebuildDelayExpired(replica));
-    this.resyncTimer = timers.block(replicaCount, (replica) => this.resynced(replica));
-    this.peeringTimer = timers.block(sets.store.some(peers) ? replicaCount : 0, (replica) =>
-      this.peered(replica),
-    );
+    this.catchUp = new ReplicaCatchUp(context, this.replicas, this.incident, {
+      resynced: (set) => this.replicasChanged(set),
+      peered: (set) => this.reevaluate(set),
+    });
+    this.losses = new VolumeLossSampler(context, this.replicas);
     this.resumeTimer = timers.block(sets.count, (set) => this.resume(set));
     this.restores = new BackupRestores(context, sets, this, (set) => this.replicasChanged(set));
     this.drainGate = new StorageDrainGate(context, sets, this.replicas);
-    const streams = (purpose: string) =>
-      Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume ${purpose}`));
-    this.pauseStream = streams("pause");
-    this.resyncStream = streams("resync");
+    this.pauseStream = Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume pause`));
     this.isUp = arrays.uint8(sets.count).fill(1);
     this.isPaused = arrays.uint8(sets.count);
     this.resumesAt = arrays.float64(sets.count);
@@ -153,6 +144,11 @@ export class Volumes implements Mechanism {
       const next = nextOn[replica];
       this.replicaDestroyed(replica);
       replica = next;
+    }
+    for (const stale of this.catchUp.protectedBy(host)) {
+      if (!this.replicas.isDurable(stale)) continue;
+      this.replicas.durableOn[stale] = NONE;
+      this.reevaluate(this.sets.setOf[stale]);
     }
     this.rebuilds.beginQueued();
   }
@@ -198,6 +194,11 @@ export class Volumes implements Mechanism {
       else this.replicaMissing(replica);
       replica = next;
     }
+    for (const stale of this.catchUp.protectedBy(host)) {
+      const set = this.sets.setOf[stale];
+      if (canBeReached) this.catchUp.consider(set);
+      else if (this.isWriting(set)) this.replicas.durableOn[stale] = NONE;
+    }
   }
 
   /**
@@ -232,7 +233,7 @@ export class Volumes implements Mechanism {
     const set = this.sets.setOf[replica];
     const state = this.replicas.state[replica];
     if (this.restores.lost.has(set) || state === REPLICA_EMPTY) return;
-    queue.cancel(this.resyncTimer + replica);
+    this.catchUp.cancel(replica);
     this.incident[replica] = queue.incident;
     if (state === REPLICA_ABSENT) return;
     const { rebuildAfter, rebuildAfterWork } = this.sets.store[set];
@@ -242,7 +243,7 @@ export class Volumes implements Mechanism {
     // Losing a replica briefly pauses I/O. This applies even to a stale replica, because it receives writes
     // while it resynchronizes. If the data is unavailable, I/O has already stopped, and resumes when the data
     // is available again.
-    if (this.isUp[set] === 1) this.pause(set, replica);
+    if (this.isUp[set] === 1 || this.needsBothSides(set)) this.pause(set, replica);
   }
 
   /**
@@ -255,6 +256,7 @@ export class Volumes implements Mechanism {
     this.context.engine.queue.cancel(this.rebuildTimer + replica);
     if (this.replicas.state[replica] === REPLICA_EMPTY) this.rebuilds.request(replica);
     else this.rebuilds.withdraw(replica);
+    this.restartRebuildDelaysBeside(replica);
     this.reevaluate(set);
     if (this.isPaused[set] === 1 && !this.awaitsReplica(set)) {
       const { queue } = this.context.engine;
@@ -289,33 +291,31 @@ export class Volumes implements Mechanism {
     this.reevaluate(set);
   }
 
+  /** Starts the delays again that expired while the whole location of the `returned` replica was down. */
+  private restartRebuildDelaysBeside(returned: number): void {
+    const { queue } = this.context.engine;
+    const { isReachable, hostOf, state } = this.replicas;
+    const { rebuildAfter } = this.sets.store[this.sets.setOf[returned]];
+    for (const replica of replicasInLocationOf(this.replicas, returned)) {
+      if (isReachable[hostOf[replica]] === 1 || state[replica] === REPLICA_ABSENT) continue;
+      if (!this.rebuilds.isRequested(replica) && !queue.isPending(this.rebuildTimer + replica))
+        queue.schedule(this.rebuildTimer + replica, queue.now + rebuildAfter);
+    }
+  }
+
   /** Requests the rebuild of a replica that has not returned within the rebuild delay. */
   private rebuildDelayExpired(replica: number): void {
     const { queue } = this.context.engine;
     const set = this.sets.setOf[replica];
+    const { isReachable, hostOf } = this.replicas;
+    const location = replicasInLocationOf(this.replicas, replica);
+    if (location.length > 0 && location.every((other) => isReachable[hostOf[other]] === 0)) return;
     if (!this.rebuilds.mayRequestMore(set)) {
       queue.schedule(this.rebuildTimer + replica, queue.now + MARK_OUT_RETRY);
       return;
     }
     this.rebuilds.request(replica);
     this.replicasChanged(set);
-  }
-
-  /**
-   * Marks `replica` as up to date when it finishes catching up on the writes that it missed while offline. It
-   * stays stale if the data that it copies from is no longer available.
-   */
-  private resynced(replica: number): void {
-    const set = this.sets.setOf[replica];
-    if (this.replicas.hasSource(set)) this.replicas.setState(replica, REPLICA_CURRENT);
-    this.replicasChanged(set);
-  }
-
-  private peered(replica: number): void {
-    const { state, isReachable, hostOf, peered } = this.replicas;
-    if (state[replica] !== REPLICA_STALE || isReachable[hostOf[replica]] === 0) return;
-    peered.set(replica, true);
-    this.reevaluate(this.sets.setOf[replica]);
   }
 
   /**
@@ -366,9 +366,14 @@ export class Volumes implements Mechanism {
       this.grayHosts.hasLeftGracefully(this.replicas.hostOf[replica]);
     const pause = isSeamless ? 0 : sample(this.sets.store[set].pause, streams, this.pauseStream[set]);
     this.resumesAt[set] = Math.max(this.resumesAt[set], queue.now + pause);
+    if (this.isUp[set] === 0) return;
     if (this.resumesAt[set] > queue.now) this.isPaused[set] = 1;
     queue.schedule(this.resumeTimer + set, this.resumesAt[set]);
     this.reportChanges(set);
+  }
+
+  private needsBothSides(set: number): boolean {
+    return this.sets.store[set].arbitration?.needsBothSides === true;
   }
 
   private isInMaintenance(replica: number): boolean {
@@ -381,16 +386,8 @@ export class Volumes implements Mechanism {
    * still serve.
    */
   private resume(set: number): void {
-    const { state, hostOf, isReachable } = this.replicas;
     this.isPaused[set] = 0;
-    for (
-      let replica = this.sets.store[set].replication ? NONE : this.replicas.nextDegraded(set);
-      replica !== NONE;
-      replica = this.replicas.nextDegraded(set, replica + 1)
-    ) {
-      if (state[replica] === REPLICA_CURRENT && isReachable[hostOf[replica]] === 0)
-        this.replicas.setState(replica, REPLICA_STALE);
-    }
+    if (!this.sets.store[set].replication) this.catchUp.writesContinue(set);
     this.reportChanges(set);
   }
 
@@ -400,7 +397,7 @@ export class Volumes implements Mechanism {
    */
   private reevaluate(set: number): void {
     this.rebuilds.placeWitnesses(set);
-    if (this.replicas.isLost(set)) {
+    if (this.losses.isLost(set)) {
       this.lose(set);
       return;
     }
@@ -410,7 +407,7 @@ export class Volumes implements Mechanism {
     if (this.grayHosts.isHeld[set] === 1) this.grayHosts.updateHold(set);
     const isUp = hasEnough && this.salvages.isAwaited[set] === 0;
     if (isUp !== (this.isUp[set] === 1)) this.setAvailable(set, isUp);
-    if (this.replicas.hasSource(set)) this.resyncReturned(set);
+    this.catchUp.consider(set);
     this.rebuilds.consider(set);
     this.reportChanges(set);
   }
@@ -422,44 +419,15 @@ export class Volumes implements Mechanism {
   private setAvailable(set: number, isUp: boolean): void {
     const { queue } = this.context.engine;
     this.isUp[set] = isUp ? 1 : 0;
-    this.isPaused[set] = 0;
-    this.resumesAt[set] = queue.now;
+    // The loss of a side first blocks stretch mode, which then still has to detect the failed hosts.
+    this.resumesAt[set] = Math.max(queue.now, this.needsBothSides(set) ? this.resumesAt[set] : 0);
+    this.isPaused[set] = isUp && this.resumesAt[set] > queue.now ? 1 : 0;
     // Resume I/O only after all other events at this time. Another replica may be about to return, and
     // resuming first would mark it stale for missing writes.
-    if (isUp) queue.schedule(this.resumeTimer + set, queue.now);
+    if (isUp) queue.schedule(this.resumeTimer + set, this.resumesAt[set]);
     else {
       queue.cancel(this.resumeTimer + set);
       this.reportDown(set);
-    }
-  }
-
-  /**
-   * Schedules the resynchronization of the replicas of data set `set` that are reachable again but out of
-   * date.
-   */
-  private resyncReturned(set: number): void {
-    const { queue, streams } = this.context.engine;
-    const { store } = this.sets;
-    const { state, hostOf, isReachable } = this.replicas;
-    for (
-      let replica = this.replicas.nextDegraded(set);
-      replica !== NONE;
-      replica = this.replicas.nextDegraded(set, replica + 1)
-    ) {
-      const isBehind = state[replica] === REPLICA_STALE || state[replica] === REPLICA_ABSENT;
-      if (!isBehind || isReachable[hostOf[replica]] === 0) continue;
-      if (queue.isPending(this.resyncTimer + replica)) continue;
-      const current = queue.incident;
-      queue.incident = this.incident[replica];
-      const duration = sample(store[set].resync, streams, this.resyncStream[set]);
-      queue.schedule(this.resyncTimer + replica, queue.now + duration);
-      const datastore = store[set];
-      if (peers(datastore))
-        queue.schedule(
-          this.peeringTimer + replica,
-          queue.now + sample(datastore.peering, streams, this.resyncStream[set]),
-        );
-      queue.incident = current;
     }
   }
 
@@ -473,7 +441,7 @@ export class Volumes implements Mechanism {
     this.salvages.cancel(set);
     for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++) {
       queue.cancel(this.rebuildTimer + replica);
-      queue.cancel(this.resyncTimer + replica);
+      this.catchUp.cancel(replica);
       this.replicas.setState(replica, REPLICA_EMPTY);
     }
     if (this.isUp[set] === 1) this.setAvailable(set, false);
@@ -540,8 +508,4 @@ export class Volumes implements Mechanism {
   private isReported(set: number, instance: number): boolean {
     return this.serves(set, instance) === (this.context.state.volumeDown[instance] === 0);
   }
-}
-
-function peers(store: { readonly peering?: Distribution }): store is { readonly peering: Distribution } {
-  return store.peering !== undefined && !isNever(store.peering);
 }

@@ -3,6 +3,7 @@ import { NONE } from "../../../kernel/none.ts";
 import { groupPositionsByKey } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
 import { allComponentNames } from "../../../model/parts.ts";
+import type { ReplicatedDataSets } from "../../mechanisms/storage/data-sets.ts";
 import { Simulation } from "../../simulation.ts";
 import type { Roles } from "./levels.ts";
 import type { Requirement } from "./requirements.ts";
@@ -63,9 +64,7 @@ export function placedGroupsOf(model: Model): PlacedGroups {
   const victimsOf = (group: Requirement): Map<number, number[]> => {
     const victims = new Map<number, number[]>();
     for (const [position, member] of group.members.entries()) {
-      // The hosts of one place of a striped datastore count as one member.
-      const isPooled = group.kind === "replicas" && sets.copiesPerSlot[sets.setOf[member]] === 1;
-      const victim = isPooled ? sets.slotOf[member] : position;
+      const victim = group.kind === "replicas" ? failureUnitOf(sets, member) : position;
       for (const node of supportOf(group, member))
         for (const source of timed.items.subarray(timed.start[node], timed.start[node + 1])) {
           const known = victims.get(source) ?? [];
@@ -89,6 +88,13 @@ export function placedGroupsOf(model: Model): PlacedGroups {
       inner: requirement.isSmall ? innerGroupsOf(requirement) : [],
     }));
   return { groups, levels: nodeOfSource.map((_, source) => tracker.of(source)) };
+}
+
+/** Returns a number that is equal for the replicas of a data set whose failures count as one. */
+function failureUnitOf(sets: ReplicatedDataSets, replica: number): number {
+  const set = sets.setOf[replica];
+  const hasTwoLevels = sets.copiesPerSlot[set] > 1 || sets.sparesPerSlot[set] > 0;
+  return (hasTwoLevels ? sets.innerSlotOf : sets.slotOf)[replica];
 }
 
 function startedTracker(model: Model): { simulation: Simulation; tracker: RelevanceTracker } {

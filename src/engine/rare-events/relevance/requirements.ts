@@ -98,7 +98,7 @@ function allOf(owner: number, members: readonly number[]): Requirement {
 }
 
 function replicaRequirement(
-  { firstReplica, tolerance }: ReplicatedDataSets,
+  { firstReplica, assuredTolerance }: ReplicatedDataSets,
   set: number,
   owner: number,
 ): Requirement {
@@ -107,7 +107,7 @@ function replicaRequirement(
     owner,
     kind: "replicas",
     members: Array.from({ length }, (_, position) => firstReplica[set] + position),
-    tolerance: Math.max(0, tolerance[set]),
+    tolerance: Math.max(0, assuredTolerance[set]),
     isSmall: length <= SMALL_GROUP_MAX.members,
   };
 }

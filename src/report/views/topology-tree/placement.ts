@@ -52,7 +52,13 @@ function datastoreText(model: Model, store: Datastore): string {
       : (domains[paths[0].find(isPlaceOfFirstHolder) ?? NONE]?.level ?? "domain");
   const { copies } = replicaCounts(store);
   if (copies === 1) return "with one copy on a host";
-  return `with ${copies} copies across ${Math.min(copies, places)} of ${places} ${level}s${witness}`;
+  const local = store.localProtection;
+  const within = local ? `, each as ${schemeText(local.components, local.dataShards)}` : "";
+  return `with ${schemeText(copies, store.dataShards)} across ${Math.min(copies, places)} of ${places} ${level}s${within}${witness}`;
+}
+
+function schemeText(replicas: number, dataShards = 1): string {
+  return dataShards === 1 ? `${replicas} copies` : `${dataShards}+${replicas - dataShards} shards`;
 }
 
 /** Counts the members of each quorum, and the nested hosts of each cluster, by their outermost location. */

@@ -1,4 +1,6 @@
 /** Keeps the replicas of a distributed datastore in separate racks, rooms or sites. */
+
+import type { ReplicatedDatastore } from "../../../../model/datastores.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
 import { longhornPatchCommand } from "../commands/longhorn.ts";
@@ -26,7 +28,7 @@ export const storageFaultDomains: ChangeCatalogEntry = {
         ({ places }) => places.length >= votes && places.length < store.places,
       );
       const product = withoutClusterPrefix(store.name);
-      const setting = locations && settingFor(product, cluster, locations);
+      const setting = locations && settingFor(product, cluster, locations, store);
       if (locations === undefined || setting === undefined || !site.usesStorage(cluster, product)) return [];
       const title = `Keep the ${product} replicas of ${cluster.name} in separate ${locations.level}s`;
       return {
@@ -42,6 +44,7 @@ function settingFor(
   product: string,
   cluster: SiteCluster,
   { level, places }: LocationsAtLevel,
+  { replicas, dataShards = 1 }: ReplicatedDatastore,
 ): ChangeInstructions | undefined {
   switch (product) {
     case "vsan":
@@ -59,7 +62,12 @@ function settingFor(
         `# The hosts must be in ${bucket} buckets of the CRUSH map.`,
         "# Keep the root and the device class of the current rule of the pool",
         "# (ceph osd crush rule dump). Omit the class only if that rule has none.",
-        `ceph osd crush rule create-replicated by-${bucket} ROOT ${bucket} DEVICE_CLASS`,
+        ...(dataShards === 1
+          ? [`ceph osd crush rule create-replicated by-${bucket} ROOT ${bucket} DEVICE_CLASS`]
+          : [
+              `ceph osd erasure-code-profile set by-${bucket} k=${dataShards} m=${replicas - dataShards} crush-root=ROOT crush-failure-domain=${bucket} crush-device-class=DEVICE_CLASS`,
+              `ceph osd crush rule create-erasure by-${bucket} by-${bucket}`,
+            ]),
         `ceph osd pool set POOL crush_rule by-${bucket}`,
       ];
       return shellInstructions(`a CRUSH rule with the failure domain ${bucket}`, lines, CRUSH);

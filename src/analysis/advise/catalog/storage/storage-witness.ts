@@ -1,4 +1,6 @@
 /** Adds a witness at a third site to storage that spans two. */
+
+import { dataShardsOf } from "../../../../model/datastores.ts";
 import type { ChangeInstructions } from "../../advice.ts";
 import { patchAt } from "../../patch.ts";
 import { DOCUMENTATION_URLS, procedureInstructions, sh, shellInstructions } from "../commands/settings.ts";
@@ -27,6 +29,7 @@ export const storageWitness: ChangeCatalogEntry = {
       if (
         !isStretchable ||
         !site.usesStorage(cluster, product) ||
+        (store.kind === "replicated" && dataShardsOf(store) > 1) ||
         store.arbitration?.witness !== undefined ||
         store.arbitration?.monitors.length
       )
