@@ -2,6 +2,7 @@
 
 import type { RawMap } from "../scenario/paths.ts";
 import type { RealWorkload } from "../scenario/real-names.ts";
+import type { ErasureScheme } from "../scenario/schema/storage-protection.ts";
 import type { KubernetesNode } from "./node.ts";
 
 /** What runs in one Kubernetes cluster. */
@@ -154,7 +155,11 @@ export interface InventoryVolume {
   /** True if a Ceph CSI driver provides the volume. */
   readonly isOnCeph: boolean;
   /** Set if the copies of the volume are on the cluster's own nodes. */
-  readonly onNodes?: { readonly software: "longhorn" | "ceph"; readonly copies?: number };
+  readonly onNodes?: {
+    readonly software: "longhorn" | "ceph";
+    readonly copies?: number;
+    readonly erasure?: ErasureScheme;
+  };
   readonly size: number;
 }
 

@@ -212,7 +212,7 @@ export const VSPHERE_NOTES = {
     affects: ["estimate", "sizing"],
     text: (subject, { factor }: { factor: number }) =>
       `The used space in ${subject} is divided by up to ${factor} to remove vSAN's copies.`,
-    remedy: "Check that against the storage policy.",
+    remedy: 'Check that against the storage policy, and set "erasure" for RAID-5 or RAID-6.',
     groupKeys: ["disk"],
   },
   "unknown-vsan-copies": {

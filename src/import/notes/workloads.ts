@@ -191,6 +191,32 @@ export const WORKLOAD_NOTES = {
     remedy: null,
     key: "storage",
   },
+  "ceph-erasure": {
+    kind: "assumed",
+    objects: "workload",
+    affects: ["estimate", "sizing"],
+    text: (subject, { erasure }: { erasure: string }) =>
+      `The ceph volumes of ${subject} all get the erasure coding ${erasure}, on any of the nodes.`,
+    remedy: 'If the failureDomain of the pools is larger than a host, set "apart".',
+    key: "storage",
+  },
+  "unused-ceph-erasure": {
+    kind: "assumed",
+    objects: "workload",
+    affects: ["estimate", "sizing"],
+    text: (subject, { erasure }: { erasure: string }) =>
+      `The ceph volumes of ${subject} get copies instead of ${erasure}, because nodes are missing or another pool, such as that of the metadata, tolerates less.`,
+    remedy: null,
+    key: "storage",
+  },
+  "missing-data-pool": {
+    kind: "assumed",
+    objects: "other",
+    affects: ["estimate", "sizing"],
+    text: (subject) =>
+      `The files lack Ceph data pools that may use erasure coding: ${subject}. Their volumes get copies.`,
+    remedy: 'Add the output of "kubectl get cephblockpool -A -o json".',
+  },
   "longhorn-copies": {
     kind: "assumed",
     objects: "workload",

@@ -1,6 +1,6 @@
 /** Generates the settings of a cluster's vSAN datastore. */
 
-import type { RawMap } from "../../scenario/paths.ts";
+import { asMap, type RawMap } from "../../scenario/paths.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import { parseEsxiRelease } from "../formats/vsphere-compatibility.ts";
 import { type LocationLevel, STRETCH_LEVELS } from "../inventory.ts";
@@ -11,8 +11,18 @@ import { addStretchedClusterLinks, preferredSite } from "./stretched.ts";
 /** The kinds of location that can keep replicas apart, in order of preference. */
 const SEPARATORS: readonly LocationLevel[] = ["rack", "site", "room", "zone", "row"];
 
-/** Returns the value of the scenario key `storage` that keeps vSAN's replicas in separate fault domains. */
+/**
+ * Returns the value of the scenario key `storage`. Failures create durability components since ESXi 7.0.2.
+ */
 export function vsanStorageSetting(context: ClusterWriteContext): string | RawMap {
+  const layout = layoutSetting(context);
+  const { hosts, witness } = context.cluster;
+  const isOld = hosts.some(({ version }) => (parseEsxiRelease(version) ?? Infinity) < 702);
+  return isOld && !witness ? { vsan: { ...asMap(asMap(layout).vsan), durability: false } } : layout;
+}
+
+/** Returns the setting that keeps vSAN's replicas in separate fault domains. */
+function layoutSetting(context: ClusterWriteContext): string | RawMap {
   const { cluster, domains, sites } = context;
   const { hosts, witness } = cluster;
   const faultDomains = groupByKey(hosts, (host) => host.faultDomain?.toLowerCase() ?? host).map(

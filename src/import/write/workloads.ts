@@ -166,10 +166,22 @@ function storageChooser(
   const onNodes = workloads.filter(
     ({ volume }) => volume?.onNodes && volume.scope !== "node" && !(stretched && volume.isOnCeph),
   );
-  const stores = new Map(
+  const stores = new Map<string, unknown>(
     groupByKey(onNodes, ({ volume }) => volume?.onNodes?.software).map(([software = "ceph", users]) => {
       const stated = users.map(({ volume }) => volume?.onNodes?.copies ?? DEFAULT_COPIES);
       const copies = Math.min(nodes, ...stated);
+      // A cluster has one Ceph datastore, so its weakest pool of data or metadata stands for all.
+      const [scheme] = users
+        .flatMap(({ volume }) => volume?.onNodes?.erasure ?? [])
+        .sort((a, b) => a.parity - b.parity || b.data - a.data);
+      if (scheme !== undefined) {
+        const erasure = `${scheme.data}+${scheme.parity}`;
+        const fits = scheme.data + scheme.parity <= nodes && stretched === undefined;
+        const isUsed = fits && scheme.parity < copies;
+        const named = users.map(({ label }) => ({ name: label }));
+        addNote(context, isUsed ? "ceph-erasure" : "unused-ceph-erasure", named, { details: { erasure } });
+        if (isUsed) return [software, { ceph: { erasure } }];
+      }
       addNote(
         context,
         `${software}-copies`,

@@ -252,6 +252,29 @@ test.each([
   expect(instances.db.storage).toEqual(storage);
 });
 
+test.each([
+  ["ec", 2, 1, { ceph: { erasure: "2+1" } }],
+  ["ec", 2, 1, { ceph: { copies: 1 } }, 1],
+  ["ec", 0, 0, "ceph"],
+  ["ec", 8, 2, "ceph"],
+  ["other", 2, 1, "ceph"],
+])(
+  "a volume beside the pool %s with %i+%i shards is on %j",
+  async (name, dataChunks, codingChunks, storage, size = 3) => {
+    const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: { storageClassName: "cold" } }];
+    const { instances } = await estateOf([
+      statefulSet("db", {}, { volumeClaimTemplates }),
+      object("StorageClass", "cold", {
+        provisioner: "rook-ceph.rbd.csi.ceph.com",
+        parameters: { pool: "meta", dataPool: "ec" },
+      }),
+      resource("ceph.rook.io", "CephBlockPool", "meta", { replicated: { size } }),
+      resource("ceph.rook.io", "CephBlockPool", name, { erasureCoded: { dataChunks, codingChunks } }),
+    ]);
+    expect(instances.db.storage).toEqual(storage);
+  },
+);
+
 test("the releases of Flux and Argo CD are named, with the command that exports their pods", async () => {
   const releases = [
     resource("helm.toolkit.fluxcd.io", "HelmRelease", "shop", {}),

@@ -19,7 +19,7 @@ const FROZEN = JSON.parse(readFileSync("test/unit/import/gap-names.json", "utf8"
 const DETAILS = {
   ...{ copies: 3, count: 50, factor: 2, format: "NetBox", gigabytes: 100, instead: "shared" },
   ...{ level: "rack", limit: 100, listed: 80, needs: "a majority", nouns: "racks", parts: "…" },
-  ...{ field: "Shared Bus", value: "7", known: "…" },
+  ...{ field: "Shared Bus", value: "7", known: "…", erasure: "4+2" },
   ...{ topics: "…", total: 60, used: 96, webhook: "policy" },
 };
 

@@ -62,6 +62,7 @@ const API_GROUPS: Readonly<Record<string, RegExp>> = {
   PersistentVolumeClaim: /^v1$/,
   PersistentVolume: /^v1$/,
   StorageClass: /^storage\.k8s\.io\//,
+  CephBlockPool: /^ceph\.rook\.io\//,
   PriorityClass: /^scheduling\.k8s\.io\//,
   Job: /^batch\//,
   ResourceQuota: /^v1$/,

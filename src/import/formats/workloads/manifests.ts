@@ -20,6 +20,8 @@ import { operatedIngressesOf, operatedServicesOf, operatedStatefulSetOf } from "
 import { noteUnreadSettings } from "./operators/unread-settings.ts";
 import {
   type BudgetManifest,
+  CEPH_BLOCK_POOL,
+  type CephPoolManifest,
   CLAIM,
   type ClaimManifest,
   DISRUPTION_BUDGET,
@@ -44,6 +46,7 @@ export interface Manifests {
   readonly claims: readonly ClaimManifest[];
   readonly volumes: readonly VolumeManifest[];
   readonly storageClasses: readonly StorageClassManifest[];
+  readonly cephPools: readonly CephPoolManifest[];
   readonly priorityClasses: readonly PriorityClassManifest[];
   readonly services: readonly ServiceManifest[];
   readonly ingresses: readonly IngressManifest[];
@@ -126,6 +129,7 @@ export function manifestsIn(listings: readonly ObjectListing[], notes: WorkloadN
     claims: read("PersistentVolumeClaim", CLAIM),
     volumes: read("PersistentVolume", PERSISTENT_VOLUME),
     storageClasses: read("StorageClass", STORAGE_CLASS),
+    cephPools: read("CephBlockPool", CEPH_BLOCK_POOL),
     priorityClasses: read("PriorityClass", PRIORITY_CLASS),
   };
 }

@@ -288,11 +288,25 @@ export const STORAGE_CLASS = z.object({
   }),
   provisioner: optionalText,
   parameters: missingOrNull(
-    z.object({ numberOfReplicas: missingOrNull(z.coerce.number().int().min(1).max(20)) }),
+    z.object({
+      numberOfReplicas: missingOrNull(z.coerce.number().int().min(1).max(20)),
+      pool: optionalText,
+      dataPool: optionalText,
+    }),
   ).catch(undefined),
   allowedTopologies: optionalList(
     z.object({ matchLabelExpressions: optionalList(z.object({ key: z.string() })) }),
   ),
+});
+
+const SHARDS = z.int().min(0).max(50).default(0);
+
+export const CEPH_BLOCK_POOL = z.object({
+  metadata: METADATA,
+  spec: z.object({
+    replicated: missingOrNull(z.object({ size: SHARDS })),
+    erasureCoded: missingOrNull(z.object({ dataChunks: SHARDS, codingChunks: SHARDS })),
+  }),
 });
 
 export const PRIORITY_CLASS = z.object({
@@ -319,6 +333,7 @@ export type BudgetManifest = z.infer<typeof DISRUPTION_BUDGET>;
 export type ClaimManifest = z.infer<typeof CLAIM>;
 export type VolumeManifest = z.infer<typeof PERSISTENT_VOLUME>;
 export type StorageClassManifest = z.infer<typeof STORAGE_CLASS>;
+export type CephPoolManifest = z.infer<typeof CEPH_BLOCK_POOL>;
 export type PriorityClassManifest = z.infer<typeof PRIORITY_CLASS>;
 export type WorkloadManifest = z.infer<typeof WORKLOAD> & {
   readonly kind: "Deployment" | "StatefulSet" | "DaemonSet";

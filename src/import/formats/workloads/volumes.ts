@@ -1,5 +1,6 @@
 /** Derives the storage of a workload from its claims, their PersistentVolumes and their StorageClasses. */
 
+import type { ErasureScheme } from "../../../scenario/schema/storage-protection.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import type { InventoryVolume } from "../../applications.ts";
@@ -18,6 +19,7 @@ import {
   type WorkloadNoteRecorder,
 } from "./objects.ts";
 import {
+  type CephPoolManifest,
   type ClaimManifest,
   DEFAULT_STORAGE_CLASS_ANNOTATION,
   type VolumeManifest,
@@ -177,7 +179,13 @@ export class WorkloadStorageResolver {
     const isOnNodes =
       software === "longhorn" || (ROOK.test(driver ?? className ?? "") && !/external/.test(className ?? ""));
     const onNodes: ClaimFacts["onNodes"] = isOnNodes
-      ? { software, copies: storageClass?.parameters?.numberOfReplicas }
+      ? {
+          software,
+          copies:
+            storageClass?.parameters?.numberOfReplicas ??
+            (this.#poolNamed(storageClass?.parameters?.pool)?.spec.replicated?.size || undefined),
+          erasure: this.#erasureOf(storageClass?.parameters?.dataPool),
+        }
       : undefined;
     const facts = {
       size: claim?.spec?.resources?.requests?.storage ?? 0,
@@ -194,6 +202,17 @@ export class WorkloadStorageResolver {
     if (ZONAL.test(driver ?? "") || keys.some(({ key }) => ZONE_KEY.test(key)))
       return { ...facts, scope: "zone" };
     return { ...facts, scope: isExclusive && !isOnNodes ? "unknown" : "cluster" };
+  }
+
+  #poolNamed(name: string | undefined): CephPoolManifest | undefined {
+    return this.#manifests.cephPools.find(({ metadata }) => metadata.name === name);
+  }
+
+  #erasureOf(dataPool: string | undefined): ErasureScheme | undefined {
+    const pool = this.#poolNamed(dataPool);
+    addNote(this.#notes, "missing-data-pool", dataPool && !pool ? [{ name: dataPool }] : []);
+    const { dataChunks: data = 0, codingChunks: parity = 0 } = pool?.spec.erasureCoded ?? {};
+    return data > 1 && parity > 0 ? { data, parity } : undefined;
   }
 
   #reachOf({ metadata, spec }: VolumeManifest): Pick<ClaimFacts, "scope" | "nodes" | "unreachable"> {
