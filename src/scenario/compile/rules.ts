@@ -74,8 +74,11 @@ export function compilePlacementRules(
   if (spread !== undefined) {
     const places = placesOver(spread.over, [...path, "spread"]);
     const must = spread.strict ?? false;
-    const { placeOfHost, open } = cached(compilation, scope, `in ${only} over ${spread.over}`, () =>
-      openPlaces(places, allowed),
+    const { placeOfHost, wholePlaceOfHost, open } = cached(
+      compilation,
+      scope,
+      `in ${only} over ${spread.over}`,
+      () => openPlaces(places, allowed),
     );
     // If there are more instances than domains, some must share a domain, so they are spread as evenly as
     // possible.
@@ -89,7 +92,7 @@ export function compilePlacementRules(
       must,
       ...places,
       ...(isPinned && PINNED),
-      ...(seesOwnPod && ({ placeOfHost, countsSource } as const)),
+      ...(seesOwnPod && ({ placeOfHost: wholePlaceOfHost, countsSource } as const)),
     };
     if (skew === undefined) add("spread", { kind: "separate", ...rule });
     else add("spread", { kind: "spread", ...rule, placeOfHost, maxSkew: skew });
@@ -186,7 +189,10 @@ function cached<T>(
  */
 function openPlaces(places: HostPlaces, allowed: Uint8Array | undefined) {
   const placeOfHost = places.placeOfHost.map((place, host) => (allowed?.[host] === 0 ? NOWHERE : place));
-  return { placeOfHost, open: new Set(placeOfHost.filter((place) => place !== NOWHERE)).size };
+  const open = new Set(placeOfHost.filter((place) => place !== NOWHERE));
+  // This numbering also keeps the closed hosts of an open place, such as its controllers.
+  const wholePlaceOfHost = places.placeOfHost.map((place) => (open.has(place) ? place : NOWHERE));
+  return { placeOfHost, wholePlaceOfHost, open: open.size };
 }
 
 interface HostPlaces {
