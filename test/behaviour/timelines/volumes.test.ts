@@ -59,7 +59,7 @@ function run(store: Fragment, hosts: Fragment, instances = 1): TestTimeline {
       prod: vsphere({
         hosts: { ...hosts, z: STAYS_UP },
         instances: { vm: vms(instances, { in: "z" }) },
-        storage: { vsan: { witness: 0 } },
+        storage: { vsan: { witness: 0, durability: false } },
         policies: { store },
       }),
     },
@@ -109,7 +109,7 @@ describe("a draining host", () => {
         prod: vsphere({
           hosts: { a: STAYS_UP, b: fails(300, 3600), c: STAYS_UP },
           instances: { vm: vms(1) },
-          storage: { vsan: { witness: 0 } },
+          storage: { vsan: { witness: 0, durability: false } },
           policies: { store: VSAN, migration: { overhead: "10m" } },
         }),
       },
