@@ -6,7 +6,7 @@
  *   it: a battery is no supply, and only hosts can lose their network or storage.
  * - A location between a supply and its load. Its `needs` apply only to what is in it.
  * - A location whose only hosts are controllers or witnesses. It opens them, with a warning.
- * - A second cluster with the same people. They repair one thing at a time.
+ * - A second cluster with the same people. They repair one thing at a time, in one random order.
  */
 import { modelOf, numbers, started } from "./sites.ts";
 
@@ -64,7 +64,8 @@ export function confineToEverywhere(site, pick) {
 
 export function addUnrelatedCluster(site, pick) {
   const lab = {
-    platform: "vsphere",
+    // Clusters with the same response time share their responders.
+    platform: site.clusters.prod.platform === "plain" ? "vsphere" : "plain",
     management: "none",
     hosts: { bench: { count: 3, in: "rack" } },
     instances: { toy: { count: 2 } },

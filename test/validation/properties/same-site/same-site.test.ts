@@ -1,8 +1,9 @@
 /** Tests that two descriptions of the same site give the same answer. */
 import { writeFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { compareVariants } from "../../../../src/analysis/compare/comparison.ts";
 import { ALL_PLATFORMS } from "../../../../src/catalog/platforms/index.ts";
+import { QuorumElections } from "../../../../src/engine/mechanisms/quorums/elections.ts";
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
@@ -12,6 +13,15 @@ import * as rewrites from "./rewrites.ts";
 import { modelOf, numbers, outagesOf, pickerFor, servicesDownAtEnd, siteFor } from "./sites.ts";
 
 const inFolder = useTemporaryFolder();
+
+// Elections are fixed like every other duration, and the first voter wins. Otherwise the order of
+// simultaneous events, which a rewrite may change, would decide which random numbers they get.
+beforeEach(() => {
+  vi.spyOn(QuorumElections.prototype, "uniform").mockReturnValue(0.5);
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+});
 
 describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
   /** Checks that `answerOf` is equal for each site and its rewritten form, and that the answers vary. */

@@ -106,6 +106,7 @@ export function modelOf(site) {
 function withFixedDurations(value) {
   if (Array.isArray(value)) return value.map(withFixedDurations);
   if (value === null || typeof value !== "object" || value.constructor.name !== "Object") return value;
+  if (value.voteWindow > 0) return withFixedDurations({ ...value, voteWindow: 0 });
   if ("kind" in value && "table" in value) return fixed(mean(value));
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withFixedDurations(inner)]));
 }
