@@ -73,7 +73,7 @@ export const SWEEP_WARNINGS = {
     message: (services: Names, { unmet }: { readonly unmet: number }) =>
       `Only some designs have ${names(services)}, whose results are in sweep.arrow. Their SLOs count, ` +
       `and ${unmet === 0 ? "are met" : `are missed or undecided in ${formatCountWithNoun(unmet, "design")}`}. ` +
-      "To compare a service, give it the same name in all designs.",
+      "A service is compared only if it has the same name in all designs.",
   },
   "unprobed-design": {
     description: "A design was not probed for lasting effects.",

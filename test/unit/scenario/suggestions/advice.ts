@@ -29,7 +29,12 @@ export const ERRORS: readonly Advice[] = [
   ["domains.site: 2, domains.link: {between: site-1}", "domains.link.between: «[site-1, site-2]»"],
   [ceph("minSize: 4"), `${STORAGE}.ceph.minSize: «3»`],
   [ceph("monitors: 5"), `${STORAGE}.ceph.«monitors: 4»`],
-  [ceph("apart: site, copies: 3"), `${STORAGE}.ceph.copies: 4 # «a multiple of 2»`],
+  [metro("platform: vsphere, storage: {vsan: {erasure: 5+2}}"), `${STORAGE}.vsan.erasure: «3+1»`],
+  [ceph("erasure: 6"), `clusters.metro.hosts.m.count: 6, ${STORAGE}.ceph.erasure: «4+2»`],
+  [ceph("erasure: 2+2, copies: 3"), `${STORAGE}.ceph.«copies: null»`],
+  [ceph("erasure: 2+2, minSize: 1"), `${STORAGE}.ceph.minSize: «2»`],
+  [ceph("erasure: 2+2, apart: site"), `${STORAGE}.ceph.«within: {apart: host}»`],
+  [ceph("apart: site, witness: small-site, copies: 3"), `${STORAGE}.ceph.copies: 4 # «a multiple of 2»`],
   [
     metro("platform: vsphere, storage: {mirrored: {arrays: san, preferred: room}}"),
     `${STORAGE}.mirrored.preferred: «site-2»`,
@@ -361,6 +366,18 @@ const wide = (sites: number): string =>
   `domains.site: ${sites}, clusters.wide: {platform: vsphere, hosts: {w: {count: 6, in: site}}, instances: {vm: 1}}`;
 
 export const WARNINGS: readonly Advice[] = [
+  [
+    "clusters.lab: {platform: plain, hosts: {m: {count: 4, in: [rack-1, rack-2]}}}",
+    "clusters.lab.hosts.m.«in: {rack-1: 2, rack-2: 2}»",
+  ],
+  [
+    `${metro("platform: openstack, management: none")}, clusters.metro.instances.vm: {count: 2, spread: site}`,
+    "clusters.metro.instances.vm.«spread: {over: site, pinned: true}»",
+  ],
+  [
+    `${ceph("apart: site, witness: small-site")}, domains.row: {count: 4, in: site}, clusters.metro.hosts.m: {count: 8, in: row}`,
+    `${STORAGE}.ceph.«within: {apart: row}»`,
+  ],
   [wide(2), "domains.«array: {in: site-1}», clusters.wide.«storage: array»"],
   [wide(2), "domains.«witness: {}», clusters.wide.«storage: {replicated: {apart: site, witness: witness}}»"],
   [wide(3), "clusters.wide.«storage: {replicated: {copies: 3, apart: site}}»"],
