@@ -58,11 +58,13 @@ test.each([{ maintain: "a" }, { fail: "a" }])("a replay names the move that %j c
 });
 
 test("members that fail in different domains break no rule", () => {
-  const script = [
-    { at: "1h", fail: "a" },
-    { at: "1h", fail: "b" },
-  ];
-  expect(explanationsOf(pair(script)).moves).toEqual([]);
+  const scenario = pair([
+    { at: "1h", maintain: "a", for: "2d" },
+    { at: "5h", fail: ["b", "d"] },
+  ]);
+  const { hosts } = scenario.clusters.c;
+  hosts.d = hosts.b;
+  expect(explanationsOf(scenario)).toMatchObject({ moves: [], reasons: [expect.any(String)] });
 });
 
 function single(fail, cluster = {}, vm = {}, platform = "vsphere") {
