@@ -14,7 +14,8 @@
 # Result: The expansion costs one live migration, a few minutes after the servers join. The constraint is
 # violated during those minutes. Before the expansion, the database is down for the whole of any outage of the
 # hall with two members: half of the nodes are then unhealthy, so the node health check does not remediate
-# them (minHealthy is 51 %). After the expansion, an outage requires two halls to fail at once.
+# them (minHealthy is 51 %). After the expansion, an outage requires two halls to fail at once, except when
+# patching has broken the spread and the descheduler has not yet restored it.
 #
 # To simulate only the first half of the year, run the following command. For the second half, also add
 # `warmUp: 183d` to this file.

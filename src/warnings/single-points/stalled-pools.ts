@@ -1,4 +1,4 @@
-/** Finds the domains whose loss takes so many copies of some placement group that Ceph blocks its writes. */
+/** Finds the failure domains whose loss leaves a Ceph placement group inactive, which blocks writes. */
 import { NONE } from "../../kernel/none.ts";
 import { type ReplicatedDatastore, replicaCounts } from "../../model/datastores.ts";
 import type { Model } from "../../model/model.ts";

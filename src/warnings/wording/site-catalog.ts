@@ -104,7 +104,8 @@ export const STORAGE_SINGLE_POINT_WARNINGS = {
       `${point} is a single point of failure: it ${relation} both sides of ${datastore}.`,
   },
   "domain-blocks-writes": {
-    description: "One domain holds so many copies of some Ceph data that its loss blocks writes.",
+    description:
+      "The loss of one failure domain leaves a Ceph placement group inactive, which blocks writes.",
     message: (parts: Names, { points, domain_kind: kind, layout, domains_needed }: BlockedWritesFigures) =>
       `${points > 1 ? "Each of " : ""}${formatAbridgedNameList(parts.slice(0, points), 3, " and ")} is a single point of failure: ` +
       `its loss blocks writes to ${parts[points]}. ` +
