@@ -3,6 +3,20 @@ import { formatCountWithNoun } from "../../text/format/format.ts";
 import { KUBECTL_EXPORT_COMMAND } from "../formats/workloads/export-command.ts";
 import type { NoteDefinitions } from "./definition.ts";
 
+/** Whether the files list any PersistentVolume, and any StorageClass. */
+export interface ExportedStorageKinds {
+  readonly hasVolumes: boolean;
+  readonly hasClasses: boolean;
+}
+
+/** Asks only for the kinds of object that the files lack. */
+function volumeReachRemedy({ hasVolumes, hasClasses }: ExportedStorageKinds): string {
+  const missing = [...(hasVolumes ? [] : ["pv"]), ...(hasClasses ? [] : ["storageclass"])];
+  return missing.length > 0
+    ? `To detect zonal and local volumes, add the output of "kubectl get ${missing.join(",")} -o json".`
+    : "None of the PersistentVolumes in the files is bound to their claims.";
+}
+
 export const WORKLOAD_NOTES = {
   "overlapping-budgets": {
     gapName: "several-disruption-budgets-select",
@@ -128,10 +142,9 @@ export const WORKLOAD_NOTES = {
     kind: "assumed",
     objects: "workload",
     affects: ["estimate", "sizing", "drain"],
-    text: (subject, _: { hasClasses: boolean }) =>
+    text: (subject, _: ExportedStorageKinds) =>
       `The import assumes that every node can attach the volumes of ${subject}.`,
-    remedy: ({ hasClasses }: { hasClasses: boolean }) =>
-      `To detect zonal and local volumes, add the output of "kubectl get ${hasClasses ? "pv" : "pv,storageclass"} -o json".`,
+    remedy: volumeReachRemedy,
     key: "storage",
   },
   "missing-claims": {

@@ -326,11 +326,16 @@ test.each([
   expect(instances.db.storage).toEqual(storage);
 });
 
+const SAN_CLASS = object("StorageClass", "san", { provisioner: "csi.example.com" });
+const OTHER_VOLUME = object("PersistentVolume", "other", { spec: { claimRef: { name: "other" } } });
+
 test.each([
-  [[], "kubectl get pv,storageclass -o"],
-  [[object("StorageClass", "san", { provisioner: "csi.example.com" })], "kubectl get pv -o"],
-])("a volume of unknown reach beside the classes %j asks for %s", async (classes, command) => {
+  ["kubectl get pv,storageclass -o", []],
+  ["kubectl get pv -o", [SAN_CLASS]],
+  ["kubectl get storageclass -o", [OTHER_VOLUME]],
+  ["None of the PersistentVolumes in the files is bound", [SAN_CLASS, OTHER_VOLUME]],
+])("a volume of unknown reach asks only for missing exports: %s", async (remedy, objects) => {
   const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: { storageClassName: "san" } }];
-  const { text } = await estateOf([statefulSet("db", {}, { volumeClaimTemplates }), ...classes]);
-  expect(text.replace(/\s+#?\s*/g, " ")).toContain(command);
+  const { text } = await estateOf([statefulSet("db", {}, { volumeClaimTemplates }), ...objects]);
+  expect(text.replace(/\s+#?\s*/g, " ")).toContain(remedy);
 });

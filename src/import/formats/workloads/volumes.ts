@@ -127,13 +127,14 @@ export class WorkloadStorageResolver {
     ]);
     const all = replicas.flat();
     const scope = (["node", "zone"] as const).find((each) => all.some((claim) => claim.scope === each));
+    const { volumes, storageClasses } = this.#manifests;
     addNote(
       this.#notes,
       "volume-reach",
       scope === undefined && all.some((claim) => claim.scope === "unknown")
         ? [{ name: displayNameOf(workload) }]
         : [],
-      { details: { hasClasses: this.#manifests.storageClasses.length > 0 } },
+      { details: { hasVolumes: volumes.length > 0, hasClasses: storageClasses.length > 0 } },
     );
     return {
       volume: {
