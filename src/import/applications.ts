@@ -164,7 +164,10 @@ export interface VolumeProtection {
   readonly software: "longhorn" | "ceph";
   /** The copies of the data, or of the metadata if the data has `erasure`. */
   readonly copies?: number;
-  readonly erasure?: ErasureScheme;
+  /** The `copies` that Ceph needs for I/O (min_size). It is set if the exports have a replicated pool. */
+  readonly neededCopies?: number;
+  /** `need` is the number of shards that Ceph needs for I/O (min_size). */
+  readonly erasure?: ErasureScheme & { readonly need: number };
   /** The `failureDomain` of each Ceph pool that the volume uses. */
   readonly failureDomains?: readonly string[];
   /** The name of the volume's separate data pool, if the exports lack it. It may use erasure coding. */

@@ -1,5 +1,5 @@
 /** Finds the hypervisors that also run Ceph, and records how many of them may be down before Ceph stops. */
-import { erasureMinSize, replicatedMinSize } from "../../catalog/platforms/ceph.ts";
+import { replicatedMinSize } from "../../catalog/platforms/ceph.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
@@ -51,12 +51,17 @@ interface PoolLimits {
   readonly tolerance: number;
 }
 
-function limitsOf({ copies = COPIES, erasure, failureDomains }: VolumeProtection): PoolLimits[] {
+function limitsOf({
+  copies = COPIES,
+  neededCopies,
+  erasure,
+  failureDomains,
+}: VolumeProtection): PoolLimits[] {
   if (failureDomains?.includes("osd")) return [{ need: 1, tolerance: 0 }];
   const limits = (pieces: number, need: number): PoolLimits => ({ need, tolerance: pieces - need });
   return [
-    limits(copies, replicatedMinSize(copies)),
-    ...(erasure ? [limits(erasure.data + erasure.parity, erasureMinSize(erasure.data, erasure.parity))] : []),
+    limits(copies, neededCopies ?? replicatedMinSize(copies)),
+    ...(erasure ? [limits(erasure.data + erasure.parity, erasure.need)] : []),
   ];
 }
 

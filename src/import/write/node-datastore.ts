@@ -1,4 +1,5 @@
 /** Generates the settings of a Longhorn or Rook datastore, for the volumes of pods and of KubeVirt VMs. */
+import { erasureMinSize, replicatedMinSize } from "../../catalog/platforms/ceph.ts";
 import type { RawMap } from "../../scenario/paths.ts";
 import type { VolumeProtection } from "../applications.ts";
 import type { InventoryHost, LocationLevel } from "../inventory.ts";
@@ -40,6 +41,7 @@ export function nodeDatastoreSetting(
   };
   const stated = volumes.map(({ copies }) => copies ?? DEFAULT_COPIES);
   const copies = stated.reduce((fewest, each) => Math.min(fewest, each), nodeCount);
+  const tolerance = volumes.reduce((least, each) => Math.min(least, toleranceOf(each, nodeCount)), Infinity);
   const [scheme] = volumes
     .flatMap(({ erasure }) => erasure ?? [])
     .sort((a, b) => a.parity - b.parity || b.data - a.data);
@@ -48,10 +50,29 @@ export function nodeDatastoreSetting(
     const shards = scheme.data + scheme.parity;
     const isUsed = shards <= nodeCount && scheme.parity < copies;
     addNote(context, isUsed ? "ceph-erasure" : "unused-ceph-erasure", users, { details: { erasure }, noun });
-    if (isUsed) return { ceph: { erasure, apart: apartFor(shards) } };
+    if (isUsed) {
+      const need = Math.max(scheme.data, shards - tolerance);
+      const minSize = need === erasureMinSize(scheme.data, scheme.parity) ? undefined : need;
+      return { ceph: { erasure, minSize, apart: apartFor(shards) } };
+    }
   }
   const isWarning = new Set(stated).size > 1;
   addNote(context, `${software}-copies`, users, { details: { copies }, isWarning, noun });
   const apart = apartFor(copies);
-  return copies === DEFAULT_COPIES && !apart ? software : { [software]: { copies, apart } };
+  const need = Math.max(1, copies - tolerance);
+  const minSize = software === "ceph" && need !== replicatedMinSize(copies) ? need : undefined;
+  return copies === DEFAULT_COPIES && !apart && !minSize
+    ? software
+    : { [software]: { copies, minSize, apart } };
+}
+
+/**
+ * Returns the number of lost nodes with which the Ceph pools of a volume still serve I/O. A pool that the
+ * exports lack is assumed to fit the nodes.
+ */
+function toleranceOf({ copies, neededCopies, erasure }: VolumeProtection, nodeCount: number): number {
+  const placed = Math.min(copies ?? DEFAULT_COPIES, nodeCount);
+  const ofCopies = placed - (neededCopies ?? replicatedMinSize(placed));
+  const ofShards = erasure ? erasure.data + erasure.parity - erasure.need : Infinity;
+  return Math.max(0, Math.min(ofCopies, ofShards));
 }

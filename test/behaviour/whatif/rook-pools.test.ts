@@ -12,6 +12,10 @@ const NAMES = ["n1", "n2", "n3", "n4", "n5", "n6", "n7"];
 const NODES = NAMES.map((name) =>
   node(name, { "kubevirt.io/schedulable": "true" }, undefined, ["32", "256Gi"]),
 );
+const POD_NODES = NAMES.map((name) => node(name, {}, undefined, ["32", "256Gi"]));
+const PODS = running("files", ["n1"], {
+  volumes: [{ name: "data", persistentVolumeClaim: { claimName: "root" } }],
+});
 const TREE = {
   nodes: NAMES.flatMap((name, id) => [
     { id: -1 - id, name, type: "host", children: [id] },
@@ -23,6 +27,7 @@ const TREE = {
 const rook = (kind, name, spec) => object(kind, name, { apiVersion: "ceph.rook.io/v1", spec });
 const copies = (size) => ({ replicated: { size } });
 const shards = (dataChunks, codingChunks) => ({ erasureCoded: { dataChunks, codingChunks } });
+const needing = (min_size, spec) => ({ ...spec, parameters: { min_size } });
 const storageClass = (parameters) =>
   object("StorageClass", "rook", { provisioner: "rook-ceph.rbd.csi.ceph.com", parameters });
 const replicated = (spec) => [storageClass({ pool: "p" }), rook("CephBlockPool", "p", spec)];
@@ -31,6 +36,11 @@ const WITHOUT_DATA_POOL = [
   rook("CephBlockPool", "p", copies(3)),
 ];
 const coded = (data, parity) => [...WITHOUT_DATA_POOL, rook("CephBlockPool", "cold", shards(data, parity))];
+const codedNeeding = (ofMetadata, ofData) => [
+  storageClass({ pool: "p", dataPool: "cold" }),
+  rook("CephBlockPool", "p", needing(ofMetadata, copies(3))),
+  rook("CephBlockPool", "cold", needing(ofData, shards(4, 2))),
+];
 
 function claim(name, storageClassName = "rook") {
   const spec = {
@@ -56,9 +66,27 @@ test.each([
   [replicated(copies(2)), { ceph: { copies: 2 } }],
   [replicated({ ...copies(3), failureDomain: "osd" }), { ceph: { copies: 1 } }],
   [[storageClass({ pool: "p" })], "ceph"],
+  [replicated(needing("2", copies(3))), "ceph"],
+  [replicated(needing("2", copies(2))), { ceph: { copies: 2, minSize: 2 } }],
+  [replicated(needing(1, copies(3))), { ceph: { copies: 3, minSize: 1 } }],
+  [replicated(needing("9", copies(3))), "ceph"],
+  [codedNeeding("1", "4"), { ceph: { erasure: "4+2", minSize: 4 } }],
+  [codedNeeding("2", "4"), { ceph: { erasure: "4+2" } }],
+  [codedNeeding("2", "6"), { ceph: { erasure: "4+2", minSize: 6 } }],
+  [codedNeeding("1", "3"), { ceph: { erasure: "4+2" } }],
+  [codedNeeding("2", "7"), { ceph: { erasure: "4+2" } }],
 ])("VMs get the protection of their pools (%#)", async (pools, storage) => {
   const { at, model } = await imported(site(pools));
   expect(at(`clusters.${model.clusters[0].name}.storage`)).toEqual(storage);
+});
+
+test.each([
+  [replicated(copies(3)), { ceph: { copies: 2, minSize: 2 } }],
+  [[storageClass({ pool: "p" })], { ceph: { copies: 2 } }],
+])("an exported pool keeps its min_size on fewer hosts than it has copies (%#)", async (pools, storage) => {
+  const objects = [...POD_NODES.slice(0, 2), ...PODS, claim("root"), ...pools];
+  const { at, model } = await imported({ "all.json": list(objects) });
+  expect(at(`clusters.${model.clusters[0].name}.instances.files.storage`)).toEqual(storage);
 });
 
 test("a VM with claims of another class stays off Ceph", async () => {
@@ -97,6 +125,10 @@ test.each([
   [replicated(copies(4)), 2, "safe", ""],
   [replicated(copies(1)), 1, "unknown", "may not survive the loss of any host"],
   [replicated({ ...copies(3), failureDomain: "osd" }), 1, "unknown", "may not survive the loss of any host"],
+  [replicated(needing("2", copies(2))), 1, "unknown", "may not survive the loss of any host"],
+  [replicated(needing("1", copies(3))), 2, "safe", ""],
+  [codedNeeding("1", "4"), 2, "safe", ""],
+  [codedNeeding("2", "6"), 2, "unsafe", "fewer than 6 hosts keep working OSDs"],
   [coded(4, 2), 1, "safe", ""],
   [coded(4, 2), 2, "unknown", "certain to survive only the loss of 1 host"],
   [coded(4, 2), 3, "unsafe", "fewer than 5 hosts keep working OSDs"],
@@ -108,12 +140,8 @@ test.each([
 });
 
 test("a missing data pool keeps a tolerated outage of pods from being safe", async () => {
-  const pods = running("files", ["n1"], {
-    volumes: [{ name: "data", persistentVolumeClaim: { claimName: "root" } }],
-  });
-  const nodes = NAMES.map((name) => node(name, {}, undefined, ["32", "256Gi"]));
   const ask = (pools) =>
-    whatif(write({ "all.json": list([...nodes, ...pods, claim("root"), ...pools]) }), {
+    whatif(write({ "all.json": list([...POD_NODES, ...PODS, claim("root"), ...pools]) }), {
       fail: ["n7"],
       tolerate: "1h",
     });

@@ -1,4 +1,5 @@
 /** Derives the protection of a volume from the Ceph pools that its StorageClass names. */
+import { erasureMinSize, replicatedMinSize } from "../../../catalog/platforms/ceph.ts";
 import type { VolumeProtection } from "../../applications.ts";
 import type { Manifests } from "./manifests.ts";
 import type { CephPoolSpec } from "./schemas.ts";
@@ -17,15 +18,39 @@ export function rookProtectionOf(manifests: RookPools, parameters: PoolParameter
   const [metadata, data] = fsName
     ? filesystemPools(manifests, fsName, pool)
     : blockPools(manifests, parameters);
-  const { dataChunks = 0, codingChunks = 0 } = data?.erasureCoded ?? {};
-  const sizes = [metadata, data].flatMap((each) => each?.replicated?.size || []);
   return {
     software: "ceph",
-    copies: sizes.length > 0 ? Math.min(...sizes) : undefined,
-    erasure: dataChunks > 1 && codingChunks > 0 ? { data: dataChunks, parity: codingChunks } : undefined,
+    ...replicationOf([metadata, data]),
+    erasure: erasureOf(data),
     failureDomains: [metadata, data].map(failureDomainOf),
     missingDataPool: data === undefined ? dataPool : undefined,
   };
+}
+
+/** Combines the fewest copies of the replicated `pools` with the fewest losses that one of them survives. */
+function replicationOf(
+  pools: readonly (CephPoolSpec | undefined)[],
+): Pick<VolumeProtection, "copies" | "neededCopies"> {
+  const replicated = pools.flatMap((pool) => {
+    const size = pool?.replicated?.size;
+    if (!size) return [];
+    return { size, tolerance: size - (statedMinSize(pool, 1, size) ?? replicatedMinSize(size)) };
+  });
+  if (replicated.length === 0) return {};
+  const copies = Math.min(...replicated.map(({ size }) => size));
+  return { copies, neededCopies: copies - Math.min(...replicated.map(({ tolerance }) => tolerance)) };
+}
+
+function erasureOf(pool: CephPoolSpec | undefined): VolumeProtection["erasure"] {
+  const { dataChunks: data = 0, codingChunks: parity = 0 } = pool?.erasureCoded ?? {};
+  if (data < 2 || parity === 0) return undefined;
+  return { data, parity, need: statedMinSize(pool, data, data + parity) ?? erasureMinSize(data, parity) };
+}
+
+/** Ceph refuses a min_size outside these bounds, so such a pool keeps the default (src/mon/OSDMonitor.cc). */
+function statedMinSize(pool: CephPoolSpec | undefined, least: number, most: number): number | undefined {
+  const stated = pool?.parameters?.min_size ?? 0;
+  return stated >= least && stated <= most ? stated : undefined;
 }
 
 /** Returns the pools of the metadata and of the data, which are usually the same. */
