@@ -170,8 +170,11 @@ export interface VolumeProtection {
   readonly erasure?: ErasureScheme & { readonly need: number };
   /** The `failureDomain` of each Ceph pool that the volume uses. */
   readonly failureDomains?: readonly string[];
-  /** The name of the volume's separate data pool, if the exports lack it. It may use erasure coding. */
-  readonly missingDataPool?: string;
+  /**
+   * The volume's separate data pool, if the exports lack it. It may use erasure coding. `resource` is the
+   * kind of Rook's object that defines it.
+   */
+  readonly missingDataPool?: { readonly name: string; readonly resource: "cephblockpool" | "cephfilesystem" };
 }
 
 /** A disruption budget with exactly one limit, which is a count or a percentage such as "25%". */

@@ -250,6 +250,14 @@ export const WORKLOAD_NOTES = {
     text: (subject) => `The files lack ${subject}, which may use erasure coding. Copies are assumed.`,
     remedy: 'Add the output of "kubectl get cephblockpool -A -o json".',
   },
+  "missing-filesystem": {
+    kind: "check",
+    objects: "other",
+    noun: "CephFS pool",
+    affects: ["estimate", "sizing", "drain"],
+    text: (subject) => `The files lack ${subject}, which may use erasure coding. Copies are assumed.`,
+    remedy: 'Add the output of "kubectl get cephfilesystem -A -o json".',
+  },
   "longhorn-copies": {
     kind: "assumed",
     objects: "workload",

@@ -134,6 +134,10 @@ test.each([
   [coded(4, 2), 3, "unsafe", "fewer than 5 hosts keep working OSDs"],
   [[storageClass({ pool: "p" })], 2, "unknown", "the exports do not give its pools"],
   [WITHOUT_DATA_POOL, 1, "unknown", "kubectl get cephblockpool"],
+  [[storageClass({ fsName: "files", pool: "files-cold" })], 1, "unknown", "kubectl get cephfilesystem"],
+  [[storageClass({ fsName: "files", pool: "files-data0" })], 1, "safe", ""],
+  [[storageClass({ fsName: "files", pool: "files-replicated" })], 1, "safe", ""],
+  [[storageClass({ fsName: "files" })], 1, "safe", ""],
 ])("the loss of hosts is judged by the pools and the OSD tree (%#)", async (pools, lost, verdict, text) => {
   const files = write({ ...site(pools), "tree.json": TREE });
   expectAnswer(await whatif(files, { fail: NAMES.slice(-lost) }), verdict, text);

@@ -13,8 +13,11 @@ interface PoolParameters {
   readonly fsName?: string;
 }
 
+/** The names of the replicated first data pool of a file system, in Rook's chart and in its examples. */
+const USUAL_FILESYSTEM_POOLS = ["data0", "replicated"];
+
 export function rookProtectionOf(manifests: RookPools, parameters: PoolParameters): VolumeProtection {
-  const { pool, dataPool, fsName } = parameters;
+  const { pool, fsName } = parameters;
   const [metadata, data] = fsName
     ? filesystemPools(manifests, fsName, pool)
     : blockPools(manifests, parameters);
@@ -23,8 +26,15 @@ export function rookProtectionOf(manifests: RookPools, parameters: PoolParameter
     ...replicationOf([metadata, data]),
     erasure: erasureOf(data),
     failureDomains: [metadata, data].map(failureDomainOf),
-    missingDataPool: data === undefined ? dataPool : undefined,
+    missingDataPool: data === undefined ? separateDataPoolOf(parameters) : undefined,
   };
+}
+
+/** Returns the data pool that a StorageClass names, unless it is the usual, replicated one. */
+function separateDataPoolOf({ pool, dataPool, fsName }: PoolParameters): VolumeProtection["missingDataPool"] {
+  if (!fsName) return dataPool ? { name: dataPool, resource: "cephblockpool" } : undefined;
+  const isUsual = USUAL_FILESYSTEM_POOLS.some((suffix) => pool === `${fsName}-${suffix}`);
+  return pool && !isUsual ? { name: pool, resource: "cephfilesystem" } : undefined;
 }
 
 /** Combines the fewest copies of the replicated `pools` with the fewest losses that one of them survives. */

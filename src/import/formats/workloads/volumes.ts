@@ -185,11 +185,11 @@ export class WorkloadStorageResolver {
         ? rookProtectionOf(this.#manifests, parameters ?? {})
         : { software, copies: parameters?.numberOfReplicas };
     const onNodes = isOnNodes ? protection : undefined;
-    addNote(
-      this.#notes,
-      "missing-data-pool",
-      onNodes?.missingDataPool ? [{ name: onNodes.missingDataPool }] : [],
-    );
+    const pool = onNodes?.missingDataPool;
+    if (pool)
+      addNote(this.#notes, pool.resource === "cephfilesystem" ? "missing-filesystem" : "missing-data-pool", [
+        pool,
+      ]);
     const facts = {
       size: claim?.spec?.resources?.requests?.storage ?? 0,
       isExclusive,
