@@ -1,6 +1,6 @@
 /** Detects Jupyter's installed kernels and executes notebooks in them. */
 
-import { copyFileSync, mkdirSync, mkdtempSync, symlinkSync } from "node:fs";
+import { mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { finished, PROGRAM } from "../../end-to-end/quorate.ts";
 import { execFileSync, spawn } from "../../support/processes.ts";
@@ -23,11 +23,17 @@ export function hasKernel(name: string): boolean {
 
 /**
  * Executes a copy of the example notebook `name` in `folder`, with the built command on the PATH, and
- * returns the executed notebook.
+ * returns the executed notebook. `edit` can change the copy first.
  */
-export async function executeNotebook(name: string, folder: string): Promise<Notebook> {
+export async function executeNotebook(
+  name: string,
+  folder: string,
+  edit?: (copy: Notebook) => void,
+): Promise<Notebook> {
   mkdirSync(folder, { recursive: true });
-  copyFileSync(pathOf(name), join(folder, name));
+  const copy = readNotebook(pathOf(name));
+  edit?.(copy);
+  writeFileSync(join(folder, name), JSON.stringify(copy));
   const args = ["-m", "nbconvert", "--to", "notebook", "--execute", "--inplace", name];
   const bin = mkdtempSync(join(folder, "bin-"));
   symlinkSync(PROGRAM, join(bin, "quorate"));

@@ -109,6 +109,13 @@ describe("the TypeScript notebook", () => {
   });
 });
 
+/** Spares the grid its twelve pilots. Only the committed output depends on the grid's figures. */
+function usePlainGrid(notebook: Notebook): void {
+  const cell = codeCells(notebook).find(({ id }) => id === "grid-run");
+  expect(cell.source).toContain('"--out", grid');
+  cell.source = cell.source.replace('"--out", grid', '"--method", "plain", $&');
+}
+
 describe("the Python notebook", () => {
   it.runIf(hasPython())("has cells that compile", () => {
     const program = "import ast, json, sys\nfor cell in json.load(sys.stdin): ast.parse(cell)";
@@ -122,7 +129,10 @@ describe("the Python notebook", () => {
       shownIn({ ...executed, cells: executed.cells.filter(({ id }) => id === cell) });
 
     beforeAll(async () => {
-      executed = await executeNotebook(IN_PYTHON, join(folder, "python"));
+      // docs:update and docs:check run the notebook as it is. Other runs shorten its two longest commands.
+      const isWhole = docsMode() !== undefined;
+      if (!isWhole) cpSync(comparison, join(folder, "python", "results", "voters"), { recursive: true });
+      executed = await executeNotebook(IN_PYTHON, join(folder, "python"), isWhole ? undefined : usePlainGrid);
     });
 
     it("reports the same numbers for the comparison as the TypeScript notebook", () => {
