@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../src/scenario/index.ts";
 import { defaultFailureRates } from "../../../src/scenario/load/default-rates.ts";
-import { ciTest } from "../../support/cases.ts";
+import { ciTest, nightlyTest } from "../../support/cases.ts";
 import { modelFor, simulate, totals } from "../../support/simulate.ts";
 import { simulateBranches } from "../../support/simulate-branches.ts";
 
@@ -106,7 +106,7 @@ describe("importance sampling forces a tail that plain sampling would miss", () 
   const OUTAGE = "{failures: {outage: {mtbf: 10y, repair: 10m}}}";
   const RARE = "{chance: 0.01%, repair: 20h}";
   const cluster = (keys) => `clusters: {c: {platform: vsphere, spare: 0, rebalancing: none, ${keys}}}`;
-  ciTest.each([
+  const [first, ...others] = [
     [
       "array",
       `domains: {room: ${OUTAGE}, array: {in: room, failures: {outage: none, no-start: ${RARE}}}}
@@ -126,11 +126,14 @@ people: {ops: {response: 1m}}
 ${cluster(`management: none, storage: array, diskTimeout: 1m, hosts: {h: {failures: none}}, instances: {vm: {failures: {stuck: none, damaged-files: ${RARE}}}}`)}
 services: {s: {needs: vm}}`,
     ],
-  ])("of the %s", (_, scenario) => {
+  ];
+  function expectTail(_, scenario) {
     const years = 100;
     const { weight, duration_s } = simulateBranches(scenario, years).outages;
     const long = weight.reduce((sum, each, row) => sum + (duration_s[row] > 19 * HOUR ? each : 0), 0);
     // One outage in ten years, of which one in 10,000 has the tail.
     expect(long / years / 1e-5).toBeCloseTo(1, 1);
-  });
+  }
+  ciTest.each([first])("of the %s", expectTail);
+  nightlyTest.each(others)("of the %s", expectTail);
 });

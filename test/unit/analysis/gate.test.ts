@@ -9,7 +9,7 @@ import { matchServices } from "../../../src/analysis/gate/matching.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
-import { ciTest } from "../../support/cases.ts";
+import { nightlyTest } from "../../support/cases.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
 
 function version(services, hosts = "a: 2, b: 3", cluster = "c") {
@@ -41,7 +41,7 @@ test("a misspelled --renamed gets the nearest name", () => {
   expect(() => matchServices(...versions, [["shop", "stor"]])).toThrow('did you mean "store"');
 });
 
-ciTest("renaming the cluster of thirty services fails for at most 5 % of seeds", () => {
+nightlyTest("renaming the cluster of thirty services fails for at most 5 % of seeds", () => {
   const ids = [...Array(30).keys()];
   const services = ids.map((i) => `s${i}x: {needs: h${i}x}`).join();
   const hosts = ids.map((i) => `h${i}x: {failures: {f: {mtbf: 90d, mttr: 8h}}}`).join();

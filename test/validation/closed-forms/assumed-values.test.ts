@@ -67,7 +67,7 @@ services: {db: {primary: h, failover: {${failover}}}}`;
     expect(each.assumed_share).toEqual([]);
   });
 
-  test("races against the repair of the primary's site", async () => {
+  nightlyTest("races against the repair of the primary's site", async () => {
     const { each, downtime } = await firstService(
       `domains: {site: {count: 2}}
 clusters: {c: {platform: plain, hosts: {h: {count: 2, in: site}}}}

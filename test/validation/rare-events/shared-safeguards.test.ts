@@ -22,13 +22,14 @@ describe.each([
   ["a pair that rarely shares a rack", PAIR, 176],
   ["a quorum among 200 hosts", QUORUM.text.replace("99.999%", "99.9998%"), QUORUM.exact],
 ])("%s, with an error budget of 63 s", (_, text, exact) => {
+  const check = text === PAIR ? test : nightlyTest;
   const twice = () => ["a", "b"].map((name) => parseScenario(text, `${name}.yaml`));
   const expectHonest = (verdict, upper) => {
     expect(["missed", "undecided"]).toContain(verdict);
     expect(upper).toBeGreaterThan(0.9 * exact);
   };
 
-  test.each([
+  check.each([
     ["compare", compare],
     ["batch", batch],
   ])("is not met in a short %s", async (_, command) => {
@@ -37,7 +38,7 @@ describe.each([
     expectHonest(objective.verdict, metrics.downtime_per_year.upper);
   });
 
-  test("is not met in a sample of designs that share a pilot", async () => {
+  check("is not met in a sample of designs that share a pilot", async () => {
     const set = { "clusters.site.instances.vm.start": "50s..80s" };
     const site = parseScenario(text.replace("prod:", "site:"));
     const { points } = await sweep(site, { ...OPTIONS, set, latin: 2 });
@@ -54,7 +55,7 @@ describe.each([
     expectHonest(today.verdict, today.downtime_s_per_year.upper);
   });
 
-  test("is not selected", async () => {
+  check("is not selected", async () => {
     const { points, conclusion } = await sweep(twice(), { ...OPTIONS, select: true, replications: 200 });
     expectHonest(points[0].verdict, points[0].downtime_per_year_s_upper);
     expect(conclusion.decided && conclusion.design !== null).toBe(false);

@@ -7,7 +7,7 @@ import { QuorumElections } from "../../../../src/engine/mechanisms/quorums/elect
 import { Simulation } from "../../../../src/engine/simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../../src/metrics/accumulators/run-accumulator.ts";
 import { compile, parseVariants } from "../../../../src/scenario/index.ts";
-import { cases } from "../../../support/cases.ts";
+import { cases, nightlyTest } from "../../../support/cases.ts";
 import { useTemporaryFolder } from "../../../support/temporary-folder.ts";
 import * as rewrites from "./rewrites.ts";
 import { modelOf, numbers, outagesOf, pickerFor, servicesDownAtEnd, siteFor } from "./sites.ts";
@@ -23,7 +23,12 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
+/** The other platforms share most mechanisms with one of these, so only the nightly run checks them. */
+const CHECKED_IN_CI = ["vsphere", "openstack", "kubevirt", "kubernetes", "plain"];
+
 describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
+  const check = CHECKED_IN_CI.includes(platform) ? test : nightlyTest;
+
   /** Checks that `answerOf` is equal for each site and its rewritten form, and that the answers vary. */
   function expectSameAnswers(name, answerOf, rewrittenAnswerOf, storage) {
     const answers = new Set();
@@ -43,7 +48,7 @@ describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
     return answerOf(site);
   };
 
-  test.each([
+  check.each([
     ["a domain inside a dependency", rewrites.insertDomains, undefined],
     ["a location between rooms and racks", rewrites.insertRows, undefined],
     ["writing out the domains", rewrites.writeOutDomains, undefined],
@@ -55,7 +60,7 @@ describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
     expectSameAnswers(name, outages, rewritten(rewrite, outages), storage);
   });
 
-  test("an include and a variant equal their written-out form", () => {
+  check("an include and a variant equal their written-out form", () => {
     expectSameAnswers("include", outages, ({ script, services, ...base }) => {
       const { storage } = base.clusters.prod;
       const { start } = base.domains.generator;
@@ -68,7 +73,7 @@ describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
     });
   });
 
-  test("writing out the services changes no difference between two designs", () => {
+  check("writing out the services changes no difference between two designs", () => {
     const differences = (site) => {
       const runs = [site.script, site.script.slice(0, 1)].map((script, i) => {
         const model = { ...modelOf({ ...site, script }), name: `design-${i}` };
@@ -84,7 +89,7 @@ describe.each(ALL_PLATFORMS.map(({ name }) => name))("on %s", (platform) => {
     expectSameAnswers("differences", differences, rewritten(rewrites.writeOutServices, differences));
   });
 
-  test("failing a location equals failing everything in it", () => {
+  check("failing a location equals failing everything in it", () => {
     const downAfter = (targetsOf) => (site) =>
       ["room-1", "room-2", "rack-3"].map((place) =>
         servicesDownAtEnd(modelOf({ ...site, script: [{ at: "1h", fail: targetsOf(place, site) }] })),
