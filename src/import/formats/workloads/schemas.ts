@@ -306,7 +306,7 @@ const CEPH_POOL_SPEC = z.object({
   failureDomain: optionalText,
   replicated: missingOrNull(z.object({ size: SHARDS, replicasPerFailureDomain: SHARDS })),
   erasureCoded: missingOrNull(z.object({ dataChunks: SHARDS, codingChunks: SHARDS })),
-  parameters: missingOrNull(z.object({ min_size: z.coerce.number().pipe(SHARDS).optional() })),
+  parameters: missingOrNull(z.object({ min_size: z.coerce.number().pipe(SHARDS.unwrap()).optional() })),
 });
 
 export const CEPH_BLOCK_POOL = z.object({ metadata: METADATA, spec: CEPH_POOL_SPEC });
