@@ -71,7 +71,7 @@ export function register(program: Command): void {
       "fail the components of a set this far apart, in every order (default: simultaneously)",
       parseDuration,
     )
-    .option("-s, --seed <text>", "random seed, which affects the recovery times", parseSeed, "1")
+    .option("-s, --seed <text>", "random seed of the trials", parseSeed, "1")
     .option(
       "-w, --workers <number>",
       "maximum number of threads (default: one per core, within the CPU and memory limits)",

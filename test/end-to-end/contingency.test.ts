@@ -274,3 +274,28 @@ services: {database: {needs: db}}`,
   const [, sustained, temporary] = stdout.match(/h-01 +N-1 +(\d+) % +(\d+) % temporary/);
   expect(Math.abs(Number(sustained) + Number(temporary) - 100)).toBeLessThanOrEqual(1);
 });
+
+test.each([
+  ["a cascade", "failures: {surge: {chance: 30%, when: feed-1, repair: 30d}}", "1min"],
+  ["a slow start", "failures: none", "{30%: 2d, rest: 1min}"],
+])("%s has its share although the placement is fixed", async (_, spare, start) => {
+  writeFileSync(
+    inFolder("fixed.yaml"),
+    `
+domains: {feed: 2}
+clusters:
+  prod:
+    platform: vsphere
+    management: none
+    hosts: {a: {needs: feed-1}, b: {needs: feed-2, ${spare}}}
+    instances: {vm: {in: {a-01: 1}, start: ${start}}}
+services: {app: {needs: vm}}`,
+  );
+  const args = "contingency fixed.yaml --of domains --size 1 --json -q -w 1".split(" ");
+  const [app] = JSON.parse((await quorate(args, inFolder())).stdout).services;
+  const [sustained, temporary] = [app.lost_with, app.interrupted_with].map(
+    ([{ sets }]) => sets[0].probability,
+  );
+  expect(Math.abs(sustained - 0.3)).toBeLessThan(3 * Math.sqrt((0.3 * 0.7) / 200));
+  expect(sustained + temporary).toBeCloseTo(1, 9);
+});

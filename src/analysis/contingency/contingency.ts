@@ -74,11 +74,8 @@ export interface ContingencyOutcome extends ContingencyTimes {
   /** The number of failure sets simulated. With sequential failures, each ordering counts as a set. */
   readonly finished: number;
   readonly interrupted: boolean;
-  /**
-   * The number of initial placements tested for failure sets of size 1, 2 and so on. Undefined if the
-   * placement is fixed.
-   */
-  readonly placements: readonly number[] | undefined;
+  /** The number of trials for failure sets of size 1, 2 and so on. */
+  readonly placements: readonly number[];
   readonly failedStarts: FailedStartChances;
   readonly services: readonly ServiceContingencies[];
   /**
@@ -152,9 +149,9 @@ async function tryWith(
   const services = model.services.map(({ name }) => name);
   const [record, degradations] = [0, 1].map(() => new ContingencyAccumulator(candidates, services));
   const placements = placementCountsBySetSize(model, candidates.length, size, apart > 0);
-  const classes = placements && hostEquivalenceClasses(scripted);
+  const classes = hostEquivalenceClasses(scripted);
   const [pooled, pooledTemporary, pooledDegradations] = [0, 1, 2].map(
-    () => classes && new PooledFailureSets(classes, services.length, apart > 0),
+    () => new PooledFailureSets(classes, services.length, apart > 0),
   );
   let finished = 0;
   let events = 0;
@@ -162,7 +159,7 @@ async function tryWith(
   const next = tasks(candidates.length, size, apart > 0, batchSize, asked, pool.workers);
   const run = async (task: ContingencyTask): Promise<ContingencyTaskResult | undefined> => {
     try {
-      return await pool.run({ ...task, placements: placements?.[task.size] });
+      return await pool.run({ ...task, placements: placements[task.size] });
     } catch (error) {
       // An abort closes the pool, which rejects the running tasks. Those rejections are not errors.
       if (signal?.aborted && !(error instanceof ContingencyError)) return undefined;
@@ -174,16 +171,16 @@ async function tryWith(
     if (batch === undefined) break;
     const sets = batch.size === 0 ? 0 : batch.sets.length / batch.size;
     batchSize.observe(Math.max(1, sets), batch.busy);
-    (pooled ?? record).add(batch);
-    pooledTemporary?.add({ ...batch, ...batch.temporary });
-    (pooledDegradations ?? degradations).add({ ...batch, ...batch.degraded });
+    pooled.add(batch);
+    pooledTemporary.add({ ...batch, ...batch.temporary });
+    pooledDegradations.add({ ...batch, ...batch.degraded });
     finished += sets;
     events += batch.events;
     options.onProgress?.({ phase: "sets", done: finished, of: asked, elapsed: secondsSince(start) });
   }
-  const temporary = pooledTemporary?.batches();
-  for (const batch of pooled?.batches() ?? []) record.add({ ...batch, temporary: temporary?.next().value });
-  for (const batch of pooledDegradations?.batches() ?? []) degradations.add(batch);
+  const temporary = pooledTemporary.batches();
+  for (const batch of pooled.batches()) record.add({ ...batch, temporary: temporary.next().value });
+  for (const batch of pooledDegradations.batches()) degradations.add(batch);
   const rows = record.affected.map((contingency) =>
     tableRow(contingency, model.name, services, candidates, apart > 0),
   );
@@ -224,7 +221,7 @@ async function tryWith(
     asked,
     finished,
     interrupted: signal?.aborted ?? false,
-    placements: placements?.slice(1),
+    placements: placements.slice(1),
     failedStarts: failedStartChances(model),
     services: record.byService(),
     degradations: degradations.byService(),
@@ -303,7 +300,7 @@ function manifest(outcome: ContingencyOutcome): Record<string, unknown> {
     for_s: outcome.duration,
     parts: outcome.candidates.length,
     sets: { asked: outcome.asked, finished: outcome.finished },
-    ...(outcome.placements && { placements: outcome.placements }),
+    placements: outcome.placements,
     interrupted: outcome.interrupted,
     ...diagnosticsField(scenario.caveats?.()),
     services: outcome.services.map(({ service, needsNoFailure, counts }) => ({

@@ -1,5 +1,5 @@
 /**
- * Extends a contingency analysis to sites with a random initial placement. Each set of failures is tested in
+ * Samples the outcomes of a contingency analysis. Each set of failures is tested in
  * several placements, and sets that differ only by equivalent hosts share their results.
  */
 import {
@@ -8,7 +8,6 @@ import {
   OUTCOME_UNAFFECTED,
   upperMedianOf,
 } from "../../../workers/contingency-task.ts";
-import { isInitialPlacementRandom } from "../../engine/failure-tests/sampled-placements.ts";
 import type { Model } from "../../model/model.ts";
 import { countCombinationsOrPermutations } from "./sets.ts";
 
@@ -26,27 +25,15 @@ const WORK_MAX = 500_000;
 const SINGLE_FAILURES_MIN = 4;
 
 /**
- * Returns the number of placements in which to test the sets of each size from 0 to `size`, or undefined if
- * every replication starts with the same placement and recovers without people.
+ * Returns the number of placements in which to test the sets of each size from 0 to `size`. A fixed placement
+ * gets as many, because each trial also draws cascades, battery runtimes, restart targets and recovery times.
  */
 export function placementCountsBySetSize(
   model: Model,
   candidates: number,
   size: number,
   inSequence: boolean,
-): number[] | undefined {
-  // Besides the placement of instances, two things can be random: the positions of storage replicas, and the
-  // initial leader of a quorum of hosts.
-  const hasDrawnRoles =
-    model.stores.some(({ kind }) => kind === "replicated") ||
-    model.quorums.some(({ members }) => members.filter(({ kind }) => kind === "host").length > 1);
-  // People can take longer than the observed period, so their time decides the kind of outcome.
-  const waitsForPeople =
-    (model.data ?? []).length > 0 ||
-    model.groups.some(
-      ({ recovery, cluster }) => (recovery ?? model.clusters[cluster].recovery).by === "operator",
-    );
-  if (!hasDrawnRoles && !waitsForPeople && !isInitialPlacementRandom(model)) return undefined;
+): number[] {
   return Array.from({ length: size + 1 }, (_, of) => {
     const sets = countCombinationsOrPermutations(candidates, Math.max(1, of), inSequence);
     const affordable = Math.floor(WORK_MAX / (sets * (model.hosts.length + model.instances.length)));

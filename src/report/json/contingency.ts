@@ -30,7 +30,7 @@ export function contingencyJson(outcome: ContingencyOutcome, folder: string): Re
     interrupted: outcome.interrupted,
     ...diagnosticsField(scenario.caveats?.()),
     sets: { asked: outcome.asked, finished: outcome.finished },
-    ...(outcome.placements && { placements: outcome.placements }),
+    placements: outcome.placements,
     parts: candidates.map(({ kind, name }) => ({ kind: kind.slice(0, -1), name })),
     services: outcome.services.map(
       ({ service, needsNoFailure, counts, losing, interrupting, worsening }, i) => ({

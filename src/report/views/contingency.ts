@@ -115,7 +115,6 @@ function setupOf({ kinds, candidates, size, at, apart, duration }: ContingencyOu
 }
 
 function sampleNote({ placements, seed }: ContingencyOutcome): string {
-  if (placements === undefined) return `Recovery times come from one sample (seed ${seed}).`;
   const samples = joined(placements.map((count, i) => `${formatCount(count)} for N-${i + 1}`));
   return `Each trial draws a placement and the recovery times. Trials per set: ${samples} (seed ${seed}). "trials" is the share in which one set has that outcome. Times are medians.`;
 }
@@ -195,7 +194,7 @@ function summaryTable({ services, degradations }: ContingencyOutcome): Blocks {
 function cutSetSection(
   { service, losing, interrupting, worsening }: ServiceContingencies,
   { interrupting: degrading }: ServiceContingencies,
-  { candidates, duration, placements }: ContingencyOutcome,
+  { candidates, duration }: ContingencyOutcome,
 ): Blocks {
   const rowsOf = (groups: readonly CutSetGroup[]): { name: string; group?: CutSetGroup }[] => {
     const omitted = groups.slice(ROWS_MAX).reduce((sum, { sets }) => sum + sets.length, 0);
@@ -221,7 +220,7 @@ function cutSetSection(
       [
         ["minimal cut set", ({ name }) => name],
         ["contingency", ({ group }) => group && `N-${group.sets[0].parts.length}`],
-        [numericColumn("trials"), ({ group }) => group && placements && probabilityText(group)],
+        [numericColumn("trials"), ({ group }) => group && probabilityText(group)],
         [
           "recovery time",
           ({ group }) => group && (group.sets[0].isLost ? recoveringText(group) : typicalDowntimeText(group)),
@@ -232,7 +231,7 @@ function cutSetSection(
     table(`Minimal sets that degrade ${service}`, rowsOf(degrading), [
       ["degraded by", ({ name }) => name],
       ["contingency", ({ group }) => group && `N-${group.sets[0].parts.length}`],
-      [numericColumn("trials"), ({ group }) => group && placements && probabilityText(group)],
+      [numericColumn("trials"), ({ group }) => group && probabilityText(group)],
       ["degraded time", ({ group }) => group && typicalDowntimeText(group)],
     ]),
   );

@@ -32,9 +32,9 @@ test("every pair of six equal hosts loses a quorum of three in 3 of 15 placement
   for (const share of shares) expect(share).toBeCloseTo(3 / 15, 9);
 });
 
-test("a fixed placement is tested once, and the hosts that it names are not equivalent to any other", () => {
+test("a fixed placement gets all trials, and the hosts that it names are not equivalent to any other", () => {
   const fixed = site({ in: { "host-01": 1, "host-02": 1, "host-03": 1 } });
-  expect(placementCountsBySetSize(fixed, 6, 2, false)).toBeUndefined();
+  expect(placementCountsBySetSize(fixed, 6, 2, false)).toEqual([200, 200, 200]);
   expect(hostEquivalenceClasses(contingencyModel(fixed, ["hosts"], TIMES, 2).model)).toEqual([
     0, 1, 2, 3, 3, 3,
   ]);
