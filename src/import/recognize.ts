@@ -101,7 +101,7 @@ export async function recognizeInputFile(
 
   const text = cleanExportText(decodeText(bytes));
   if (text.trim() === "") return { is: "unsupported", why: "the file is empty" };
-  if (isBinaryText(text)) return { is: "unsupported", why: "this is a binary file" };
+  if (isBinaryText(text)) return { is: "unsupported", why: `this is a binary file; ${SEE_HELP}` };
   if (isRealNamesFileText(text)) return { is: "own output" };
   if (isClearlyJson(text))
     return recognizeListing(listingOf(file, text, parseJsonDocuments(file, text)), "JSON", formats);
