@@ -1,4 +1,5 @@
 /** Finds the hypervisors that also run Ceph, and records how many of them may be down before Ceph stops. */
+import type { HostLossLimit } from "../../analysis/whatif/site.ts";
 import { replicatedMinSize } from "../../catalog/platforms/ceph.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
 import { formatCountWithNoun } from "../../text/format/format.ts";
@@ -43,6 +44,8 @@ export function recordCephHostLossLimits({ clusters, ceph }: Inventory): void {
   }
 }
 
+export type OsdHosts = NonNullable<CephState["osdHosts"]>;
+
 type HostLookup = (names: readonly string[]) => InventoryHost[];
 
 /** The working hosts that a pool needs for I/O, and the number of lost hosts that it certainly survives. */
@@ -65,12 +68,8 @@ function limitsOf({
   ];
 }
 
-/** Returns the limits of the weakest pool of the VMs. A pool that the exports lack has Ceph's defaults. */
-function weakestPoolOf({ vms }: InventoryCluster): PoolLimits & { readonly isExported: boolean } {
-  const volumes = vms.flatMap(
-    ({ rookVolumes, settings: { storage = "ceph" } }): readonly VolumeProtection[] =>
-      storage === "ceph" ? (rookVolumes ?? [DEFAULT_POOL]) : [],
-  );
+/** Returns the limits of the weakest pool of `volumes`. A pool that the exports lack has Ceph's defaults. */
+function weakestPoolOf(volumes: readonly VolumeProtection[]): PoolLimits & { readonly isExported: boolean } {
   const used = volumes.length > 0 ? volumes : [DEFAULT_POOL];
   const limits = used.flatMap(limitsOf);
   return {
@@ -80,42 +79,51 @@ function weakestPoolOf({ vms }: InventoryCluster): PoolLimits & { readonly isExp
   };
 }
 
-function addOsdReserves(
-  cluster: InventoryCluster,
-  osdHosts: NonNullable<CephState["osdHosts"]>,
-  hostsNamed: HostLookup,
-): void {
-  const { facts } = cluster;
-  const { need, tolerance, isExported } = weakestPoolOf(cluster);
+function addOsdReserves({ vms, facts }: InventoryCluster, osdHosts: OsdHosts, hostsNamed: HostLookup): void {
+  const volumes = vms.flatMap(
+    ({ rookVolumes, settings: { storage = "ceph" } }): readonly VolumeProtection[] =>
+      storage === "ceph" ? (rookVolumes ?? [DEFAULT_POOL]) : [],
+  );
+  const { stops, mayStop } = osdHostLossLimits(volumes, osdHosts, hostsNamed);
+  facts.areCopiesLocated ||= hostsNamed(osdHosts.map(({ name }) => name)).length > 0;
+  facts.reserves.push(stops, mayStop);
+}
+
+/** Returns the limits on lost hosts beyond which a pool of `volumes` certainly stops, and may stop. */
+export function osdHostLossLimits<Host>(
+  volumes: readonly VolumeProtection[],
+  osdHosts: OsdHosts,
+  hostsNamed: (names: readonly string[]) => Host[],
+): Record<"stops" | "mayStop", HostLossLimit<Host>> {
+  const { need, tolerance, isExported } = weakestPoolOf(volumes);
   const namesWhere = (applies: (host: (typeof osdHosts)[number]) => boolean): string[] =>
     osdHosts.filter(applies).map(({ name }) => name);
   const [working, whole] = [namesWhere(({ up }) => up > 0), namesWhere(({ up, osds }) => up === osds)];
   const impaired = namesWhere(({ up, osds }) => up < osds);
   const already =
     impaired.length > 0 ? ` (OSDs are already down on ${formatAbridgedNameList(impaired, NAMES_MAX)})` : "";
-  const hosts = hostsNamed(working);
-  facts.areCopiesLocated ||= hostsNamed(namesWhere(() => true)).length > 0;
-  facts.reserves.push({
+  const stops: HostLossLimit<Host> = {
     check: "data-copies",
-    hosts,
+    hosts: hostsNamed(working),
     spare: working.length - need,
     outcome: "interrupted",
     subject: "Ceph",
     messageSuffix: `stops its I/O, because ${need === 1 ? "no host keeps" : `fewer than ${need} hosts keep`} working OSDs${already}`,
-  });
+  };
   // Losing more hosts than the pools tolerate makes the verdict unknown rather than unsafe, because only the
   // placement groups show whether those hosts hold the same data.
   const reason = isExported
     ? `one of its pools ${tolerance === 0 ? "may not survive the loss of any host" : `is certain to survive only the loss of ${formatCountWithNoun(tolerance, "host")}`}${already}`
     : `OSDs of several hosts are down${already}, and the exports do not give its pools`;
-  facts.reserves.push({
+  const mayStop: HostLossLimit<Host> = {
     check: "data-copies",
     hosts: hostsNamed(impaired.length > tolerance ? working : whole),
     spare: tolerance - impaired.length,
     outcome: "unknown",
     subject: "Ceph",
     messageSuffix: `may stop its I/O, because ${reason}`,
-  });
+  };
+  return { stops, mayStop };
 }
 
 function addMonitorReserve(

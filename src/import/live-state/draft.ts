@@ -42,7 +42,8 @@ export interface ClusterDraft {
  * state.
  */
 export class LiveSiteDraft implements LiveSite {
-  readonly model: Omit<Model, "groups" | "clusters"> & {
+  readonly model: Omit<Model, "groups" | "clusters" | "stores"> & {
+    stores: Model["stores"];
     clusters: Model["clusters"];
     hosts: Host[];
     groups: InstanceGroup[];

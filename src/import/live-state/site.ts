@@ -38,7 +38,8 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
     .filter((cluster) => !withPods.some(({ name }) => name === cluster.name))
     .map((cluster) => addHypervisorLiveState(draft, cluster, names));
   for (const cluster of withPods) {
-    addKubernetesLiveState(draft, cluster, inventory.workloads.get(cluster.source) as LiveApplications);
+    const applications = inventory.workloads.get(cluster.source) as LiveApplications;
+    addKubernetesLiveState(draft, cluster, applications, inventory.ceph);
     const sameMachines = hypervisors.find(({ source }) => source === cluster.source.hypervisors);
     if (sameMachines !== undefined)
       joinNodesToHypervisors(draft, sameMachines, draft.clusterNamed(cluster.name));

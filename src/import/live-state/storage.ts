@@ -1,6 +1,7 @@
 /** Records which hosts hold a cluster's data, and adds gaps or assumptions where the exports do not say. */
 
 import type { LiveSite } from "../../analysis/whatif/site.ts";
+import type { PlatformCheckName } from "../../catalog/checks/index.ts";
 import type { InstanceGroup } from "../../model/instances.ts";
 import type { Model } from "../../model/model.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
@@ -32,6 +33,21 @@ export function withNeverFailingStorage(
 }
 
 /**
+ * Assumes that the Ceph datastore `index` never rebuilds. The estate puts data on every host, but the hosts
+ * that remain may have no OSDs.
+ */
+export function assumeNoCephRebuild(draft: LiveSiteDraft, index: number, check: PlatformCheckName): void {
+  const store = draft.model.stores[index];
+  if (store.kind !== "replicated") return;
+  draft.model.stores = draft.model.stores.with(index, { ...store, rebuildAfter: Infinity });
+  draft.assumptions.push({
+    check,
+    unless: "Ceph has enough OSDs on other hosts to rebuild the data",
+    lift: (site) => ({ ...site, model: { ...site.model, stores: site.model.stores.with(index, store) } }),
+  });
+}
+
+/**
  * Records where the replicas of a cluster's datastore are. Returns whether the datastore moves data off a
  * host that enters maintenance.
  */
@@ -56,6 +72,11 @@ export function addDatastoreReplicas(
         check: "data-copies",
         hosts: [...hosts.values()],
       });
+  // The only striped datastores are Ceph and that of Nutanix, whose hosts all have disks.
+  for (const [at, store] of model.stores.entries()) {
+    const isStriped = store.kind === "replicated" && store.cluster === index && store.layout === "spread";
+    if (isStriped && source.platform !== "nutanix") assumeNoCephRebuild(draft, at, "data-copies");
+  }
   // vSAN without fault domains only needs enough hosts, so the location of the copies does not matter.
   const isVsan = source.platform === "vsphere";
   const isCertain = isVsan && source.hosts.every(({ faultDomain }) => !faultDomain);

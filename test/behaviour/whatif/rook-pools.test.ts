@@ -1,5 +1,5 @@
 /** Tests that the import and whatif give volumes the protection of Rook's pools. */
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { list, node } from "../../../bench/inputs/site.ts";
 import { whatif } from "../../../src/api/whatif.ts";
 import { useImport } from "../../unit/import/imported.ts";
@@ -16,13 +16,14 @@ const POD_NODES = NAMES.map((name) => node(name, {}, undefined, ["32", "256Gi"])
 const PODS = running("files", ["n1"], {
   volumes: [{ name: "data", persistentVolumeClaim: { claimName: "root" } }],
 });
-const TREE = {
-  nodes: NAMES.flatMap((name, id) => [
+const treeOf = (names) => ({
+  nodes: names.flatMap((name, id) => [
     { id: -1 - id, name, type: "host", children: [id] },
     { id, name: `osd.${id}`, type: "osd", status: "up", reweight: 1 },
   ]),
   stray: [],
-};
+});
+const TREE = treeOf(NAMES);
 
 const rook = (kind, name, spec) => object(kind, name, { apiVersion: "ceph.rook.io/v1", spec });
 const copies = (size) => ({ replicated: { size } });
@@ -151,4 +152,65 @@ test("a missing data pool keeps a tolerated outage of pods from being safe", asy
     });
   expectAnswer(await ask(coded(4, 2)), "safe");
   expectAnswer(await ask(WITHOUT_DATA_POOL), "unknown", "kubectl get cephblockpool");
+});
+
+describe("Ceph rebuilds only on hosts with OSDs", () => {
+  const NO_REBUILD = "unless Ceph has enough OSDs";
+  const ALL_THREE = replicated(needing("3", copies(3)));
+  const TWO_OF_THREE = replicated(copies(3));
+  const [THREE, FOUR] = [NAMES.slice(-3), NAMES.slice(-4)];
+
+  /** Returns an OSD on each of the `nodes`. `edit` changes the objects of the first. */
+  const osds = (nodes, edit) =>
+    nodes.flatMap((name, i) => {
+      const [deployment, pod] = running(`osd-${name}`, [name]);
+      pod.metadata.labels.app = "rook-ceph-osd";
+      if (i === 0) edit?.(pod, deployment);
+      return [deployment, pod];
+    });
+  const crashed = (pod) => {
+    pod.status.conditions[0].status = "False";
+  };
+  const portable = (pod) => {
+    pod.metadata.labels.portable = "true";
+  };
+  const ofOtherCluster = (...objects) => {
+    for (const { metadata } of objects) metadata.namespace = "other";
+  };
+  const ask = (objects, tree, question = { fail: ["n7"], tolerate: "2h" }) => {
+    const all = list([...POD_NODES, ...PODS, claim("root"), ...objects]);
+    return whatif(write({ "all.json": all, ...(tree && { "tree.json": treeOf(tree) }) }), question);
+  };
+
+  test.each([
+    ["three OSD pods", osds(THREE), undefined, "unsafe", "fewer than 3 hosts keep working OSDs"],
+    ["a tree of three", [], THREE, "unsafe", "fewer than 3 hosts keep working OSDs"],
+    ["a spare OSD pod", osds(FOUR), undefined, "safe", ""],
+    ["a spare host in the tree", [], FOUR, "safe", ""],
+    ["a spare OSD that is out", osds(FOUR), THREE, "unsafe", "fewer than 3 hosts"],
+    ["a spare OSD that is down", osds(FOUR, crashed), undefined, "unsafe", "already down on n4"],
+    ["no exported OSDs", [], undefined, "unknown", NO_REBUILD],
+    ["the tree of other hosts", [], ["pve1", "pve2", "pve3"], "unknown", NO_REBUILD],
+    ["portable OSDs", osds(THREE, portable), undefined, "unknown", NO_REBUILD],
+    ["a spare OSD of another cluster", osds(FOUR, ofOtherCluster), undefined, "unknown", NO_REBUILD],
+  ])("a pool that needs all three copies loses one, with %s", async (_, objects, tree, verdict, text) => {
+    expectAnswer(await ask([...ALL_THREE, ...objects], tree), verdict, text);
+  });
+
+  test.each([
+    ["three healthy hosts", osds(THREE), "safe", ""],
+    ["one of three down", osds(THREE, crashed), "unsafe", "fewer than 2 hosts"],
+    ["one of four down", osds(FOUR, crashed), "unknown", "may stop its I/O"],
+  ])("a default pool loses a copy, with %s", async (_, objects, verdict, text) => {
+    expectAnswer(await ask([...TWO_OF_THREE, ...objects]), verdict, text);
+  });
+
+  test("the loss of a node without OSDs does not even pause a volume", async () => {
+    expectAnswer(await ask([...ALL_THREE, ...osds(THREE)], undefined, { fail: ["n2"] }), "safe");
+  });
+
+  test("a VM does not count on a rebuild without the OSD tree", async () => {
+    const answer = await whatif(write(site(ALL_THREE)), { fail: ["n7"], tolerate: "1d" });
+    expectAnswer(answer, "unknown", NO_REBUILD);
+  });
 });

@@ -1,6 +1,7 @@
 /** Gives one Kubernetes cluster its live state, and runs its checks. */
 
 import type { LiveApplications } from "../../formats/workloads/convert.ts";
+import type { CephState } from "../../inventory.ts";
 import type { GeneratedKubernetesCluster } from "../../write/workloads.ts";
 import type { LiveSiteDraft } from "../draft.ts";
 import { checkNamespaceSelectors, checkPriorityClasses } from "./admission.ts";
@@ -17,6 +18,7 @@ import { LiveCluster } from "./live-cluster.ts";
 import { recordLonghornLastReplicaRisks } from "./longhorn.ts";
 import { recordPodReplacementGaps } from "./namespace-gaps.ts";
 import { addNodeLiveState, autoscalerOf } from "./nodes.ts";
+import { locateRookData } from "./osd-nodes.ts";
 import { addPodGaps } from "./pod-gaps.ts";
 import { checkPodSecurity } from "./pod-security.ts";
 import { checkQuotas } from "./quotas.ts";
@@ -32,6 +34,7 @@ export function addKubernetesLiveState(
   draft: LiveSiteDraft,
   written: GeneratedKubernetesCluster,
   { manifests, running, services }: LiveApplications,
+  ceph: readonly CephState[],
 ): void {
   const index = draft.clusterNamed(written.name);
   const nodes = new Map(
@@ -66,6 +69,7 @@ export function addKubernetesLiveState(
   checkNamespaceSelectors(cluster);
   checkCsiDriversOnNodes(cluster);
   recordLonghornLastReplicaRisks(cluster, written.source.hypervisors !== undefined);
+  locateRookData(cluster, ceph);
   addDataReplicaAssumption(cluster);
   addPodGaps(cluster);
   recordPodReplacementGaps(cluster);

@@ -14,7 +14,8 @@ import {
   withReplicaOverrides,
 } from "./live-cluster.ts";
 
-const OSD = "rook-ceph-osd";
+/** The value of the label `app` on the pod of an OSD. */
+export const OSD = "rook-ceph-osd";
 /** The daemons that serve only their own node. */
 const AGENT = /^rook-ceph-(crashcollector|exporter)$/;
 /**
