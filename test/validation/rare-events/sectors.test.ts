@@ -4,7 +4,9 @@ import { describe, expect, test } from "vitest";
 import { beginBranchReplay } from "../../../src/engine/rare-events/branch-path.ts";
 import { initialBranchPlan, scaleBranchPlan } from "../../../src/engine/rare-events/branch-plan.ts";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching-simulation.ts";
+import { cellsOfAllLevels } from "../../../src/engine/rare-events/cells.ts";
 import { sectorsOf } from "../../../src/engine/rare-events/sectors.ts";
+import { sumBy } from "../../../src/statistics/sum.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 import {
   mean,
@@ -123,9 +125,10 @@ nightlyTest("a branch for one cluster costs about as much beside eleven others a
   const [few, many] = [3, 12].map((clusters) => {
     const simulation = new BranchingSimulation(modelFor(patchedEstate(clusters), {}));
     simulation.run(SEED, 0);
-    const { branchEvents, branches } = simulation.takePilotStatistics();
+    const pilot = simulation.takePilotStatistics();
     const crashes = simulation.classes.findIndex(({ name }) => name.endsWith("host crash"));
-    return branchEvents[crashes] / branches[crashes];
+    const totalOf = (counts) => sumBy(cellsOfAllLevels(0, crashes, pilot), (cell) => counts[cell]);
+    return totalOf(pilot.branchEvents) / totalOf(pilot.branches);
   });
   // If all clusters kept running, the ratio would be near 4.
   expect(many / few).toBeLessThan(2);
