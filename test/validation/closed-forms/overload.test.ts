@@ -84,7 +84,7 @@ nightlyTest("importance sampling follows the daily cycle in a cluster that has n
     ...model,
     groups: model.groups.map((group) => ({ ...group, demand: { ...group.demand, daily: 2 / 3, noise: 0 } })),
   });
-  const simulated = simulateBranches(text, 100, { change });
+  const simulated = simulateBranches(text, 200, { change });
   expectMean(sharesOf(simulated, "degraded_s"), (5 * binomial(4, 2, 0.01) + 8 * binomial(4, 3, 0.01)) / 24);
 });
 
