@@ -2,7 +2,6 @@
 
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
-import { nightlyTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate } from "./quorate.ts";
 
@@ -116,23 +115,20 @@ test("many short outages do not hide a few long ones", async () => {
   expect(Math.abs(after.mean_s / log.mean_s - 1)).toBeLessThan(0.1);
 });
 
-nightlyTest(
-  "planned work keeps its calendar, and is recognized in the log unless the user objects",
-  async () => {
-    host("mtbf: 10y, repair: 2h", PATCHED);
-    logOf(Array(12).fill(30));
-    const {
-      planned,
-      outages,
-      services: [{ before, after }],
-    } = await calibrated("");
-    expect([planned, outages.observed]).toEqual([{ in_log: true, expected: 12, found: 12 }, 0]);
-    // Only a failure breaches a month.
-    expect(Math.abs(before.breach_chance - (1 - Math.exp(-0.1)))).toBeLessThan(0.005);
-    for (const { lower_s } of [before, after]) expect(lower_s).toBeCloseTo(6 * 3600, 0);
-    expect((await calibrated("--no-planned")).outages.observed).toBe(12);
-  },
-);
+test("planned work keeps its calendar, and is recognized in the log unless the user objects", async () => {
+  host("mtbf: 10y, repair: 2h", PATCHED);
+  logOf(Array(12).fill(30));
+  const {
+    planned,
+    outages,
+    services: [{ before, after }],
+  } = await calibrated("");
+  expect([planned, outages.observed]).toEqual([{ in_log: true, expected: 12, found: 12 }, 0]);
+  // Only a failure breaches a month.
+  expect(Math.abs(before.breach_chance - (1 - Math.exp(-0.1)))).toBeLessThan(0.005);
+  for (const { lower_s } of [before, after]) expect(lower_s).toBeCloseTo(6 * 3600, 0);
+  expect((await calibrated("--no-planned")).outages.observed).toBe(12);
+});
 
 test("a log of incidents alone is not explained by planned work", async () => {
   host("mtbf: 6 months, repair: {median: 1h, p95: 4h}", PATCHED);
@@ -145,7 +141,7 @@ test("a log of incidents alone is not explained by planned work", async () => {
   );
 });
 
-nightlyTest("wear gets corrected factors, and a run of the written file agrees with them", async () => {
+test("wear gets corrected factors, and a run of the written file agrees with them", async () => {
   host("lifetime: {weibull: {shape: 3, mean: 2y}}, repair: {median: 1h, p95: 4h}");
   logOf(SIX);
   const {

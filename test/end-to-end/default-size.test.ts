@@ -2,7 +2,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { RunManifest } from "../../src/metrics/estimates/manifest.ts";
-import { nightlyTest } from "../support/cases.ts";
 import { limitDefaultRuns } from "../support/default-limit.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -56,7 +55,7 @@ test("the service with an SLO decides the size, and the output names the other",
   expect(stdout).toMatch(LINE);
 });
 
-nightlyTest("Markdown and the report name it too, and resume --precision makes it precise", async () => {
+test("Markdown and the report name it too, and resume --precision makes it precise", async () => {
   const { stdout, size } = await run(scenario("90%"), "--markdown");
   const report = readFileSync(inFolder("run/report.html"), "utf8");
   expect(stdout.replaceAll("\\", "")).toMatch(LINE);
@@ -77,7 +76,7 @@ test.each([
   expect((await run(text, "--no-report")).method.decided_by).toBe(deciding);
 });
 
-nightlyTest("a comparison and a batch name the imprecise service once", async () => {
+test("a comparison and a batch name the imprecise service once", async () => {
   writeScenario(inFolder("a.yaml"), scenario("90%"));
   writeScenario(inFolder("b.yaml"), scenario("90%", "30m"));
   for (const command of ["compare", "run"]) {

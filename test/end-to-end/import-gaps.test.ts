@@ -2,7 +2,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { beforeEach, expect, test } from "vitest";
 import { list } from "../../bench/inputs/site.ts";
-import { nightlyTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { app, front } from "../unit/import/applications.ts";
 import { NODES } from "../unit/import/manifests.ts";
@@ -44,7 +43,7 @@ test.each([
   expect([/"gap": ?"assumed-calls"/.test(json), json.includes("missing-dns")]).toEqual([true, false]);
 });
 
-nightlyTest("the printed line saves the stated share of the downtime", async () => {
+test("the printed line saves the stated share of the downtime", async () => {
   const resultOf = async (file) => JSON.parse(await run(`run ${file} -n 300 --json --no-report`));
   const downtimeOf = ({ metrics }) =>
     metrics.find(({ subject, metric }) => subject === "web-lb" && metric === "downtime_per_year").estimate;

@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { tableFromIPC } from "apache-arrow";
 import { expect, test } from "vitest";
-import { nightlyTest } from "../support/cases.ts";
 import { useTemporaryFolder } from "../support/temporary-folder.ts";
 import { modelText } from "../validation/rare-events/beyond-the-branch/run.ts";
 import { quorate, writeScenario } from "./quorate.ts";
@@ -65,22 +64,19 @@ test("compare does not prefer a variant whose lasting effect it has missed", asy
   expect(verdict).toBe("undecided");
 });
 
-nightlyTest(
-  "sweep follows a lasting class in designs without a pilot, and warns where it is too frequent",
-  async () => {
-    const years = [2000, 1000, 500, 15, 1];
-    const values = years.map((each) => `${each}y`).join();
-    await command(
-      `sweep s.yaml --set ${GOOD_MTBF}=${values} -o out ${FLAGS} 20`,
-      modelText("role-on-flaky-25y"),
-    );
-    const designs = rows("out/sweep.arrow");
-    for (const point of [0, 1, 2])
-      expect(designs[point].downtime_per_year_s / exactDowntime(years[point])).toBeCloseTo(1, 1);
-    expect(designs[3].downtime_per_year_s_upper).toBeGreaterThan(exactDowntime(15));
-    expect(codes("out")).toContain("lasting-effect");
-  },
-);
+test("sweep follows a lasting class in designs without a pilot, and warns where it is too frequent", async () => {
+  const years = [2000, 1000, 500, 15, 1];
+  const values = years.map((each) => `${each}y`).join();
+  await command(
+    `sweep s.yaml --set ${GOOD_MTBF}=${values} -o out ${FLAGS} 20`,
+    modelText("role-on-flaky-25y"),
+  );
+  const designs = rows("out/sweep.arrow");
+  for (const point of [0, 1, 2])
+    expect(designs[point].downtime_per_year_s / exactDowntime(years[point])).toBeCloseTo(1, 1);
+  expect(designs[3].downtime_per_year_s_upper).toBeGreaterThan(exactDowntime(15));
+  expect(codes("out")).toContain("lasting-effect");
+});
 
 test("advise sees that lasting crowding breaks the SLO", async () => {
   const { stdout } = await command(
