@@ -4,7 +4,7 @@
  * A hung guest is reset once its storage is back: by the platform if it monitors guests, or else by
  * responders.
  *
- * The conditions for a start, and its retries, are in starts.ts. Pods are left to the Kubernetes mechanisms.
+ * The restart queue is in starts.ts. Pods are left to the Kubernetes mechanisms.
  * A lost instance is restarted by whichever of the following acts first:
  * - A returning host starts the instances that are still assigned to it, if its platform does that.
  * - The platform restarts the instances of a dead host elsewhere.
@@ -20,6 +20,9 @@ import type { InstanceLifecycle } from "../instances.ts";
 import type { VmPreemption } from "../placement/preemption.ts";
 import { ManualStartTracker } from "../responders/people.ts";
 import type { Responders } from "../responders/responders.ts";
+import type { InstanceLauncher } from "./launches.ts";
+import type { StartConditions } from "./start-conditions.ts";
+import type { StartRecords } from "./start-records.ts";
 import { LostInstanceStarter, type LostInstanceStarterDeps } from "./starts.ts";
 
 export class RestartCoordinator implements Mechanism {
@@ -28,6 +31,9 @@ export class RestartCoordinator implements Mechanism {
   private readonly instances: InstanceLifecycle;
   private readonly people: ManualStartTracker;
   private readonly starts: LostInstanceStarter;
+  private readonly records: StartRecords;
+  private readonly conditions: StartConditions;
+  private readonly launcher: InstanceLauncher;
   /** For each instance, the time at which it was last lost, in seconds. */
   private readonly lostAt: JournaledTimes;
 
@@ -45,9 +51,10 @@ export class RestartCoordinator implements Mechanism {
       (instance) => this.starts.enqueueForPeople(instance),
     );
     this.people = people;
-    this.starts = new LostInstanceStarter(context, { ...deps, people }, (instance) =>
-      this.starts.notifyResponders(instance, context.engine.queue.now),
-    );
+    this.starts = new LostInstanceStarter(context, { ...deps, people });
+    this.records = this.starts.records;
+    this.conditions = this.starts.conditions;
+    this.launcher = this.starts.launcher;
     this.lostAt = context.engine.arrays.times(context.model.instances.length);
   }
 
@@ -56,13 +63,13 @@ export class RestartCoordinator implements Mechanism {
     const { now } = this.context.engine.queue;
     this.starts.instanceLost(instance);
     this.lostAt.set(instance, now);
-    if (!this.starts.carriesManagement(instance)) return;
+    if (!this.conditions.carriesManagement(instance)) return;
     const { by, restartOnReturn } = this.context.state.recoveryOf(instance);
     this.starts.notifyResponders(instance, now, by === "automatic" || restartOnReturn);
   }
 
   hostShuttingDown(host: number): void {
-    this.starts.hostShuttingDown(host);
+    this.records.hostShuttingDown(host);
   }
 
   hostLost(host: number): void {
@@ -80,7 +87,8 @@ export class RestartCoordinator implements Mechanism {
       const next = state.nextOn[instance];
       if (state.phase[instance] === INSTANCE_LOST) {
         const { by } = state.recoveryOf(instance);
-        if (this.starts.isLeftOff(instance)) this.starts.notifyResponders(instance, this.lostAt.of(instance));
+        if (this.conditions.isLeftOff(instance))
+          this.starts.notifyResponders(instance, this.lostAt.of(instance));
         else if (state.failsOver(instance)) this.starts.request(instance);
         else if (by === "operator") this.starts.notifyResponders(instance, engine.queue.now);
       }
@@ -95,7 +103,7 @@ export class RestartCoordinator implements Mechanism {
   verdictWithheld(host: number): void {
     const { state, engine } = this.context;
     for (let instance = state.firstOn[host]; instance >= 0; instance = state.nextOn[instance]) {
-      if (state.phase[instance] !== INSTANCE_LOST || !this.starts.mayStartElsewhere(instance)) continue;
+      if (state.phase[instance] !== INSTANCE_LOST || !this.conditions.mayStartElsewhere(instance)) continue;
       this.starts.notifyResponders(instance, engine.queue.now, state.recoveryOf(instance).restartOnReturn);
       this.context.events.operatorAwaited(instance);
     }
@@ -121,15 +129,15 @@ export class RestartCoordinator implements Mechanism {
     let instance = state.firstOn[host];
     while (instance >= 0) {
       const next = state.nextOn[instance];
-      if (this.starts.hasDisks(instance, host)) {
-        if (state.phase[instance] === INSTANCE_LOST) this.starts.hostReturnedFor(instance);
-        if (state.phase[instance] === INSTANCE_OFF) this.starts.startOn(instance, host, 0);
-        else if (state.phase[instance] !== INSTANCE_LOST || this.starts.isHung(instance)) {
+      if (this.conditions.hasDisks(instance, host)) {
+        if (state.phase[instance] === INSTANCE_LOST) this.records.hostReturnedFor(instance);
+        if (state.phase[instance] === INSTANCE_OFF) this.launcher.startOn(instance, host, 0);
+        else if (state.phase[instance] !== INSTANCE_LOST || this.records.isHung(instance)) {
           // Intentionally empty: an instance that is running, starting, or hung and awaiting a reset needs no
           // restart when its host returns.
-        } else if (state.recoveryOf(instance).restartOnReturn && !this.starts.isLeftOff(instance))
+        } else if (state.recoveryOf(instance).restartOnReturn && !this.conditions.isLeftOff(instance))
           this.starts.resume(instance, host, cluster);
-        else if (!this.starts.isRestartedElsewhere(instance, host))
+        else if (!this.conditions.isRestartedElsewhere(instance, host))
           this.starts.notifyResponders(instance, this.lostAt.of(instance));
       }
       instance = next;
@@ -158,7 +166,7 @@ export class RestartCoordinator implements Mechanism {
 
   /** Returns whether the guest of `instance` is hung and waiting for a reset. */
   isHung(instance: number): boolean {
-    return this.starts.isHung(instance);
+    return this.records.isHung(instance);
   }
 
   /**
@@ -169,7 +177,7 @@ export class RestartCoordinator implements Mechanism {
     if (this.isPod(instance)) return;
     const { model, state, engine } = this.context;
     this.markHung(instance);
-    this.starts.setTimedOut(instance, true);
+    this.records.setTimedOut(instance, true);
     const { cluster, store } = state.groupOf(instance);
     const datastore = store === NONE ? undefined : model.stores[store];
     const isRestarted = datastore?.kind === "replicated" && datastore.restartsGuests;
@@ -186,14 +194,14 @@ export class RestartCoordinator implements Mechanism {
     const { state, engine } = this.context;
     if (state.phase[instance] !== INSTANCE_RUNNING || this.isPod(instance)) return;
     this.markHung(instance);
-    if (resetBy === "platform") this.starts.startOn(instance, state.hostOf[instance], 0);
+    if (resetBy === "platform") this.launcher.startOn(instance, state.hostOf[instance], 0);
     else this.starts.notifyResponders(instance, engine.queue.now);
   }
 
   /** Shuts down a running instance gracefully, and starts it on the same host after `after` seconds. */
   reboot(instance: number, after: number): void {
     this.instances.powerOff(instance);
-    this.starts.startOn(instance, this.context.state.hostOf[instance], after);
+    this.launcher.startOn(instance, this.context.state.hostOf[instance], after);
   }
 
   /**
@@ -201,7 +209,7 @@ export class RestartCoordinator implements Mechanism {
    * follows a disk timeout if `ofTimeout` is true, and otherwise one that can follow any crash.
    */
   forceStuckStart(instance: number, ofTimeout: boolean): void {
-    this.starts.forceStuck(instance, ofTimeout);
+    this.launcher.forceStuck(instance, ofTimeout);
   }
 
   /**
@@ -218,8 +226,8 @@ export class RestartCoordinator implements Mechanism {
   recreate(instance: number, host: number, delay: number): void {
     if (this.context.state.phase[instance] >= INSTANCE_STARTING) this.instances.lose(instance);
     this.starts.markOff(instance);
-    this.starts.setTimedOut(instance, false);
-    this.starts.startOn(instance, host, delay);
+    this.records.setTimedOut(instance, false);
+    this.launcher.startOn(instance, host, delay);
   }
 
   /** Removes `instance` from its platform, which does not start it until `recreate` is called. */
@@ -279,7 +287,11 @@ export class RestartCoordinator implements Mechanism {
     const { state } = this.context;
     const cluster = state.clusterOf(instance);
     const host = state.hostOf[instance];
-    if (host !== NONE && this.starts.mayStart(cluster) && this.starts.isRestartedElsewhere(instance, host)) {
+    if (
+      host !== NONE &&
+      this.conditions.mayStart(cluster) &&
+      this.conditions.isRestartedElsewhere(instance, host)
+    ) {
       this.people.release(instance);
       return;
     }
