@@ -97,6 +97,10 @@ function checkTotals(model: Model, state: ClusterState): void {
     check(near(totals.memory[cluster], sumOf("memory"), 1 + sumOf("memory")), `memory in service in ${name}`);
     check(totals.closed[cluster] === closed.length, `hosts of ${name} that take nothing`);
     const connected = hosts.filter((host) => state.isConnected(host));
+    const up = hosts.filter((host) => state.isBare[host] === 0 && state.hostPhase[host] === HOST_UP);
+    check(totals.up[cluster] === up.length, `hosts of ${name} that are up`);
+    const withStorage = up.filter((host) => state.stalled[host] === 0);
+    check(totals.withStorage[cluster] === withStorage.length, `hosts of ${name} that have storage`);
     check(totals.connected[cluster] === connected.length, `hosts of ${name} that are in touch`);
     for (const phase of [INSTANCE_OFF, INSTANCE_LOST, INSTANCE_STARTING, INSTANCE_RUNNING]) {
       const count = instances.reduce((sum, instance) => sum + (state.phase[instance] === phase ? 1 : 0), 0);

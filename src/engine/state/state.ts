@@ -427,8 +427,11 @@ export class ClusterState extends HostState {
   protected override hostChanged(host: number): void {
     this.totals.setConnected(host, this.isConnected(host));
     if (this.isBare[host] === 1) return;
+    const isUp = this.hostPhase[host] === HOST_UP;
     this.totals.hostChanged(host, {
-      isInService: this.hostPhase[host] === HOST_UP && this.draining[host] === 0,
+      isUp,
+      hasStorage: isUp && this.stalled[host] === 0,
+      isInService: isUp && this.draining[host] === 0,
       isClosed: this.hasJoined(host) && !this.isOpen(host),
     });
     this.updateCapacity(host);

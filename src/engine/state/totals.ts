@@ -10,6 +10,9 @@ const PHASES = 4;
 
 /** The properties of a host that affect the totals of its cluster. */
 interface HostState {
+  readonly isUp: boolean;
+  /** Whether the host is up and has not lost its storage. */
+  readonly hasStorage: boolean;
   /** Whether the host is up and not being drained. */
   readonly isInService: boolean;
   /** Whether the host has joined its cluster but currently accepts no new instances. */
@@ -45,12 +48,18 @@ export class ClusterTotals {
    * the simulation.
    */
   readonly joined: Int32Array;
+  /** For each cluster that has instances, the number of hosts that are up. */
+  readonly up: Int32Array;
+  /** The number of those hosts that have not lost their storage. */
+  readonly withStorage: Int32Array;
   /** For each cluster, the number of hosts that are up and connected to the others. */
   readonly connected: Int32Array;
   /** For each cluster, the number of hosts that have joined it but accept no new instances. */
   readonly closed: Int32Array;
   /** For each cluster, a counter that increases whenever the state of one of its hosts changes. */
   readonly hostChanges: Int32Array;
+  private readonly isUp: Uint8Array;
+  private readonly hasStorage: Uint8Array;
   private readonly isInService: Uint8Array;
   private readonly isClosed: Uint8Array;
   private readonly isConnected: Uint8Array;
@@ -69,9 +78,13 @@ export class ClusterTotals {
     this.sizeOf = denseIds(model.hosts.map(({ cluster, cores, memory }) => `${cluster} ${cores} ${memory}`));
     this.ofSize = arrays.int32(new Set(this.sizeOf).size);
     this.joined = arrays.int32(model.clusters.length);
+    this.up = arrays.int32(model.clusters.length);
+    this.withStorage = arrays.int32(model.clusters.length);
     this.connected = arrays.int32(model.clusters.length);
     this.closed = arrays.int32(model.clusters.length);
     this.hostChanges = arrays.int32(model.clusters.length);
+    this.isUp = arrays.uint8(model.hosts.length);
+    this.hasStorage = arrays.uint8(model.hosts.length);
     this.isInService = arrays.uint8(model.hosts.length);
     this.isClosed = arrays.uint8(model.hosts.length);
     this.isConnected = arrays.uint8(model.hosts.length);
@@ -114,9 +127,11 @@ export class ClusterTotals {
     this.connected[this.model.hosts[host].cluster] += setFlag(this.isConnected, host, isConnected);
   }
 
-  hostChanged(host: number, { isInService, isClosed }: HostState): void {
+  hostChanged(host: number, { isUp, hasStorage, isInService, isClosed }: HostState): void {
     const { cluster, cores, memory } = this.model.hosts[host];
     this.hostChanges[cluster]++;
+    this.up[cluster] += setFlag(this.isUp, host, isUp);
+    this.withStorage[cluster] += setFlag(this.hasStorage, host, hasStorage);
     const delta = setFlag(this.isInService, host, isInService);
     this.cores[cluster] += delta * cores;
     this.memory[cluster] += delta * memory;

@@ -1,15 +1,19 @@
 /** Checks that optimizations do not change results, by running scenarios with and without each fast path. */
+import { createHash } from "node:crypto";
 import fc from "fast-check";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
+import { RestartQueues } from "../../../src/engine/mechanisms/recovery/waiting-list.ts";
+import { Simulation } from "../../../src/engine/simulation.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { withFailures } from "../../regression/stored-answers/result-digest.ts";
 import { cases } from "../../support/cases.ts";
-import { rowsOf, simulate } from "../../support/simulate.ts";
+import { modelFor, rowsOf, simulate } from "../../support/simulate.ts";
+import { fullSites } from "./full-sites.ts";
 import { type Site, simulationOf, withAllCauses } from "./scenarios.ts";
 
 afterEach(() => {
@@ -128,3 +132,52 @@ script:
     expect(quick.activity.rebalancing_moves[0]).toBeGreaterThan(0);
   },
 );
+
+/**
+ * Returns the rows and the timeline of a replication. Each of its steps follows a detour with other random
+ * numbers, which is rolled back.
+ */
+function recordWithDetours(site: string) {
+  const model = modelFor(site, {});
+  const simulation = new Simulation(model, { migrations: true, timeline: true });
+  const steps = 10;
+  let events = 0;
+  simulation.begin("detours", 0);
+  for (let step = 1; step <= steps; step++) {
+    const time = (model.horizon * step) / steps;
+    simulation.withRollback(() => {
+      simulation.context.engine.streams.reseedForBranch("detour", step);
+      events += simulation.advance(time);
+    });
+    events += simulation.advance(time);
+  }
+  simulation.end(events);
+  const batches = [...simulation.take(), simulation.takeTimeline()];
+  return batches.map(({ table, columns }) => ({
+    table,
+    columns: columns.map((column) => createHash("sha256").update(column).digest("hex")),
+  }));
+}
+
+/** Each function turns one shortcut off, and calls `used` whenever that shortcut would have applied. */
+const SHORTCUTS: Record<string, (used: () => void) => void> = {
+  "parking the VMs that wait": (used) => vi.spyOn(RestartQueues.prototype, "park").mockImplementation(used),
+};
+
+describe("in full sites, also across rollbacks", () => {
+  const sites = fullSites(cases(1));
+  let quick: unknown[];
+  beforeAll(() => {
+    quick = sites.map(recordWithDetours);
+  });
+
+  test.each(Object.keys(SHORTCUTS))("%s changes no event and no row", (name) => {
+    let uses = 0;
+    SHORTCUTS[name](() => void uses++);
+    for (const [index, site] of sites.entries()) {
+      expect(recordWithDetours(site), site).toEqual(quick[index]);
+      vi.clearAllMocks();
+    }
+    expect(uses).toBeGreaterThan(20);
+  });
+});

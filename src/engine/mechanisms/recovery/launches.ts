@@ -11,6 +11,7 @@ import type { RestartLimiter } from "./power-ons.ts";
 import { StuckStartSampler } from "./start-failures.ts";
 import type { StartRecords } from "./start-records.ts";
 import type { StartRetries } from "./start-retries.ts";
+import type { RestartQueues } from "./waiting-list.ts";
 
 export interface InstanceLauncherDeps {
   readonly instances: InstanceLifecycle;
@@ -19,6 +20,7 @@ export interface InstanceLauncherDeps {
   readonly powerOns: RestartLimiter;
   readonly records: StartRecords;
   readonly retries: StartRetries;
+  readonly waiting: RestartQueues;
 }
 
 export class InstanceLauncher {
@@ -72,6 +74,8 @@ export class InstanceLauncher {
     this.records.started(instance, this.drawStartFailure(instance));
     this.deps.people.release(instance);
     this.deps.retries.cancel(instance);
+    // The next scan removes the instance from the restart queue.
+    this.deps.waiting.unpark(instance);
     this.deps.instances.startOn(instance, host, handling, this.records.stuckBy[instance] !== NONE);
   }
 

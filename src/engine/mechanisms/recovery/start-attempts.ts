@@ -21,6 +21,7 @@ import { FIX_GUEST_TASK, RESET_GUEST_TASK, START_GUEST_TASK } from "../responder
 import type { ManualStartTracker } from "../responders/people.ts";
 import { hasRetrySchedule } from "./back-off.ts";
 import type { InstanceLauncher, InstanceLauncherDeps } from "./launches.ts";
+import { NOBODY_MAY_START, type ParkedStarts, type StartBlocker } from "./parked-starts.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 import {
   type RestartWaitCache,
@@ -47,6 +48,7 @@ export interface StartAttemptsDeps extends InstanceLauncherDeps {
   readonly conditions: StartConditions;
   readonly launcher: InstanceLauncher;
   readonly shortages: RestartWaitCache;
+  readonly parked: ParkedStarts;
   readonly queue: RestartQueueActions;
 }
 
@@ -72,6 +74,7 @@ export class StartAttempts {
    * `WAIT_REASON_UNKNOWN` means that the reason is unknown.
    */
   private shortage = WAIT_REASON_UNKNOWN;
+  private blocker: StartBlocker = NONE;
 
   constructor(context: MechanismContext, deps: StartAttemptsDeps) {
     this.context = context;
@@ -91,6 +94,8 @@ export class StartAttempts {
     this.cluster = cluster;
     this.isStorageLost = this.conditions.hasNoStorage(cluster);
     this.shortages.begin(cluster);
+    const isManaged = this.context.state.isManaged(cluster);
+    this.deps.parked.begin(cluster, +this.isAllowed | (+isManaged << 1) | (+this.isStorageLost << 2));
     return true;
   }
 
@@ -100,7 +105,9 @@ export class StartAttempts {
    */
   leaves(instance: number): boolean {
     this.shortage = WAIT_REASON_UNKNOWN;
+    this.blocker = NONE;
     const leaves = this.attempt(instance, this.cluster);
+    this.deps.parked.attempted(instance, this.blocker);
     if (leaves) this.shortages.left();
     else this.shortages.stays(instance, this.shortage);
     return leaves;
@@ -109,7 +116,10 @@ export class StartAttempts {
   private attempt(instance: number, cluster: number): boolean {
     const { state, engine } = this.context;
     if (state.phase[instance] !== INSTANCE_LOST || this.records.isDeleted[instance] === 1) return true;
-    if (!this.isAllowed && !this.conditions.mayPeopleStart(instance, cluster)) return false;
+    if (!this.isAllowed && !this.conditions.mayPeopleStart(instance, cluster)) {
+      this.blocker = NOBODY_MAY_START;
+      return false;
+    }
     engine.queue.incident = this.records.incident[instance];
     const { restartsElsewhere } = state.groupOf(instance);
     const isVolumeDown = state.volumeDown[instance] === 1;
@@ -284,13 +294,16 @@ export class StartAttempts {
    * queued until the storage returns. Returns true if it leaves the queue.
    */
   private attemptWithoutStorage(instance: number, cluster: number): boolean {
-    const { model, events } = this.context;
+    const { model, state, events } = this.context;
     const { recovery } = model.clusters[cluster];
     if (recovery.failsWithoutStorage && !this.people.areWorkingOn(instance))
       return this.failEvacuation(instance, "storage");
     if (!hasRetrySchedule(recovery) || this.people.areWorkingOn(instance)) {
       this.markBlocked(instance);
       events.instanceStranded(instance);
+      // An instance with an ephemeral disk can also start in place, once its host is up and not draining.
+      if (state.volumeDown[instance] === 1 || state.groupOf(instance).storage !== "ephemeral")
+        this.blocker = this.records.incident[instance];
       return false;
     }
     events.restartFailed(instance);

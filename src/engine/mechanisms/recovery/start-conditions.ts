@@ -113,13 +113,7 @@ export class StartConditions {
 
   /** Returns whether `cluster` has hosts that are up, but all of them have lost their storage. */
   hasNoStorage(cluster: number): boolean {
-    const { model, state } = this.context;
-    let isAnyUp = false;
-    for (const host of model.clusters[cluster].hosts) {
-      if (state.hostPhase[host] !== HOST_UP) continue;
-      if (state.stalled[host] === 0) return false;
-      isAnyUp = true;
-    }
-    return isAnyUp;
+    const { up, withStorage } = this.context.state.totals;
+    return up[cluster] > 0 && withStorage[cluster] === 0;
   }
 }

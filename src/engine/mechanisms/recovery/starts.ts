@@ -15,6 +15,7 @@ import type { VmPreemption, VmPreemptionPlanner } from "../placement/preemption.
 import type { ManualStartTracker } from "../responders/people.ts";
 import type { HostFailureDetection } from "./detection.ts";
 import { InstanceLauncher } from "./launches.ts";
+import { ParkedStarts } from "./parked-starts.ts";
 import { RestartLimiter } from "./power-ons.ts";
 import type { ReservedHosts } from "./reserved-hosts.ts";
 import { RestartWaitCache } from "./shortages.ts";
@@ -56,22 +57,40 @@ export class LostInstanceStarter {
     this.context = context;
     this.deps = deps;
     this.people = deps.people;
-    const { model, engine } = context;
+    const { model, engine, state } = context;
     this.powerOns = new RestartLimiter(context, (cluster) => this.capacityFreed(cluster));
-    this.waiting = new RestartQueues(engine.arrays, model.clusters.length, model.instances.length);
+    this.waiting = new RestartQueues(
+      engine.arrays,
+      model.clusters.length,
+      model.instances.map((_, instance) => state.groupOf(instance)),
+    );
     this.retries = new StartRetries(context, (instance) => this.enqueue(instance));
     this.dispatchTimer = engine.timers.block(model.clusters.length, (cluster) => this.dispatch(cluster));
     this.shortages = new RestartWaitCache(context);
     this.records = new StartRecords(context);
     this.conditions = new StartConditions(context, this.records, deps.detection, deps.people);
-    const shared = { ...deps, powerOns: this.powerOns, records: this.records, retries: this.retries };
+    const shared = {
+      ...deps,
+      powerOns: this.powerOns,
+      records: this.records,
+      retries: this.retries,
+      waiting: this.waiting,
+    };
     this.launcher = new InstanceLauncher(context, shared);
     const { conditions, launcher, shortages } = this;
-    this.attempts = new StartAttempts(context, { ...shared, conditions, launcher, shortages, queue: this });
+    const parked = new ParkedStarts(context, this.waiting);
+    this.attempts = new StartAttempts(context, {
+      ...shared,
+      conditions,
+      launcher,
+      shortages,
+      parked,
+      queue: this,
+    });
   }
 
   instanceLost(instance: number): void {
-    this.shortages.changed(instance);
+    this.changed(instance);
     const { engine, state } = this.context;
     if (this.powerOns.end(instance)) this.capacityFreed(state.clusterOf(instance));
     this.records.journal.changing(instance);
@@ -88,7 +107,7 @@ export class LostInstanceStarter {
 
   /** Records that `instance` is powered off, which clears a hung guest or a stuck start. */
   markOff(instance: number): void {
-    this.shortages.changed(instance);
+    this.changed(instance);
     this.records.journal.changing(instance);
     this.records.hung[instance] = 0;
     this.records.stuckBy[instance] = NONE;
@@ -101,7 +120,9 @@ export class LostInstanceStarter {
    */
   stopEvacuationOf(host: number): void {
     const { model, state } = this.context;
-    this.waiting.visit(model.hosts[host].cluster, (instance) => {
+    const { cluster } = model.hosts[host];
+    this.waiting.unparkAll(cluster);
+    this.waiting.visit(cluster, (instance) => {
       const isDue = this.records.lostOn[instance] === host && this.records.isRequested[instance] === 1;
       if (!isDue || state.hostOf[instance] !== NONE) return false;
       state.attach(instance, host);
@@ -111,7 +132,7 @@ export class LostInstanceStarter {
 
   /** Marks `instance` as deleted, and cancels every pending attempt to start it. */
   markDeleted(instance: number): void {
-    this.shortages.changed(instance);
+    this.changed(instance);
     this.records.journal.changing(instance);
     this.records.isDeleted[instance] = 1;
     this.people.release(instance);
@@ -130,14 +151,14 @@ export class LostInstanceStarter {
    * have noticed its loss, in seconds. `isPrecaution` is true if the instance may still start without them.
    */
   notifyResponders(instance: number, since: number, isPrecaution = false): void {
-    this.shortages.changed(instance);
+    this.changed(instance);
     this.people.notify(instance, this.records.incident[instance], since, isPrecaution);
   }
 
   /** Retries a waiting start of `instance` after its volume has become available or unavailable. */
   volumeChanged(instance: number): void {
     if (!this.waiting.has(instance)) return;
-    this.shortages.changed(instance);
+    this.changed(instance);
     this.capacityFreed(this.context.state.clusterOf(instance));
   }
 
@@ -180,15 +201,14 @@ export class LostInstanceStarter {
   /** Queues `instance` on behalf of the responders who are working on it. */
   enqueueForPeople(instance: number): void {
     this.capacityFreed(this.context.state.clusterOf(instance));
-    this.shortages.changed(instance);
+    this.changed(instance);
     const { state, events } = this.context;
     if (state.phase[instance] !== INSTANCE_LOST || this.waiting.has(instance)) return;
-    const { cluster, priority } = state.groupOf(instance);
-    this.waiting.add(instance, cluster, priority);
+    this.waiting.add(instance);
     // Report that the instance is now waiting in the restart queue. Skip this if operators are on their way,
     // so that its reported status remains "waiting for operators".
     if (!this.people.areOnTheirWayTo(instance)) events.instanceWaiting(instance);
-    this.capacityFreed(cluster);
+    this.capacityFreed(state.clusterOf(instance));
   }
 
   /**
@@ -226,11 +246,17 @@ export class LostInstanceStarter {
    * unavailable.
    */
   resume(instance: number, host: number, cluster: number): void {
-    this.shortages.changed(instance);
+    this.changed(instance);
     const { detection, needsManagement } = this.context.model.clusters[cluster].recovery;
     const isFree = (detection === "management" && !needsManagement) || this.conditions.mayStart(cluster);
     if (isFree && this.context.state.volumeDown[instance] === 0) this.launcher.startOn(instance, host, 0);
     else this.enqueue(instance);
+  }
+
+  /** Discards what earlier scans have found out about `instance`, which may now wait for something else. */
+  private changed(instance: number): void {
+    this.shortages.changed(instance);
+    this.waiting.unpark(instance);
   }
 
   private dispatch(cluster: number): void {

@@ -12,13 +12,11 @@ function listed(list: RestartQueues, cluster: number, leaves: (instance: number)
 }
 
 describe("the waiting list", () => {
-  const waiting = () => {
-    const list = new RestartQueues(new StateArrays(), 2, 10);
-    list.add(3, 0, 2);
-    list.add(1, 0, 2);
-    list.add(7, 0, 0);
-    list.add(5, 1, 4);
-    list.add(2, 0, 2);
+  const waiting = (arrays = new StateArrays()) => {
+    const priorities = [2, 2, 2, 2, 3, 4, 3, 0];
+    const instances = priorities.map((priority, instance) => ({ cluster: instance === 5 ? 1 : 0, priority }));
+    const list = new RestartQueues(arrays, 2, instances);
+    for (const instance of [3, 1, 7, 5, 2]) list.add(instance);
     return list;
   };
 
@@ -35,8 +33,58 @@ describe("the waiting list", () => {
       expect(listed(list, 0)).toEqual(left);
       expect(leaving.some((instance) => list.has(instance))).toBe(false);
       expect(list.isEmpty(0)).toBe(left.length === 0);
-      for (const instance of leaving) list.add(instance, 0, 3);
+      for (const instance of leaving) list.add(instance);
       expect(listed(list, 0)).toEqual([...left, ...leaving]);
     }
+  });
+
+  it("passes over a parked instance, which keeps its place", () => {
+    const list = waiting();
+    list.park(3);
+    list.park(1);
+    expect(listed(list, 0)).toEqual([7, 2]);
+    list.unpark(1);
+    expect(listed(list, 0)).toEqual([7, 1, 2]);
+    list.unparkAll(0);
+    expect(listed(list, 0)).toEqual([7, 3, 1, 2]);
+  });
+
+  it("keeps the order and the parking while instances join during a visit, many times over", () => {
+    const list = waiting();
+    list.park(3);
+    let [first, second, absent] = [1, 2, 0];
+    for (let turn = 0; turn < 30; turn++) {
+      const seen = listed(list, 0, (instance) => {
+        if (instance === first) list.add(absent);
+        return instance === first;
+      });
+      expect(seen).toEqual([7, first, second, absent]);
+      [first, second, absent] = [second, absent, first];
+    }
+    list.unpark(3);
+    expect(listed(list, 0)).toEqual([7, 3, first, second]);
+  });
+
+  it("leaves an instance to the next visit if it joins during the call for the last one", () => {
+    const list = waiting();
+    const seen = listed(list, 0, (instance) => {
+      if (instance === 2) list.add(0);
+      return false;
+    });
+    expect(seen).toEqual([7, 3, 1, 2]);
+    expect(listed(list, 0)).toEqual([7, 3, 1, 2, 0]);
+  });
+
+  it("returns to its earlier state in a rollback", () => {
+    const arrays = new StateArrays();
+    const list = waiting(arrays);
+    list.park(1);
+    arrays.mark();
+    list.unparkAll(0);
+    listed(list, 0, () => true);
+    list.add(0);
+    arrays.rollBack();
+    expect(listed(list, 0)).toEqual([7, 3, 2]);
+    expect([list.has(0), list.has(1)]).toEqual([false, true]);
   });
 });
