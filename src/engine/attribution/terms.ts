@@ -86,7 +86,7 @@ export class ServiceRequirementCache {
    * For each cluster, the value of `clusterPhaseOf` from which the cached phases of its instances were
    * computed.
    */
-  private readonly clusterPhases: Int8Array;
+  private readonly clusterPhases: Uint8Array;
 
   constructor(
     model: Model,
@@ -127,7 +127,7 @@ export class ServiceRequirementCache {
       isNested[cluster] || model.clusters[cluster].instances.length === 0 ? NONE : cluster,
     );
     this.cachedClusters = [...new Set(this.clusterOf)].filter((cluster) => cluster !== NONE);
-    this.clusterPhases = new Int8Array(model.clusters.length);
+    this.clusterPhases = new Uint8Array(model.clusters.length);
     this.dependents = model.hosts.map(() => []);
     this.listedAt = new Int32Array(parts.count).fill(NONE);
   }
@@ -136,11 +136,7 @@ export class ServiceRequirementCache {
   update(): void {
     this.reasons.moment++;
     const { changes } = this.reasons;
-    if (changes.takeAll()) {
-      this.isCurrent.fill(0);
-      for (const cluster of this.cachedClusters)
-        this.clusterPhases[cluster] = this.explainer.clusterPhaseOf(cluster);
-    }
+    if (changes.takeAll()) this.invalidateAll();
     for (let part = changes.take(); part !== NONE; part = changes.take()) {
       if (part < this.parts.firstInstance) this.invalidateDependents(part);
       const { start, items } = this.occurrences;
@@ -148,6 +144,14 @@ export class ServiceRequirementCache {
         if (this.isCurrent[items[i]] === 1) this.explain(this.members[items[i]], items[i + 1]);
       }
     }
+    // The dependents of the changed hosts may have been too many to list.
+    if (changes.takeAll()) this.invalidateAll();
+  }
+
+  private invalidateAll(): void {
+    this.isCurrent.fill(0);
+    for (const cluster of this.cachedClusters)
+      this.clusterPhases[cluster] = this.explainer.clusterPhaseOf(cluster);
   }
 
   /** Returns the state of a service's k-of-n requirements as of the latest `update`. */
