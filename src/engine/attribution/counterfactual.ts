@@ -317,7 +317,7 @@ export class CounterfactualEvaluator {
     const backend = this.reasons.backendOf(instance);
     if (backend !== NONE && this.reasons.up[backend] === 0) return this.isUp(backend);
     return (
-      this.reasons.holdersDown(instance).some((part) => this.isUp(part)) ||
+      this.terms.distinctHoldersDown(instance).some((part) => this.isUp(part)) ||
       this.reasons.holdersLagging(instance).some(({ incident }) => this.isExcluded(incident))
     );
   }

@@ -283,7 +283,11 @@ export class FaultTreeWalker {
   private enterVolume(instance: number, depth: number): void {
     const backend = this.reasons.backendOf(instance);
     if (backend !== NONE) this.enterIfDown(backend, depth);
-    this.enterAll(this.reasons.holdersDown(instance), depth);
+    const isForChains = this.onSoleCause === undefined;
+    this.enterAll(
+      isForChains ? this.reasons.holdersDown(instance) : this.terms.distinctHoldersDown(instance),
+      depth,
+    );
     for (const { part, incident } of this.reasons.holdersLagging(instance))
       this.reportAt(part, incident, depth);
   }

@@ -23,6 +23,7 @@ import {
 } from "./attributed-times.ts";
 import { CausalChains } from "./causal-chains.ts";
 import { CounterfactualEvaluator } from "./counterfactual.ts";
+import { OutageExplainer } from "./explanations.ts";
 import { FaultTreeWalker, type IncidentVisitor } from "./fault-tree.ts";
 import { servicesDependingOnGroups } from "./group-readers.ts";
 import type { ComponentFailedTimeTracker } from "./part-times.ts";
@@ -54,6 +55,8 @@ export class OutageAttribution {
   private readonly tree: FaultTreeWalker;
   private readonly counterfactual: CounterfactualEvaluator;
   private readonly phaseResolver: RecoveryPhaseResolver;
+  private readonly explainer: OutageExplainer;
+  private readonly reasons: DownReasonRecords;
   private readonly causalChains: CausalChains;
 
   /** Holds 1 for each service that is down. */
@@ -99,17 +102,13 @@ export class OutageAttribution {
   private chainsFound: number[] = [];
   private readonly keepChain: IncidentVisitor = (incident, chain, depth) => {
     const part = this.incidents.partOf(incident);
-    if (this.marked[part] === 0) this.incidentFound[part] = incident;
-    else if (this.incidentFound[part] === incident) return;
-    this.addFound(part);
+    if (this.marked[part] === 0) {
+      this.marked[part] = 1;
+      this.incidentFound[part] = incident;
+      this.found[this.foundCount++] = part;
+    } else if (this.incidentFound[part] === incident) return;
     this.chainsFound.push(incident, depth);
     for (let i = 0; i < depth; i++) this.chainsFound.push(chain[i]);
-  };
-  private readonly keepPart: IncidentVisitor = (incident) => this.addFound(this.incidents.partOf(incident));
-  private readonly addFound = (part: number) => {
-    if (this.marked[part] === 1) return;
-    this.marked[part] = 1;
-    this.found[this.foundCount++] = part;
   };
 
   constructor(
@@ -122,6 +121,7 @@ export class OutageAttribution {
     this.model = model;
     this.engine = engine;
     this.numbering = parts;
+    this.reasons = reasons;
     this.incidents = incidents;
     this.partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
@@ -130,6 +130,7 @@ export class OutageAttribution {
       soleCauseOf: (part) => soleCauses.of(part),
       equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part),
       originOf: partOf,
+      partChanged: (part) => this.forgetReadersOf(part),
       phaseOf: (part) => this.phaseResolver.phaseOfPart(part),
       clusterPhaseOf: (cluster) =>
         reasons.isAnyHostServing(cluster) ? NO_PHASE : this.phaseResolver.nearestHostPhase(cluster),
@@ -142,6 +143,14 @@ export class OutageAttribution {
     const partCount = allComponentNames(model).length;
     const { arrays } = engine;
     const services = model.services.length;
+    this.explainer = new OutageExplainer(services, partCount, {
+      reasons,
+      tree: this.tree,
+      counterfactual: this.counterfactual,
+      phases: this.phaseResolver,
+      planned: this.planned,
+      originOf: partOf,
+    });
     this.causalChains = new CausalChains(arrays, services);
     this.isDown = arrays.uint8(services);
     this.downCount = arrays.int32(1);
@@ -176,7 +185,14 @@ export class OutageAttribution {
    * `part`. Call this before that component changes.
    */
   settleAround(part: number): void {
-    if (this.downCount[0] > 0) this.settleReadersOf(part);
+    if (this.downCount[0] === 0) return;
+    this.settleReadersOf(part);
+    if (this.readers[part] === undefined) this.reasons.moment++;
+  }
+
+  private forgetReadersOf(part: number): void {
+    const readers = this.readers[part];
+    if (readers !== undefined) for (let i = 0; i < readers.length; i++) this.explainer.forget(readers[i]);
   }
 
   private settleReadersOf(part: number): void {
@@ -219,6 +235,8 @@ export class OutageAttribution {
 
   serviceDown(service: number): void {
     if (!this.isOn) return;
+    // `settleAround` ignores the changes during which all services are up.
+    this.reasons.moment++;
     if (this.isDown[service] === 0) this.down.add(this.listOf(service), service);
     this.downCount[0] += 1 - this.isDown[service];
     this.isDown[service] = 1;
@@ -309,7 +327,9 @@ export class OutageAttribution {
     const trigger = this.trigger[service];
     const chains: number[] = [];
     this.chainsFound = chains;
-    this.findParts(service, this.keepChain);
+    this.foundCount = 0;
+    this.tree.visit(service, this.keepChain);
+    for (let i = 0; i < this.foundCount; i++) this.marked[this.found[i]] = 0;
     this.sortFound();
     const last = trigger === NONE ? NONE : this.incidents.partOf(trigger);
     const needed = this.counterfactual.keepNeeded(this.found, this.foundCount, last, service);
@@ -337,25 +357,13 @@ export class OutageAttribution {
     }
   }
 
-  /** Walks the fault tree of a service that is down, and collects the responsible components in `found`. */
-  private findParts(
-    service: number,
-    onIncident: IncidentVisitor,
-    onSoleCause?: (part: number) => void,
-  ): void {
-    this.foundCount = 0;
-    this.tree.visit(service, onIncident, onSoleCause);
-    for (let i = 0; i < this.foundCount; i++) this.marked[this.found[i]] = 0;
-  }
-
   private attribute(service: number, elapsed: number): void {
-    this.phases[service * RECOVERY_PHASES.length + this.phaseResolver.phaseOf(service)] += elapsed;
-    this.planned.add(service, elapsed);
-    this.findParts(service, this.keepPart, this.addFound);
-    for (let i = 0; i < this.foundCount; i++) {
-      const part = this.found[i];
-      const isCritical = this.counterfactual.isUpWithout(part, service);
-      this.times.attribute(service, part, elapsed, isCritical, isCritical && this.partTimes.isFailed(part));
+    const { phase, isPlanned, count, parts, isCritical } = this.explainer.of(service);
+    this.phases[service * RECOVERY_PHASES.length + phase] += elapsed;
+    this.planned.add(service, elapsed, isPlanned);
+    for (let i = 0; i < count; i++) {
+      const isDirect = isCritical[i] && this.partTimes.isFailed(parts[i]);
+      this.times.attribute(service, parts[i], elapsed, isCritical[i], isDirect);
     }
   }
 

@@ -62,17 +62,23 @@ export class PlannedDowntimeTracker {
     this.hasFailure[service] = 0;
   }
 
-  /**
-   * Adds the last `elapsed` seconds of a service's outage to `total` if planned work was their only cause,
-   * and otherwise sets `hasFailure`. The causes must not have changed during that time.
-   */
-  add(service: number, elapsed: number): void {
-    if (this.isMeasured[service] === 0) return;
+  /** Returns whether `service` is measured, and planned work is now the only cause of its outage. */
+  isOnlyCause(service: number): boolean {
+    if (this.isMeasured[service] === 0) return false;
     this.isWorkFound = false;
     this.isFailureFound = false;
     this.tree.visit(service, this.classify);
-    if (this.isFailureFound || !this.isWorkFound) this.hasFailure[service] = 1;
-    else this.total[service] += elapsed;
+    return this.isWorkFound && !this.isFailureFound;
+  }
+
+  /**
+   * Adds the last `elapsed` seconds of a service's outage to `total` if planned work was their only cause,
+   * and otherwise sets `hasFailure`.
+   */
+  add(service: number, elapsed: number, isPlanned: boolean): void {
+    if (this.isMeasured[service] === 0) return;
+    if (isPlanned) this.total[service] += elapsed;
+    else this.hasFailure[service] = 1;
     if (this.hasFailure[service] === 0) this.atStart[service] = this.total[service];
   }
 }

@@ -60,6 +60,8 @@ export interface VolumeHolderLookup {
    * `incident` is the one in which the replica fell behind.
    */
   visitLaggingHolders(instance: number, visit: (part: number, incident: number) => void): void;
+  /** A callback that runs whenever a replica moves, changes its state, or becomes reachable or unreachable. */
+  holdersChanged: () => void;
 }
 
 /** A component that is up again, but whose replica has not yet recovered from `incident`. */
@@ -176,8 +178,9 @@ export class DownReasonRecords {
    */
   readonly changes: DirtyComponentSet;
   /**
-   * A version number for cached results, incremented each time downtime is attributed to its causes. A result
-   * cached under an older number is stale.
+   * A version number for cached results, which are stale if they have an older one. It increases with every
+   * change that may concern any service. The changes of an instance that only certain services need
+   * (group-readers.ts) are only listed in `changes`.
    */
   moment = 0;
   /**
@@ -208,6 +211,7 @@ export class DownReasonRecords {
   constructor(context: MechanismContext, holders: VolumeHolderLookup) {
     const { model, engine, state, parts } = context;
     this.holders = holders;
+    holders.holdersChanged = () => void this.moment++;
     this.model = model;
     this.state = state;
     this.parts = parts;

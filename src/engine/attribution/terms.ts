@@ -38,6 +38,8 @@ export interface DownReasonCallbacks {
   equivalenceKeyOf(part: number): number;
   /** Returns the component whose failure initiated `incident`. */
   originOf(incident: number): number;
+  /** Receives each changed component other than a host. */
+  partChanged(part: number): void;
   phaseOf(part: number): RecoveryPhase;
   /**
    * Returns the recovery phase of whichever host in `cluster` is nearest to recovery, or `NO_PHASE` if any
@@ -87,6 +89,9 @@ export class ServiceRequirementCache {
    * computed.
    */
   private readonly clusterPhases: Uint8Array;
+  /** The list from which `distinctHoldersDown` last computed its result, `distinctHolders`. */
+  private holders: readonly number[] = [];
+  private distinctHolders: readonly number[] = [];
 
   constructor(
     model: Model,
@@ -134,11 +139,11 @@ export class ServiceRequirementCache {
 
   /** Updates the cached outage causes of the components that have changed since the previous call. */
   update(): void {
-    this.reasons.moment++;
     const { changes } = this.reasons;
     if (changes.takeAll()) this.invalidateAll();
     for (let part = changes.take(); part !== NONE; part = changes.take()) {
       if (part < this.parts.firstInstance) this.invalidateDependents(part);
+      else this.explainer.partChanged(part);
       const { start, items } = this.occurrences;
       for (let i = start[part]; i < start[part + 1]; i += 2) {
         if (this.isCurrent[items[i]] === 1) this.explain(this.members[items[i]], items[i + 1]);
@@ -149,6 +154,7 @@ export class ServiceRequirementCache {
   }
 
   private invalidateAll(): void {
+    this.reasons.moment++;
     this.isCurrent.fill(0);
     for (const cluster of this.cachedClusters)
       this.clusterPhases[cluster] = this.explainer.clusterPhaseOf(cluster);
@@ -170,6 +176,24 @@ export class ServiceRequirementCache {
     const { members, index } = this.ofCluster[cluster];
     if (this.isCurrent[index] === 0) this.explainAll(index);
     return members;
+  }
+
+  /**
+   * Returns the down components that hold the volume of `instance`. Of those that are down solely because of
+   * the same incident, only the first is listed.
+   */
+  distinctHoldersDown(instance: number): readonly number[] {
+    const down = this.reasons.holdersDown(instance);
+    if (down.length < 2) return down;
+    if (down !== this.holders) {
+      const causes = new Set<number>();
+      this.holders = down;
+      this.distinctHolders = down.filter((part) => {
+        const cause = this.explainer.soleCauseOf(part);
+        return cause === MULTI_CAUSE || causes.size < causes.add(cause).size;
+      });
+    }
+    return this.distinctHolders;
   }
 
   private explainAll(index: number): void {

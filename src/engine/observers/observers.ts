@@ -128,12 +128,15 @@ export class Observers {
    * elapsed so far to the reasons that held before the event.
    */
   private attributeBefore(recorder: DownReasonRecorder, { model, parts }: MechanismContext): EventHandlers {
-    const { attribution } = this;
+    const { attribution, reasons } = this;
     const owners = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     const ofPart = (part: number) => attribution.settleAround(part);
     const ofInstance = (instance: number) => attribution.settleAround(parts.firstInstance + instance);
     const ofProcess = (process: number) => attribution.settleAround(owners[process]);
-    const settle = () => attribution.settle();
+    const settle = () => {
+      attribution.settle();
+      reasons.moment++;
+    };
     const all = Object.fromEntries(
       EVENT_NAMES.filter((name) => hasHandlerFor(recorder, name)).map((name) => [name, settle]),
     );
@@ -163,7 +166,12 @@ export class Observers {
       processRepaired: ofProcess,
       volumeCausesChanging: (cluster) => ofPart(model.clusters[cluster].hosts[0]),
     };
-    return { ...all, ...local };
+    // A hang concerns only its instance, so the explanations of other services still hold.
+    const disksHang = (instance: number) => {
+      attribution.settle();
+      ofInstance(instance);
+    };
+    return { ...all, ...local, disksHang };
   }
 
   /** Prepares the observers for a new replication. */
@@ -194,6 +202,7 @@ export class Observers {
   endBranch(): void {
     this.degradedTime.settle();
     this.reasons.changes.rollBack();
+    this.reasons.moment++;
     this.incidents.endBranch();
     const lengths = this.marks.pop() ?? [];
     this.nominalLogs.forEach((log, index) => {

@@ -37,6 +37,8 @@ export class Volumes implements Mechanism {
   readonly grayHosts: StorageGrayFailures;
   readonly salvages: VolumeSalvageTracker;
   readonly drainGate: StorageDrainGate;
+  /** See `VolumeHolderLookup`. */
+  holdersChanged = (): void => {};
   private readonly restores: BackupRestores;
   private readonly catchUp: ReplicaCatchUp;
   private readonly losses: VolumeLossSampler;
@@ -85,6 +87,7 @@ export class Volumes implements Mechanism {
     this.replicas = new StorageReplicaTracker(context, sets);
     this.replicas.replicaChanging = (set) => {
       if (this.isUp[set] === 0) context.events.volumeCausesChanging(sets.store[set].cluster);
+      this.holdersChanged();
     };
     this.rebuilds = new StorageReplicaRebuilds(context, links, this.replicas, this.incident, (set) =>
       this.replicasChanged(set),
@@ -181,6 +184,7 @@ export class Volumes implements Mechanism {
   private setHostReachable(host: number, canBeReached: boolean): void {
     const { firstOn, nextOn } = this.replicas;
     this.replicas.setReachable(host, canBeReached);
+    this.holdersChanged();
     let replica = firstOn[host];
     while (replica !== NONE) {
       const next = nextOn[replica];
