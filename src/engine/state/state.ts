@@ -120,6 +120,12 @@ export class ClusterState extends HostState {
    * their load.
    */
   readonly changedHosts: StackSet;
+  /**
+   * For each cluster, a number that identifies the state of its hosts and the phases and placement of its
+   * instances. A rollback restores it with that state, and no other state ever gets the same number.
+   */
+  readonly version: Float64Array;
+  private lastVersion = 0;
   /** A callback that runs whenever the state or the instances of a host in the given cluster change. */
   clusterChanged = (_cluster: number): void => {};
 
@@ -191,6 +197,7 @@ export class ClusterState extends HostState {
     this.countOn = this.hostJournal.int32();
     this.arriving = new SortedListSet(arrays, hosts, instances);
     this.departing = this.hostJournal.int32();
+    this.version = arrays.float64(model.clusters.length);
     this.changedHosts = new StackSet(arrays, model.clusters.length, hosts);
     this.rules = new PlacementRuleTracker(
       model,
@@ -408,6 +415,7 @@ export class ClusterState extends HostState {
   private instanceChanged(instance: number): void {
     const host = this.hostOf[instance];
     if (host !== NONE) this.notifyChange(this.clusterOf(instance), host);
+    else this.renewVersion(this.clusterOf(instance));
     this.rules.instanceIsAt(
       instance,
       this.phase[instance] < INSTANCE_STARTING ? NONE : host,
@@ -437,7 +445,13 @@ export class ClusterState extends HostState {
     this.updateCapacity(host);
   }
 
+  /** Gives `cluster` a new `version`. Call this after any change that a search for a host can depend on. */
+  renewVersion(cluster: number): void {
+    this.version[cluster] = ++this.lastVersion;
+  }
+
   private notifyChange(cluster: number, host: number): void {
+    this.renewVersion(cluster);
     this.changedHosts.push(cluster, host);
     this.clusterChanged(cluster);
   }

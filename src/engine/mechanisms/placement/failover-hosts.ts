@@ -46,6 +46,7 @@ export class FailoverHosts {
    */
   set(host: number, isFailoverHost: boolean): void {
     (this.flags as Uint8Array)[host] = Number(isFailoverHost);
+    this.context.state.renewVersion(this.context.model.hosts[host].cluster);
   }
 
   /** Chooses the failover hosts of each cluster according to the current host order (`state.ranks`). */
@@ -59,6 +60,7 @@ export class FailoverHosts {
       const initial = [...this.candidates[cluster]];
       initial.sort((a, b) => Number(named.has(b)) - Number(named.has(a)) || state.ranks.compare(a, b));
       for (const host of initial.slice(Math.max(0, initial.length - admission.hosts))) flags[host] = 1;
+      state.renewVersion(cluster);
     }
   }
 }

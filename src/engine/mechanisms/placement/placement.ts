@@ -13,6 +13,7 @@ import { type HostFilter, HostSearch } from "../../state/capacity-index.ts";
 import type { DisjointCapacityIndexes, PlacementRuleFilter } from "../../state/free-capacity.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
+import { FailedSearches } from "./failed-searches.ts";
 import { FailoverHosts } from "./failover-hosts.ts";
 import { FewestGuestsScheduler } from "./fewest-guests.ts";
 import { HARD_RULES_ONLY, HostEligibilityCheck } from "./host-check.ts";
@@ -34,6 +35,10 @@ const RULES_OF_STRENGTH: Readonly<Record<"must" | "should", PlacementRuleFilter>
 };
 const IS_HARD_PIN: PlacementRuleFilter = ({ kind, must }) => must && kind === "pin";
 
+function hardRulesUnder({ ignoreSeparation }: PlacementOptions): PlacementRuleFilter {
+  return ignoreSeparation ? IS_HARD_PIN : RULES_OF_STRENGTH.must;
+}
+
 export class HostSelector implements Mechanism {
   readonly hasUnfinishedWork = false;
   private readonly context: MechanismContext;
@@ -49,6 +54,7 @@ export class HostSelector implements Mechanism {
   private readonly weighers: NovaHostScorer;
   private readonly fewestGuests: FewestGuestsScheduler;
   private readonly search = new HostSearch();
+  private readonly failed: FailedSearches;
   private readonly accepts: HostFilter = (host) =>
     this.admits(host) && this.check.refusal(this.instance, host, this.options, this.isEnforced) === undefined;
   /**
@@ -77,6 +83,7 @@ export class HostSelector implements Mechanism {
     }
     this.failoverHosts = new FailoverHosts(context);
     this.check = new HostEligibilityCheck(context, this.failoverHosts);
+    this.failed = new FailedSearches(context.state);
     this.weighers = new NovaHostScorer(context);
     this.fewestGuests = new FewestGuestsScheduler(context, this.check);
     this.hasOwnChoice = Uint8Array.from(model.instances, (_, instance) =>
@@ -99,21 +106,36 @@ export class HostSelector implements Mechanism {
     return this.fewestGuests.decides(instance, options);
   }
 
+  /** Returns whether only the cluster's placement strategy chooses the host of `instance`. */
+  followsStrategy(instance: number): boolean {
+    return this.hasOwnChoice[instance] === 0;
+  }
+
   /** Returns whether any host qualifies for `instance` under `options`. */
   hasPlaceFor(instance: number, options: PlacementOptions): boolean {
     const group = this.begin(instance, options, ANY_HOST);
     const host = this.isChosenByGuests(instance, options)
       ? this.byGuests(group, false)
-      : this.mostFree(group);
+      : this.searchUnlessFailed(group, false);
     return host !== NONE || this.bestQuarantined(group) !== NONE;
   }
 
   /** Returns why `host` cannot take `instance` under `options`, or undefined if it can. */
   refusal(instance: number, host: number, options: PlacementOptions): RefusedPlacement | undefined {
     if (!this.context.state.isOpen(host)) return { reason: "out of service", rule: NONE };
-    const isEnforced = options.ignoreSeparation ? IS_HARD_PIN : RULES_OF_STRENGTH.must;
+    const isEnforced = hardRulesUnder(options);
     const reason = this.check.refusal(instance, host, options, isEnforced);
     return reason && { reason, rule: this.check.violatedRule(instance, host, isEnforced) };
+  }
+
+  /** Returns indexes that cover at least the open hosts on which the hard rules allow `instance`. */
+  indexesWithinRules(instance: number, options: PlacementOptions): DisjointCapacityIndexes {
+    const { state } = this.context;
+    const { freeCapacity } = state;
+    return (
+      freeCapacity.confining(instance, hardRulesUnder(options)) ??
+      freeCapacity.whole[state.clusterOf(instance)]
+    );
   }
 
   /**
@@ -189,7 +211,16 @@ export class HostSelector implements Mechanism {
 
   private byStrategy(group: InstanceGroup): number {
     const isByWeight = this.context.model.clusters[group.cluster].placement.strategy === "weighers";
-    return isByWeight ? this.highestWeighted(group) : this.mostFree(group);
+    return this.searchUnlessFailed(group, isByWeight);
+  }
+
+  /** Both strategies accept the same hosts, so one finds none if the other has found none. */
+  private searchUnlessFailed(group: InstanceGroup, isByWeight: boolean): number {
+    const { instance, options } = this;
+    if (this.failed.has(instance, options)) return NONE;
+    const host = isByWeight ? this.highestWeighted(group) : this.mostFree(group);
+    if (host === NONE && this.admits === ANY_HOST) this.failed.add(instance, options);
+    return host;
   }
 
   /**

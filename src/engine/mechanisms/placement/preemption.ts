@@ -9,6 +9,7 @@ import { isCapacityShortage } from "../../../model/placement-refusals.ts";
 import { fitsInto } from "../../state/capacity-index.ts";
 import { INSTANCE_STARTING } from "../../state/phases.ts";
 import type { MechanismContext } from "../context.ts";
+import { FailedSearches } from "./failed-searches.ts";
 import type { PlacementOptions } from "./options.ts";
 import type { HostSelector } from "./placement.ts";
 
@@ -23,11 +24,13 @@ export class VmPreemptionPlanner {
   private readonly placement: HostSelector;
   /** For each cluster, the `priority` of its least important VM, or -1 if its platform does not preempt. */
   private readonly lowest: readonly number[];
+  private readonly failed: FailedSearches;
 
   constructor(context: MechanismContext, placement: HostSelector) {
     this.context = context;
     this.placement = placement;
     const { model, state } = context;
+    this.failed = new FailedSearches(state);
     this.lowest = model.clusters.map(({ placement: { preempts }, instances }) =>
       preempts ? instances.reduce((lowest, vm) => Math.max(lowest, state.groupOf(vm).priority), -1) : -1,
     );
@@ -38,12 +41,27 @@ export class VmPreemptionPlanner {
    * take now. Returns undefined if preemption cannot make room.
    */
   find(instance: number, options: PlacementOptions): VmPreemption | undefined {
-    const { model, state } = this.context;
+    const { state } = this.context;
     const { cluster, priority, neverPreempts, numaBound } = state.groupOf(instance);
     if (priority >= this.lowest[cluster] || neverPreempts) return undefined;
     if (numaBound || state.isInAffinityGroup(instance)) return undefined;
+    if (this.failed.has(instance, options)) return undefined;
     let best: VmPreemption | undefined;
-    for (const host of model.clusters[cluster].hosts) {
+    for (const index of this.placement.indexesWithinRules(instance, options))
+      if (!index.isEmpty) best = this.cheapestAmong(index.hosts, instance, options, best);
+    if (best === undefined) this.failed.add(instance, options);
+    return best;
+  }
+
+  /** Returns the cheapest preemption on `hosts`, or `earlier` if none is cheaper than that. */
+  private cheapestAmong(
+    hosts: Int32Array,
+    instance: number,
+    options: PlacementOptions,
+    earlier: VmPreemption | undefined,
+  ): VmPreemption | undefined {
+    let best = earlier;
+    for (const host of hosts) {
       const reason = this.placement.refusal(instance, host, options)?.reason;
       if (reason === undefined || !(isCapacityShortage(reason) || reason === "instance limit")) continue;
       const found = { host, victims: this.victimsOn(host, instance) };
