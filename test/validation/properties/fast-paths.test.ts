@@ -1,19 +1,24 @@
 /** Checks that optimizations do not change results, by running scenarios with and without each fast path. */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
-import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
+import { ServiceRequirementCache } from "../../../src/engine/attribution/terms.ts";
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
+import { FailedSearches } from "../../../src/engine/mechanisms/placement/failed-searches.ts";
+import { HostSelector } from "../../../src/engine/mechanisms/placement/placement.ts";
+import { RuleRepairPlanner } from "../../../src/engine/mechanisms/rebalancing/rule-repair.ts";
 import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
 import { RestartQueues } from "../../../src/engine/mechanisms/recovery/waiting-list.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
+import type { Model } from "../../../src/model/model.ts";
 import { compile, loadScenario } from "../../../src/scenario/index.ts";
 import { withFailures } from "../../regression/stored-answers/result-digest.ts";
 import { cases } from "../../support/cases.ts";
 import { modelFor, rowsOf, simulate } from "../../support/simulate.ts";
-import { fullSites } from "./full-sites.ts";
+import { fullSites, largeFullSites } from "./full-sites.ts";
 import { type Site, simulationOf, withAllCauses } from "./scenarios.ts";
 
 afterEach(() => {
@@ -137,8 +142,7 @@ script:
  * Returns the rows and the timeline of a replication. Each of its steps follows a detour with other random
  * numbers, which is rolled back.
  */
-function recordWithDetours(site: string) {
-  const model = modelFor(site, {});
+function recordWithDetours(model: Model) {
   const simulation = new Simulation(model, { migrations: true, timeline: true });
   const steps = 10;
   let events = 0;
@@ -159,25 +163,75 @@ function recordWithDetours(site: string) {
   }));
 }
 
+/**
+ * Replaces the method `name` of a class, so that it returns `direct`. Calls `used` whenever the method would
+ * have returned something else.
+ */
+function override({ prototype }, name: string, used: () => void, direct: (self, ...args) => unknown): void {
+  const original = prototype[name];
+  prototype[name] = function (...args) {
+    const result = direct(this, ...args);
+    if (original.apply(this, args) !== result) used();
+    return result;
+  };
+  onTestFinished(() => {
+    prototype[name] = original;
+  });
+}
+
 /** Each function turns one shortcut off, and calls `used` whenever that shortcut would have applied. */
 const SHORTCUTS: Record<string, (used: () => void) => void> = {
   "parking the VMs that wait": (used) => vi.spyOn(RestartQueues.prototype, "park").mockImplementation(used),
+  "remembering failed searches for a host": (used) => override(FailedSearches, "has", used, () => false),
+  "preempting only on hosts that the rules allow": (used) =>
+    override(
+      HostSelector,
+      "indexesWithinRules",
+      used,
+      ({ context: { state } }, instance) => state.freeCapacity.whole[state.clusterOf(instance)],
+    ),
+  "skipping the repair of a rule that allows no host": (used) =>
+    override(RuleRepairPlanner, "allowsNoHost", used, () => false),
+  "visiting one holder of a volume for each cause": (used) =>
+    override(ServiceRequirementCache, "distinctHoldersDown", used, ({ reasons }, instance) =>
+      reasons.holdersDown(instance),
+    ),
+  "explaining only what has changed": explainEverything,
 };
 
+/** Discards all cached reasons before each attribution. */
+function explainEverything(used: () => void): void {
+  override(ServiceRequirementCache, "update", used, ({ reasons }) => {
+    reasons.changes.addAll();
+    return null;
+  });
+}
+
 describe("in full sites, also across rollbacks", () => {
-  const sites = fullSites(cases(1));
+  const sites = [...fullSites(cases(1)), ...largeFullSites()];
+  let models: Model[];
   let quick: unknown[];
   beforeAll(() => {
-    quick = sites.map(recordWithDetours);
+    models = sites.map((site) => modelFor(site, {}));
+    quick = models.map(recordWithDetours);
   });
 
   test.each(Object.keys(SHORTCUTS))("%s changes no event and no row", (name) => {
     let uses = 0;
     SHORTCUTS[name](() => void uses++);
-    for (const [index, site] of sites.entries()) {
-      expect(recordWithDetours(site), site).toEqual(quick[index]);
-      vi.clearAllMocks();
-    }
+    for (const [index, model] of models.entries())
+      expect(recordWithDetours(model), sites[index]).toEqual(quick[index]);
     expect(uses).toBeGreaterThan(20);
   });
+});
+
+test("in sites with all causes of failure, explaining only what has changed gives the same rows", () => {
+  const models = fc
+    .sample(withAllCauses, { seed: 5, numRuns: cases(8) })
+    .flatMap((site) => simulationOf(site)?.context.model ?? []);
+  const quick = models.map(recordWithDetours);
+  let uses = 0;
+  explainEverything(() => void uses++);
+  expect(models.map(recordWithDetours)).toEqual(quick);
+  expect(uses).toBeGreaterThan(1000);
 });

@@ -25,10 +25,10 @@ const LAYOUTS: readonly { array?: object; [key: string]: unknown }[] = [
 
 const outage = (mtbf: string, repair: string) => ({ outage: { mtbf, repair } });
 
-const fullSite = (layout: (typeof LAYOUTS)[number]) =>
+const fullSite = (layout: (typeof LAYOUTS)[number], sizes = [6, 9, 12, 18]) =>
   fc
     .record({
-      hosts: fc.constantFrom(6, 9, 12, 18),
+      hosts: fc.constantFrom(...sizes),
       rooms: fc.constantFrom(2, 3),
       appsPerHost: fc.constantFrom(3, 4, 5),
       isStrict: fc.boolean(),
@@ -80,4 +80,10 @@ const fullSite = (layout: (typeof LAYOUTS)[number]) =>
 /** Returns the text of `count` sites of each layout. */
 export function fullSites(count: number): string[] {
   return LAYOUTS.flatMap((layout, seed) => fc.sample(fullSite(layout), { seed, numRuns: count }));
+}
+
+/** Returns the text of OpenShift sites that are large enough to have an index of hosts for each room. */
+export function largeFullSites(): string[] {
+  const layouts = LAYOUTS.filter(({ platform }) => platform === "openshift");
+  return layouts.flatMap((layout, seed) => fc.sample(fullSite(layout, [66]), { seed, numRuns: 1 }));
 }

@@ -9,6 +9,7 @@
  * The management plane must be up to request and to start a migration, but not to finish it.
  */
 
+import { BitSet } from "../../../kernel/bit-set.ts";
 import { mean, sample } from "../../../kernel/distributions.ts";
 import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
@@ -46,6 +47,8 @@ const NO_MEMBERS: readonly number[] = [];
 export class Migrations implements Mechanism, MemoryCopyListener {
   readonly hasUnfinishedWork = false;
   readonly switchovers: MigrationSwitchovers;
+  /** The instances that have an active or queued migration. */
+  readonly migrating: BitSet;
   private readonly context: MechanismContext;
   private readonly placement: Pick<HostSelector, "refusal">;
   private readonly preCopy: PreCopy;
@@ -112,6 +115,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.fetching = new SortedListSet(arrays, model.hosts.length, instances);
     this.active = arrays.int32(clusters);
     this.pending = arrays.int32(clusters);
+    this.migrating = new BitSet(instances, (length) => arrays.int32(length));
     this.queued = new QueueSet(arrays, clusters, instances);
   }
 
@@ -168,6 +172,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.reason[instance] = reason;
     this.incident[instance] = engine.queue.incident;
     this.pending[state.clusterOf(instance)]++;
+    this.migrating.set(instance, true);
     // Every queued migration is currently blocked, so starting this one immediately does not overtake any
     // that could run.
     if (this.mayBegin(instance)) this.begin(instance);
@@ -483,6 +488,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
     this.journal.changing(instance);
     this.stage[instance] = IDLE;
     this.pending[cluster]--;
+    this.migrating.set(instance, false);
   }
 
   private failAllTo(host: number, queuedOnly: boolean): void {

@@ -58,20 +58,18 @@ export class DeschedulerMoveFinder implements RebalancingMoveFinder {
     const { loads, policy, hosts } = this.balance;
     this.balance.measure();
     this.source = NONE;
-    this.sourceCount = 0;
     this.above = this.isAboveMean ? loads.mean + policy.deviation : policy.above;
     const below = this.isAboveMean ? loads.mean : policy.below;
-    const { load, count } = loads;
-    const order = loads.order();
-    let first = count;
-    while (first > 0 && load[order[first - 1]] > this.above + ROUNDING) first--;
-    if (first === count) return;
+    this.sourceCount = loads.sortAbove(this.above + ROUNDING, this.sources);
+    if (this.sourceCount === 0) return;
+    const { load } = loads;
+    const highest = Math.min(below, this.above) + ROUNDING;
     this.room.fill(0);
-    for (let rank = 0; rank < first && load[order[rank]] <= below + ROUNDING; rank++) {
-      this.measureExcess(hosts[order[rank]], -ROUNDING);
+    for (let position = 0; position < hosts.length; position++) {
+      if (load[position] > highest) continue;
+      this.measureExcess(hosts[position], -ROUNDING);
       for (let i = 0; i < RESOURCES; i++) this.room[i] -= this.excess[i];
     }
-    for (let rank = first; rank < count; rank++) this.sources[this.sourceCount++] = order[rank];
   }
 
   find(): boolean {
@@ -96,9 +94,10 @@ export class DeschedulerMoveFinder implements RebalancingMoveFinder {
     const { balance, excess } = this;
     const { cores, memory } = balance.state.model.hosts[host];
     const limit = this.above + tolerance;
-    excess.fill(-Infinity);
+    excess[2] = -Infinity;
     if (this.isAboveMean) {
       excess[0] = (balance.loadOf(host) - limit) * cores;
+      excess[1] = -Infinity;
       return;
     }
     const claims = balance.claimsOn(host);

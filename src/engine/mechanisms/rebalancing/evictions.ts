@@ -50,13 +50,16 @@ export class DeschedulerEvictions {
   /** Begins a run in `cluster`, and returns how many earlier evictions still count against its limits. */
   beginRun(cluster: number): number {
     const { migrations } = this;
-    const { rebalancing, instances } = this.context.model.clusters[cluster];
+    const { model, state } = this.context;
+    const { rebalancing } = model.clusters[cluster];
     if (this.fromHost.size > 0) this.fromHost.clear();
     if (!rebalancing.countsPendingEvictions || migrations.pendingIn(cluster) === 0) return 0;
-    const pending = instances.filter(
-      (instance) =>
-        migrations.isMigrating(instance) && EVICTION_REASONS.includes(migrations.reasonOf(instance)),
-    );
+    const pending = migrations.migrating
+      .between(0, model.instances.length)
+      .filter(
+        (instance) =>
+          state.clusterOf(instance) === cluster && EVICTION_REASONS.includes(migrations.reasonOf(instance)),
+      );
     for (const instance of pending) this.countEviction(instance);
     return pending.length;
   }

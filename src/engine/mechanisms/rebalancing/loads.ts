@@ -99,6 +99,19 @@ export class HostLoads {
     return this.ranking;
   }
 
+  /**
+   * Writes the participating hosts whose load exceeds `limit` to `positions`, sorted as in `order`, and
+   * returns their number. This is much faster than `order` if they are few.
+   */
+  sortAbove(limit: number, positions: Int32Array): number {
+    const { load } = this;
+    let count = 0;
+    for (let position = 0; position < load.length; position++)
+      if (load[position] > limit && load[position] !== EXCLUDED_HOST_LOAD) positions[count++] = position;
+    if (count > 1) positions.subarray(0, count).sort((a, b) => load[a] - load[b] || this.compareTied(a, b));
+    return count;
+  }
+
   private sort(): void {
     const { ranking, load } = this;
     argsortInto(ranking, load, this.scratch);

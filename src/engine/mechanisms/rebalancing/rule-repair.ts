@@ -18,6 +18,11 @@ export class RuleRepairPlanner {
   private instance = NONE;
   private readonly isOther = (host: number) => host !== this.context.state.hostOf[this.instance];
 
+  /** The answers of `allowsNoHost` for one `rule` and one `version` of its cluster. */
+  private readonly isDeadEnd = new Map<number, boolean>();
+  private rule = NONE;
+  private version = NONE;
+
   constructor(context: MechanismContext, placement: HostSelector) {
     this.context = context;
     this.placement = placement;
@@ -49,11 +54,37 @@ export class RuleRepairPlanner {
 
   /** Returns another host on which `instance` would satisfy `rule`, or -1 if there is none. */
   hostObeying(rule: number, instance: number): number {
+    if (this.placement.followsStrategy(instance) && this.allowsNoHost(rule, instance)) return NONE;
     this.instance = instance;
     return this.placement.choose(
       instance,
       this.context.model.rules[rule].must ? DEFAULT_PLACEMENT_OPTIONS : STRICT_PLACEMENT,
       this.isOther,
     );
+  }
+
+  /**
+   * Returns whether `rule` keeps `instance`, which must not be migrating, off all open hosts. That is true of
+   * a whole spread while its emptiest domain is down. The answer is the same for all members at one place,
+   * unless the rule pins them or only some are being drained.
+   */
+  allowsNoHost(rule: number, instance: number): boolean {
+    const { model, state } = this.context;
+    const { rules } = state;
+    if (model.rules[rule].isPinned) return false;
+    const cluster = state.clusterOf(instance);
+    if (rule !== this.rule || state.version[cluster] !== this.version) this.isDeadEnd.clear();
+    this.rule = rule;
+    this.version = state.version[cluster];
+    const position = rules.ofInstance.items.indexOf(rule, rules.ofInstance.start[instance]);
+    const key = 2 * rules.at[position] + Math.sign(state.draining[state.hostOf[instance]]);
+    let isDeadEnd = this.isDeadEnd.get(key);
+    if (isDeadEnd === undefined) {
+      isDeadEnd = !model.clusters[cluster].hosts.some(
+        (host) => state.isOpen(host) && rules.allows(position, host),
+      );
+      this.isDeadEnd.set(key, isDeadEnd);
+    }
+    return isDeadEnd;
   }
 }

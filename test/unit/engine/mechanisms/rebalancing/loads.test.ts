@@ -57,3 +57,17 @@ ciTest(
     );
   },
 );
+
+ciTest("the hosts above a load are the end of the order of all hosts that take part", () => {
+  fc.assert(
+    fc.property(hosts(3), load, (cluster, limit) => {
+      const loads = loadsOf(cluster);
+      loads.set(1, EXCLUDED_HOST_LOAD);
+      const positions = new Int32Array(cluster.length);
+      const count = loads.sortAbove(limit, positions);
+      const above = loads.order().filter((position) => position !== 1 && cluster[position][1] > limit);
+      expect(positions.subarray(0, count)).toEqual(above);
+    }),
+    { seed: 1 },
+  );
+});
