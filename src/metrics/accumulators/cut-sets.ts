@@ -4,6 +4,7 @@
  */
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { CAUSAL_CHAINS_TABLE } from "../../tables/tables.ts";
+import { SubsetIndex } from "./subset-index.ts";
 
 /**
  * The maximum number of distinct cut sets (combinations of failures that caused an outage) stored per
@@ -12,9 +13,11 @@ import type { CAUSAL_CHAINS_TABLE } from "../../tables/tables.ts";
 const SETS_MAX = 20_000;
 /**
  * The maximum number of failures in a cut set whose subsets are compared with the known minimal cut sets. A
- * larger set has too many subsets, so only an identical set can match it.
+ * larger set has too many subsets, so it counts as minimal.
  */
 const SIZE_MAX = 10;
+/** A bound on the number of causes in a model. */
+const CAUSES_MAX = 2 ** 24;
 
 export interface CutSetTotals {
   readonly failures: readonly CutSetFailure[];
@@ -85,39 +88,26 @@ export class CutSetAccumulator {
    */
   minimal(): CutSetTotals[] {
     const bySize = [...this.#seen].sort((a, b) => a.failures.length - b.failures.length);
-    const minimal = new Map<string, ObservedSet>();
+    const minimal: ObservedSet[] = [];
+    const smaller = new SubsetIndex<ObservedSet>();
+    let indexed = 0;
     for (const set of bySize) {
-      const subset = minimalSubsetOf(set.failures, minimal);
+      const { length } = set.failures;
+      // Distinct sets of one size cannot contain each other, so only smaller ones need to be searched.
+      for (; length <= SIZE_MAX && minimal[indexed]?.failures.length < length; indexed++)
+        smaller.add(minimal[indexed].failures.map(numberOf), minimal[indexed]);
+      const subset = length > SIZE_MAX ? undefined : smaller.smallestWithin(set.failures.map(numberOf));
       if (subset === undefined) {
-        minimal.set(keyOf(set.failures), { ...set });
+        minimal.push({ ...set });
         continue;
       }
       subset.outages += set.outages;
       subset.downtime += set.downtime;
     }
-    return [...minimal.values()].sort(
+    return minimal.sort(
       (a, b) => b.downtime - a.downtime || (keyOf(a.failures) < keyOf(b.failures) ? -1 : 1),
     );
   }
-}
-
-/**
- * Returns the smallest known minimal cut set (failures that together suffice to cause an outage) contained in
- * `failures`, or undefined if there is none. `minimal` holds the known sets.
- */
-function minimalSubsetOf(
-  failures: readonly CutSetFailure[],
-  minimal: ReadonlyMap<string, ObservedSet>,
-): ObservedSet | undefined {
-  if (failures.length > SIZE_MAX) return minimal.get(keyOf(failures));
-  const subsets = Array.from({ length: (1 << failures.length) - 1 }, (_, i) =>
-    failures.filter((_failure, bit) => ((i + 1) >> bit) & 1),
-  ).sort((a, b) => a.length - b.length);
-  for (const subset of subsets) {
-    const found = minimal.get(keyOf(subset));
-    if (found !== undefined) return found;
-  }
-  return undefined;
 }
 
 /** Inserts `failure` into `failures`, which are sorted by component and cause, unless it is already there. */
@@ -143,6 +133,11 @@ function hashOf(failures: readonly CutSetFailure[]): number {
   for (const { part, cause } of failures)
     hash = Math.imul(Math.imul(hash ^ part, 0x01000193) ^ cause, 0x01000193);
   return hash >>> 2;
+}
+
+/** Returns a number that identifies `failure`. */
+function numberOf({ part, cause }: CutSetFailure): number {
+  return (part + 1) * CAUSES_MAX + cause + 1;
 }
 
 function keyOf(failures: readonly CutSetFailure[]): string {
