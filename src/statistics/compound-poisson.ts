@@ -50,7 +50,9 @@ export function compoundPoissonMasses(
     // Correct for blocking, which rules out pairs of events that are too close together. Subtract the term
     // for those pairs from `jumps`. That term is the convolution of `jumps` with a second series, which is
     // computed like `jumps` but from `counts` multiplied by `blocked`.
-    const times = counts.map((count, i) => count * blocked[i]);
+    // A large run has a million amounts, for which plain loops are much faster than `map` and `reduce`.
+    const times = new Float64Array(counts.length);
+    for (let i = 0; i < counts.length; i++) times[i] = counts[i] * blocked[i];
     const pairs = convolve(logGeneratingFunction(amounts, times, periods, upTo), jumps);
     for (let cell = 0; cell <= COMPOUND_POISSON_GRID_CELLS; cell++) jumps[cell] -= pairs[cell];
   }
@@ -76,7 +78,9 @@ function logGeneratingFunction(
   upTo: number,
 ): Float64Array {
   const jumps = discretize(amounts, counts, upTo).map((count) => count / periods);
-  jumps[0] -= counts.reduce((sum, count) => sum + count, 0) / periods;
+  let total = 0;
+  for (let i = 0; i < counts.length; i++) total += counts[i];
+  jumps[0] -= total / periods;
   return jumps;
 }
 

@@ -273,10 +273,11 @@ export class PeriodDowntimeEstimator {
     seen.forEach((amount, period) => {
       influences[Math.floor(period / size)] += shareUpTo(episodeCdf, level - amount) / size;
     });
-    episodes.amounts.forEach((amount, i) => {
-      const change = shareUpTo(total, level - amount) - share;
-      influences[episodes.replicationOf[i]] += (episodes.weights[i] / length) * change;
-    });
+    const { amounts, weights, replicationOf } = episodes;
+    for (let i = 0; i < amounts.length; i++) {
+      const change = shareUpTo(total, level - amounts[i]) - share;
+      influences[replicationOf[i]] += (weights[i] / length) * change;
+    }
     const error = Math.sqrt(variance(momentsOf(influences)) / replications);
     const bias = Math.abs((this.#doubted?.shareAt(level) ?? share) - share);
     return (studentQuantile((1 + confidence) / 2, replications - 1) * error + bias) / (share * (1 - share));

@@ -31,6 +31,7 @@ import {
 import type { SimulatedOutageStore } from "../../accumulators/outage-log.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import {
+  estimateCheckedByUnforcedYears,
   markedAsFromUnforcedYears,
   unforcedYearsIfPoolingUnsafe,
   widenedToCoverUnforcedYears,
@@ -100,13 +101,18 @@ export function annualDowntimeEstimators(
     const counted = clusteredQuantileInterval(yearly.values(), yearly.years, 1 - chance, confidence);
     return { ...counted, lower: Math.max(0, counted.lower), upper: Math.min(YEAR, counted.upper) };
   };
-  const exceededBy = (chance: number): Interval | undefined =>
-    both(years.exceededBy(chance), quantile(chance));
   return {
     downtimes: years.downtimes,
     upTo: (downtime) => both(years.upTo(downtime), plain.upTo(downtime)),
-    exceededBy,
-    quantileAt: (share) => exceededBy(1 - share)?.estimate,
+    exceededBy: (chance) => both(years.exceededBy(chance), quantile(chance)),
+    quantileAt: (share) => {
+      // `1 - chance` can differ from `share` in the last bit, and is what `exceededBy` uses.
+      const chance = 1 - share;
+      const synthesized = years.quantileAt(1 - chance);
+      return synthesized === undefined
+        ? undefined
+        : estimateCheckedByUnforcedYears(synthesized, quantile(chance));
+    },
     withoutOutageOver: (...limits) =>
       both(years.withoutOutageOver(...limits), plain.withoutOutageOver(...limits)),
     unforced: {

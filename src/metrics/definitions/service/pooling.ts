@@ -135,15 +135,16 @@ function dispersionOf(
   return { excess, poisson };
 }
 
-/**
- * Widens the `synthesized` interval to cover the `unforced` one. The unforced estimate replaces the
- * synthesized estimate if the latter lies outside the unforced interval.
- */
+/** Returns the `synthesized` estimate if it lies in the `unforced` interval, or else the unforced estimate. */
+export function estimateCheckedByUnforcedYears(synthesized: number, unforced: Interval): number {
+  return unforced.lower <= synthesized && synthesized <= unforced.upper ? synthesized : unforced.estimate;
+}
+
+/** Widens the `synthesized` interval to cover the `unforced` one, and checks its estimate against that. */
 export function widenedToCoverUnforcedYears(synthesized: Interval, unforced: Interval): Interval {
-  const agrees = unforced.lower <= synthesized.estimate && synthesized.estimate <= unforced.upper;
   const covered = {
     ...synthesized,
-    estimate: (agrees ? synthesized : unforced).estimate,
+    estimate: estimateCheckedByUnforcedYears(synthesized.estimate, unforced),
     lower: Math.min(synthesized.lower, unforced.lower),
     upper: Math.max(synthesized.upper, unforced.upper),
   };
