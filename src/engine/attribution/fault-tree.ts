@@ -43,6 +43,7 @@ export class FaultTreeWalker {
   private stamp = 0;
   private onIncident: IncidentVisitor = () => {};
   private onSoleCause: ((origin: number) => void) | undefined;
+  private isDone: (() => boolean) | undefined;
 
   constructor(
     model: Model,
@@ -68,9 +69,27 @@ export class FaultTreeWalker {
    * only because its host failed, it calls `onSoleCause` with that host.
    */
   visit(service: number, onIncident: IncidentVisitor, onSoleCause?: (origin: number) => void): void {
+    this.walk(service, onIncident, onSoleCause, undefined);
+  }
+
+  /**
+   * Is like `visit`, but follows the path through each member of a group with the same causes, and may stop
+   * once `isDone` returns true.
+   */
+  visitUntil(service: number, onIncident: IncidentVisitor, isDone: () => boolean): void {
+    this.walk(service, onIncident, undefined, isDone);
+  }
+
+  private walk(
+    service: number,
+    onIncident: IncidentVisitor,
+    onSoleCause: ((origin: number) => void) | undefined,
+    isDone: (() => boolean) | undefined,
+  ): void {
     this.stamp++;
     this.onIncident = onIncident;
     this.onSoleCause = onSoleCause;
+    this.isDone = isDone;
     this.enter(this.parts.firstService + service, 0);
   }
 
@@ -128,8 +147,17 @@ export class FaultTreeWalker {
   /** Walks the fault tree of each down component among the `members` of a k-of-n requirement. */
   private enterMembers(members: DownMemberTracker, depth: number): void {
     const onSoleCause = this.onSoleCause;
-    if (onSoleCause === undefined) this.enterAll(members.representatives, depth);
-    else {
+    if (onSoleCause === undefined) {
+      const skipsGroups = this.isDone === undefined;
+      for (
+        let at = members.nextRepresentative(NONE, skipsGroups);
+        at !== NONE;
+        at = members.nextRepresentative(at, skipsGroups)
+      ) {
+        this.enter(members.parts[at], depth);
+        if (this.isDone?.()) return;
+      }
+    } else {
       for (const origin of members.bySoleCause.keys()) onSoleCause(origin);
       for (const { position } of members.multiCause) this.enter(members.parts[position], depth);
     }

@@ -98,19 +98,19 @@ export class DownMemberTracker {
   }
 
   /**
-   * The components of this k-of-n requirement that are down, in order. If several in a row are down solely
-   * because of the same incident, only the first is listed, since tracing the others would find the same root
-   * cause.
+   * Returns the position of the next down component after `position` that is worth tracing, or -1. Pass -1 to
+   * get the first. Those that are down solely because of the same incident as the one at `position` are passed
+   * over, since they would lead to the same root cause. So are those of its `SameCauseMemberGroup`, if
+   * `skipsGroup` is true.
    */
-  get representatives(): readonly number[] {
-    const { cause, downParts } = this;
-    const parts: number[] = [];
-    let before = MULTI_CAUSE;
-    for (let at = downParts.next(0); at !== NONE; at = downParts.next(at + 1)) {
-      if (cause[at] !== before || before === MULTI_CAUSE) parts.push(this.parts[at]);
-      before = cause[at];
-    }
-    return parts;
+  nextRepresentative(position: number, skipsGroup: boolean): number {
+    const { cause, classOf, downParts } = this;
+    let at = downParts.next(position + 1);
+    if (position === NONE) return at;
+    if (cause[position] !== MULTI_CAUSE)
+      while (at !== NONE && cause[at] === cause[position]) at = downParts.next(at + 1);
+    else if (skipsGroup) while (at !== NONE && classOf[at] === classOf[position]) at = downParts.next(at + 1);
+    return at;
   }
 
   /**

@@ -26,6 +26,7 @@ export class PlannedDowntimeTracker {
   private readonly classify: IncidentVisitor;
   private isWorkFound = false;
   private isFailureFound = false;
+  private readonly isDecided = (): boolean => this.isFailureFound;
 
   constructor(
     { model, engine, parts }: MechanismContext,
@@ -67,7 +68,7 @@ export class PlannedDowntimeTracker {
     if (this.isMeasured[service] === 0) return false;
     this.isWorkFound = false;
     this.isFailureFound = false;
-    this.tree.visit(service, this.classify);
+    this.tree.visitUntil(service, this.classify, this.isDecided);
     return this.isWorkFound && !this.isFailureFound;
   }
 
