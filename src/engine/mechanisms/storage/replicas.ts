@@ -95,6 +95,11 @@ export class StorageReplicaTracker {
   /** A callback that runs before a replica of a data set moves, peers or changes its state. */
   replicaChanging = (_set: number): void => {};
   private readonly previousOn: Int32Array;
+  /**
+   * For each replica, the last of the data replicas that follow it in the same slot. Once a slot has lost all
+   * its copies, a count can skip the rest of it, which may be the hundreds of hosts in a room.
+   */
+  private readonly lastOfSlot: Int32Array;
   private readonly model: Model;
   private readonly cluster: ClusterState;
   private readonly emptiest: EmptiestHostIndex;
@@ -128,6 +133,7 @@ export class StorageReplicaTracker {
     this.firstOn = arrays.int32(hosts);
     this.nextOn = arrays.int32(count);
     this.previousOn = arrays.int32(count);
+    this.lastOfSlot = lastReplicasOfSlots(sets);
     this.hostOf.set(sets.initialHostOf);
     this.linkAll();
     state.drainingChanged = (host) => this.hostChanged(host);
@@ -471,6 +477,7 @@ export class StorageReplicaTracker {
       last = slotOf[replica];
       const lost = replica < firstWitness[set] ? inSlot - sparesPerSlot[set] : inSlot;
       if (lost > ignored && lost <= copiesPerSlot[set]) slots++;
+      if (lost >= copiesPerSlot[set]) replica = this.lastOfSlot[replica];
     }
     return slots;
   }
@@ -489,4 +496,13 @@ export class StorageReplicaTracker {
     }
     return false;
   }
+}
+
+function lastReplicasOfSlots({ setOf, slotOf, firstWitness }: ReplicatedDataSets): Int32Array {
+  const last = new Int32Array(setOf.length);
+  for (let replica = setOf.length - 1; replica >= 0; replica--) {
+    const isFollowed = replica + 1 < firstWitness[setOf[replica]] && slotOf[replica + 1] === slotOf[replica];
+    last[replica] = isFollowed ? last[replica + 1] : replica;
+  }
+  return last;
 }
