@@ -2,15 +2,18 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
+import { DirtyComponentSet } from "../../../src/engine/attribution/dirty-parts.ts";
+import { DownMemberTracker, MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
 import { ServiceRequirementCache } from "../../../src/engine/attribution/terms.ts";
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { FailedSearches } from "../../../src/engine/mechanisms/placement/failed-searches.ts";
 import { HostSelector } from "../../../src/engine/mechanisms/placement/placement.ts";
+import { HostLoads } from "../../../src/engine/mechanisms/rebalancing/loads.ts";
 import { RuleRepairPlanner } from "../../../src/engine/mechanisms/rebalancing/rule-repair.ts";
 import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
 import { RestartQueues } from "../../../src/engine/mechanisms/recovery/waiting-list.ts";
+import { StorageReplicaTracker } from "../../../src/engine/mechanisms/storage/replicas.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -164,14 +167,15 @@ function recordWithDetours(model: Model) {
 }
 
 /**
- * Replaces the method `name` of a class, so that it returns `direct`. Calls `used` whenever the method would
- * have returned something else.
+ * Makes the method `name` of a class return the result of `direct`, which gets the object, the arguments and
+ * the method's own result. Calls `used` whenever the two results differ.
  */
 function override({ prototype }, name: string, used: () => void, direct: (self, ...args) => unknown): void {
   const original = prototype[name];
   prototype[name] = function (...args) {
-    const result = direct(this, ...args);
-    if (original.apply(this, args) !== result) used();
+    const own = original.apply(this, args);
+    const result = direct(this, ...args, own);
+    if (result !== own) used();
     return result;
   };
   onTestFinished(() => {
@@ -196,15 +200,27 @@ const SHORTCUTS: Record<string, (used: () => void) => void> = {
     override(ServiceRequirementCache, "distinctHoldersDown", used, ({ reasons }, instance) =>
       reasons.holdersDown(instance),
     ),
+  "tracing one VM of those with the same causes": (used) =>
+    override(
+      DownMemberTracker,
+      "nextRepresentative",
+      used,
+      ({ downParts }, position, skipsGroup, original) =>
+        skipsGroup ? downParts.next(position + 1) : original,
+    ),
   "explaining only what has changed": explainEverything,
+  "passing over the emptier hosts that a rule excludes": (used) =>
+    override(HostLoads, "orderFrom", used, (loads) => loads.order()),
+  "counting the lost copies of a failure domain only up to its limit": (used) =>
+    override(StorageReplicaTracker, "drawPlacement", used, ({ lastOfSlot }) => {
+      for (const [replica, last] of lastOfSlot.entries()) if (last !== replica) used();
+      lastOfSlot.set([...lastOfSlot.keys()]);
+    }),
 };
 
 /** Discards all cached reasons before each attribution. */
 function explainEverything(used: () => void): void {
-  override(ServiceRequirementCache, "update", used, ({ reasons }) => {
-    reasons.changes.addAll();
-    return null;
-  });
+  override(DirtyComponentSet, "takeAll", used, () => true);
 }
 
 describe("in full sites, also across rollbacks", () => {

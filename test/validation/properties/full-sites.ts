@@ -82,8 +82,8 @@ export function fullSites(count: number): string[] {
   return LAYOUTS.flatMap((layout, seed) => fc.sample(fullSite(layout), { seed, numRuns: count }));
 }
 
-/** Returns the text of OpenShift sites that are large enough to have an index of hosts for each room. */
+/** Returns the text of vSphere and OpenShift sites that are large enough to have an index of hosts for each room. */
 export function largeFullSites(): string[] {
-  const layouts = LAYOUTS.filter(({ platform }) => platform === "openshift");
+  const layouts = LAYOUTS.filter(({ platform }, index) => index === 0 || platform === "openshift");
   return layouts.flatMap((layout, seed) => fc.sample(fullSite(layout, [66]), { seed, numRuns: 1 }));
 }

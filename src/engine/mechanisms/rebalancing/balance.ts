@@ -6,7 +6,12 @@
 import { NONE } from "../../../kernel/none.ts";
 import { type RebalancingPolicy, repairsSoftRules } from "../../../model/policies/rebalancing.ts";
 import { usableHosts } from "../../../model/structure/usable-hosts.ts";
-import { indexedHostCount, type PlacementRuleFilter } from "../../state/free-capacity.ts";
+import type { CapacityIndex } from "../../state/capacity-index.ts";
+import {
+  type DisjointCapacityIndexes,
+  indexedHostCount,
+  type PlacementRuleFilter,
+} from "../../state/free-capacity.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ClusterState } from "../../state/state.ts";
 import type { MechanismContext } from "../context.ts";
@@ -87,6 +92,8 @@ export class ClusterLoadView {
   private readonly memoryShare: Float64Array | undefined;
   /** The result of the last call of `claimsOn`. */
   private readonly claims = new Float64Array(3);
+  /** The lowest load among the hosts of each index that `targetsFor` has used since the last `measure`. */
+  private readonly lowestLoads = new Map<CapacityIndex, number>();
   /** The index of the simulated hour in which the host loads were last measured, in a one-element array. */
   private readonly step: Int32Array;
   private readonly isEnforced: PlacementRuleFilter = ({ must }) => must || repairsSoftRules(this.policy);
@@ -113,6 +120,7 @@ export class ClusterLoadView {
   /** Brings the host loads up to date with the current demand and placement. */
   measure(): void {
     const { state, cluster } = this;
+    if (this.lowestLoads.size > 0) this.lowestLoads.clear();
     this.uses.demand.wake(cluster);
     const step = this.uses.demand.forecast.steps[cluster];
     if (step !== this.step[0] && !this.isByClaims) this.measureAll();
@@ -267,7 +275,9 @@ export class ClusterLoadView {
   targetsFor(instance: number, limit: number): Int32Array {
     const { state, loads } = this;
     const allowed = state.freeCapacity.confining(instance, this.isEnforced, FEW_PLACES);
-    if (allowed === undefined || indexedHostCount(allowed) > NARROW * this.hosts.length) return loads.order();
+    if (allowed === undefined) return loads.order();
+    if (indexedHostCount(allowed) > NARROW * this.hosts.length)
+      return loads.orderFrom(this.lowestLoadIn(allowed));
     const { load } = loads;
     const positions: number[] = [];
     for (const { hosts } of allowed) {
@@ -279,6 +289,20 @@ export class ClusterLoadView {
     return positions.length === 0
       ? NO_TARGETS
       : Int32Array.from(positions.sort((a, b) => load[a] - load[b] || loads.compareTied(a, b)));
+  }
+
+  private lowestLoadIn(indexes: DisjointCapacityIndexes): number {
+    let lowest = Infinity;
+    for (const index of indexes) {
+      let own = this.lowestLoads.get(index);
+      if (own === undefined) {
+        own = Infinity;
+        for (const host of index.hosts) own = Math.min(own, this.loadOf(host));
+        this.lowestLoads.set(index, own);
+      }
+      lowest = Math.min(lowest, own);
+    }
+    return lowest;
   }
 
   /**

@@ -99,6 +99,18 @@ export class HostLoads {
     return this.ranking;
   }
 
+  /** Returns the end of `order`, from the first host whose load is at least `least`. */
+  orderFrom(least: number): Int32Array {
+    const order = this.order();
+    let [low, high] = [0, order.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.load[order[middle]] < least) low = middle + 1;
+      else high = middle;
+    }
+    return low === 0 ? order : order.subarray(low);
+  }
+
   /**
    * Writes the participating hosts whose load exceeds `limit` to `positions`, sorted as in `order`, and
    * returns their number. This is much faster than `order` if they are few.
