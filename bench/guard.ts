@@ -8,6 +8,7 @@
  * Run: npm run bench -- --quick
  */
 import { BranchingSimulation } from "../src/engine/rare-events/branching-simulation.ts";
+import { ESTATE_LAYOUTS, type EstateLayout, roomLoss } from "./answers/full-estate.ts";
 import { assumptionOverhead } from "./assumptions.ts";
 import { siteLossAttribution } from "./attribution.ts";
 import { fitting, sorting } from "./fitting.ts";
@@ -90,6 +91,11 @@ for (const [what, platform, hosts, more] of [
 for (const platform of ["kubevirt", "openstack"]) {
   const ratio = timeRatio(3, perEvent(zoneLoss(platform, 384)), perEvent(zoneLoss(platform, 24), 20));
   check(`event time, ${platform} zone failure, 384 vs. 24 hosts`, ratio, 3);
+}
+
+for (const layout of Object.keys(ESTATE_LAYOUTS) as EstateLayout[]) {
+  const ratio = timeRatio(9, perEvent(roomLoss(layout, 960)), perEvent(roomLoss(layout, 96), 10));
+  check(`event time, ${layout} room loss, 960 vs. 96 hosts`, ratio, 1.5);
 }
 
 check("an event with pods, 200 nodes vs. 20", timeRatio(5, perEvent(pods(200)), perEvent(pods(20), 10)), 3);

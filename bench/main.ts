@@ -6,7 +6,7 @@
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { ROWS, SCALE_ROWS } from "./answers/rows.ts";
+import { ESTATE_ROWS, ROWS, SCALE_ROWS } from "./answers/rows.ts";
 import { timeToAnswer } from "./answers/time-to-answer.ts";
 
 /** The benchmarks that are programs in this folder. */
@@ -46,6 +46,7 @@ const all = values.quick ? ["guard"] : values.smoke ? rows : [...rows, ...PROGRA
 const groups = new Map([
   ["answers", rows],
   ["scale", Object.keys(SCALE_ROWS)],
+  ["estate", Object.keys(ESTATE_ROWS)],
 ]);
 const names = positionals.length === 0 ? all : positionals.flatMap((name) => groups.get(name) ?? name);
 const unknown = names.find((name) => !rows.includes(name) && !PROGRAMS.includes(name));

@@ -9,6 +9,7 @@ const BASELINES = {
   "0.3.0": { commit: "efbb1aed", variable: "QUORATE_BEFORE" },
   "0.6.0": { commit: "bd635ef5", variable: "QUORATE_0_6_0" },
   "0.7.0": { commit: "a04380a7", variable: "QUORATE_0_7_0" },
+  "0.8.0": { commit: "197488e6", variable: "QUORATE_0_8_0" },
 } as const;
 
 export type Baseline = keyof typeof BASELINES;

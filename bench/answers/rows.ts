@@ -5,6 +5,7 @@ import { MACHINE_REPAIR } from "../machine-repair.ts";
 import { site } from "../sites.ts";
 import type { Baseline } from "./before.ts";
 import type { Measured } from "./commands.ts";
+import { type EstateLayout, fullEstate } from "./full-estate.ts";
 import { cloud, rooms, twoOfThree } from "./scale-scenarios.ts";
 import { estate, HA_ETCD } from "./scenarios.ts";
 
@@ -67,7 +68,10 @@ function plainAgainstSimPy(model: string, scenario: string, size: number): Answe
 const STUDY_GROWTH = { width: 4 / 3, memory: 1.1 };
 
 function lossOfStudy(now: Measured, before: Measured): string | undefined {
-  if (!now.isPrecise) return "misses its precision";
+  return now.isPrecise ? lossBesidesPrecision(now, before) : "misses its precision";
+}
+
+function lossBesidesPrecision(now: Measured, before: Measured): string | undefined {
   if (String(now.verdicts) !== String(before.verdicts)) return "changes a verdict";
   if (now.widths?.some((width, i) => width > STUDY_GROWTH.width * (before.widths?.[i] ?? 0)))
     return "widens an interval";
@@ -133,8 +137,26 @@ export const SCALE_ROWS: Readonly<Record<string, AnswerRow>> = {
   "opencenter-vsphere": scaleRow(REFERENCE, REFERENCE, 1),
 };
 
+/** Compares the CPU time of a default run with that of release 0.8.0. It may stop at its limit. */
+function estateRow(layout: EstateLayout, atMost: number): AnswerRow {
+  return {
+    sides: againstBefore({ baseline: "0.8.0", scenario: () => fullEstate(layout) }),
+    figure: CPU_TIME,
+    loss: lossBesidesPrecision,
+    atMost,
+  };
+}
+
+/** The rows of the benchmark `estate`. */
+export const ESTATE_ROWS: Readonly<Record<string, AnswerRow>> = {
+  "estate-arrays": estateRow("openshift-arrays", 0.5),
+  "estate-ceph": estateRow("openshift-ceph", 0.5),
+  "estate-vsphere": estateRow("vsphere-arrays", 0.7),
+};
+
 export const ROWS: Readonly<Record<string, AnswerRow>> = {
   ...SCALE_ROWS,
+  ...ESTATE_ROWS,
   metro: { sides: againstBefore({ command: "advise", scenario: fileOf("metro") }), atMost: 0.3 },
   shop: {
     sides: againstBefore({
