@@ -180,17 +180,19 @@ export class ServiceRequirementCache {
 
   /**
    * Returns the down components that hold the volume of `instance`. Of those that are down solely because of
-   * the same incident, only the first is listed.
+   * the same incident, only the first is listed. A host with a fault of its own is always listed.
    */
   distinctHoldersDown(instance: number): readonly number[] {
-    const down = this.reasons.holdersDown(instance);
+    const { reasons } = this;
+    const down = reasons.holdersDown(instance);
     if (down.length < 2) return down;
     if (down !== this.holders) {
       const causes = new Set<number>();
       this.holders = down;
       this.distinctHolders = down.filter((part) => {
         const cause = this.explainer.soleCauseOf(part);
-        return cause === MULTI_CAUSE || causes.size < causes.add(cause).size;
+        if (cause === MULTI_CAUSE || reasons.isAnyFailed(reasons.processesOfHost, part)) return true;
+        return causes.size < causes.add(cause).size;
       });
     }
     return this.distinctHolders;

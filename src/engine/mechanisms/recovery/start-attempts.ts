@@ -67,6 +67,8 @@ export class StartAttempts {
   private cluster = NONE;
   /** Whether the platform may currently start instances in the cluster that is being processed. */
   private isAllowed = false;
+  /** Whether the management plane of that cluster was up when the scan began. */
+  private wasManaged = false;
   /** Whether all running hosts of the cluster that is being processed have lost their storage. */
   private isStorageLost = false;
   /**
@@ -94,8 +96,8 @@ export class StartAttempts {
     this.cluster = cluster;
     this.isStorageLost = this.conditions.hasNoStorage(cluster);
     this.shortages.begin(cluster);
-    const isManaged = this.context.state.isManaged(cluster);
-    this.deps.parked.begin(cluster, +this.isAllowed | (+isManaged << 1) | (+this.isStorageLost << 2));
+    this.wasManaged = this.context.state.isManaged(cluster);
+    this.deps.parked.begin(cluster, +this.isAllowed | (+this.wasManaged << 1) | (+this.isStorageLost << 2));
     return true;
   }
 
@@ -117,7 +119,8 @@ export class StartAttempts {
     const { state, engine } = this.context;
     if (state.phase[instance] !== INSTANCE_LOST || this.records.isDeleted[instance] === 1) return true;
     if (!this.isAllowed && !this.conditions.mayPeopleStart(instance, cluster)) {
-      this.blocker = NOBODY_MAY_START;
+      // A preemption can take the management plane down during the scan.
+      if (state.isManaged(cluster) === this.wasManaged) this.blocker = NOBODY_MAY_START;
       return false;
     }
     engine.queue.incident = this.records.incident[instance];

@@ -233,6 +233,7 @@ export class Volumes implements Mechanism {
     if (this.restores.lost.has(set) || state === REPLICA_EMPTY) return;
     this.catchUp.cancel(replica);
     this.incident[replica] = queue.incident;
+    this.holdersChanged();
     if (state === REPLICA_ABSENT) return;
     const { rebuildAfter, rebuildAfterWork } = this.sets.store[set];
     const delay = this.isInMaintenance(replica) ? Math.max(rebuildAfter, rebuildAfterWork) : rebuildAfter;
