@@ -50,10 +50,7 @@ export function compoundPoissonMasses(
     // Correct for blocking, which rules out pairs of events that are too close together. Subtract the term
     // for those pairs from `jumps`. That term is the convolution of `jumps` with a second series, which is
     // computed like `jumps` but from `counts` multiplied by `blocked`.
-    // A large run has a million amounts, for which plain loops are much faster than `map` and `reduce`.
-    const times = new Float64Array(counts.length);
-    for (let i = 0; i < counts.length; i++) times[i] = counts[i] * blocked[i];
-    const pairs = convolve(logGeneratingFunction(amounts, times, periods, upTo), jumps);
+    const pairs = convolve(logGeneratingFunction(amounts, counts, periods, upTo, blocked), jumps);
     for (let cell = 0; cell <= COMPOUND_POISSON_GRID_CELLS; cell++) jumps[cell] -= pairs[cell];
   }
   const rate = -jumps[0];
@@ -76,10 +73,11 @@ function logGeneratingFunction(
   counts: Float64Array,
   periods: number,
   upTo: number,
+  factors?: Float64Array,
 ): Float64Array {
-  const jumps = discretize(amounts, counts, upTo).map((count) => count / periods);
+  const jumps = discretize(amounts, counts, upTo, factors).map((count) => count / periods);
   let total = 0;
-  for (let i = 0; i < counts.length; i++) total += counts[i];
+  for (let i = 0; i < counts.length; i++) total += factors === undefined ? counts[i] : counts[i] * factors[i];
   jumps[0] -= total / periods;
   return jumps;
 }
@@ -87,18 +85,25 @@ function logGeneratingFunction(
 /**
  * Discretizes `amounts` with their `counts` onto a grid from 0 to `upTo`, by local moment matching. Each
  * amount is split over the three nearest grid points, possibly with negative mass, so that its mean and
- * variance are preserved. Otherwise the sum of many small amounts would have too much variance.
+ * variance are preserved. Otherwise the sum of many small amounts would have too much variance. If `factors`
+ * is given, each count is multiplied by its factor.
  */
-export function discretize(amounts: Float64Array, counts: Float64Array, upTo: number): Float64Array {
+export function discretize(
+  amounts: Float64Array,
+  counts: Float64Array,
+  upTo: number,
+  factors?: Float64Array,
+): Float64Array {
   const cells = new Float64Array(COMPOUND_POISSON_GRID_CELLS + 1);
   for (let i = 0; i < amounts.length; i++) {
     if (amounts[i] > upTo) continue;
     const place = amounts[i] === 0 ? 0 : (amounts[i] / upTo) * COMPOUND_POISSON_GRID_CELLS;
     const cell = Math.min(Math.max(Math.round(place), 1), COMPOUND_POISSON_GRID_CELLS - 1);
     const over = place - cell;
-    cells[cell - 1] += (counts[i] * over * (over - 1)) / 2;
-    cells[cell] += counts[i] * (1 - over * over);
-    cells[cell + 1] += (counts[i] * over * (over + 1)) / 2;
+    const count = factors === undefined ? counts[i] : counts[i] * factors[i];
+    cells[cell - 1] += (count * over * (over - 1)) / 2;
+    cells[cell] += count * (1 - over * over);
+    cells[cell + 1] += (count * over * (over + 1)) / 2;
   }
   return cells;
 }
