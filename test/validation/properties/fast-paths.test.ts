@@ -9,6 +9,7 @@ import { ServiceRequirementCache } from "../../../src/engine/attribution/terms.t
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { FailedSearches } from "../../../src/engine/mechanisms/placement/failed-searches.ts";
 import { HostSelector } from "../../../src/engine/mechanisms/placement/placement.ts";
+import { NovaHostScorer } from "../../../src/engine/mechanisms/placement/weighers.ts";
 import { HostLoads } from "../../../src/engine/mechanisms/rebalancing/loads.ts";
 import { RuleRepairPlanner } from "../../../src/engine/mechanisms/rebalancing/rule-repair.ts";
 import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
@@ -209,6 +210,8 @@ const SHORTCUTS: Record<string, (used: () => void) => void> = {
         skipsGroup ? downParts.next(position + 1) : original,
     ),
   "explaining only what has changed": explainEverything,
+  "breaking no ties when Nova looks for the most free capacity": (used) =>
+    override(NovaHostScorer, "anyWithMost", used, (scorer, weigh) => scorer.find(weigh)),
   "passing over the emptier hosts that a rule excludes": (used) =>
     override(HostLoads, "orderFrom", used, (loads) => loads.order()),
   "counting the lost copies of a failure domain only up to its limit": (used) =>

@@ -45,6 +45,7 @@ const ROUNDING = 1e-12;
 export class NovaHostScorer {
   private readonly context: MechanismContext;
   private readonly search: HostSearch;
+  private readonly untiedSearch = new HostSearch();
   // These fields describe the current search: its instance, its candidate hosts, and their maximum free
   // capacity.
   private instance = NONE;
@@ -76,10 +77,10 @@ export class NovaHostScorer {
     const position = maxOthers === 0 ? NONE : this.onlySoftRule();
     const isListed = position !== NONE && rules.byCount[rules.ofInstance.items[position]] !== undefined;
     if (maxOthers === Infinity && !isListed) return this.bestOfAll();
-    const largest = this.find(byMemory);
+    const largest = this.anyWithMost(byMemory);
     if (largest === NONE) return NONE;
     this.mostMemory = countedMemory(this.freeMemory(largest));
-    this.mostCpu = countedCpu(this.freeCpu(this.find(countedCpu)));
+    this.mostCpu = countedCpu(this.freeCpu(this.anyWithMost(countedCpu)));
     if (maxOthers === 0) return this.find(this.byCapacity);
     if (isListed) return this.bestOf(this.bestByOthers(position));
     const alone = this.find(this.byCapacity, this.isAlone);
@@ -91,6 +92,12 @@ export class NovaHostScorer {
     const shared = position === NONE ? undefined : this.hostsWithOthers(position);
     if (shared === undefined) return this.bestOfAll();
     return this.bestOf([alone, ...shared].filter((host) => host !== NONE && this.isCandidate(host)));
+  }
+
+  /** Is like `find`, but saves the work of choosing among the many hosts that tie. */
+  private anyWithMost(weigh: CapacityScorer): number {
+    const { reservedCpu, reservedMemory } = this.context.state.groupOf(this.instance);
+    return this.untiedSearch.best(this.indexes, reservedCpu, reservedMemory, this.accepts, weigh);
   }
 
   private find(
