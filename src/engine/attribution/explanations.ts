@@ -8,11 +8,10 @@ import type { FaultTreeWalker, IncidentVisitor } from "./fault-tree.ts";
 import type { RecoveryPhaseResolver } from "./phase-resolver.ts";
 import { NO_PHASE, type RecoveryPhase } from "./phases.ts";
 import type { PlannedDowntimeTracker } from "./planned-times.ts";
-import type { DownReasonRecords } from "./reasons.ts";
 
 export interface OutageExplanation {
-  /** The value of `DownReasonRecords.moment` for which the explanation holds, or `NONE`. */
-  moment: number;
+  /** The version of its sector for which the explanation holds, or `NONE`. */
+  version: number;
   phase: RecoveryPhase;
   /** Whether planned work is known to be the only cause. */
   isPlanned: boolean;
@@ -25,7 +24,6 @@ export interface OutageExplanation {
 }
 
 interface OutageExplainerDeps {
-  readonly reasons: DownReasonRecords;
   readonly tree: FaultTreeWalker;
   readonly counterfactual: CounterfactualEvaluator;
   readonly phases: RecoveryPhaseResolver;
@@ -54,21 +52,20 @@ export class OutageExplainer {
     this.isListed = new Uint8Array(parts);
   }
 
-  /** Discards the explanation of `service`, because one of its instances has changed. */
+  /** Discards the explanation of `service`. */
   forget(service: number): void {
-    this.explanations[service].moment = NONE;
+    this.explanations[service].version = NONE;
   }
 
-  isCurrent(service: number): boolean {
-    return this.explanations[service].moment === this.deps.reasons.moment;
-  }
-
-  /** Explains the outage of `service`. Call `ServiceRequirementCache.update` first. */
-  of(service: number): Readonly<OutageExplanation> {
+  /**
+   * Explains the outage of `service`. Call `ServiceRequirementCache.update` first. `version` must increase with
+   * every change in the service's sector, except those for which `forget` is called.
+   */
+  of(service: number, version: number): Readonly<OutageExplanation> {
     const explanation = this.explanations[service];
-    if (this.isCurrent(service)) return explanation;
-    const { reasons, tree, counterfactual, phases, planned } = this.deps;
-    explanation.moment = reasons.moment;
+    if (explanation.version === version) return explanation;
+    const { tree, counterfactual, phases, planned } = this.deps;
+    explanation.version = version;
     explanation.phase = phases.phaseOf(service);
     explanation.isPlanned = planned.isOnlyCause(service);
     explanation.count = 0;
@@ -83,5 +80,5 @@ export class OutageExplainer {
 }
 
 function emptyExplanation(): OutageExplanation {
-  return { moment: NONE, phase: NO_PHASE, isPlanned: false, count: 0, parts: [], isCritical: [] };
+  return { version: NONE, phase: NO_PHASE, isPlanned: false, count: 0, parts: [], isCritical: [] };
 }

@@ -82,6 +82,8 @@ export class OutageAttribution {
   private readonly attributedUntil: Float64Array;
   /** For each list in `down`, the time up to which the downtime of all its services has been attributed. */
   private readonly settledAt: Float64Array;
+  /** For each list in `down`, the number of changes so far that may have affected all its services. */
+  private readonly changesIn: Float64Array;
   /**
    * For each instance, by component index, the services that can depend on it. The entry is undefined for
    * other kinds of component, and for an instance that may affect any service.
@@ -144,7 +146,6 @@ export class OutageAttribution {
     const { arrays } = engine;
     const services = model.services.length;
     this.explainer = new OutageExplainer(services, partCount, {
-      reasons,
       tree: this.tree,
       counterfactual: this.counterfactual,
       phases: this.phaseResolver,
@@ -161,6 +162,7 @@ export class OutageAttribution {
     this.phases = arrays.float64(services * RECOVERY_PHASES.length);
     this.attributedUntil = arrays.float64(services);
     this.settledAt = arrays.float64(this.sectors.count + 1);
+    this.changesIn = new Float64Array(this.sectors.count + 1);
     const ofGroup = servicesDependingOnGroups(model);
     this.readers = Array.from(
       { length: parts.count },
@@ -187,7 +189,11 @@ export class OutageAttribution {
   settleAround(part: number): void {
     if (this.downCount[0] === 0) return;
     this.settleReadersOf(part);
-    if (this.readers[part] === undefined) this.reasons.moment++;
+    if (this.readers[part] !== undefined) return;
+    this.reasons.moment++;
+    const reached = this.sectors.ofPart[part];
+    for (let i = 0; i < reached.length; i++) this.changesIn[reached[i]]++;
+    this.changesIn[this.sectors.count]++;
   }
 
   private forgetReadersOf(part: number): void {
@@ -237,6 +243,7 @@ export class OutageAttribution {
     if (!this.isOn) return;
     // `settleAround` ignores the changes during which all services are up.
     this.reasons.moment++;
+    this.explainer.forget(service);
     if (this.isDown[service] === 0) this.down.add(this.listOf(service), service);
     this.downCount[0] += 1 - this.isDown[service];
     this.isDown[service] = 1;
@@ -358,7 +365,8 @@ export class OutageAttribution {
   }
 
   private attribute(service: number, elapsed: number): void {
-    const { phase, isPlanned, count, parts, isCritical } = this.explainer.of(service);
+    const version = this.reasons.siteMoment + this.changesIn[this.listOf(service)];
+    const { phase, isPlanned, count, parts, isCritical } = this.explainer.of(service, version);
     this.phases[service * RECOVERY_PHASES.length + phase] += elapsed;
     this.planned.add(service, elapsed, isPlanned);
     for (let i = 0; i < count; i++) {

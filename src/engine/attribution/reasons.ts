@@ -183,6 +183,8 @@ export class DownReasonRecords {
    * (group-readers.ts) are only listed in `changes`.
    */
   moment = 0;
+  /** Is like `moment`, but does not increase with the changes that concern only certain sectors. */
+  siteMoment = 0;
   /**
    * The cached result of the latest `holdersDown` call. `set` is the ID of the volume, and `down` lists the
    * unavailable components that store its replicas. The entry is valid while its `moment` equals
@@ -211,7 +213,7 @@ export class DownReasonRecords {
   constructor(context: MechanismContext, holders: VolumeHolderLookup) {
     const { model, engine, state, parts } = context;
     this.holders = holders;
-    holders.holdersChanged = () => void this.moment++;
+    holders.holdersChanged = () => this.invalidateSite();
     this.model = model;
     this.state = state;
     this.parts = parts;
@@ -474,6 +476,12 @@ export class DownReasonRecords {
   /** Returns whether any host of the cluster has lost its storage. */
   isAnyStalled(cluster: number): boolean {
     return this.stalledIn[cluster] > 0;
+  }
+
+  /** Makes all results stale that are cached under `moment` or `siteMoment`. */
+  invalidateSite(): void {
+    this.moment++;
+    this.siteMoment++;
   }
 
   /**

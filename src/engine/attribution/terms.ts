@@ -154,7 +154,7 @@ export class ServiceRequirementCache {
   }
 
   private invalidateAll(): void {
-    this.reasons.moment++;
+    this.reasons.invalidateSite();
     this.isCurrent.fill(0);
     for (const cluster of this.cachedClusters)
       this.clusterPhases[cluster] = this.explainer.clusterPhaseOf(cluster);

@@ -135,7 +135,7 @@ export class Observers {
     const ofProcess = (process: number) => attribution.settleAround(owners[process]);
     const settle = () => {
       attribution.settle();
-      reasons.moment++;
+      reasons.invalidateSite();
     };
     const all = Object.fromEntries(
       EVENT_NAMES.filter((name) => hasHandlerFor(recorder, name)).map((name) => [name, settle]),
@@ -166,12 +166,17 @@ export class Observers {
       processRepaired: ofProcess,
       volumeCausesChanging: (cluster) => ofPart(model.clusters[cluster].hosts[0]),
     };
-    // A hang concerns only its instance, so the explanations of other services still hold.
-    const disksHang = (instance: number) => {
+    // These events attribute the downtime of all services, but discard only the explanations that they affect.
+    const withAll = (first: number) => (index: number) => {
       attribution.settle();
-      ofInstance(instance);
+      ofPart(first + index);
     };
-    return { ...all, ...local, disksHang };
+    return {
+      ...all,
+      ...local,
+      disksHang: withAll(parts.firstInstance),
+      quorumWaits: withAll(parts.firstQuorum),
+    };
   }
 
   /** Prepares the observers for a new replication. */
@@ -202,7 +207,7 @@ export class Observers {
   endBranch(): void {
     this.degradedTime.settle();
     this.reasons.changes.rollBack();
-    this.reasons.moment++;
+    this.reasons.invalidateSite();
     this.incidents.endBranch();
     const lengths = this.marks.pop() ?? [];
     this.nominalLogs.forEach((log, index) => {
