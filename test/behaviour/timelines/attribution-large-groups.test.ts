@@ -15,11 +15,14 @@ clusters:
 services:
   work: {needs: 100% of vm}`;
 
-test.each([10, 300])("the boot of the hosts under %i VMs per room counts as boot time, and not as repair", (vms) => {
-  const script = [1, 2, 3].map((room) => `{at: 1h, fail: room-${room}, for: 1h}`);
-  const drill = new Drill(rooms(vms), script);
-  expect(drill.outages("work").map(({ phases }) => phases)).toEqual([{ repair: HOUR, boot: 11 * MINUTE }]);
-});
+test.each([10, 300])(
+  "the boot of the hosts under %i VMs per room counts as boot time, and not as repair",
+  (vms) => {
+    const script = [1, 2, 3].map((room) => `{at: 1h, fail: room-${room}, for: 1h}`);
+    const drill = new Drill(rooms(vms), script);
+    expect(drill.outages("work").map(({ phases }) => phases)).toEqual([{ repair: HOUR, boot: 11 * MINUTE }]);
+  },
+);
 
 test("the failure of a host leaves the explanations of the VMs on other hosts alone", () => {
   const script = ["{at: 1h, fail: room-1, for: 5h}", "{at: 2h, fail: host-02, for: 1h}"];
