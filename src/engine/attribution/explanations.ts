@@ -58,8 +58,8 @@ export class OutageExplainer {
   }
 
   /**
-   * Explains the outage of `service`. Call `ServiceRequirementCache.update` first. `version` must increase with
-   * every change in the service's sector, except those for which `forget` is called.
+   * Explains the outage of `service`. Call `ServiceRequirementCache.update` first. `version` must increase
+   * with every change in the service's sector, except those for which `forget` is called.
    */
   of(service: number, version: number): Readonly<OutageExplanation> {
     const explanation = this.explanations[service];

@@ -99,8 +99,8 @@ export class DownMemberTracker {
 
   /**
    * Returns the position of the next down component after `position` that is worth tracing, or -1. Pass -1 to
-   * get the first. Those that are down solely because of the same incident as the one at `position` are passed
-   * over, since they would lead to the same root cause. So are those of its `SameCauseMemberGroup`, if
+   * get the first. Those that are down solely because of the same incident as the one at `position` are
+   * passed over, since they would lead to the same root cause. So are those of its `SameCauseMemberGroup`, if
    * `skipsGroup` is true.
    */
   nextRepresentative(position: number, skipsGroup: boolean): number {

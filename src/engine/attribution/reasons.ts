@@ -60,7 +60,7 @@ export interface VolumeHolderLookup {
    * `incident` is the one in which the replica fell behind.
    */
   visitLaggingHolders(instance: number, visit: (part: number, incident: number) => void): void;
-  /** A callback that runs whenever a replica moves, changes its state, or becomes reachable or unreachable. */
+  /** A callback that runs whenever the host, the state or the reachability of a replica changes. */
   holdersChanged: () => void;
 }
 

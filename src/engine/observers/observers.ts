@@ -166,7 +166,7 @@ export class Observers {
       processRepaired: ofProcess,
       volumeCausesChanging: (cluster) => ofPart(model.clusters[cluster].hosts[0]),
     };
-    // These events attribute the downtime of all services, but discard only the explanations that they affect.
+    // These events attribute the downtime of all services, but discard only the affected explanations.
     const withAll = (first: number) => (index: number) => {
       attribution.settle();
       ofPart(first + index);

@@ -135,7 +135,7 @@ function dispersionOf(
   return { excess, poisson };
 }
 
-/** Returns the `synthesized` estimate if it lies in the `unforced` interval, or else the unforced estimate. */
+/** Returns the `synthesized` estimate if it lies in the `unforced` interval, or else the unforced one. */
 export function estimateCheckedByUnforcedYears(synthesized: number, unforced: Interval): number {
   return unforced.lower <= synthesized && synthesized <= unforced.upper ? synthesized : unforced.estimate;
 }
