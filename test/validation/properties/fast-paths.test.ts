@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { DirtyComponentSet } from "../../../src/engine/attribution/dirty-parts.ts";
+import { FaultTreeWalker } from "../../../src/engine/attribution/fault-tree.ts";
 import { DownMemberTracker, MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
 import { ServiceRequirementCache } from "../../../src/engine/attribution/terms.ts";
@@ -208,6 +209,16 @@ const SHORTCUTS: Record<string, (used: () => void) => void> = {
       used,
       ({ downParts }, position, skipsGroup, original) =>
         skipsGroup ? downParts.next(position + 1) : original,
+    ),
+  "ending the test for planned downtime at the first failure": (used) =>
+    override(
+      FaultTreeWalker,
+      "visitUntil",
+      () => {},
+      (tree, service, onIncident, isDone) => {
+        if (isDone()) used();
+        tree.walk(service, onIncident, undefined, () => false);
+      },
     ),
   "explaining only what has changed": explainEverything,
   "breaking no ties when Nova looks for the most free capacity": (used) =>

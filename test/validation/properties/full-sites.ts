@@ -71,7 +71,7 @@ const fullSite = (layout: (typeof LAYOUTS)[number], sizes = [6, 9, 12, 18]) =>
         services: {
           api: { quorum: { etcd: "control" } },
           data: { needs: "1 of database" },
-          workers: { needs: "70% of worker" },
+          workers: { needs: "70% of worker", objective: { availability: "99%", excluding: "maintenance" } },
           apps: { needs: ["90% of app", "data"] },
         },
       });
