@@ -73,8 +73,8 @@ export class FaultTreeWalker {
   }
 
   /**
-   * Is like `visit`, but follows the path through each member of a group with the same causes, and may stop
-   * once `isDone` returns true.
+   * Walks the dependencies like `visit`, but also enters the members that have the same causes as an earlier
+   * one. The walk may stop once `isDone` returns true.
    */
   visitUntil(service: number, onIncident: IncidentVisitor, isDone: () => boolean): void {
     this.walk(service, onIncident, undefined, isDone);

@@ -179,11 +179,10 @@ export class DownReasonRecords {
   readonly changes: DirtyComponentSet;
   /**
    * A version number for cached results, which are stale if they have an older one. It increases with every
-   * change that may concern any service. The changes of an instance that only certain services need
-   * (group-readers.ts) are only listed in `changes`.
+   * change, except that of an instance whose dependent services are known (group-readers.ts).
    */
   moment = 0;
-  /** Is like `moment`, but does not increase with the changes that concern only certain sectors. */
+  /** A version number like `moment`, which increases only with changes that may affect every sector. */
   siteMoment = 0;
   /**
    * The cached result of the latest `holdersDown` call. `set` is the ID of the volume, and `down` lists the

@@ -167,15 +167,15 @@ export class Observers {
       volumeCausesChanging: (cluster) => ofPart(model.clusters[cluster].hosts[0]),
     };
     // These events attribute the downtime of all services, but discard only the affected explanations.
-    const withAll = (first: number) => (index: number) => {
+    const settlingAll = (firstPart: number) => (index: number) => {
       attribution.settle();
-      ofPart(first + index);
+      ofPart(firstPart + index);
     };
     return {
       ...all,
       ...local,
-      disksHang: withAll(parts.firstInstance),
-      quorumWaits: withAll(parts.firstQuorum),
+      disksHang: settlingAll(parts.firstInstance),
+      quorumWaits: settlingAll(parts.firstQuorum),
     };
   }
 

@@ -94,7 +94,7 @@ export class NovaHostScorer {
     return this.bestOf([alone, ...shared].filter((host) => host !== NONE && this.isCandidate(host)));
   }
 
-  /** Is like `find`, but saves the work of choosing among the many hosts that tie. */
+  /** Returns any host with the highest score. It is faster than `find`, which also breaks ties. */
   private anyWithMost(weigh: CapacityScorer): number {
     const { reservedCpu, reservedMemory } = this.context.state.groupOf(this.instance);
     return this.untiedSearch.best(this.indexes, reservedCpu, reservedMemory, this.accepts, weigh);
