@@ -1,6 +1,6 @@
 /** The entry point of a worker thread that simulates and analyzes designs. */
 
-import { OUTAGES_TABLE } from "../src/tables/tables.ts";
+import { OUTAGES_TABLE, REPLICATIONS_TABLE } from "../src/tables/tables.ts";
 import { type AuxiliaryTask, runAuxiliaryTask } from "./auxiliary-tasks.ts";
 import { LruCache } from "./lru-cache.ts";
 import { DesignSimulators } from "./simulators.ts";
@@ -26,7 +26,7 @@ export default function createHandler(): (task: DesignTask) => Promise<unknown> 
     const samples = model.unknowns && (await import("./parameter-samples.ts"));
     const result = simulators.run(task, samples?.ParameterSampleSimulator);
     // Rows that nothing reads would only make the main thread collect garbage more often.
-    const tables = task.isTuning ? [OUTAGES_TABLE.name] : simulators.design.tables;
+    const tables = task.isTuning ? [OUTAGES_TABLE.name, REPLICATIONS_TABLE.name] : simulators.design.tables;
     if (!result.ok || tables === undefined) return result;
     const batches = result.value.batches.filter(({ table }) => tables.includes(table));
     return { ...result, value: { ...result.value, batches } };

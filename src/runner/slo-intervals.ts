@@ -4,10 +4,10 @@
  */
 
 import {
-  FLOOR_TOLERANCE_SHARE,
   maxMeanDowntimeForSlos,
   negligibleDowntimeForSlo,
 } from "../engine/rare-events/planning/downtime-floor.ts";
+import { tolerancesOf } from "../engine/rare-events/planning/tolerance.ts";
 import type { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
 import type { ServiceRecords } from "../metrics/accumulators/run-accumulator.ts";
 import {
@@ -18,7 +18,7 @@ import {
   unavailabilitiesOfRun,
   unavailabilitiesWithSamplingError,
 } from "../metrics/definitions/service/unavailability.ts";
-import { explicitLongRunTarget, hasObjective } from "../model/services.ts";
+import { explicitLongRunTarget } from "../model/services.ts";
 import { unavailabilityInterval } from "../statistics/availability.ts";
 import type { Interval } from "../statistics/interval.ts";
 import { momentsOf } from "../statistics/moments.ts";
@@ -34,17 +34,10 @@ import {
 } from "./precision.ts";
 
 /**
- * If no service has an SLO, a run's size depends on the entry points and on the services with the most
- * downtime. `services` is the maximum number of the latter. If the model has more services than that, a
- * service qualifies only if its downtime is at least `share` times the largest downtime of any service.
- */
-const LEADING = { services: 4, share: 0.01 };
-
-/**
- * Returns, for each service, the least precise of the estimates on which its SLOs depend, considering
- * sampling error only. The candidates are the downtime that each SLO counts and the chance of data loss. The
- * degraded time and the chances of breaching an RTO or RPO are also candidates while their verdicts are
- * undecided.
+ * Returns, for each service, the least precise of the estimates on which its SLOs and its cost depend,
+ * considering sampling error only. The candidates are the downtime that each SLO counts, the downtime that
+ * has a price, and the chance of data loss. The degraded time and the chances of breaching an RTO or RPO are
+ * also candidates while their verdicts are undecided.
  */
 function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizingEstimate[] {
   const intervalOf = (shares: Float64Array): Interval =>
@@ -59,32 +52,27 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
   const widthOf = (interval: RunSizingEstimate): number =>
     (relativeHalfWidthOf(interval) ?? Infinity) /
     precisionNeededBy(interval, DEFAULT_PRECISION_GOAL.precision);
-  const isPriced = (accumulator.model.cost?.downtime.length ?? 0) > 0;
   const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
   const widened = accumulator.uncertainty.isNone ? totals : unavailabilitiesOfRun(accumulator, confidence);
-  const leading = [...totals.keys()]
-    .sort((a, b) => totals[b].estimate - totals[a].estimate)
-    .slice(0, LEADING.services)
-    .filter(
-      (service, _, [most]) =>
-        totals.length <= LEADING.services ||
-        totals[service].estimate >= LEADING.share * totals[most].estimate,
-    );
+  const tolerances = tolerancesOf(
+    accumulator.model,
+    totals.map(({ estimate }) => YEAR * estimate),
+    accumulator.services.map(({ degradedShares }) => YEAR * momentsOf(degradedShares.values()).mean),
+  );
   return totals.map((total, service): RunSizingEstimate => {
     const objectives = accumulator.model.services[service];
     const { counted, degradedShares, recovery, losses } = accumulator.services[service];
     const countsAll =
       counted.length === 0 || !Number.isNaN(explicitLongRunTarget(objectives)) || objectives.yearly?.length;
-    const matters = hasObjective(objectives) || objectives.role === "entry" || leading.includes(service);
-    const floor = negligibleDowntimeForSlo(objectives);
-    const isDegraded =
-      YEAR * momentsOf(degradedShares.values()).mean >= Math.max(ANNUAL_DOWNTIME_FLOOR, floor);
-    const tolerance = isPriced || isDegraded ? 0 : (FLOOR_TOLERANCE_SHARE * floor) / YEAR;
+    const { isMain, isDegraded, isCovered, floorMargin, costMargin } = tolerances[service];
+    const priced = YEAR * total.upper > costMargin ? [{ ...total, tolerance: costMargin / YEAR }] : [];
+    if (!isCovered && costMargin < Infinity) return priced[0] ?? { ...total, exemption: "negligible" };
+    const tolerance = floorMargin / YEAR;
     const isNegligible =
-      YEAR * widened[service].upper < floor ||
+      YEAR * widened[service].upper < negligibleDowntimeForSlo(objectives) ||
       (YEAR * total.upper < ANNUAL_DOWNTIME_FLOOR &&
         maxMeanDowntimeForSlos(objectives) >= ANNUAL_DOWNTIME_FLOOR);
-    const exemption = isDegraded ? undefined : isNegligible ? "negligible" : matters ? undefined : "minor";
+    const exemption = isDegraded ? undefined : isNegligible ? "negligible" : isMain ? undefined : "minor";
     const intervals: RunSizingEstimate[] = exemption
       ? []
       : [
@@ -108,7 +96,7 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
       return chance.lower <= 1 - slo.years && 1 - slo.years < chance.upper ? chance : [];
     });
     if (losses !== undefined) chances.push({ ...chanceOf(losses.any), figure: "the chance of a data loss" });
-    intervals.push(...chances.filter(({ estimate }) => estimate > 0));
+    intervals.push(...chances.filter(({ estimate }) => estimate > 0), ...priced);
     if (intervals.length === 0) return { ...total, exemption };
     return intervals.reduce((widest, interval) => (widthOf(interval) > widthOf(widest) ? interval : widest));
   });

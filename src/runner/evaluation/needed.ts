@@ -30,6 +30,7 @@ import {
   type PrecisionGoal,
   type RunSize,
   type RunSizingEstimate,
+  restrictGoalToServicesWithSlo,
   targetPrecisionsByService,
 } from "../precision.ts";
 import { extendForPrecision, RUN_GROWTH_FACTOR_MAX } from "../sizing/size-for-precision.ts";
@@ -190,7 +191,7 @@ const UNSEEN_LOSS_CHANCE = 0.01;
  */
 function extendForRecoverySlos(
   runSize: RunSizeWithGoal,
-  { services, uncertainty }: ServiceRecords,
+  { model, services, uncertainty }: ServiceRecords,
   confidence: number,
 ): RunSize {
   const { goal, step = 1 } = runSize;
@@ -204,7 +205,9 @@ function extendForRecoverySlos(
       .map(({ slo, breaches }) => step * Math.ceil(needToConfirm(slo, breaches, confidence) / step))
       .filter((need) => need <= most),
   );
-  const bounds = targetPrecisionsByService(goal, services.length).map(({ index }) => {
+  // A price on downtime says nothing about data loss.
+  const covered = restrictGoalToServicesWithSlo(goal, model.services);
+  const bounds = targetPrecisionsByService(covered, services.length).map(({ index }) => {
     const { losses } = services[index];
     const isRare =
       losses !== undefined && countReplicationsWithExceedance(losses.any) < REPLICATIONS_WITH_EVENTS_MIN;

@@ -22,6 +22,7 @@ import {
   isDefaultPrecisionGoal,
   type PrecisionGoal,
   type RunSize,
+  restrictDefaultGoal,
   restrictGoalToServicesWithSlo,
   targetPrecisionsByService,
 } from "../precision.ts";
@@ -41,7 +42,7 @@ export async function initialRunSize(
   const { seed, confidence, batchSize, signal, onProgress } = options;
   const size = goalOf(sampling, model, options);
   if (typeof size === "number") return { replications: size, pilotReplications: 0, services: [] };
-  const goal = isDefaultPrecisionGoal(size) ? restrictGoalToServicesWithSlo(size, model.services) : size;
+  const goal = isDefaultPrecisionGoal(size) ? restrictDefaultGoal(size, model) : size;
   const leastReplications = leastReplicationsFor(goal, model, sampling);
   if (model.unknowns !== undefined) return withAtLeast(sizeOverAllSamples(goal, model), leastReplications);
   if (sampling.runner.plan !== undefined)
@@ -80,7 +81,7 @@ function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling
 
 /** Returns the default goal for a design, with the maximum that the limit on effort allows. */
 function defaultGoalOf({ events = Infinity }: SamplingSetup, model: Model): PrecisionGoal {
-  const goal = restrictGoalToServicesWithSlo(DEFAULT_PRECISION_GOAL, model.services);
+  const goal = restrictDefaultGoal(DEFAULT_PRECISION_GOAL, model);
   return {
     ...goal,
     maximum: Math.min(goal.maximum, affordable(DEFAULT_PRECISION_GOAL.events, events, model)),

@@ -129,9 +129,11 @@ describe("the stopping rule", () => {
     expect(needAt(4.3)).toBeLessThan(45);
   });
 
-  test("needs ±5 % with an explicit precision, or if downtime has a price", () => {
+  test("needs ±5 % with an explicit precision, or if its outages are the only ones with a price", () => {
     expect(needAt(4, { precision: 0.05, maximum: 1000 })).toBeGreaterThan(270);
-    expect(needAt(4, DEFAULT_PRECISION_GOAL, { downtime: [{ service: 0 }] })).toBeGreaterThan(270);
+    expect(needAt(4, DEFAULT_PRECISION_GOAL, { downtime: [{ service: 0, perSecond: 1 }] })).toBeGreaterThan(
+      270,
+    );
   });
 
   test("exempts nothing from an explicit precision", () => {

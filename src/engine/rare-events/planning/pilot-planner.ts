@@ -7,6 +7,7 @@
 
 import type { Model } from "../../../model/model.ts";
 import { momentsOf, variance } from "../../../statistics/moments.ts";
+import { YEAR } from "../../../text/units.ts";
 import { STATISTICS_PER_SERVICE } from "../../observers/availability.ts";
 import {
   type BranchPlan,
@@ -40,6 +41,7 @@ import {
   type SafeguardBudgetShares,
 } from "./plan-from-pilot.ts";
 import { pilotFocusedOn, similarServiceGroups, withServiceGroupMeans } from "./similar-services.ts";
+import { marginOf, tolerancesOf } from "./tolerance.ts";
 
 /**
  * The number of replications in each round of the pilot. Each round explores states with one more
@@ -142,6 +144,7 @@ export class PilotPlanner {
   private readonly destructive: readonly boolean[];
   private readonly similar: readonly number[][];
   private readonly statistics: PilotStatistics;
+  private readonly degraded: number[];
   private readonly unlucky: UnluckySample[] = [];
   private readonly focus: readonly number[] | undefined;
   private readonly goal: PlanPrecisionOptions;
@@ -176,6 +179,7 @@ export class PilotPlanner {
     this.model = model;
     this.sources = forcibleFailureClasses(model);
     this.statistics = emptyPilotStatisticsFor(model, this.sources.length);
+    this.degraded = model.services.map(() => 0);
     this.hasPrior = prior !== undefined;
     this.branchFraction = prior?.branchFraction ?? 1;
     this.plan = prior?.plan ?? initialBranchPlan(this.sources, model);
@@ -187,7 +191,7 @@ export class PilotPlanner {
 
   /** A forecast of the variance and cost of plans, based on the pilot rounds so far. */
   get forecast(): BranchPlanForecaster {
-    return new BranchPlanForecaster(this.model, this.pooled(), this.goal);
+    return this.forecastFrom(this.pooled());
   }
 
   /** The mean of each statistic per replication, in the order of `PilotStatistics.totals`. */
@@ -197,7 +201,8 @@ export class PilotPlanner {
 
   /** The frequencies below which a plan would neglect a likely way to break a redundant group. */
   get leastFrequencies(): Float64Array {
-    return frequenciesToCoverSequences(this.model, this.pooled(), this.focus);
+    const pooled = this.pooled();
+    return frequenciesToCoverSequences(this.model, pooled, this.marginsOf(pooled), this.focus);
   }
 
   /** The harm of the unlucky placements, which widens the intervals of a run below `leastReplications`. */
@@ -247,14 +252,16 @@ export class PilotPlanner {
 
   /**
    * Updates the plan of how often importance sampling injects each kind of failure, after a round of pilot
-   * replications. `round` holds the statistics of each of those replications.
+   * replications. `round` holds the statistics of each of those replications, and `degraded` the degraded
+   * seconds of each service in all of them.
    */
-  add(round: readonly PilotStatistics[]): void {
+  add(round: readonly PilotStatistics[], degraded: ArrayLike<number> = []): void {
+    for (let service = 0; service < degraded.length; service++) this.degraded[service] += degraded[service];
     const isFirst = this.statistics.replications === 0;
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     this.roundsLeft = this.roundsLeft.slice(1);
     const pooled = this.pooled();
-    const forecast = new BranchPlanForecaster(this.model, pooled, this.goal);
+    const forecast = this.forecastFrom(pooled);
     const { nominalEvents } = forecast;
     const eventCost = relativeEventCost(this.model);
     const full = Math.max(
@@ -271,12 +278,13 @@ export class PilotPlanner {
     }
     // The cost of a frequency is unknown until a cell has been reached, so each round goes one failure
     // deeper.
-    const least = frequenciesToCoverSequences(this.model, pooled, this.focus).map((frequency, cell) =>
-      pooled.exposure[cell] > 0 ? frequency : 0,
+    const margins = this.marginsOf(pooled);
+    const least = frequenciesToCoverSequences(this.model, pooled, margins, this.focus).map(
+      (frequency, cell) => (pooled.exposure[cell] > 0 ? frequency : 0),
     );
     const planWith = (events: number, safeguards: SafeguardBudgetShares): BranchPlan =>
       withLeastFrequencies(
-        planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive),
+        planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive, margins),
         least,
       );
     if (this.roundsLeft.length > 0) {
@@ -312,6 +320,29 @@ export class PilotPlanner {
           ? final
           : planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
     }
+  }
+
+  private forecastFrom(pooled: PilotStatistics, isWary = true): BranchPlanForecaster {
+    return new BranchPlanForecaster(this.model, pooled, this.marginsOf(pooled), this.goal, isWary);
+  }
+
+  /** Returns the `marginOf` each service, summed over the replications like `pooled.totals`. */
+  private marginsOf({ totals, replications }: PilotStatistics): number[] {
+    const { model } = this;
+    if (!this.goal.hasFloors) return model.services.map(() => 0);
+    const years = (replications * (model.horizon - model.warmUp)) / YEAR;
+    const downtimes = model.services.map((_, service) => totals[service] / years);
+    const degraded = this.degraded.map((seconds) => seconds / years);
+    // A sweep reuses its designs after a change of prices, so its plans take all prices as equal.
+    const prices = model.cost?.downtime.map((each) =>
+      this.goal.isCoarse ? { ...each, perSecond: 1 } : each,
+    );
+    return tolerancesOf({ services: model.services, cost: { downtime: prices ?? [] } }, downtimes, degraded)
+      .map(marginOf)
+      .map((margin, service) => {
+        // A run that sees no outage cannot bound a downtime, so a service that was never down has no floor.
+        return downtimes[service] > 0 || margin === Infinity ? years * margin : 0;
+      });
   }
 
   /**
@@ -355,7 +386,7 @@ export class PilotPlanner {
     // Carlo and needs no more tuning.
     if (this.isMostlyBroken && !hasRareOutages(this.model, this.means)) return false;
     const run = forecast.runEvents(plan);
-    const trusting = new BranchPlanForecaster(this.model, this.pooled(), this.goal, false);
+    const trusting = this.forecastFrom(this.pooled(), false);
     const trustingRun = trusting.runEvents(scaleBranchPlan(plan, trusting.scaleOf(plan)));
     if (
       trusting.pilotVariance <= PILOT_STOPPING_LIMITS.variance &&

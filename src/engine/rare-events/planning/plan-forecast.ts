@@ -6,7 +6,6 @@
 import type { Model } from "../../../model/model.ts";
 import { hasObjective } from "../../../model/services.ts";
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../../statistics/uncertainty/parameter-samples.ts";
-import { YEAR } from "../../../text/units.ts";
 import { recoveryTotalsLength } from "../../observers/recovery-totals.ts";
 import {
   type BranchPlan,
@@ -16,10 +15,12 @@ import {
 } from "../branching/branch-plan.ts";
 import { WEAKENING } from "../branching/relevance/levels.ts";
 import { forcibleFailureClasses } from "../branching/sources/source-classes.ts";
-import { negligibleDowntimeForSlo } from "./downtime-floor.ts";
-import { MeasuredCells } from "./measured-cells.ts";
+import { UNDISTURBED_STRATUM } from "../branching/strata.ts";
+import { FLOOR_TOLERANCE_SHARE } from "./downtime-floor.ts";
+import { type MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import { branchingVariances } from "./plan-from-pilot.ts";
+import { RELATIVE_TOLERANCE } from "./tolerance.ts";
 
 /** The default minimum number of replications in a run with a precision goal. */
 export const REPLICATIONS_MIN = 30;
@@ -69,10 +70,7 @@ const GROWN_BRANCH_COST_RATIO_MAX = 8;
  * service.
  */
 export interface PlanPrecisionOptions {
-  /**
-   * Whether to relax the target for a service whose downtime is below its floor (`negligibleDowntimeForSlo`).
-   * The allowed error is then relative to the floor instead of to the downtime.
-   */
+  /** Whether the services have the margins of their `Tolerance`. */
   readonly hasFloors?: boolean;
   /**
    * Whether the plan is for a design of a sweep. Such a plan only needs to reach `SWEEP_TARGET_VARIANCE`
@@ -80,9 +78,6 @@ export interface PlanPrecisionOptions {
    */
   readonly isCoarse?: boolean;
 }
-
-/** The downtime, in floors, from which ±5 % is wider than the margin of half a floor. */
-const FLOORS_AT_FULL_PRECISION = 10;
 
 export class BranchPlanForecaster {
   /** The cost of a replication without its branches, in events. */
@@ -94,11 +89,8 @@ export class BranchPlanForecaster {
   private values: readonly Float64Array[] | undefined;
   private readonly isWary: boolean;
   private readonly isCoarse: boolean;
-  /**
-   * For each service, the downtime in seconds below which its estimate needs no further precision, or 0 if it
-   * has no such floor. Like `pilot.totals`, it is a total over all pilot replications.
-   */
-  private readonly floors: readonly number[];
+  /** The `marginOf` each service, summed over the replications like `pilot.totals`. */
+  private readonly margins: readonly number[];
 
   /**
    * Creates a forecaster from the statistics of `pilot`. If `isWary`, the predictions allow for outages that
@@ -107,19 +99,12 @@ export class BranchPlanForecaster {
   constructor(
     model: Model,
     pilot: PilotStatistics,
-    { hasFloors, isCoarse = false }: PlanPrecisionOptions = {},
+    margins: readonly number[],
+    { isCoarse = false }: PlanPrecisionOptions = {},
     isWary = true,
   ) {
     this.isCoarse = isCoarse;
-    const years = (pilot.replications * (model.horizon - model.warmUp)) / YEAR;
-    // If the scenario puts a price on downtime, every entry of `floors` is 0, so no service's precision
-    // target is relaxed. Priced downtime adds to the costs even when it is far below the error budget.
-    const isPriced = (model.cost?.downtime.length ?? 0) > 0;
-    // A service that was never down in the pilot gets no floor, because a run that sees no outage cannot
-    // bound its downtime.
-    this.floors = model.services.map((service, i) =>
-      hasFloors && !isPriced && pilot.totals[i] > 0 ? years * negligibleDowntimeForSlo(service) : 0,
-    );
+    this.margins = margins;
     this.isWary = isWary;
     this.model = model;
     this.pilot = pilot;
@@ -141,12 +126,10 @@ export class BranchPlanForecaster {
    */
   private variance(plan: Pick<BranchPlan, "frequencies">): number {
     const { model, pilot } = this;
-    const { length } = model.services;
-    // If the downtime of every service with an SLO is below its floor (`isNegligible`), the services without
-    // an SLO are ignored, so that they do not enlarge the plan.
-    const totals = pilot.totals
-      .slice(0, length)
-      .map((total, service) => Math.max(total, this.floors[service] || (this.isNegligible ? Infinity : 0)));
+    // A small plan gives a skewed sample, so only a downtime below its floor lets the plan shrink further.
+    const totals = Float64Array.from(this.margins, (margin, service) =>
+      Math.max(pilot.totals[service], margin / FLOOR_TOLERANCE_SHARE),
+    );
     const isUnknown = recoveryTotalsLength(model) > 0 || totals.includes(0);
     if (isUnknown && model.unknowns === undefined) return Infinity;
     this.values ??= this.measured.relativeMeanSquares(this.isWary, totals);
@@ -154,18 +137,20 @@ export class BranchPlanForecaster {
   }
 
   /**
-   * The largest ratio of a service's downtime to its negligible downtime (`floors`), among the services with
-   * an SLO. It is Infinity in any of these cases:
+   * The largest ratio of a service's downtime to its floor, which is twice its margin. It is Infinity in any
+   * of these cases:
    * - No service has an SLO.
-   * - A service with an SLO has no floor.
+   * - A service has a margin of 0.
    * - The model has data, an RTO or an RPO.
    */
   get floorRatio(): number {
-    const ratios = this.model.services.flatMap((service, i) => {
-      if (!hasObjective(service)) return [];
-      return this.floors[i] > 0 ? this.pilot.totals[i] / this.floors[i] : Infinity;
-    });
-    return ratios.length === 0 || recoveryTotalsLength(this.model) > 0 ? Infinity : Math.max(...ratios);
+    const { model, pilot, margins } = this;
+    if (!model.services.some(hasObjective) || recoveryTotalsLength(model) > 0) return Infinity;
+    return Math.max(
+      ...margins.map((margin, i) =>
+        margin > 0 ? (FLOOR_TOLERANCE_SHARE * pilot.totals[i]) / margin : Infinity,
+      ),
+    );
   }
 
   private get isNegligible(): boolean {
@@ -233,17 +218,20 @@ export class BranchPlanForecaster {
   growthOf(plan: BranchPlan, limit: number): number {
     const { model, pilot, measured, nominalEvents } = this;
     if (this.isCoarse || model.unknowns !== undefined || this.branchEvents(plan) === 0) return 1;
-    const hasSlos = model.services.some(hasObjective);
-    const totals = Float64Array.from(model.services, (service, i) =>
-      hasSlos && !hasObjective(service)
-        ? 0
-        : Math.max(pilot.totals[i], FLOORS_AT_FULL_PRECISION * this.floors[i]),
+    const totals = Float64Array.from(this.margins, (margin, service) =>
+      Math.max(pilot.totals[service], margin / RELATIVE_TOLERANCE),
     );
-    // Only failures in weakened groups count. Other harm often varies with the nominal path, as in
-    // maintenance.
+    // Harm during maintenance often varies with the nominal path, and that of a first failure can. A first
+    // failure therefore counts only if the run would otherwise end at its limit.
+    const cost = this.runEvents(plan) * relativeEventCost(model);
+    const isAtLimit = cost > limit && cost < Infinity;
+    const weightOf = ({ level, stratum }: MeasuredCell): number => {
+      if (level >= WEAKENING) return 1;
+      return isAtLimit && stratum === UNDISTURBED_STRATUM ? 1 / SYSTEMATIC_SAMPLING_GAIN : 0;
+    };
     const values = measured
       .relativeMeanSquares(false, totals)
-      .map((squares) => squares.map((square, i) => (measured.cells[i].level >= WEAKENING ? square : 0)));
+      .map((squares) => squares.map((square, i) => square * weightOf(measured.cells[i])));
     const variance = Math.max(0, ...branchingVariances(measured, values, plan));
     const events = Math.min(
       GROWN_BRANCH_COST_RATIO_MAX * nominalEvents,

@@ -27,6 +27,7 @@ import {
 } from "./least-branches.ts";
 import { type MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
+import { EQUAL_PRECISION_BUDGET_SHARE, RELATIVE_TOLERANCE } from "./tolerance.ts";
 
 /**
  * The share of the importance-sampling effort that is reserved for injecting failures while nothing else has
@@ -67,6 +68,7 @@ export interface SafeguardBudgetShares {
 /**
  * Decides how often to force failures in each cell. `events` is the budget for the branches of a replication.
  * `destructive` flags the classes that can destroy disks, which are forced more often in deep strata.
+ * `margins` holds the `marginOf` each service, summed over the replications like `pilot.totals`.
  */
 export function planFromPilotStatistics(
   sources: readonly FailureClass[],
@@ -74,6 +76,7 @@ export function planFromPilotStatistics(
   events: number,
   { evenShare, waryShare }: SafeguardBudgetShares,
   destructive: readonly boolean[],
+  margins: readonly number[],
 ): BranchPlan {
   const measured = new MeasuredCells(sources, pilot);
   const { cells, costs } = measured;
@@ -83,6 +86,13 @@ export function planFromPilotStatistics(
     cells[i].stratum < FIRST_FAILURE_STRATUM ? failures : 0,
   );
   const budget = (1 - evenShare) * events;
+  const minimax = (values: readonly Float64Array[]): Float64Array => {
+    const first = minimaxBranchAllocation(firstFailures, costs, values, FIRST_FAILURE_BUDGET_SHARE * budget);
+    return minimaxBranchAllocation(expected, costs, values, budget).map((branches, i) =>
+      Math.max(branches, first[i]),
+    );
+  };
+  const weights = Array.from(pilot.totals, (_, statistic) => varianceWeightOf(pilot, statistic, margins));
   const allocate = (isWary: boolean): Float64Array => {
     const values = measured
       .relativeMeanSquares(isWary)
@@ -91,10 +101,11 @@ export function planFromPilotStatistics(
           ? meanSquares.map((square) => square / SECONDARY_VARIANCE_RATIO)
           : meanSquares,
       );
-    const first = minimaxBranchAllocation(firstFailures, costs, values, FIRST_FAILURE_BUDGET_SHARE * budget);
-    return minimaxBranchAllocation(expected, costs, values, budget).map((branches, i) =>
-      Math.max(branches, first[i]),
-    );
+    const equal = minimax(values);
+    if (weights.every((weight) => weight === 1)) return equal;
+    const needed = minimax(values.map((squares, i) => squares.map((square) => weights[i] * square)));
+    if (needed.every((branches) => branches === 0)) return equal;
+    return needed.map((branches, i) => branches + EQUAL_PRECISION_BUDGET_SHARE * (equal[i] - branches));
   };
   const wary = allocate(true);
   const best = allocate(false).map((branches, i) => branches + waryShare * (wary[i] - branches));
@@ -127,6 +138,18 @@ function frequenciesOf(
       frequencies[index] += branches[i] / stratumExposure;
   for (const [i, { index, exposure }] of cells.entries()) frequencies[index] = branches[i] / exposure;
   return frequencies;
+}
+
+/**
+ * Returns the factor, at most 1, on the relative variance of a statistic that its service's margin allows.
+ * Degraded time, data loss, RTOs and RPOs have no such margin.
+ */
+function varianceWeightOf(pilot: PilotStatistics, statistic: number, margins: readonly number[]): number {
+  const { services, totals } = pilot;
+  const service = statistic % services;
+  if ((statistic >= services && !isSecondary(pilot, statistic)) || totals[service] <= 0) return 1;
+  const ratio = Math.min(1, (RELATIVE_TOLERANCE * totals[service]) / margins[service]);
+  return ratio * ratio;
 }
 
 function isSecondary({ services }: PilotStatistics, statistic: number): boolean {
