@@ -124,6 +124,29 @@ describe("the plan", () => {
   });
 });
 
+describe("the pilot", () => {
+  const roundsFor = (need: string, hosts: number, options = {}) => {
+    const model = modelFor(
+      `
+horizon: 1y
+clusters: {site: {platform: plain, hosts: {host: {count: ${hosts}, failures: {crash: {mtbf: 20y, mttr: 10h}}}}}}
+services: {api: {needs: ${need} of host}}
+`,
+      {},
+    );
+    return tune(model, "1", options).then(({ pilotReplications }) => pilotReplications);
+  };
+
+  test("ends after two rounds if the smallest plan already reaches the tolerance", async () => {
+    expect(await roundsFor("1", 1)).toBe(3);
+    expect(await roundsFor("1", 1, { hasFloors: false })).toBe(7);
+  });
+
+  test("continues while it has not reached every sequence", async () => {
+    expect(await roundsFor("4", 7)).toBeGreaterThanOrEqual(7);
+  });
+});
+
 test("a sequence gets fewer samples only if its bound is far below the margin", () => {
   const model = modelFor(
     `

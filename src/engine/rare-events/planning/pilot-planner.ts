@@ -1,7 +1,7 @@
 /**
  * Adaptive importance sampling: learns how often to inject each type of failure into a copy of the
  * simulation. It runs rounds of a few pilot replications, and each round uses the rates learned from all
- * earlier ones. It stops once more tuning would cost too much relative to the main run. Effort is counted in
+ * earlier ones. It stops once more tuning cannot repay its cost in the main run. Effort is counted in
  * events, so the result depends only on the model and the seed.
  */
 
@@ -49,6 +49,8 @@ import { marginOf, tolerancesOf } from "./tolerance.ts";
  * models that exceed `LARGE_MODEL_EVENTS`, and `usual` to the rest.
  */
 const PILOT_ROUND_REPLICATIONS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
+/** The fewest replications after which a pilot may end, which are those of its first two usual rounds. */
+const PILOT_REPLICATIONS_MIN = 3;
 /**
  * A model counts as large if its nominal path takes more CPU time than this many events take in a model with
  * few hosts.
@@ -287,12 +289,18 @@ export class PilotPlanner {
         planFromPilotStatistics(this.sources, pooled, events, safeguards, this.destructive, margins),
         least,
       );
-    if (this.roundsLeft.length > 0) {
-      this.plan = planWith(this.roundEvents, EARLY_SAFEGUARD_BUDGET_SHARES);
-      if (this.roundsLeft.length === 1) this.addExploration(pooled, least);
-      return;
-    }
     const final = planWith(this.branchFraction * full, FINAL_SAFEGUARD_BUDGET_SHARES);
+    // A search has no tolerance that would limit the gain, and uses its plan for many designs.
+    const canRepay = (replications: number, events: number): boolean =>
+      !this.goal.hasFloors || replications * (nominalEvents + events) < forecast.possibleSaving(final, least);
+    if (this.roundsLeft.length > 0) {
+      if (!this.isLastRoundOptional(pooled, least) || canRepay(this.roundsLeft[0], this.roundEvents)) {
+        this.plan = planWith(this.roundEvents, EARLY_SAFEGUARD_BUDGET_SHARES);
+        if (this.roundsLeft.length === 1) this.addExploration(pooled, least);
+        return;
+      }
+      this.roundsLeft = [];
+    }
     const needed = scaleBranchPlan(final, forecast.scaleOf(final));
     // An extra round of a sweep's pilot gets no more branches than the final plan may have.
     const most = this.goal.isCoarse ? SWEEP_BRANCH_BUDGET_SHARE * full : full;
@@ -300,7 +308,11 @@ export class PilotPlanner {
       replications: rounds[2],
       events: Math.min(most, EXTRA_PILOT_ROUND_SETTINGS.growth * this.roundEvents),
     };
-    if (!this.isVarianceRound && this.isWorthExtending(forecast, needed, extension)) {
+    if (
+      !this.isVarianceRound &&
+      canRepay(extension.replications, extension.events) &&
+      this.isWorthExtending(forecast, needed, extension)
+    ) {
       this.extensionsLeft--;
       this.roundEvents = extension.events;
       this.roundsLeft = [extension.replications];
@@ -357,6 +369,16 @@ export class PilotPlanner {
     return (
       each *
       Math.max(BRANCHES_AFTER_FIRST_ROUND.least, BRANCHES_AFTER_FIRST_ROUND.perClass * this.sources.length)
+    );
+  }
+
+  /** Returns whether the next round is the last, and would only refine what the pilot has already reached. */
+  private isLastRoundOptional(pooled: PilotStatistics, least: Float64Array): boolean {
+    return (
+      this.roundsLeft.length === 1 &&
+      !pooled.isDeep &&
+      this.statistics.replications >= PILOT_REPLICATIONS_MIN &&
+      !exploresNewStratum(pooled, least)
     );
   }
 

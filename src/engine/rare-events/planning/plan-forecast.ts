@@ -12,6 +12,7 @@ import {
   relativeEventCost,
   replicationOverheadInEvents,
   scaleBranchPlan,
+  withLeastFrequencies,
 } from "../branching/branch-plan.ts";
 import { WEAKENING } from "../branching/relevance/levels.ts";
 import { forcibleFailureClasses } from "../branching/sources/source-classes.ts";
@@ -169,9 +170,8 @@ export class BranchPlanForecaster {
 
   /** Returns the number of replications that `plan` needs to reach the target precision for every service. */
   replications(plan: BranchPlan): number {
-    const least = this.model.unknowns === undefined ? REPLICATIONS_MIN : PARAMETER_SAMPLE_HALF_COUNT;
     return Math.max(
-      least,
+      this.leastReplications,
       this.variance(plan) / (this.isCoarse ? SWEEP_TARGET_VARIANCE : DEFAULT_TARGET_VARIANCE),
     );
   }
@@ -185,14 +185,31 @@ export class BranchPlanForecaster {
   }
 
   /**
+   * Returns the most events that any further tuning could save a run that uses `plan`. The cheapest run has
+   * the fewest replications and branches, and still keeps the `least` frequencies.
+   */
+  possibleSaving(plan: BranchPlan, least: Float64Array): number {
+    const needed = withLeastFrequencies(scaleBranchPlan(plan, this.scaleOf(plan)), least);
+    const fewest = Math.max(this.leastBranchEvents, this.branchEvents({ ...plan, frequencies: least }));
+    return this.runEvents(needed) - this.leastReplications * (this.nominalEvents + fewest);
+  }
+
+  private get leastReplications(): number {
+    return this.model.unknowns === undefined ? REPLICATIONS_MIN : PARAMETER_SAMPLE_HALF_COUNT;
+  }
+
+  private get leastBranchEvents(): number {
+    const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;
+    return Math.max(BRANCH_EVENTS_MIN, share * this.nominalEvents);
+  }
+
+  /**
    * Returns the factor, at most 1, by which to scale the branching rates of `plan` for a run that must reach
    * the target precision. The factor has a lower limit, so that the branches never cost much less than the
    * nominal path. This keeps the plan efficient at other precisions too.
    */
   scaleOf(plan: BranchPlan): number {
-    const nominalCostRatio = this.nominalEvents / this.branchEvents(plan);
-    const share = this.isNegligible || this.isCoarse ? RELAXED_BRANCH_COST_SHARE_MIN : 1;
-    const least = Math.max(BRANCH_EVENTS_MIN / this.branchEvents(plan), share * nominalCostRatio);
+    const least = this.leastBranchEvents / this.branchEvents(plan);
     const most =
       this.model.unknowns === undefined
         ? PLAN_SCALE_DOWN_LIMITS.replications
