@@ -6,6 +6,8 @@ import { errorFromDiagnostics } from "../../scenario/load/problems.ts";
 import type { RealObjectsByCluster } from "../../scenario/real-names.ts";
 import { ADVICE_TABLE } from "../../tables/tables.ts";
 import { runAndStoreSearch, type SearchRequest } from "../designs/store.ts";
+import { targetAndSloServices } from "../designs/targets.ts";
+import { warningsOfSearchedDesigns } from "../designs/warnings.ts";
 import type { Advice } from "./advice.ts";
 import { advisedScenarioFileTexts } from "./advised-scenario.ts";
 import { PatchedDesign } from "./design.ts";
@@ -55,8 +57,15 @@ export async function runAndStoreAdviceSearch(
       const findings = await searchForAdvice(pool, baseline, { ...request, ...controls });
       const body = summarizeAdvice(findings, baseline, request.confidence);
       if (!hasFindings({ ...body, interrupted: request.signal?.aborted ?? false })) return { body };
+      const { now, advised } = findings;
+      const designs = new Map([
+        ["the scenario", now],
+        ["the advised design", advised === now ? undefined : advised],
+      ]);
+      const reported = targetAndSloServices(baseline.model).map((i) => baseline.model.services[i].name);
       return {
         body,
+        warnings: warningsOfSearchedDesigns(designs, reported, request.confidence),
         stored: {
           rows: adviceRows(body, scenario.name),
           files: advisedScenarioFileTexts(findings, baseline),

@@ -3,11 +3,12 @@ import { setImmediate } from "node:timers/promises";
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import type { Model } from "../../model/model.ts";
 import type { ResumableJob } from "../../runner/checkpoints/job.ts";
-import { forEachDesign } from "../../runner/evaluation/evaluation.ts";
+import { type Stage, simulateStages, stageOf } from "../../runner/evaluation/evaluation.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
 import { secondsSince } from "../../runner/pool/progress.ts";
 import type { ReplicationPool } from "../../runner/pool/replication-pool.ts";
 import { resultStorageSpecFor } from "../../runner/run-tables.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import type { DesignEvaluation } from "./design-evaluation.ts";
 
 /**
@@ -24,6 +25,9 @@ export interface SearchControls {
   /** Called after each batch of replications. `stage` says what the search is doing, such as "Screening". */
   readonly onProgress?: (progress: Progress, stage: string) => void;
 }
+
+/** Returns the next size of `evaluations` that have reached `count` replications, or undefined to stop. */
+export type NextCount = (count: number, evaluations: readonly DesignEvaluation[]) => number | undefined;
 
 const UNKNOWN_REPLICATIONS = 40;
 
@@ -92,20 +96,29 @@ export class EvaluationRunner {
     this.#onProgress?.({ ...progress, overall, provisional: this.provisional }, this.#stage);
   }
 
-  /** Extends each of `evaluations` to `replications`. Throws SearchInterrupted if the signal aborts. */
-  async extend(evaluations: readonly DesignEvaluation[], replications: number): Promise<void> {
-    const waiting = [...new Set(evaluations)];
-    const of = waiting.reduce(
-      (sum, evaluation) => sum + Math.max(0, replications - evaluation.replications),
-      this.#done,
-    );
+  /** Simulates the stages of a stopping rule. Throws SearchInterrupted if the signal aborts. */
+  async simulate(next: () => Stage): Promise<void> {
+    let of = 0;
+    const counted = (): Stage => {
+      const stage = next();
+      of = this.#done + sumBy([...stage], ([each, total]) => Math.max(0, total - each.replications));
+      return stage;
+    };
     const onBatch = (count: number): void => {
       this.#done += count;
       this.report({ phase: "run", done: this.#done, of, elapsed: secondsSince(this.#start) });
     };
-    const controls = { workers: this.pool.workers, signal: this.signal, onBatch };
-    await forEachDesign(waiting, controls, (evaluation) => evaluation.advanceTo(replications, controls));
+    await simulateStages(counted, { workers: this.pool.workers, signal: this.signal, onBatch });
     this.checkSignal();
+  }
+
+  /** Extends `evaluations` together to `first` replications, and then to each count that `next` returns. */
+  extend(evaluations: readonly DesignEvaluation[], first: number, next?: NextCount): Promise<void> {
+    let count: number | undefined;
+    return this.simulate(() => {
+      count = count === undefined ? first : next?.(count, evaluations);
+      return stageOf(evaluations, count);
+    });
   }
 
   /**

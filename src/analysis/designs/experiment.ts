@@ -22,7 +22,7 @@ import type { MethodOptions, SamplingSetup } from "../../runner/method.ts";
 import { withImportanceSampling } from "../../runner/pool/branches.ts";
 import { leastReplicationsOf } from "../../runner/sizing/initial-size.ts";
 import { DesignEvaluation } from "./design-evaluation.ts";
-import { type EvaluationRunner, SearchInterrupted } from "./evaluation-runner.ts";
+import { type EvaluationRunner, type NextCount, SearchInterrupted } from "./evaluation-runner.ts";
 
 /** A design that an experiment can simulate. An experiment distinguishes designs by object identity. */
 export interface ModeledDesign {
@@ -114,12 +114,18 @@ export class PairedDesignExperiment {
     return evaluation;
   }
 
-  /** Returns the evaluations of `designs`, after extending each to at least `replications` replications. */
-  async run(designs: readonly ModeledDesign[], replications: number): Promise<DesignEvaluation[]> {
+  /**
+   * Returns the evaluations of `designs`, after extending each to `replications`, and then as `next` says.
+   */
+  async run(
+    designs: readonly ModeledDesign[],
+    replications: number,
+    next?: NextCount,
+  ): Promise<DesignEvaluation[]> {
     const unprepared = [...new Set(designs)].filter((design) => !this.#samplings.has(design));
     if (this.#setup.ownPilots) await Promise.all(unprepared.map((design) => this.#prepare(design)));
     const evaluations = designs.map((design) => this.evaluationOf(design));
-    await this.#runner.extend(evaluations, replications);
+    await this.#runner.extend(evaluations, replications, next);
     return evaluations;
   }
 

@@ -9,6 +9,7 @@ import { unavailabilitiesOfRun } from "../../metrics/definitions/service/unavail
 import { estimateService } from "../../metrics/estimates/estimate.ts";
 import { isSloWithinPlausibleRange } from "../../metrics/estimates/verdict-doubts.ts";
 import { hasObjective } from "../../model/services.ts";
+import { confidenceOfLook } from "../../runner/evaluation/needed.ts";
 import { sumBy } from "../../statistics/sum.ts";
 import type { DesignEvaluation } from "./design-evaluation.ts";
 
@@ -30,15 +31,18 @@ export interface SloStatus {
 /** The status of every SLO, in the same order for all designs. */
 export type SloStatuses = readonly SloStatus[];
 
+/** The statuses of each evaluation at its latest size, by confidence. */
 const known = new WeakMap<
   DesignEvaluation,
-  { readonly replications: number; readonly sloStatuses: SloStatuses }
+  { readonly replications: number; readonly statuses: Map<number, SloStatuses> }
 >();
 
 export function sloStatusesOf(evaluation: DesignEvaluation, confidence: number): SloStatuses {
   const { model, accumulator, replications } = evaluation;
   const cached = known.get(evaluation);
-  if (cached?.replications === replications) return cached.sloStatuses;
+  const statuses = cached?.replications === replications ? cached.statuses : new Map<number, SloStatuses>();
+  const found = statuses.get(confidence);
+  if (found !== undefined) return found;
   const unavailabilities = unavailabilitiesOfRun(accumulator, confidence);
   const extras = { uncertainty: accumulator.uncertainty, causes: accumulator.model.causes };
   const sloStatuses = model.services.flatMap((definition, service) => {
@@ -66,8 +70,13 @@ export function sloStatusesOf(evaluation: DesignEvaluation, confidence: number):
       };
     });
   });
-  known.set(evaluation, { replications, sloStatuses });
+  known.set(evaluation, { replications, statuses: statuses.set(confidence, sloStatuses) });
   return sloStatuses;
+}
+
+/** Returns whether a search may stop for the verdict of `evaluation`, although it looks at it repeatedly. */
+export function isVerdictSettled(evaluation: DesignEvaluation, confidence: number): boolean {
+  return worstSloVerdict(sloStatusesOf(evaluation, confidenceOfLook(confidence))) !== "undecided";
 }
 
 /** Returns the worst verdict of `sloStatuses`, which is "met" if there are no SLOs. */

@@ -13,7 +13,7 @@ import { writeManifestAndChecksums } from "../../storage/folder/checksums.ts";
 import { writeScenario } from "../../storage/run-folder.ts";
 import { type CellValue, writeRows } from "../../storage/write-rows.ts";
 import type { TableDefinition } from "../../tables/table.ts";
-import { diagnosticsField, toWarning } from "../../warnings/warning.ts";
+import { diagnosticsField, toWarning, type Warning } from "../../warnings/warning.ts";
 import type { SearchControls } from "./evaluation-runner.ts";
 import type { SEARCH_MANIFEST_FIELDS } from "./figures.ts";
 
@@ -33,6 +33,8 @@ export interface SearchRequest extends SearchControls {
 export interface SearchOutcome<T> {
   /** The fields of run.json that are specific to the command (`advise` or `size`). */
   readonly body: T;
+  /** The warnings about the replications of the reported designs. */
+  readonly warnings?: readonly Warning[];
   /**
    * The table rows and additional files to write to the results folder. If absent, any earlier result is
    * kept.
@@ -73,7 +75,11 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
     const onUnprobed = (): void => {
       notes.unprobed = true;
     };
-    const { body, stored } = await search(pool, { job, onUnprobed }).finally(() => pool.close());
+    const {
+      body,
+      stored,
+      warnings = [],
+    } = await search(pool, { job, onUnprobed }).finally(() => pool.close());
     const tables = job && stored ? [[table, stored.rows] as const, ...(stored.more ?? [])] : [];
     const result = {
       ...leadingManifestFields(version),
@@ -87,6 +93,7 @@ export async function runAndStoreSearch<Command extends "advise" | "size", T>(
       ...diagnosticsField([
         ...(scenario.caveats?.() ?? []),
         ...(notes.unprobed ? [toWarning({ code: "unprobed-design", parts: [] })] : []),
+        ...warnings,
       ]),
       tables: Object.fromEntries(tables.map(([{ file }, rows]) => [file, rows.length])),
       timing: { workers: pool.threads, wall_s: secondsSince(start), events: pool.events },

@@ -2,6 +2,7 @@
 
 import { REPLICATIONS_TO_DECIDE_MIN } from "../../metrics/definitions/service/objective.ts";
 import { hasObjective } from "../../model/services.ts";
+import { confidenceOfLook } from "../../runner/evaluation/needed.ts";
 import type { Interval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import { meansByParameterSampleHalf } from "../../statistics/uncertainty/parameter-samples.ts";
@@ -9,7 +10,7 @@ import type { DesignEvaluation } from "../designs/design-evaluation.ts";
 import type { EvaluationRunner } from "../designs/evaluation-runner.ts";
 import { PairedDesignExperiment } from "../designs/experiment.ts";
 import { meanDifference, widenedForUnsampledHarm } from "../designs/figures.ts";
-import { isOverErrorBudget, type SloStatus, sloStatusesOf, worstSloVerdict } from "../designs/slo-status.ts";
+import { isOverErrorBudget, isVerdictSettled, type SloStatus, sloStatusesOf } from "../designs/slo-status.ts";
 import {
   type WeightedServices,
   weightedServicesOfSampledVms,
@@ -121,10 +122,10 @@ export class PlatformDesignEvaluator {
   ): Promise<number | undefined> {
     const { confidence, services } = this.#options;
     if (momentsOf(downtimesOf(await this.precise(before), services)).mean <= least) return undefined;
-    const savingOf = ([from, to]: readonly DesignEvaluation[]): Interval =>
-      downtimeChange(to, from, services, confidence);
+    const savingOf = ([from, to]: readonly DesignEvaluation[], level = confidence): Interval =>
+      downtimeChange(to, from, services, level);
     const evaluations = await this.#until([before, after], (both) => {
-      const { estimate, lower, upper } = savingOf(both);
+      const { estimate, lower, upper } = savingOf(both, confidenceOfLook(confidence));
       return lower > least || upper < least || estimate <= least / 4;
     });
     const { estimate, lower } = savingOf(evaluations);
@@ -132,26 +133,27 @@ export class PlatformDesignEvaluator {
   }
 
   #isDecided(evaluation: DesignEvaluation): boolean {
-    return worstSloVerdict(sloStatusesOf(evaluation, this.#options.confidence)) !== "undecided";
+    return isVerdictSettled(evaluation, this.#options.confidence);
   }
 
   /**
    * Simulates `designs` in rounds, raising the number of replications by about half each time, until `isDone`
    * returns true or the limit on work is reached. An undecided design always gets the minimum of a run.
    */
-  async #until(
+  #until(
     designs: readonly HostCountDesign[],
-    isDone: (evaluations: DesignEvaluation[]) => boolean,
+    isDone: (evaluations: readonly DesignEvaluation[]) => boolean,
   ): Promise<DesignEvaluation[]> {
     const least = designs[0].model.services.some(hasObjective) ? REPLICATIONS_TO_DECIDE_MIN : 0;
-    // The count must stay even, because each draw of the uncertain parameters is used by two replications.
-    for (let count = designs[0].model.unknowns ? 100 : ROUNDS.first; ; count += 2 * Math.ceil(count / 4)) {
-      const evaluations = await this.#experiment.run(designs.map(measured), count);
+    const first = designs[0].model.unknowns ? 100 : ROUNDS.first;
+    return this.#experiment.run(designs.map(measured), first, (count, evaluations) => {
       const awaitsMinimum = (each: DesignEvaluation, i: number): boolean =>
         count < this.#experiment.leastReplicationsOf(measured(designs[i])) && !this.#isDecided(each);
       const isAtLimit = count >= least && count * evaluations[0].workPerReplication >= ROUNDS.work;
-      if (isDone(evaluations) || (isAtLimit && !evaluations.some(awaitsMinimum))) return evaluations;
-    }
+      if (isDone(evaluations) || (isAtLimit && !evaluations.some(awaitsMinimum))) return undefined;
+      // The count must stay even, because each draw of the uncertain parameters is used by two replications.
+      return count + 2 * Math.ceil(count / 4);
+    });
   }
 }
 

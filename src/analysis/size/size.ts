@@ -8,6 +8,7 @@ import type { DesignEvaluation } from "../designs/design-evaluation.ts";
 import { EvaluationRunner, SearchInterrupted } from "../designs/evaluation-runner.ts";
 import { scenarioAndOutageLogTexts } from "../designs/scenario-files.ts";
 import { runAndStoreSearch, type SearchMetadata, type SearchRequest } from "../designs/store.ts";
+import { warningsOfSearchedDesigns } from "../designs/warnings.ts";
 import { describeSizedDesign, sizesTableRows } from "./describe.ts";
 import { clusterIndexInModel, clustersToSize } from "./design.ts";
 import { capacityChecksFailingToday, describeUnknownInputs } from "./input-checks.ts";
@@ -42,8 +43,9 @@ export function sizePlatforms(question: PreparedSizing, request: SearchRequest):
         infeasible: [],
         unfinished: [...families.keys()],
       };
+      const evaluations = new Map<string, DesignEvaluation>();
       try {
-        await fill(body, question, new EvaluationRunner(pool, { ...request, ...controls }), {
+        await fill(body, evaluations, question, new EvaluationRunner(pool, { ...request, ...controls }), {
           ...request,
           services,
         });
@@ -55,8 +57,12 @@ export function sizePlatforms(question: PreparedSizing, request: SearchRequest):
       const header = [
         `This is ${scenario.name}, with a variant for each design. To check them, run: quorate compare ${SIZE_OUTPUT_FILES.scenario}`,
       ];
+      const designs = new Map(
+        [...evaluations].map(([name, each]) => [name === "today" ? "today's design" : name, each]),
+      );
       return {
         body,
+        warnings: warningsOfSearchedDesigns(designs, services, request.confidence),
         stored: {
           rows: sizesTableRows(body),
           more: [[BILL_OF_MATERIALS_TABLE, billOfMaterialsRows(body)] as const],
@@ -67,9 +73,13 @@ export function sizePlatforms(question: PreparedSizing, request: SearchRequest):
   );
 }
 
-/** Adds each design to `body` as soon as it is known, so that an interruption loses only the current one. */
+/**
+ * Adds each design to `body`, and its evaluation to `earlier`, as soon as it is known, so that an
+ * interruption loses only the current one.
+ */
 async function fill(
   body: SizingBody,
+  earlier: Map<string, DesignEvaluation>,
   { today, families, prices }: PreparedSizing,
   runner: EvaluationRunner,
   options: PlatformEvaluatorOptions,
@@ -91,7 +101,6 @@ async function fill(
   const current = await PlatformDesignEvaluator.open(runner, today, options);
   const preparations = new BackgroundPlatformPreparer([...families.values()], runner, options);
   const evaluation = await current.precise(today);
-  const earlier = new Map<string, DesignEvaluation>();
   const basis = {
     ...options,
     clusters: clustersToSize(today),

@@ -72,23 +72,43 @@ export function forEachDesign<Design, T>(
   return runInConcurrentSlots(designs.length, workers + 1, (i) => work(designs[i]), signal);
 }
 
+/** The number of replications that each evaluation is to have in total. */
+export type Stage = ReadonlyMap<Evaluation, number>;
+
+/** A stopping rule. It returns the next stage once the last is complete, or an empty one if it is done. */
+export type NextStage = () => Stage | Promise<Stage>;
+
+/** Returns the stage that extends all `evaluations` to `replications`. It is empty if that is undefined. */
+export function stageOf(evaluations: readonly Evaluation[], replications: number | undefined): Stage {
+  return new Map(replications === undefined ? [] : evaluations.map((each) => [each, replications]));
+}
+
+/** Simulates the stages of a stopping rule. The rule never sees the result of an interrupted stage. */
+export async function simulateStages(next: NextStage, controls: EvaluationControls): Promise<void> {
+  do {
+    const stage = [...(await next())];
+    if (stage.length === 0) return;
+    await forEachDesign(stage, controls, ([evaluation, total]) => evaluation.advanceTo(total, controls));
+  } while (!controls.signal?.aborted);
+}
+
 /**
  * Simulates `evaluations` in stages, each of which extends all of them to the largest size that any plans.
  * Only then are they extended to `minimum`, so that a resumed command takes the same steps as a new one.
  */
-export async function simulateInStages(
+export function simulateInStages(
   evaluations: readonly Evaluation[],
   controls: EvaluationControls & { readonly confidence: number },
   minimum = 0,
 ): Promise<void> {
-  const largestSize = (): number =>
-    Math.max(0, ...evaluations.map(({ runSize }) => runSize?.replications ?? 0));
-  for (let wanted = largestSize(); ; ) {
-    await forEachDesign(evaluations, controls, (each) => each.advanceTo(wanted, controls));
-    if (controls.signal?.aborted) return;
-    for (const each of evaluations) each.resize(controls.confidence);
-    const next = largestSize() > wanted ? largestSize() : minimum;
-    if (next <= wanted) return;
-    wanted = next;
-  }
+  let done = -1;
+  const next = (): Stage => {
+    if (done >= 0) for (const each of evaluations) each.resize(controls.confidence);
+    const planned = Math.max(0, ...evaluations.map(({ runSize }) => runSize?.replications ?? 0));
+    const wanted = planned > done ? planned : minimum;
+    if (wanted <= done) return new Map();
+    done = wanted;
+    return stageOf(evaluations, wanted);
+  };
+  return simulateStages(next, controls);
 }

@@ -76,7 +76,7 @@ function extendForVerdicts(
   const { goal, forVerdicts } = runSize;
   const { model, services, replications } = accumulator;
   if (replications !== forVerdicts?.first) return runSize;
-  const strict = 1 - (1 - confidence) / LOOKS;
+  const strict = confidenceOfLook(confidence);
   const isOpen = unavailabilitiesOfRun(accumulator, strict).some((share, i) => {
     const slos = slosOf(model.services[i]);
     // A long-run availability needs only the unavailability. The full estimates are costly.
@@ -119,6 +119,11 @@ function extendForDegradedSlos(
  */
 const LOOKS = 10;
 
+/** Returns the confidence that a decision needs before it may end a simulation that could still continue. */
+export function confidenceOfLook(confidence: number): number {
+  return 1 - (1 - confidence) / LOOKS;
+}
+
 /**
  * Triples the replications of a run if an SLO verdict is undecided and rests
  * only on the years simulated without forced failures.
@@ -129,7 +134,7 @@ function extendForUnforcedYears(
   confidence: number,
 ): RunSize {
   const { model, services, uncertainty, replications } = accumulator;
-  const options = { confidence: 1 - (1 - confidence) / LOOKS, uncertainty };
+  const options = { confidence: confidenceOfLook(confidence), uncertainty };
   const isOpen = model.services.some((service, i) => {
     const hasShare = slosOf(service).some(({ measure }) => measure === "years" || measure === "windows");
     if (!hasShare || unforcedYearsIfPoolingUnsafe(services[i], uncertainty) === undefined) return false;

@@ -21,6 +21,19 @@ interface EvaluationFindings {
   readonly downtimes: readonly number[];
 }
 
+/** Returns the warnings about what happened in the replications, with the `singlePoints` at their rank. */
+export function mechanismWarnings(
+  accumulator: NonNullable<EvaluationFindings["accumulator"]>,
+  singlePoints: readonly Warning[] = [],
+): Warning[] {
+  return [
+    ...rebalancerAndRecoveryWarnings(accumulator),
+    ...brokenRuleWarnings(accumulator),
+    ...singlePoints,
+    ...maintenanceWarnings(accumulator),
+  ];
+}
+
 /** Returns all warnings about a design, the most important first. */
 export function warningsOfDesign(
   scenario: RunScenario,
@@ -31,10 +44,7 @@ export function warningsOfDesign(
   return [
     ...scenario.warnings(),
     ...(isRandom ? statisticalWarnings : []),
-    ...(accumulator ? rebalancerAndRecoveryWarnings(accumulator) : []),
-    ...(accumulator ? brokenRuleWarnings(accumulator) : []),
-    ...singlePoints,
-    ...(accumulator ? maintenanceWarnings(accumulator) : []),
+    ...(accumulator ? mechanismWarnings(accumulator, singlePoints) : singlePoints),
     ...(isRandom ? defaultRateWarnings(scenario.defaultRates, assumedShares) : []),
     ...(scenario.gaps?.() ?? []),
     ...(isRandom ? mainServiceCallWarnings(model, downtimes, scenario.imported) : []),

@@ -6,7 +6,9 @@ import {
   Evaluation,
   type EvaluationControls,
   forEachDesign,
+  type Stage,
   simulateInStages,
+  simulateStages,
 } from "../../../runner/evaluation/evaluation.ts";
 import { unlessAborted } from "../../../runner/pool/in-order.ts";
 import { deliverReplicationsInOrder } from "../../../runner/pool/replicate.ts";
@@ -138,16 +140,26 @@ export class SweepEvaluator {
       { confidence, maximum: replications, indifference: select?.indifference },
     );
     for (const design of designs) this.#checks.begin(design);
-    for (let wanted = selector.wanted(); wanted.length > 0 && !signal?.aborted; wanted = selector.wanted()) {
-      await forEachDesign(wanted, this.#options, async ({ design: point, count }) => {
+    let stage = new Map<Evaluation, number>();
+    const next = async (): Promise<Stage> => {
+      if (stage.size > 0) selector.update();
+      const wanted = selector.wanted();
+      await forEachDesign(wanted, this.#options, async ({ design: point }) => {
         evaluations[point] ??= await this.#evaluationOf(designs[point]);
         observations[point] = evaluations[point]?.accumulator ?? NO_OBSERVATIONS;
-        const total = observations[point].replications + count;
-        const onBatch = (added: number): void => this.#progress.add(point, added, total);
-        await evaluations[point]?.advanceTo(total, { ...this.#options, onBatch });
       });
-      if (!signal?.aborted) selector.update();
-    }
+      stage = new Map();
+      for (const { design: point, count } of signal?.aborted ? [] : wanted) {
+        const evaluation = evaluations[point];
+        if (evaluation !== undefined) stage.set(evaluation, evaluation.replications + count);
+      }
+      return stage;
+    };
+    const onBatch = (added: number, evaluation: Evaluation): void => {
+      const point = (evaluations as readonly unknown[]).indexOf(evaluation);
+      this.#progress.add(point, added, stage.get(evaluation) ?? 0);
+    };
+    await simulateStages(next, { ...this.#options, onBatch });
     const results = await Promise.all(designs.map((design, i) => this.#finish(design, evaluations[i])));
     return { results, replications, choice: undecidedIfUnseenFailuresMatter(selector.choice(), results) };
   }

@@ -7,8 +7,8 @@ import { formatCountWithNoun } from "../../../text/format/format.ts";
 import { DURATION_UNIT_SCALE, formatRoughValue } from "../../../text/format/rough.ts";
 import { quoteForShell } from "../../../text/shell-word.ts";
 import { type Blocks, type Document, quietLine, section, text } from "../../document/document.ts";
-import { caveatLines } from "../caveats.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
+import { searchWarningLines } from "../search-warnings.ts";
 import {
   allChangesTable,
   COMMAND_PLACEHOLDERS_NOTE,
@@ -73,7 +73,7 @@ export function adviceOutput(
       blocks: [
         adviceOverview(advice),
         conclusions,
-        text(...caveatLines(advice.diagnostics)),
+        text(...searchWarningLines(advice.diagnostics)),
         importGapsSection(advice.diagnostics, "", advice.services),
         remainingRisksSection(advice),
         unreplicatedWorkloadsSection(advice),
@@ -87,7 +87,7 @@ export function adviceOutput(
   // A long plan leaves no room on the screen for alternatives or for the full section on remaining risks.
   const isLong = advice.plan.length > SHOWN.settings;
   const closing = text(
-    ...caveatLines(advice.diagnostics),
+    ...searchWarningLines(advice.diagnostics, false),
     importGapsLine(advice.diagnostics, "--full", advice.services),
     briefUnreplicatedWorkloads(advice),
     ...(isLong ? briefRemainingRisks(advice) : []),

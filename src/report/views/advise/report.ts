@@ -17,8 +17,8 @@ import {
   table,
   text,
 } from "../../document/document.ts";
-import { caveatLines } from "../caveats.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
+import { searchWarningLines } from "../search-warnings.ts";
 import {
   allChangesTable,
   COMMAND_PLACEHOLDERS_NOTE,
@@ -53,7 +53,7 @@ export function adviceReport(advice: Advice): Document {
         text(
           ...changesToMeetSloLines(advice),
           fewerHostsSentence(advice),
-          ...caveatLines(advice.diagnostics),
+          ...searchWarningLines(advice.diagnostics),
           importGapsLine(advice.diagnostics, "below", advice.services),
         ),
         costFigure(advice),

@@ -41,8 +41,8 @@ import {
   warningToneLine,
 } from "../../document/document.ts";
 import { flooredYearlyDowntimeText, moneyScaleOf } from "../advise/phrases.ts";
-import { caveatLines } from "../caveats.ts";
 import { importGapsLine, importGapsSection } from "../import-gaps.ts";
+import { searchWarningLines } from "../search-warnings.ts";
 import { currentEstateCapacityWarnings, sizingClaimLines } from "./claims.ts";
 import {
   averageVmDowntimeReasons,
@@ -71,7 +71,7 @@ export function sizingOutput(sizing: Sizing, folder: string | undefined, isFull:
     title: conclusion(sizing),
     blocks: [
       summary(sizing, isFull),
-      text(...caveatLines(sizing.diagnostics)),
+      text(...searchWarningLines(sizing.diagnostics, isFull)),
       isFull && [importGapsSection(sizing.diagnostics), details(sizing)],
       closing,
     ],
@@ -86,7 +86,7 @@ export function sizingReport(sizing: Sizing): Document {
       section(
         { id: "summary", title: "Summary" },
         summary(sizing, true),
-        text(...caveatLines(sizing.diagnostics)),
+        text(...searchWarningLines(sizing.diagnostics)),
         costFigure(sizing),
       ),
       importGapsSection(sizing.diagnostics),
