@@ -56,6 +56,9 @@ export const UNFINISHED_FOLDER = "unfinished";
 /** The table with the designs of a sweep. Its columns depend on the swept parameters. */
 export const SWEEP_FILE = "sweep.arrow";
 
+/** The extension of the files in `UNFINISHED_FOLDER` that keep the result of a pilot. */
+export const PILOT_FILE_EXTENSION = ".pilot";
+
 /** The file that keeps the replications of a finished sweep. Only `quorate resume` reads it. */
 export const KEPT_REPLICATIONS_FILE = "replications.bin";
 

@@ -38,9 +38,11 @@ test.each([
   const end = finished(child);
   await progressPrinted(child, /to tune importance sampling/);
   child.kill("SIGINT");
-  const { code, stdout } = await end;
+  const { code, stdout, stderr } = await end;
   expect(code).toBe(130);
   expect(stdout).toContain("Interrupted before any replication finished. out is unchanged.");
+  expect(stderr).toContain("There is nothing to resume.");
+  expect(stderr).not.toContain("Completed work is kept");
   expect(readdirSync(inFolder("out"))).toEqual([]);
 });
 

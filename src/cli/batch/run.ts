@@ -44,7 +44,11 @@ export async function runBatchAndReport(
       await writeHtmlReports([folder], options.json ?? options.markdown ?? false);
     }
   }
-  printResumeHint(interrupt, folder);
+  const begun = runs.map(({ folder: own, result: { run } }) => ({
+    folder: own,
+    isFinished: run.replications.finished > 0 && run.replications.finished >= run.replications.asked,
+  }));
+  printResumeHint(interrupt, folder, begun);
   const isMissed = runs.some(({ result }) => missesObjective(result, options));
   process.exitCode = interrupt.exitCode ?? (isMissed ? EXIT_OBJECTIVE_MISSED : 0);
 }

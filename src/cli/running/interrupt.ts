@@ -4,6 +4,7 @@
  */
 import { join } from "node:path";
 import { CLEAR_BELOW, CLEAR_LINE, canRepaint } from "../../report/terminal/appearance.ts";
+import { type SavedWork, savedWorkIn } from "../../runner/checkpoints/saved-work.ts";
 import { entryExists } from "../../storage/folder/entries.ts";
 import { hasNewerUnfinishedRun } from "../../storage/folder/finished-result.ts";
 import { REQUEST_FILE, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
@@ -51,7 +52,7 @@ export function installInterruptHandlers(
       // blocked past the timeout, Node runs the timer before it handles the duplicate. setImmediate delays
       // setting `mayForceQuit` until the duplicate has been ignored.
       setTimeout(() => setImmediate(() => (mayForceQuit = true)), DUPLICATE_SIGNAL_MS).unref();
-      notify("Stopping. Completed work is kept. Press Ctrl-C again to quit immediately.");
+      notify("Stopping. Press Ctrl-C again to quit immediately.");
       controller.abort();
     });
   }
@@ -59,7 +60,7 @@ export function installInterruptHandlers(
     if (exitCode !== undefined) return;
     exitCode = EXIT_CODES.SIGINT;
     mayForceQuit = true;
-    notify("The time limit is reached. Completed work is kept.");
+    notify("The time limit is reached.");
     controller.abort();
   };
   const timer =
@@ -84,12 +85,32 @@ export function shouldPrintResult(
   return !(signal.aborted && resumes);
 }
 
-/** Prints the command for resuming, if the run was interrupted and left unfinished work in `folder`. */
-export function printResumeHint({ signal }: InterruptState, folder: string): void {
-  if (signal.aborted && hasNewerUnfinishedRun(folder))
+const REUSE_SENTENCES: Record<SavedWork, string> = {
+  replications: "Completed work is kept. A resume reuses every finished replication and pilot.",
+  pilots: "No new replication has finished. A resume reuses the finished pilots.",
+  nothing: "No new replication or pilot has finished, so a resume repeats this work.",
+};
+
+/**
+ * Says what an interrupted command has saved in `folder`, and how to resume it. A batch also passes its
+ * scenarios, which save their work in folders of their own.
+ */
+export function printResumeHint(
+  { signal }: InterruptState,
+  folder: string,
+  members: readonly { readonly folder: string; readonly isFinished: boolean }[] = [],
+): void {
+  if (!signal.aborted) return;
+  if (hasNewerUnfinishedRun(folder))
     printNote(`${folder} keeps its earlier, finished result until this run is complete.`);
-  if (signal.aborted && entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE)))
-    process.stderr.write(`To resume: quorate resume ${quoteForShell(folder)}\n`);
+  if (!entryExists(join(folder, UNFINISHED_FOLDER, REQUEST_FILE))) {
+    process.stderr.write("There is nothing to resume.\n");
+    return;
+  }
+  const saved = members.some(({ isFinished }) => isFinished)
+    ? "replications"
+    : savedWorkIn([folder, ...members.map((member) => member.folder)]);
+  process.stderr.write(`${REUSE_SENTENCES[saved]}\nTo resume: quorate resume ${quoteForShell(folder)}\n`);
 }
 
 /** Prints the notice that the command is stopping, in place of the progress line if there is one. */
