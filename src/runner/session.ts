@@ -79,7 +79,9 @@ export class RunSession {
     await this.#reuseSavedWork();
     const designs = this.#designs.map(({ model }) => ({ model, threads: this.#threadsFor(model) }));
     this.#threads = designs.map(({ threads }) => threads);
-    const work = pilotRunnerOf(designs, options);
+    const { replications, part } = options;
+    const own = part && typeof replications === "number" ? replications / part.of : replications;
+    const work = pilotRunnerOf(designs, { ...options, replications: own });
     const choices = (await (job?.pilot([...designs.keys()], work) ?? work())) ?? [];
     return Promise.all(
       choices.map(async (choice, i) => {

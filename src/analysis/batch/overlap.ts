@@ -1,6 +1,7 @@
 /** Merges the progress of the scenarios of a batch. */
 import type { MultiRunOptions } from "../../runner/options.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
+import { sum } from "../../statistics/sum.ts";
 
 /**
  * Merges the progress of concurrent scenarios. It reports the first unfinished scenario, together with the
@@ -10,6 +11,8 @@ export class BatchProgressMerger {
   readonly #report: MultiRunOptions["onProgress"];
   readonly #shares: (() => number)[];
   readonly #isFinished: boolean[];
+  /** The seconds that each scenario was expected to take in total, as of its pilot. */
+  readonly #durations = new Map<number, number>();
 
   constructor(count: number, report: MultiRunOptions["onProgress"]) {
     this.#report = report;
@@ -24,9 +27,20 @@ export class BatchProgressMerger {
     const overall = (): number => this.#shares.reduce((sum, share) => sum + share(), 0) / this.#shares.length;
     return (progress) => {
       if (progress.overall !== undefined) this.#shares[index] = progress.overall;
-      if (index === this.#isFinished.indexOf(false))
-        report({ ...progress, overall: progress.overall && overall }, index);
+      const { secondsLeft: own, elapsed } = progress;
+      if (own !== undefined) this.#durations.set(index, elapsed + own);
+      if (index !== this.#isFinished.indexOf(false)) return;
+      const secondsLeft = own === undefined ? undefined : own + this.#secondsOfOthers(index);
+      report({ ...progress, overall: progress.overall && overall, secondsLeft }, index);
     };
+  }
+
+  /** Returns the time that the other scenarios still need. Those without a forecast are taken as average. */
+  #secondsOfOthers(index: number): number {
+    const mean = sum([...this.#durations.values()]) / this.#durations.size;
+    return sum(
+      this.#shares.map((share, i) => (i === index ? 0 : (1 - share()) * (this.#durations.get(i) ?? mean))),
+    );
   }
 
   finish(index: number): void {

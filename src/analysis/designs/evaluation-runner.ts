@@ -93,7 +93,10 @@ export class EvaluationRunner {
         from + ((to - from) * progress.done) / (progress.of + UNKNOWN_REPLICATIONS),
       );
     const overall = to > 0 ? () => this.#share : undefined;
-    this.#onProgress?.({ ...progress, overall, provisional: this.provisional }, this.#stage);
+    // The first pilot forecasts the first part of the search. Later, the completed share is a better guide.
+    const isFirst = to > 0 && this.#share === 0 && progress.secondsLeft !== undefined;
+    const secondsLeft = isFirst ? progress.secondsLeft / to : undefined;
+    this.#onProgress?.({ ...progress, secondsLeft, overall, provisional: this.provisional }, this.#stage);
   }
 
   /** Simulates the stages of a stopping rule. Throws SearchInterrupted if the signal aborts. */

@@ -128,10 +128,12 @@ export class ProgressPrinter {
       this.#lastPoll = Number.NEGATIVE_INFINITY;
     }
     if (progress.done < this.#lastDone) this.#lastDone = 0;
-    if (!this.#isDue(progress, now)) return;
+    const isFirstForecast = this.#left === undefined && (progress.secondsLeft ?? 0) > ANNOUNCED_SECONDS_MIN;
+    if (!isFirstForecast && !this.#isDue(progress, now)) return;
     this.#last = now;
     this.#lastDone = progress.done;
     this.#pollEstimate(progress, now);
+    this.#left = progress.secondsLeft ?? this.#left;
     if (this.#isPainting) this.#paint({ ...progress, left: this.#left });
     else this.#out.write(`${plainLine({ ...progress, left: this.#left }, this.#label, this.#current)}\n`);
   }
@@ -246,15 +248,17 @@ function fittingText(
 
 /** Formats the count, the rate and the remaining time: `412 of 1,000 replications, 83/s, 7 s left`. */
 function workText(
-  { phase, done, of, elapsed, counted: own, overall, left: whole }: TimedProgress,
+  { phase, done, of, elapsed, counted: own, overall, secondsLeft, left: whole }: TimedProgress,
   counted: string,
 ): string {
   if (own !== undefined) return `${formatCount(done)} of ${formatCount(of)} ${own}`;
   const rate = done / Math.max(elapsed, 1e-3);
-  const seconds = overall === undefined && done > 0 ? (of - done) / rate : whole;
-  // A pilot shows no remaining time, because the amount of work that follows it is known only when it ends.
+  // The pace of a pilot says nothing about the work that follows it, so only a forecast counts there.
   const isPilot = phase === "pilot" || phase === "learn";
-  const left = seconds === undefined || isPilot ? "" : `, ${formatProgressTime(seconds)} left`;
+  const paced = overall === undefined && done > 0 ? (of - done) / rate : whole;
+  const seconds = secondsLeft ?? (isPilot ? undefined : paced);
+  const left =
+    seconds === undefined ? "" : `, ${isPilot ? "roughly " : ""}${formatProgressTime(seconds)} left`;
   const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
   return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
 }

@@ -18,6 +18,8 @@ export class Evaluation<Records extends ServiceRecords = ServiceRecords> {
   intervals: readonly RunSizingEstimate[] = [];
   /** The number of replications that were simulated, as opposed to read from checkpoints. */
   simulated = 0;
+  /** The seconds for which worker threads have simulated them. */
+  busy = 0;
   /** The events of the replications, apart from those that a finished sweep has kept. */
   events = 0;
   readonly #seed: string;
@@ -53,6 +55,7 @@ export class Evaluation<Records extends ServiceRecords = ServiceRecords> {
 
   protected add({ batches, from, to, busy, events }: ReplicationBatch): void {
     this.events += events;
+    this.busy += busy;
     if (busy > 0) this.simulated += to - from;
     this.accumulator.add(batches);
   }

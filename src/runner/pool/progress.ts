@@ -29,6 +29,11 @@ export interface Progress {
    * replications.
    */
   readonly expected?: number;
+  /**
+   * A rough forecast of the wall time until the whole command ends, in seconds. It is available from the
+   * first replication that tunes importance sampling.
+   */
+  readonly secondsLeft?: number;
   /** Estimates the share of the whole command that is done, across its phases and designs. */
   readonly overall?: () => number;
   /** Returns the provisional result as short lines, or an empty list if there is no result yet. */

@@ -73,19 +73,18 @@ export class SweepEvaluator {
     job: ResumableJob,
     options: RequestedSweepOptions,
   ) {
-    const progress = new SweepProgress(
-      options.select || "part" in options ? 0 : sweep.candidates.length,
-      options,
-    );
+    const progress = new SweepProgress(sweep.candidates.length, options);
     this.services = reportedServiceNames(sweep.candidates);
     this.#sweep = sweep;
     this.#job = job;
     this.#options = options;
     this.#progress = progress;
-    this.#preparer = new SweepPreparer(sweep, pool, job, {
+    // With --select, the number of replications is only a limit.
+    const tuning = {
       ...options,
-      onProgress: (now) => progress.tune(now),
-    });
+      replications: options.precision ?? (options.select ? undefined : options.replications),
+    };
+    this.#preparer = new SweepPreparer(sweep, pool, job, tuning, (now, point) => progress.tune(point, now));
     this.#checks = new DesignWarningFinder(sweep, options);
   }
 
@@ -116,7 +115,7 @@ export class SweepEvaluator {
         decidesVerdicts: isListed,
       });
       const onBatch = (count: number): void =>
-        this.#progress.add(point, count, evaluation.runSize?.replications ?? 0);
+        this.#progress.add(point, count, evaluation.runSize?.replications ?? 0, evaluation);
       await simulateInStages([evaluation], { ...this.#options, onBatch }, earlierOfDesigns[point]);
       if (evaluation.replications > 0) results[point] = await this.#finish(design, evaluation, first);
     });
@@ -157,7 +156,7 @@ export class SweepEvaluator {
     };
     const onBatch = (added: number, evaluation: Evaluation): void => {
       const point = (evaluations as readonly unknown[]).indexOf(evaluation);
-      this.#progress.add(point, added, stage.get(evaluation) ?? 0);
+      this.#progress.add(point, added, stage.get(evaluation) ?? 0, evaluation);
     };
     await simulateStages(next, { ...this.#options, onBatch });
     const results = await Promise.all(designs.map((design, i) => this.#finish(design, evaluations[i])));
@@ -243,10 +242,16 @@ export class SweepEvaluator {
       const all = shardRange(shard, length * size);
       const first = Math.max(0, all.first - point * size);
       const count = Math.min(size, all.first + all.count - point * size) - first;
+      const work = { busy: 0, simulated: 0, replications: 0 };
       await deliverReplicationsInOrder(
         sampling.runner,
         { seed: this.#options.seed, first, count },
-        ({ from, to }) => this.#progress.add(point, to - from, count),
+        ({ from, to, busy }) => {
+          work.busy += busy;
+          work.simulated += busy > 0 ? to - from : 0;
+          work.replications += to - from;
+          this.#progress.add(point, to - from, count, work);
+        },
         this.#options,
       );
     });

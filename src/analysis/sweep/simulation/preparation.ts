@@ -11,6 +11,7 @@ import type { PilotChoice } from "../../../runner/checkpoints/pilot-store.ts";
 import { type PooledDesign, pilotDesign, prepareSampling } from "../../../runner/evaluation/prepare.ts";
 import { simulationKeyOf } from "../../../runner/fingerprint.ts";
 import type { MethodOptions, SamplingSetup } from "../../../runner/method.ts";
+import type { Progress } from "../../../runner/pool/progress.ts";
 import type { ReplicationPool } from "../../../runner/pool/replication-pool.ts";
 import { ScenarioError } from "../../../scenario/index.ts";
 import { overridesOfDesign } from "../designs/design.ts";
@@ -30,6 +31,9 @@ export interface SweepDesign extends CompiledDesign, PooledDesign {
   readonly changes: DesignChanges;
 }
 
+/** Receives the progress of the pilots that the design `point` has started. */
+type TuningListener = (progress: Progress, point: number) => void;
+
 /** The number of structural and rounded designs that stay compiled. */
 const REFERENCES_KEPT = 4;
 
@@ -38,11 +42,19 @@ export class SweepPreparer {
   readonly #pool: ReplicationPool;
   readonly #job: ResumableJob;
   readonly #options: MethodOptions;
+  readonly #onTuning: TuningListener;
   /** What is rounded besides rates. A duration can cross a timeout, so only sampled designs round theirs. */
   readonly #alsoRounded: readonly RoundedKind[];
   readonly #references = new LruCache<string, SweepDesign>(REFERENCES_KEPT);
 
-  constructor(sweep: ValidatedSweep, pool: ReplicationPool, job: ResumableJob, options: MethodOptions) {
+  constructor(
+    sweep: ValidatedSweep,
+    pool: ReplicationPool,
+    job: ResumableJob,
+    options: MethodOptions,
+    onTuning: TuningListener,
+  ) {
+    this.#onTuning = onTuning;
     this.#sweep = sweep;
     this.#pool = pool;
     this.#job = job;
@@ -83,12 +95,13 @@ export class SweepPreparer {
       ...this.#alsoRounded,
     ]);
     const rounded = this.#referenceOf(design, changes);
-    const common = await pilotDesign(structure, this.#options, this.#job);
+    const options = { ...this.#options, onProgress: (now: Progress) => this.#onTuning(now, design.point) };
+    const common = await pilotDesign(structure, options, this.#job);
     const isCommon =
       rounded === structure || simulationKeyOf(rounded.model) === simulationKeyOf(structure.model);
     const own = isCommon
       ? common
-      : await pilotDesign(rounded, { ...this.#options, shared: common?.plan }, this.#job);
+      : await pilotDesign(rounded, { ...options, shared: common?.plan }, this.#job);
     return own && rounded !== design ? withBoundsFor(design.model, own, errors) : own;
   }
 

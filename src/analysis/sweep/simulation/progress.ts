@@ -1,14 +1,24 @@
 /** Merges the progress of a sweep's concurrent designs into counts that never fall. */
 
 import { REPLICATIONS_MIN } from "../../../engine/rare-events/planning/plan-forecast.ts";
+import type { Shard } from "../../../runner/checkpoints/job.ts";
+import type { Evaluation } from "../../../runner/evaluation/evaluation.ts";
+import { CommandForecast } from "../../../runner/pool/command-forecast.ts";
 import { type Progress, secondsSince } from "../../../runner/pool/progress.ts";
 import type { RequestedSweepOptions } from "../outcome.ts";
 
 /** The duration is predicted after this share of the replications, or after simulating for these seconds. */
 const PREDICTED_AFTER = { share: 0.1, seconds: 3 };
 
+type DesignWork = Pick<Evaluation, "busy" | "simulated" | "replications">;
+
 export class SweepProgress {
+  /** The number of designs that are certain to be simulated. */
   readonly #designs: number;
+  readonly #workers: number;
+  readonly #forecast: CommandForecast;
+  /** The seconds that the replications of each design would have taken on all workers. */
+  readonly #seconds = new Map<number, number>();
   readonly #report: RequestedSweepOptions["onProgress"];
   readonly #start = performance.now();
   /** The planned replications of each design that has started. */
@@ -24,15 +34,22 @@ export class SweepProgress {
   #simulatingSince = Infinity;
   #isPredicted = false;
 
-  /** `designs` is the number of designs that are certain to be simulated. */
-  constructor(designs: number, { onProgress, replications = REPLICATIONS_MIN }: RequestedSweepOptions) {
-    this.#designs = designs;
+  /** `designs` is the number of designs in the sweep. */
+  constructor(designs: number, options: RequestedSweepOptions & { readonly part?: Shard }) {
+    const { onProgress, replications = REPLICATIONS_MIN, select, part, workers } = options;
+    this.#designs = select || part ? 0 : designs;
     this.#report = onProgress;
     this.#each = replications;
+    this.#workers = workers;
+    this.#forecast = new CommandForecast(Math.ceil(designs / (part?.of ?? 1)));
   }
 
   /** Records that the design `point` has finished `count` more of its `planned` replications. */
-  add(point: number, count: number, planned: number): void {
+  add(point: number, count: number, planned: number, { busy, simulated, replications }: DesignWork): void {
+    const seconds = busy / this.#workers;
+    const left = (seconds * (planned - replications)) / Math.max(1, simulated);
+    this.#forecast.update(point, seconds - (this.#seconds.get(point) ?? 0), left);
+    this.#seconds.set(point, seconds);
     if (this.#planned.size === 0) this.#each = planned;
     this.#simulatingSince = Math.min(this.#simulatingSince, performance.now());
     this.#total += planned - (this.#planned.get(point) ?? 0);
@@ -43,10 +60,17 @@ export class SweepProgress {
   }
 
   /** Reports the pilot that has advanced furthest, until the first design has replications. */
-  tune(progress: Progress): void {
+  tune(point: number, progress: Progress): void {
+    const { secondsLeft = 0, of, done } = progress;
+    // The pilot's forecast covers its remaining replications, and about as many as a design plans.
+    this.#forecast.update(point, secondsLeft / (of - done + this.#each), secondsLeft);
     if (this.#done > 0) this.#reportReplications();
-    else if (progress.done > this.#tuned) this.#report?.(progress);
+    else if (progress.done > this.#tuned) this.#report?.({ ...progress, secondsLeft: this.#secondsLeft });
     this.#tuned = Math.max(this.#tuned, progress.done);
+  }
+
+  get #secondsLeft(): number | undefined {
+    return this.#forecast.secondsLeft(secondsSince(this.#start));
   }
 
   get #of(): number {
@@ -66,7 +90,7 @@ export class SweepProgress {
         done,
         of,
         elapsed,
-        expected: elapsed + (simulating * (of - done)) / done,
+        expected: elapsed + (this.#secondsLeft ?? 0),
       });
     }
     this.#report?.({
@@ -74,6 +98,7 @@ export class SweepProgress {
       done,
       of,
       elapsed,
+      secondsLeft: this.#secondsLeft,
       overall: this.#designs > 0 ? () => this.#share : undefined,
     });
   }

@@ -266,10 +266,7 @@ export class PilotPlanner {
     const forecast = this.forecastFrom(pooled);
     const { nominalEvents } = forecast;
     const eventCost = relativeEventCost(this.model);
-    const full = Math.max(
-      BRANCH_EVENT_BUDGET.least / eventCost,
-      BRANCH_EVENT_BUDGET.perNominalEvent * nominalEvents,
-    );
+    const full = fullBranchBudget(this.model, nominalEvents);
     const rounds =
       nominalEvents * eventCost > LARGE_MODEL_EVENTS
         ? PILOT_ROUND_REPLICATIONS.large
@@ -507,6 +504,12 @@ export class PilotPlanner {
       fromPlacement,
     );
   }
+}
+
+/** Returns the events that `BRANCH_EVENT_BUDGET` allows for the branches of one replication. */
+export function fullBranchBudget(model: Model, nominalEvents: number): number {
+  const { least, perNominalEvent } = BRANCH_EVENT_BUDGET;
+  return Math.max(least / relativeEventCost(model), perNominalEvent * nominalEvents);
 }
 
 /**

@@ -61,6 +61,13 @@ test.each(["pilot", "learn"] as const)("gives no remaining time in the phase %s"
   expect(out.text).not.toContain("left");
 });
 
+test("prints the first forecast of a long command at once, also during the pilot", () => {
+  const out = new Output(false);
+  const printer = new ProgressPrinter(out, () => 0);
+  for (const done of [1, 2]) printer.update({ phase: "learn", done, of: 7, elapsed: 1, secondsLeft: 300 });
+  expect(out.text).toBe("1 of 7 replications to tune importance sampling, 1/s, roughly 5 min left\n");
+});
+
 test("prints a plain line after every tenth of the run when the output is not a terminal", () => {
   const out = new Output(false);
   report(out, 30);
