@@ -125,11 +125,11 @@ describe("the plan", () => {
 });
 
 describe("the pilot", () => {
-  const roundsFor = (need: string, hosts: number, options = {}) => {
+  const roundsFor = (need: string, hosts: number, options = {}, mtbf = "20y") => {
     const model = modelFor(
       `
 horizon: 1y
-clusters: {site: {platform: plain, hosts: {host: {count: ${hosts}, failures: {crash: {mtbf: 20y, mttr: 10h}}}}}}
+clusters: {site: {platform: plain, hosts: {host: {count: ${hosts}, failures: {crash: {mtbf: ${mtbf}, mttr: 10h}}}}}}
 services: {api: {needs: ${need} of host}}
 `,
       {},
@@ -140,6 +140,10 @@ services: {api: {needs: ${need} of host}}
   test("ends after two rounds if the smallest plan already reaches the tolerance", async () => {
     expect(await roundsFor("1", 1)).toBe(3);
     expect(await roundsFor("1", 1, { hasFloors: false })).toBe(7);
+  });
+
+  test("continues if outages are frequent enough for plain sampling", async () => {
+    expect(await roundsFor("1", 1, {}, "100d")).toBe(7);
   });
 
   test("continues while it has not reached every sequence", async () => {

@@ -1,5 +1,5 @@
 /** Tests a service that looks negligible in the pilot, but is the one that misses its SLO. */
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching/branching-simulation.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
 import { unavailabilitiesOfRun } from "../../../src/metrics/definitions/service/unavailability.ts";
@@ -7,7 +7,7 @@ import { Evaluation, simulateInStages } from "../../../src/runner/evaluation/eva
 import { chooseSampling } from "../../../src/runner/method.ts";
 import { initialRunSize } from "../../../src/runner/sizing/initial-size.ts";
 import { YEAR } from "../../../src/text/units.ts";
-import { ciTest } from "../../support/cases.ts";
+import { nightlyTest } from "../../support/cases.ts";
 import { modelFor } from "../../support/simulate.ts";
 import { LocalRunner } from "../../support/simulator.ts";
 
@@ -61,12 +61,12 @@ async function defaultRun(seed: string) {
   return unavailabilitiesOfRun(accumulator, 0.95)[PAIR];
 }
 
-ciTest("a service whose harm the pilot has missed is sampled, and never meets its SLO", async () => {
-  const intervals = [];
-  for (const seed of ["1", "2", "3", "4", "5"]) intervals.push(await defaultRun(seed));
-  expect(intervals.filter(({ upper }) => upper <= BUDGET)).toEqual([]);
-  expect(intervals.filter(({ lower }) => lower > BUDGET).length).toBeGreaterThanOrEqual(4);
-  expect(
-    intervals.filter(({ lower, upper }) => lower <= EXACT && EXACT <= upper).length,
-  ).toBeGreaterThanOrEqual(4);
-});
+async function expectMissed(seed: string) {
+  const { estimate, lower, upper } = await defaultRun(seed);
+  expect(lower).toBeGreaterThan(BUDGET);
+  expect(Math.abs(estimate - EXACT)).toBeLessThan(upper - lower);
+}
+
+test("a service whose harm the pilot has missed is sampled, and misses its SLO", () => expectMissed("1"));
+
+nightlyTest.for(["2", "3", "4", "5"])("it also does with the seed %s", expectMissed);

@@ -49,8 +49,8 @@ test.for([
 ])("unforced years decide the verdict with %s", (row) => expectVerdict(row));
 
 test("with scripted demands, the unforced years cover the exact share", async () => {
-  // With the helper's seed, the pilot chooses plain Monte Carlo.
-  const { metric } = await runModel(POWER_TESTS, { replications: 800, seed: "1" });
+  // The plan of this seed has trips in its branches. Those of the seeds 1 and 2 leave all trips to chance.
+  const { metric } = await runModel(POWER_TESTS, { replications: 800, seed: "3" });
   expect(metric("years_keeping").method).toContain("unforced");
   expect(metric("years_keeping").lower).toBeLessThanOrEqual(1 - 0.3 ** 2);
   expect(metric("years_keeping").upper).toBeGreaterThanOrEqual(1 - 0.3 ** 2);

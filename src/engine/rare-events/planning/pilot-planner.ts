@@ -33,6 +33,8 @@ import {
   hasRareOutages,
   isFailureUsuallyInProgress,
   type PilotStatistics,
+  PLAIN_VARIANCE_MAX,
+  plainVarianceOf,
 } from "./pilot-statistics.ts";
 import { BranchPlanForecaster, type PlanPrecisionOptions } from "./plan-forecast.ts";
 import {
@@ -146,7 +148,10 @@ export class PilotPlanner {
   private readonly destructive: readonly boolean[];
   private readonly similar: readonly number[][];
   private readonly statistics: PilotStatistics;
-  private readonly degraded: number[];
+  /** The degraded seconds of each service so far. The caller adds those of a round before it calls `add`. */
+  readonly degraded: Float64Array;
+  /** The same for the weighted squares of the durations of each service's outages. */
+  readonly outageSquares: Float64Array;
   private readonly unlucky: UnluckySample[] = [];
   private readonly focus: readonly number[] | undefined;
   private readonly goal: PlanPrecisionOptions;
@@ -181,7 +186,8 @@ export class PilotPlanner {
     this.model = model;
     this.sources = forcibleFailureClasses(model);
     this.statistics = emptyPilotStatisticsFor(model, this.sources.length);
-    this.degraded = model.services.map(() => 0);
+    this.degraded = new Float64Array(model.services.length);
+    this.outageSquares = new Float64Array(model.services.length);
     this.hasPrior = prior !== undefined;
     this.branchFraction = prior?.branchFraction ?? 1;
     this.plan = prior?.plan ?? initialBranchPlan(this.sources, model);
@@ -254,11 +260,9 @@ export class PilotPlanner {
 
   /**
    * Updates the plan of how often importance sampling injects each kind of failure, after a round of pilot
-   * replications. `round` holds the statistics of each of those replications, and `degraded` the degraded
-   * seconds of each service in all of them.
+   * replications. `round` holds the statistics of each of those replications.
    */
-  add(round: readonly PilotStatistics[], degraded: ArrayLike<number> = []): void {
-    for (let service = 0; service < degraded.length; service++) this.degraded[service] += degraded[service];
+  add(round: readonly PilotStatistics[]): void {
     const isFirst = this.statistics.replications === 0;
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     this.roundsLeft = this.roundsLeft.slice(1);
@@ -341,7 +345,7 @@ export class PilotPlanner {
     if (!this.goal.hasFloors) return model.services.map(() => 0);
     const years = (replications * (model.horizon - model.warmUp)) / YEAR;
     const downtimes = model.services.map((_, service) => totals[service] / years);
-    const degraded = this.degraded.map((seconds) => seconds / years);
+    const degraded = Array.from(this.degraded, (seconds) => seconds / years);
     // A sweep reuses its designs after a change of prices, so its plans take all prices as equal.
     const prices = model.cost?.downtime.map((each) =>
       this.goal.isCoarse ? { ...each, perSecond: 1 } : each,
@@ -369,10 +373,15 @@ export class PilotPlanner {
     );
   }
 
-  /** Returns whether the next round is the last, and would only refine what the pilot has already reached. */
+  /**
+   * Returns whether the next round is the last, and would only refine the plan. It is needed if it reaches a
+   * new state, or if its variance could decide for plain Monte Carlo.
+   */
   private isLastRoundOptional(pooled: PilotStatistics, least: Float64Array): boolean {
+    const squares = this.outageSquares.map((sum) => sum / this.statistics.replications);
     return (
       this.roundsLeft.length === 1 &&
+      plainVarianceOf(this.means, squares) > PLAIN_VARIANCE_MAX &&
       !pooled.isDeep &&
       this.statistics.replications >= PILOT_REPLICATIONS_MIN &&
       !exploresNewStratum(pooled, least)

@@ -18,6 +18,13 @@ import type { ProbeOutcome } from "../evidence/probes.ts";
 /** A service's outages count as rare if their mean number per replication is below this limit. */
 const RARE_OUTAGES_PER_REPLICATION = 0.3;
 
+/**
+ * The largest relative variance of downtime per replication at which plain Monte Carlo can be preferred to
+ * importance sampling. Above this limit, the small pilot says too little about either method, and a plain run
+ * would need over 3,000 replications for ±5 %.
+ */
+export const PLAIN_VARIANCE_MAX = 2;
+
 export interface PilotStatistics extends StrataLayout {
   readonly services: number;
   replications: number;
@@ -118,6 +125,17 @@ export function isFailureUsuallyInProgress(pilot: PilotStatistics, horizon: numb
  */
 export function hasRareOutages({ services: { length } }: Model, means: Float64Array): boolean {
   return means.subarray(length, 2 * length).some((count) => count < RARE_OUTAGES_PER_REPLICATION);
+}
+
+/**
+ * Returns the largest relative variance of a service's downtime in plain Monte Carlo, if its outages are
+ * independent. `outageSquares` holds the sum of the squared durations of each service per replication.
+ */
+export function plainVarianceOf(means: Float64Array, outageSquares: Float64Array): number {
+  return Math.max(
+    0,
+    ...outageSquares.map((square, i) => (means[i] > 0 ? square / (means[i] * means[i]) : 0)),
+  );
 }
 
 /** Adds the pilot statistics in `more`, multiplied by `weight`, to `total`, in place. */
