@@ -68,6 +68,17 @@ export function isPrecisionWarning({ code }: Warning): boolean {
   return ANY.includes(code);
 }
 
+/**
+ * A service without an SLO or a price gets 15 % of the usual effort, which turns ±5 % into ±13 %. A margin up
+ * to this is therefore as planned.
+ */
+const PLANNED_PRECISION_WITHOUT_SLO = 0.13;
+
+/** Returns whether a warning only reports the precision that a default run plans for a minor service. */
+export function isPlannedImprecision({ code, figures }: Warning): boolean {
+  return code === WITHOUT_SLO && !figures.unseen && Number(figures.reached) <= PLANNED_PRECISION_WITHOUT_SLO;
+}
+
 /** Returns whether a run reached its limit before its target precision. */
 export function stoppedBeforeTargetPrecision({ diagnostics }: RunManifest): boolean {
   return diagnostics.some(({ code }) => AT_LIMIT.includes(code));

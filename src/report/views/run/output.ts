@@ -4,6 +4,7 @@ import type { Result } from "../../../metrics/estimates/result.ts";
 import type { RunOutcome } from "../../../runner/run.ts";
 import { formatCount, formatCountWithNoun, formatDuration } from "../../../text/format/format.ts";
 import { quoteForShell } from "../../../text/shell-word.ts";
+import type { Warning } from "../../../warnings/warning.ts";
 import {
   type Document,
   quietLine,
@@ -17,6 +18,7 @@ import { importGapsLine, importGapsSection } from "../import-gaps.ts";
 import { interruptedRunDocument } from "../interrupted-run.ts";
 import { servicesInDisplayOrder } from "../services.ts";
 import {
+  isPlannedImprecision,
   precisionShortfallLines,
   precisionShortfallOf,
   type ResumeTarget,
@@ -110,14 +112,18 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
 }
 
 /**
- * Returns the warning lines to print. Warnings about insufficient precision come last and are never omitted.
+ * Returns the warning lines to print. Warnings about insufficient precision come last. A summary omits them
+ * only if the imprecision is as planned.
  */
 export function warningLinesToPrint(
   runs: readonly Result[],
   target: ResumeTarget,
   { full, markdown }: RunOutputOptions,
 ): readonly TextLine[] {
-  const shortfall = precisionShortfallLines(runs, target, true);
+  const isPrinted = (warning: Warning): boolean =>
+    Boolean(full || markdown) || !isPlannedImprecision(warning);
+  const printed = runs.map((result) => withFilteredWarnings(result, isPrinted));
+  const shortfall = precisionShortfallLines(printed, target, true);
   const reported =
     runs.length === 1
       ? servicesInDisplayOrder(runs[0], ONE_SCREEN_SUMMARY_LIMITS.services).map(({ name }) => name)
