@@ -47,3 +47,6 @@ export const NEGLIGIBLE_BUDGET_SHARE = 0.01;
 export function negligibleDowntimeThreshold(budget: number | undefined): number {
   return Math.max(ANNUAL_DOWNTIME_FLOOR, NEGLIGIBLE_BUDGET_SHARE * (budget ?? 0));
 }
+
+/** In a default run, a margin of error is narrow enough if it is at most this share of its own estimate. */
+export const RELATIVE_TOLERANCE = 0.05;

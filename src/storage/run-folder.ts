@@ -56,6 +56,9 @@ export const UNFINISHED_FOLDER = "unfinished";
 /** The table with the designs of a sweep. Its columns depend on the swept parameters. */
 export const SWEEP_FILE = "sweep.arrow";
 
+/** Matches the name of a checkpoint file, and captures the key of its request and its checksum. */
+export const CHECKPOINT_NAME_PATTERN = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
+
 /** The extension of the files in `UNFINISHED_FOLDER` that keep the result of a pilot. */
 export const PILOT_FILE_EXTENSION = ".pilot";
 

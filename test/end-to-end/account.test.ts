@@ -41,5 +41,5 @@ test("the summary gives only the floor of a downtime below 1 % of the error budg
   const [brief, full] = [await run(text, "-n", "30"), await run(text, "-n", "30", "--full")];
   expect(brief).toMatch(/s > 99\.9999 % .* s < 32 s /);
   expect(full).not.toContain("< 32 s");
-  expect(await run(scenario("mtbf: 1000y", "99.999%"), "-n", "30")).toMatch(/ s 5\.\d s /);
+  expect(await run(scenario("mtbf: 1000y", "99.999%"), "-n", "30")).toMatch(/ s 5\.\d+ s /);
 });

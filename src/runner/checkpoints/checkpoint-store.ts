@@ -2,6 +2,7 @@
  * Saves finished replications to disk as checkpoints. A replication is identical wherever and whenever it is
  * simulated, so a resumed run produces the same bytes as one that was never interrupted.
  */
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { DesignCheckpoints, ReplicationBatch } from "../../../workers/task.ts";
@@ -9,7 +10,6 @@ import type { BranchPlan } from "../../engine/rare-events/branching/branch-plan.
 import { findRowProblem, nameDictionariesOf } from "../../metrics/accumulators/row-validation.ts";
 import type { Model } from "../../model/model.ts";
 import {
-  CHECKPOINT_NAME_PATTERN,
   type CheckpointBlock,
   damagedCheckpointError,
   readCheckpointBlocks,
@@ -17,6 +17,7 @@ import {
   writeCheckpoint,
 } from "../../storage/folder/checkpoint-file.ts";
 import { withFileErrorContext } from "../../storage/results-error.ts";
+import { CHECKPOINT_NAME_PATTERN } from "../../storage/run-folder.ts";
 import { sha256 } from "../../storage/sha256.ts";
 import { columnBatchForTable, rowsOfReplicationRange } from "../../tables/batch-rows.ts";
 import { batchesByteLength, type ColumnBatch, type TableDefinition } from "../../tables/table.ts";

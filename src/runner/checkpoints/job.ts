@@ -7,7 +7,6 @@ import { readdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import type { ReplicationRunner } from "../../../workers/task.ts";
 import { closeAndThrow } from "../../storage/closing.ts";
-import { CHECKPOINT_NAME_PATTERN } from "../../storage/folder/checkpoint-file.ts";
 import { holdsFinishedResult } from "../../storage/folder/finished-result.ts";
 import { LockedResultsFolder } from "../../storage/folder/output.ts";
 import {
@@ -16,7 +15,12 @@ import {
   unlessDamaged,
   withFileErrorContext,
 } from "../../storage/results-error.ts";
-import { REQUEST_FILE, UNFINISHED_FOLDER, writeJson } from "../../storage/run-folder.ts";
+import {
+  CHECKPOINT_NAME_PATTERN,
+  REQUEST_FILE,
+  UNFINISHED_FOLDER,
+  writeJson,
+} from "../../storage/run-folder.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { WorkerError } from "../pool/worker-error.ts";
 import { type CheckpointedDesign, CheckpointStore } from "./checkpoint-store.ts";

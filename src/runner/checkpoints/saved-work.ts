@@ -1,9 +1,13 @@
 /** Tells what an interrupted command has saved for `quorate resume`. */
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { CHECKPOINT_NAME_PATTERN } from "../../storage/folder/checkpoint-file.ts";
 import { isFolder } from "../../storage/folder/entries.ts";
-import { PILOT_FILE_EXTENSION, UNFINISHED_FOLDER } from "../../storage/run-folder.ts";
+import {
+  CHECKPOINT_NAME_PATTERN,
+  PILOT_FILE_EXTENSION,
+  UNFINISHED_FOLDER,
+} from "../../storage/run-folder.ts";
 
 /** The most advanced work that was saved. */
 export type SavedWork = "replications" | "pilots" | "nothing";

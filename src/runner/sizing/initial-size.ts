@@ -6,6 +6,7 @@ import {
   replicationsToSampleEffect,
 } from "../../engine/rare-events/evidence/lasting-effects.ts";
 import { REPLICATIONS_MIN } from "../../engine/rare-events/planning/plan-forecast.ts";
+import { downtimePricesOf } from "../../engine/rare-events/planning/tolerance.ts";
 import { ExceedanceAccumulator } from "../../metrics/accumulators/exceedances.ts";
 import { summarizeModel } from "../../metrics/accumulators/run-accumulator.ts";
 import { REPLICATIONS_TO_DECIDE_MIN } from "../../metrics/definitions/service/objective.ts";
@@ -22,7 +23,6 @@ import {
   isDefaultPrecisionGoal,
   type PrecisionGoal,
   type RunSize,
-  restrictDefaultGoal,
   restrictGoalToServicesWithSlo,
   targetPrecisionsByService,
 } from "../precision.ts";
@@ -77,6 +77,17 @@ function leastReplicationsFor(goal: PrecisionGoal, { services }: Model, sampling
     .filter((count) => count <= goal.maximum)
     .concat(deciding.map((service) => sampling.leastReplications?.[service] ?? 0))
     .reduce((most, count) => Math.max(most, count), 0);
+}
+
+/** Restricts the default `goal` to the services with an SLO or a price, unless no service has an SLO. */
+export function restrictDefaultGoal(goal: PrecisionGoal, model: Model): PrecisionGoal {
+  const { byService } = restrictGoalToServicesWithSlo(goal, model.services);
+  if (byService === undefined) return goal;
+  const prices = downtimePricesOf(model);
+  return {
+    ...goal,
+    byService: byService.map((precision, i) => (prices[i] > 0 ? goal.precision : precision)),
+  };
 }
 
 /** Returns the default goal for a design, with the maximum that the limit on effort allows. */

@@ -3,6 +3,7 @@
  * JSON header lists the ranges with their checksums, and the little-endian columns follow. The file name
  * combines the run's key with a hash of the header, so writing the same checkpoint twice gives one file.
  */
+
 import { closeSync, openSync, readSync } from "node:fs";
 import { basename, join } from "node:path";
 import { z } from "zod";
@@ -16,10 +17,9 @@ import { RESULT_TABLES } from "../../tables/tables.ts";
 import { writeAtomically } from "../atomic-file.ts";
 import { crc32 } from "../crc32.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
+import { CHECKPOINT_NAME_PATTERN } from "../run-folder.ts";
 import { sha256 } from "../sha256.ts";
 import { sizeOfFile } from "./entries.ts";
-
-export const CHECKPOINT_NAME_PATTERN = /^([0-9a-f]+)-([0-9a-f]{32})\.part$/;
 
 /**
  * The number of digits in the decimal number at the start of a checkpoint. That number is the header's length

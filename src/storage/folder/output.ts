@@ -2,11 +2,13 @@
  * Manages the folder that a command writes to. The new result is staged in a subfolder, and replaces the old
  * one only when it is complete.
  */
+
 import { accessSync, constants, mkdtempSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { finalNameOfTemporary } from "../atomic-file.ts";
 import { ResultsError, withFileErrorContext } from "../results-error.ts";
 import {
+  CHECKPOINT_NAME_PATTERN,
   REQUEST_FILE,
   RUN_MANIFEST_FILE,
   SCENARIO_PATHS_FILE,
@@ -14,7 +16,6 @@ import {
   UNFINISHED_FOLDER,
 } from "../run-folder.ts";
 import { replaceBatchFiles, whyFolderCannotHoldBatch } from "./batch-files.ts";
-import { CHECKPOINT_NAME_PATTERN } from "./checkpoint-file.ts";
 import { entryExists, isFolder, makeFolders, removeEmptyFolders } from "./entries.ts";
 import { LOCK_FILE_PATTERN, type LockPurpose, ResultsFolderLock } from "./lock.ts";
 import { checksummedFiles, replaceResult } from "./replace.ts";

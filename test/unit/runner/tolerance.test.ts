@@ -7,11 +7,8 @@ import { frequenciesToCoverSequences } from "../../../src/engine/rare-events/evi
 import { emptyPilotStatisticsFor } from "../../../src/engine/rare-events/planning/pilot-statistics.ts";
 import { marginOf, tolerancesOf } from "../../../src/engine/rare-events/planning/tolerance.ts";
 import { RunAccumulator, summarizeModel } from "../../../src/metrics/accumulators/run-accumulator.ts";
-import {
-  DEFAULT_PRECISION_GOAL,
-  replicationsForEstimate,
-  restrictDefaultGoal,
-} from "../../../src/runner/precision.ts";
+import { DEFAULT_PRECISION_GOAL, replicationsForEstimate } from "../../../src/runner/precision.ts";
+import { restrictDefaultGoal } from "../../../src/runner/sizing/initial-size.ts";
 import { runSizingEstimates } from "../../../src/runner/slo-intervals.ts";
 import { sum } from "../../../src/statistics/sum.ts";
 import { modelFor } from "../../support/simulate.ts";

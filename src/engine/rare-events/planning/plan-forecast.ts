@@ -5,6 +5,7 @@
 
 import type { Model } from "../../../model/model.ts";
 import { hasObjective } from "../../../model/services.ts";
+import { RELATIVE_TOLERANCE } from "../../../statistics/nines.ts";
 import { PARAMETER_SAMPLE_HALF_COUNT } from "../../../statistics/uncertainty/parameter-samples.ts";
 import { recoveryTotalsLength } from "../../observers/recovery-totals.ts";
 import {
@@ -21,7 +22,6 @@ import { FLOOR_TOLERANCE_SHARE } from "./downtime-floor.ts";
 import { type MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
 import { branchingVariances } from "./plan-from-pilot.ts";
-import { RELATIVE_TOLERANCE } from "./tolerance.ts";
 
 /** The default minimum number of replications in a run with a precision goal. */
 export const REPLICATIONS_MIN = 30;

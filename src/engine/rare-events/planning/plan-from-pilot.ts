@@ -5,6 +5,7 @@
  * - V: the mean square of what one failure adds to a statistic, such as downtime.
  * - E: the number of events needed to simulate one branch.
  */
+import { RELATIVE_TOLERANCE } from "../../../statistics/nines.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import type { BranchPlan } from "../branching/branch-plan.ts";
 import { NATURAL_PER_FORCED_FAILURE_MAX, REMOTE_FAILURE_OVERLAP_MAX } from "../branching/branch-plan.ts";
@@ -27,7 +28,7 @@ import {
 } from "./least-branches.ts";
 import { type MeasuredCell, MeasuredCells } from "./measured-cells.ts";
 import type { PilotStatistics } from "./pilot-statistics.ts";
-import { EQUAL_PRECISION_BUDGET_SHARE, RELATIVE_TOLERANCE } from "./tolerance.ts";
+import { EQUAL_PRECISION_BUDGET_SHARE } from "./tolerance.ts";
 
 /**
  * The share of the importance-sampling effort that is reserved for injecting failures while nothing else has

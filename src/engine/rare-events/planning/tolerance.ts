@@ -9,8 +9,6 @@ import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import { sum } from "../../../statistics/sum.ts";
 import { FLOOR_TOLERANCE_SHARE, negligibleDowntimeForSlo } from "./downtime-floor.ts";
 
-/** A margin of error is narrow enough if it is at most this share of its own estimate. */
-export const RELATIVE_TOLERANCE = 0.05;
 /** The margin of a service's cost is also narrow enough within this share of the cost of all outages. */
 const COST_TOLERANCE_SHARE = 0.01;
 
