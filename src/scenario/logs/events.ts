@@ -7,7 +7,9 @@ import { isDate } from "./time-fields.ts";
 
 // These patterns match a whole cell value after it has been converted to lowercase and stripped of everything
 // but letters.
-const SUBJECT = "(?:fault|failure|outage|incident|alert|alarm|problem|downtime|host|node|link|service)?";
+const MACHINE = "host|node|link|service|server|machine|virtualmachine|vm|instance|system";
+const SUBJECT = `(?:fault|failure|outage|incident|alert|alarm|problem|downtime|${MACHINE})?`;
+const START_OR_STOP = new RegExp(`^(${MACHINE})?(?:start|stop)`);
 const STARTS = new RegExp(
   `^${SUBJECT}(start(?:ed)?|begin|began|raised?|open(?:ed)?|trigger(?:ed)?|down|problem|firing|alerting|alarm|fail(?:ed|ure)?|crashed|killed|fault|outage|offline|unreachable|unavailable|critical|notready|disconnected)(?:logentry)?$`,
 );
@@ -24,6 +26,8 @@ const ADDS_FAULT = /^(start|beg|raise|open)/;
  * tickets, even if it has a duration column.
  */
 export const WORKING = /^(up|ok|normal|online|reachable|available|ready|running)$/;
+/** Matches the status of a finished operation. Next to it, "started" and "failed" describe operations too. */
+const SUCCEEDED = /^(succeeded|success(ful)?|completed?|finished)$/;
 
 const lettersOf = (text: string) => text.toLowerCase().replaceAll(/[^a-z]/g, "");
 
@@ -53,6 +57,7 @@ export function findStartOrEndColumn(
     if (!ends.has("stopped")) ends.delete("running");
     const isMachineLog =
       isDated &&
+      ![...events.keys()].some((text) => SUCCEEDED.test(lettersOf(text))) &&
       ((starts.has("started") && ["failed", "down", "crashed", "killed"].some((word) => starts.has(word))) ||
         (ends.has("stopped") && [...ends].some((word) => WORKING.test(word))));
     if ((starts.size === 0 || ends.size === 0) && !isMachineLog) return false;
@@ -84,7 +89,7 @@ export function parseStartOrEndKeyword(text: string): StartOrEndKeyword | undefi
   const [start, end] = [STARTS.exec(letters), ENDS.exec(letters)];
   const word = (start ?? end)?.[1];
   if (word === undefined) return undefined;
-  const [isAboutMachine, machine] = /^(host|node|link|service)?(?:start|stop)/.exec(letters) ?? [];
+  const [isAboutMachine, machine] = START_OR_STOP.exec(letters) ?? [];
   return {
     isStart: start !== null,
     word,

@@ -136,7 +136,9 @@ function timeColumns(
     const role = start.length === 0 ? "start" : "end";
     const usual = role === "start" ? '"start", "Created", "opened_at"' : '"end", "Resolved", "closed_at"';
     const or = role === "end" ? `, or a column of durations with ${problems.option("duration", "NAME")}` : "";
-    const message = `no ${role} time column was found (such as ${usual}); specify it with ${problems.option(role, "NAME")}${or}`;
+    const mayBeEvents = role === "end" && dates.length === 1 && !isTableOfDurations;
+    const events = mayBeEvents ? '; if each row is an event, add a column with "down" and "up"' : "";
+    const message = `no ${role} time column was found (such as ${usual}); specify it with ${problems.option(role, "NAME")}${or}${events}`;
     throw problems.fatal(WHOLE_FILE_POSITION, message, isTableOfDurations || dates.length === 0);
   }
 

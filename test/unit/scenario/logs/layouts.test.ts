@@ -312,6 +312,7 @@ describe('"started" and "stopped"', () => {
     "Crashed 02, Started 03, Killed 20, Started 21",
     "Stopped 02, Online 03, Stopped 20, Online 21",
     "Host stopped 02, Host started 03, Host stopped 20, Host started 21",
+    "VM stopped 02, VM started 03, VM stopped 20, VM started 21",
     "Started 00, Up 01, Down 02, Up 03, Started 10, Up 11, Down 20, Up 21",
   ])("give two outages of an hour in: %s", (events) => {
     expect(outages(log(events))).toEqual([
@@ -333,6 +334,13 @@ describe('"started" and "stopped"', () => {
   ])("are refused in: %s", (events) => {
     expect(() => read(log(events))).toThrow('replace them with "up" and "down"');
   });
+
+  test.each(["Started 02, Succeeded 03", "Started 02, Succeeded 03, Started 20, Failed 21"])(
+    "are not read as outages if they describe operations, as in: %s",
+    (events) => {
+      expect(() => read(log(events))).toThrow('if each row is an event, add a column with "down" and "up"');
+    },
+  );
 
   test("are named in a note", () => {
     expect(notes(log("Stopped 02, Started 03"))).toContain(
