@@ -22,7 +22,7 @@ import type { InventoryCluster } from "./inventory.ts";
 import { joinFaultDomains } from "./join/fault-domains.ts";
 import { fillMissingSizes } from "./join/gaps.ts";
 import { fillMissingMemoryUse } from "./join/memory-use.ts";
-import { joinKubernetesNodes } from "./join/nodes.ts";
+import { joinKubernetesNodes, noteConflictingNodeZones } from "./join/nodes.ts";
 import { assignHostLocations, noteIncompleteHostLocations } from "./join/places.ts";
 import { assignScenarioPriorities } from "./join/priorities.ts";
 import { joinStretchedStorage } from "./join/stretched-storage.ts";
@@ -119,6 +119,7 @@ export async function readInventory(
   joinKubernetesNodes(inventory);
   joinWitnesses(inventory);
   const omitted = assignHostLocations(inventory);
+  noteConflictingNodeZones(inventory);
   const inferred = joinFaultDomains(inventory);
   joinStretchedStorage(inventory);
   noteIncompleteHostLocations(inventory, omitted, inferred);

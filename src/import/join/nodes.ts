@@ -69,6 +69,13 @@ export function joinKubernetesNodes(inventory: Inventory): void {
   for (const cluster of inventory.clusters) addZones(cluster);
 }
 
+/** Notes the hosts whose nodes disagree about the zone, unless the location data has given them one. */
+export function noteConflictingNodeZones(inventory: Inventory): void {
+  const zoned = inventory.clusters.flatMap(({ vms }) => vms).filter(({ node, zone }) => node && zone);
+  const hosts = new Set(zoned.flatMap(({ host }) => (host && host.place.zone === undefined ? host : [])));
+  addNote(inventory, "conflicting-node-zones", [...hosts]);
+}
+
 function noteSchedulingState(kubernetes: InventoryKubernetesCluster, inventory: Inventory): void {
   if (!isListedCluster(kubernetes)) return;
   noteUnavailableNodes(kubernetes.nodes, inventory);

@@ -83,6 +83,13 @@ export const NODE_NOTES = {
       `Only node labels name ${subject}, so any other VMs there are unknown, and HA and DRS are taken to be off.`,
     remedy: "Add an RVTools export.",
   },
+  "conflicting-node-zones": {
+    kind: "check",
+    objects: "host",
+    affects: ["estimate", "sizing"],
+    text: (subject) => `Nodes with different zone labels share ${subject}, so those labels are ignored.`,
+    remedy: "Correct the labels, or give the zones of the hosts in a location table.",
+  },
   "ambiguous-node-vms": {
     gapName: "match-vm-not-unique",
     kind: "check",

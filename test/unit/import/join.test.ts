@@ -380,6 +380,14 @@ describe("the label esxi-host", () => {
     expect(totalsOf(model)).toMatchObject({ hosts: 3, vms: 6 });
   });
 
+  test("names the hypervisor whose nodes are in different zones, until a table gives its zone", async () => {
+    const zoned = (name, host, zone) => node(name, { ...CONTROL, ...on(host), [ZONE]: zone });
+    const files = { "n.json": list([zoned("x", "e1", "a"), zoned("y", "e1", "b"), zoned("z", "e2", "a")]) };
+    expect(String((await imported(files)).checks)).toContain("different zone labels share 1 host (e1)");
+    const placed = await imported({ ...files, "places.csv": "host,zone\ne1,a\n" });
+    expect(String(placed.checks)).not.toContain("different zone labels");
+  });
+
   test("is missed by name on a node that lacks it", async () => {
     const { checks } = await imported({
       "nodes.json": list([node("cp", { ...CONTROL, ...on("a") }), node("stray")]),
