@@ -297,6 +297,8 @@ export interface BrokenStaticPod {
 export interface LiveSite {
   readonly model: Model;
   readonly targets: readonly QuestionTarget[];
+  /** The names of the Kubernetes nodes that are VMs, but no targets because the exports lack their pods. */
+  readonly nodesWithoutPods: readonly string[];
   readonly hosts: readonly SiteHost[];
   /**
    * The exported facts about each instance, by its index in the model. An entry is undefined if the model

@@ -39,9 +39,14 @@ export function targetNamed(site: LiveSite, name: string): QuestionTarget {
     name.split(",").every((each) => targetsMatchingName(site, each.trim()).length > 0)
   )
     throw new UsageError(`${JSON.stringify(name)} is a list; repeat the flag for each name`);
+  const bare = name.replace(KUBECTL_NODE_PREFIX, "");
+  if (site.nodesWithoutPods.some((node) => node.toLowerCase() === bare.toLowerCase()))
+    throw new UsageError(
+      `the exports have no pods for the node ${JSON.stringify(bare)}; add the output of "kubectl get deploy,sts,ds,po,pdb -A -o json", or ask about its host`,
+    );
   const names = new Set(targets.flatMap((target) => [target.name, ...target.aliases.slice(1)]));
   const near = Array.from({ length: NEAREST_MAX }).flatMap(() => {
-    const next = mostSimilarName(name.replace(KUBECTL_NODE_PREFIX, ""), names);
+    const next = mostSimilarName(bare, names);
     return next !== undefined && names.delete(next) ? next : [];
   });
   const hint =

@@ -58,6 +58,7 @@ export class LiveSiteDraft implements LiveSite {
   readonly instances: (SiteInstance | undefined)[];
   readonly clusters: SiteClusterFacts[];
   targets: QuestionTarget[] = [];
+  readonly nodesWithoutPods: string[] = [];
   readonly limits: SiteHostExclusion[] = [];
   readonly quotas: SiteQuota[] = [];
   readonly reserves: HostLossLimit[] = [];

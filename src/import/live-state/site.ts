@@ -44,6 +44,8 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
     if (sameMachines !== undefined)
       joinNodesToHypervisors(draft, sameMachines, draft.clusterNamed(cluster.name));
   }
+  for (const { node } of inventory.clusters.flatMap(({ vms }) => vms))
+    if (node && !inventory.workloads.has(node.of)) draft.nodesWithoutPods.push(node.object.name);
   for (const api of apis) draft.addService(api, api);
   dropCallsToDownServices(draft);
   addFailureDomainTargets(draft, layout, inventory);

@@ -1,5 +1,6 @@
 /** Tests how the values, the recovery settings and the rows of a vSphere export are read. */
 import { describe, expect, test } from "vitest";
+import { list, node } from "../../../bench/inputs/site.ts";
 import { whatif, whatifTable } from "../../../src/api/whatif.ts";
 import { useImport } from "../../unit/import/imported.ts";
 import { expectAnswer, reportOf } from "./support.ts";
@@ -168,6 +169,15 @@ describe("a row of another sheet", () => {
     expect((await whatifTable(files)).rows.map(({ name }) => name).sort()).toEqual(["esx-1", "esx-2"]);
     await expect(whatif(files, { fail: ["Summe"] })).rejects.toThrow("have no node, host");
   });
+});
+
+test.each([
+  ["the label of its hypervisor", {}, { "node.cluster.x-k8s.io/esxi-host": "esx-1" }],
+  ["an export of its VM", rvtools({}), {}],
+])("a question about a node with %s asks for the missing pods", async (_, exports, labels) => {
+  const files = write({ ...exports, "nodes.json": list([node("app", labels)]) });
+  await expect(whatif(files, { drain: ["node/app"] })).rejects.toThrow('have no pods for the node "app"');
+  await expect(whatif(files, { drain: ["other"] })).rejects.toThrow("have no node, host");
 });
 
 test("an unknown does not ask for the sheet that revealed it", async () => {
