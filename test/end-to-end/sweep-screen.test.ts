@@ -34,6 +34,15 @@ async function sweep(options, scenario = SCENARIO) {
 
 const plain = (options) => sweep(`--method plain -n 30 ${options}`);
 
+test("tied designs that share no value are named by their numbers", async () => {
+  // Nine hosts, or repairs of a millisecond, each leave almost none of the 73 d of downtime.
+  const stdout = await sweep(
+    `--method plain -n 30 --set ${HOST}.count=1,9 --set ${MTTR}=1ms,25h`,
+    SCENARIO.replace(/ {2}all: .*\n/, ""),
+  );
+  expect(oneLine(stdout)).toContain("Build design 0, 2 or 3. They tie");
+});
+
 test("twelve designs fit a screen, which begins with the choice and names the tie", async () => {
   const stdout = await plain(
     `--set ${HOST}.count=1,2 --set ${HOST}.cpu=8,16,32 --set ${HOST}.memory=64GB,1TB`,

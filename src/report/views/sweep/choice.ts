@@ -31,6 +31,7 @@ import {
 } from "./ranking.ts";
 
 const NAMES_MAX = 3;
+const LISTED_NUMBERS_MAX = 8;
 
 export function criterionText({ criterion, service }: SweepRecommendation): string {
   return `the lowest ${{ total_cost: "total cost", cost: "cost", downtime: `downtime of ${service}` }[criterion]}`;
@@ -101,7 +102,13 @@ function alternativesText(data: SweepReportData, numbers: readonly number[]): st
   const tied = comparable.filter(({ number }) => numbers.includes(number));
   if (tied.length === comparable.length) return "any of the designs";
   const restriction = restrictionTo(parameterNames(data), comparable, tied);
-  if (!restriction) return `one of the designs ${designNumbersText(tied)}`;
+  if (!restriction)
+    return tied.length > LISTED_NUMBERS_MAX
+      ? `one of the designs ${designNumbersText(tied)}`
+      : `design ${joined(
+          tied.map(({ number }) => String(number)),
+          "or",
+        )}`;
   return isScenarioParameter(data.run.parameters[restriction.parameter])
     ? joined(
         restriction.values.map((name) => scenarioPhrase(data, name)),
