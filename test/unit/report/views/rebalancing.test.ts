@@ -70,6 +70,18 @@ describe("variants that differ in rebalancing", () => {
     expect(result.text).not.toContain("worse with");
   });
 
+  it.each([
+    ["met", ["t5"]],
+    ["undecided", []],
+  ])("with a missed SLO, against one that is %s, count as worse: %j", async (verdict, worse) => {
+    const { runs, differences } = await compared(inFolder(), site(4, drs(5)), 2);
+    const judged = runs.map((result, i) => ({
+      ...result,
+      run: { ...result.run, objectives: [{ service: "shop", verdict: [verdict, "missed"][i] }] },
+    }));
+    expect(rebalancingRecommendations({ runs: judged, differences })).toMatchObject([{ worse }]);
+  });
+
   it("get no recommendation if their hosts differ too", async () => {
     const variant = "other: {clusters.site.rebalancing: drs, clusters.site.hosts.host.count: 3}";
     const result = await compared(inFolder(), site(6, variant), 12);
