@@ -8,9 +8,9 @@
 #
 #     quorate compare scenarios/same-workload.yaml
 #
-# Result: Changes and software failures cause the same downtime on every platform, and more than any other
-# cause. Every management plane has the same software faults too, which cost it about 4 h per year. The
-# comments in this file therefore describe infrastructure-only downtime.
+# Result: Changes and software failures cause the same downtime on every platform. Except on Kind, that is
+# most of the downtime. Every management plane has the same software faults too, which cost it about 4 h per
+# year. The comments in this file therefore describe infrastructure-only downtime.
 #
 # The baseline is vSphere with the default settings of HA and DRS. Admission control keeps one host's worth of
 # reservations free. HA restarts VMs without vCenter, and DRS rebalances every minute while vCenter is

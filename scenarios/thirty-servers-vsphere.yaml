@@ -7,7 +7,7 @@
 # the first three clusters 3, 5 and 9 nodes, and the sizes of the other two are assumptions. The other
 # thirty-servers-*.yaml scenarios model the alternatives.
 #
-# Result: Each of the five APIs is down for about 12 min per year, mostly because of the storage array and
+# Result: Each of the five APIs is down for 11 to 14 min per year, mostly because of the storage array and
 # otherwise because of switch failures. Patching and rebalancing are automatic.
 #
 # Answer (95 % intervals of quorate run):

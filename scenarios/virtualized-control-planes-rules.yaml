@@ -18,7 +18,7 @@
 #   of times that of `required`.
 # - `spread` is no better, although it is strict. The scheduler counts the old pod of a migrating member, so
 #   all racks tie.
-# - `pinned` keeps the members apart, and lets each migrate within its rack. It loses under a second a year.
+# - `pinned` keeps the members apart, and lets each migrate within its rack. It loses about a second a year.
 #
 # Answer (95 % intervals of quorate run):
 #   required-api: available 99.9999978 % (99.9999940 to 99.9999982 %)

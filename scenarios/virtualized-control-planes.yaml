@@ -11,7 +11,7 @@
 # all four targets. The service `all-apis` requires all of them.
 #
 # Result: Anti-affinity across nodes allows two VMs of one target to share a rack, so rack outages cause
-# about a fifth of the downtime. The shared storage array causes the rest.
+# about a fifth of each API's downtime. The shared storage array causes the rest.
 #
 # Answer (95 % intervals of quorate run):
 #   api-a: available 99.99810 % (99.99798 to 99.99821 %)
