@@ -113,10 +113,12 @@ export class RowComponentReader {
 
   #partFor(mention: Mention, column: number, id: string, group: string): OutageLogComponent {
     const { name, fullName = "" } = mention;
+    // Unicode can encode one name in several ways, and a DNS name may end with the dot of the root.
+    const canonical = name.normalize("NFKC").replace(/\.$/, "");
     // If the cell is a JSON object with an ID, identify the component by that ID alone, because the ID
     // survives a rename. An ID from a separate column may not be unique, so the key combines it with the name
     // and group.
-    const key = mention.id ? `\0${column}\0${id}` : `${name}\0${id}\0${group.toLowerCase()}`;
+    const key = mention.id ? `\0${column}\0${id}` : `${canonical}\0${id}\0${group.toLowerCase()}`;
     let part = this.#parts.get(key);
     if (part === undefined) {
       part = { name, longNames: [] };

@@ -296,6 +296,15 @@ describe("the row limit", () => {
   });
 });
 
+test.each([
+  ["caf\u00e9", "cafe\u0301"],
+  ["web", "\uff57\uff45\uff42"],
+  ["web.example.com", "web.example.com."],
+])("an outage of %s ends with an event of %s", (first, second) => {
+  const log = `Host,Event,Time\n${first},Down,${at("02:00")}\n${second},Up,${at("03:00")}\n`;
+  expect(outages(log)).toEqual([[first, 120, 60]]);
+});
+
 describe('"started" and "stopped"', () => {
   /** Each event is a word and its hour. */
   const log = (events) =>
