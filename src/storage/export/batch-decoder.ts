@@ -15,6 +15,12 @@ export interface ValueEncoder<T> {
   name(value: string): T;
 }
 
+/**
+ * The number of rows that `rows` encodes at a time. The texts of a whole record batch would outlive the young
+ * generation of the heap, and hundreds of megabytes of them would wait for a full garbage collection.
+ */
+export const ROWS_PER_SLICE = 256;
+
 /** Converts the record batches of a table into columns of values that are encoded for an export format. */
 export class ExportBatchConverter<T> {
   readonly #path: string;
@@ -28,10 +34,23 @@ export class ExportBatchConverter<T> {
   /**
    * Returns one array per column, with one encoded value per row. Throws a ResultsError for an invalid value.
    */
-  columns({ data }: RecordBatch): T[][] {
+  columns(batch: RecordBatch): T[][] {
+    return this.#slice(batch, 0, batch.numRows);
+  }
+
+  /** Yields the encoded values of each row. Throws a ResultsError for an invalid value. */
+  *rows(batch: RecordBatch): Generator<T[]> {
+    for (let first = 0; first < batch.numRows; first += ROWS_PER_SLICE) {
+      const count = Math.min(ROWS_PER_SLICE, batch.numRows - first);
+      const columns = this.#slice(batch, first, count);
+      for (let row = 0; row < count; row++) yield columns.map((values) => values[row]);
+    }
+  }
+
+  #slice({ data }: RecordBatch, first: number, count: number): T[][] {
     return this.#columns.map((decoder, index) => {
       try {
-        return decoder.values(data.children[index]);
+        return decoder.values(data.children[index], first, count);
       } catch (error) {
         if (!(error instanceof RangeError)) throw error;
         throw new ResultsError(`${this.#path}: column "${decoder.name}": ${error.message}`, { cause: error });
@@ -53,13 +72,13 @@ class ColumnDecoder<T> {
     this.#encoder = encoder;
   }
 
-  values(data: Data): T[] {
-    const { length, nullCount } = data;
+  values(data: Data, first: number, count: number): T[] {
+    const { nullCount } = data;
     const valueAt = this.#valueAt(data);
-    const result = new Array<T>(length);
-    for (let row = 0; row < length; row++) {
+    const result = new Array<T>(count);
+    for (let row = first; row < first + count; row++) {
       const isMissing = nullCount > 0 && !data.getValid(row);
-      result[row] = isMissing ? this.#encoder.missing : valueAt(row);
+      result[row - first] = isMissing ? this.#encoder.missing : valueAt(row);
     }
     return result;
   }

@@ -24,8 +24,7 @@ export class CsvExportWriter implements TableExportWriter {
   }
 
   write(batch: RecordBatch): void {
-    const columns = this.#decoder.columns(batch);
-    for (let row = 0; row < batch.numRows; row++) this.#writeLine(columns.map((texts) => texts[row]));
+    for (const texts of this.#decoder.rows(batch)) this.#writeLine(texts);
   }
 
   end(): void {

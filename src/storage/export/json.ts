@@ -25,9 +25,8 @@ export class JsonExportWriter implements TableExportWriter {
   }
 
   write(batch: RecordBatch): void {
-    const columns = this.#decoder.columns(batch);
-    for (let row = 0; row < batch.numRows; row++) {
-      const fields = columns.map((texts, index) => this.#keys[index] + texts[row]);
+    for (const texts of this.#decoder.rows(batch)) {
+      const fields = texts.map((text, index) => this.#keys[index] + text);
       this.#file.write(`${this.#isFirst ? "\n" : ",\n"}{${fields.join(",")}}`);
       this.#isFirst = false;
     }

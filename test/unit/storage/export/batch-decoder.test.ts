@@ -2,6 +2,7 @@ import {
   Data,
   Dictionary,
   Field,
+  Float64,
   Int32,
   makeData,
   RecordBatch,
@@ -11,7 +12,11 @@ import {
   vectorFromArray,
 } from "apache-arrow";
 import { expect, test } from "vitest";
-import { ExportBatchConverter, type ValueEncoder } from "../../../../src/storage/export/batch-decoder.ts";
+import {
+  ExportBatchConverter,
+  ROWS_PER_SLICE,
+  type ValueEncoder,
+} from "../../../../src/storage/export/batch-decoder.ts";
 import { ResultsError } from "../../../../src/storage/results-error.ts";
 
 const PLAIN: ValueEncoder<unknown> = {
@@ -29,7 +34,7 @@ function decoded(data: Data, type: "float64" | "name"): unknown[] {
   const struct = makeData({ type: new Struct(schema.fields), length, nullCount: 0, children: [data] });
   const column = { name: "x", type, nullable: true, description: undefined, unit: undefined };
   const decoder = new ExportBatchConverter({ path: "a.arrow", columns: [column] }, PLAIN);
-  return decoder.columns(new RecordBatch(schema, struct))[0];
+  return [...decoder.rows(new RecordBatch(schema, struct))].flat();
 }
 
 function names(...codes: number[]): Data {
@@ -40,6 +45,11 @@ function names(...codes: number[]): Data {
 
 test("decodes dictionary codes to names", () => {
   expect(decoded(names(1, 0, 1), "name")).toEqual(["b", "a", "b"]);
+});
+
+test("keeps the values and nulls of a batch that has several slices", () => {
+  const values = Array.from({ length: 2 * ROWS_PER_SLICE + 1 }, (_, i) => (i % 7 === 3 ? null : i));
+  expect(decoded(vectorFromArray(values, new Float64()).data[0], "float64")).toEqual(values);
 });
 
 test.each([-1, 2])("rejects the out-of-range dictionary code %d", (code) => {
