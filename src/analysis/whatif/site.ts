@@ -297,7 +297,7 @@ export interface BrokenStaticPod {
 export interface LiveSite {
   readonly model: Model;
   readonly targets: readonly QuestionTarget[];
-  /** The names of the Kubernetes nodes that are VMs, but no targets because the exports lack their pods. */
+  /** The Kubernetes nodes on VMs that a question cannot name, because the exports lack their pods. */
   readonly nodesWithoutPods: readonly string[];
   readonly hosts: readonly SiteHost[];
   /**
