@@ -64,6 +64,13 @@ test("a second host pays off if hosts fail more often than every 856 h", async (
   const charts = [...report().querySelectorAll("svg.wide > title")].map(({ id }) => id.split("-")[0]);
   expect(charts).toEqual(["total", "causes", "downtime"]);
   expect(report().querySelectorAll(".picture")).toHaveLength(2);
+
+  // The cost chart spaces the three MTBFs by their rates, and draws both designs at the same positions.
+  const costChart = report().querySelector("svg.wide > title").parentNode;
+  const positions = [...costChart.querySelectorAll("circle[r='4.5']")].map((dot) => dot.getAttribute("cx"));
+  const [left, middle, right, ...others] = [...new Set(positions)].map(Number).toSorted((a, b) => a - b);
+  expect(others).toEqual([]);
+  expect((middle - left) / (right - left)).toBeCloseTo((1 / 190 - 1 / 490) / (1 / 190 - 1 / 1990), 2);
 });
 
 test("an unseen failure widens the cost like the downtime, and equal designs tie", async () => {
