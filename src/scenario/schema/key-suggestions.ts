@@ -12,6 +12,7 @@ import {
   formatValueForDisplay,
   type JsonSchema,
   type SchemaType,
+  type Setting,
   type Settings,
   toFlowYaml,
 } from "./type.ts";
@@ -158,6 +159,13 @@ function isValidLine(node: ConfigNode, settings: Settings, line: string): boolea
   return settings[word] !== undefined && node.at(word).accepts(settings[word].type, value);
 }
 
+/** Returns the settings that the map `node` would accept beside the keys that it has. */
+function applicableSettings(node: ConfigNode, settings: Settings): [string, Setting<unknown>][] {
+  return Object.entries(settings).filter(
+    ([, { onlyWith }]) => onlyWith === undefined || node.at(onlyWith).written !== undefined,
+  );
+}
+
 function camelCase(key: string): string {
   return key.replaceAll(/[\s_-]+(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
@@ -182,7 +190,7 @@ function keyForSynonym(
  */
 function asChoice(node: ConfigNode, key: string, settings: Settings): string | undefined {
   const { written } = node.at(key);
-  for (const [word, { type }] of Object.entries(settings)) {
+  for (const [word, { type }] of applicableSettings(node, settings)) {
     if (type.settings !== undefined || type.each !== undefined) continue;
     const at = node.at(word);
     const [chosen = String(at.value), inside = {}] = Object.entries(isMap(at.value) ? at.value : {})[0] ?? [];
@@ -216,7 +224,7 @@ function asChoice(node: ConfigNode, key: string, settings: Settings): string | u
  */
 function asNestedKey(node: ConfigNode, key: string, settings: Settings): string | undefined {
   const { written } = node.at(key);
-  for (const [outer, { type, isRequired }] of Object.entries(settings)) {
+  for (const [outer, { type, isRequired }] of applicableSettings(node, settings)) {
     const { settings: inner = {}, besides = {} } = type.each ?? type;
     const word = Object.hasOwn(inner, key) ? key : keyForSynonym(node, key, written, inner);
     if (word === undefined) continue;

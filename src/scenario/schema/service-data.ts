@@ -85,12 +85,18 @@ export const SERVICE_DATA_KEYS = {
     nameAtPathListType,
     "instances, hosts or services, of which the first serves and the others stand by",
   ),
-  standbys: optional(nameAtPathListType, "further standbys, such as a copy in another cluster"),
-  replication: optional(
-    dataReplicationType,
-    "how far standbys are behind: `synchronous`, `replication: {lag: 2s}` or `replication: {every: 5m}`",
-  ),
-  failover: optional(failover, "how the primary role moves to a standby"),
+  standbys: {
+    ...optional(nameAtPathListType, "further standbys, such as a copy in another cluster"),
+    onlyWith: "primary",
+  },
+  replication: {
+    ...optional(
+      dataReplicationType,
+      "how far standbys are behind: `synchronous`, `replication: {lag: 2s}` or `replication: {every: 5m}`",
+    ),
+    onlyWith: "primary",
+  },
+  failover: { ...optional(failover, "how the primary role moves to a standby"), onlyWith: "primary" },
   backup: optional(backupSchemaType, "backups, which limit the data lost when every copy is destroyed"),
 };
 
@@ -102,8 +108,8 @@ export function withServiceDataDefaults(node: ConfigNode): ConfigNode {
   const written = isMap(node.written) ? node.written : {};
   const defaults = isMap(node.defaults) ? node.defaults : {};
   if (written.primary === undefined) {
-    for (const key of ["standbys", "replication", "failover"])
-      if (written[key] !== undefined)
+    for (const [key, { onlyWith }] of Object.entries(SERVICE_DATA_KEYS))
+      if (onlyWith === "primary" && written[key] !== undefined)
         node.report(
           `"${key}" applies only to a service with a "primary"; add one, or remove it`,
           [key],

@@ -52,6 +52,8 @@ export interface Setting<T> {
   readonly isRequired?: true;
   /** The deprecated spelling of the key, which is still accepted. */
   readonly formerly?: string;
+  /** Another key of the same map, without which this key is refused. */
+  readonly onlyWith?: string;
 }
 
 export type Settings = Readonly<Record<string, Setting<unknown>>>;

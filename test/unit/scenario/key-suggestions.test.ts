@@ -176,6 +176,17 @@ describe("the exact replacement line is suggested", () => {
   });
 });
 
+test.each([
+  ["every", "5m", "replication: {every: 5m}"],
+  ["lag", "2s", "replication: {lag: 2s}"],
+  ["manager", "patroni", "failover: {manager: patroni}"],
+])("the unknown key %s of a service leads to a key of standbys only beside a primary", (key, value, line) => {
+  const messagesOf = (web) =>
+    diagnosticsOf({ ...BASE, services: { web: { ...web, [key]: value } } }).map(({ message }) => message);
+  expect(messagesOf({ primary: "web" })).toEqual([`unknown key; write \`${line}\``]);
+  expect(messagesOf({ needs: "web" })).toEqual([expect.not.stringContaining(line)]);
+});
+
 describe("advice that takes more than one line leads to a valid scenario", () => {
   const errorOf = (text: string) => {
     try {
