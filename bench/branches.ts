@@ -4,6 +4,8 @@
  * a baseline machine (see `REFERENCE_YEAR_CPU`). It also reports how many times more events plain Monte Carlo
  * would need. That ratio requires the variance of downtime under plain Monte Carlo. The variance is estimated
  * from the importance sampling run, because a plain run would miss the rare, long outages.
+ *
+ * Run: npm run bench -- branches, or node dist/bench/branches.js [SCENARIO ...]
  */
 import { parse } from "yaml";
 import { BranchingSimulation } from "../src/engine/rare-events/branching/branching-simulation.ts";
@@ -95,7 +97,12 @@ function plainVariance({ outages, downtimeShares, observed, replications }: Serv
 
 const slow = slowness();
 
-const rows = CASES.map(([name, model, precision, target]) => {
+const names = process.argv.slice(2);
+const chosen = CASES.filter(([name]) => names.length === 0 || names.includes(name));
+if (chosen.length < names.length)
+  throw new Error(`Choose from these scenarios: ${CASES.map(([name]) => `"${name}"`).join(", ")}.`);
+
+const rows = chosen.map(([name, model, precision, target]) => {
   const simulation = new BranchingSimulation(model);
   let plan: ReturnType<typeof learn> | undefined;
   const learning = cpuSecondsOf(() => {
