@@ -20,6 +20,7 @@ import type { AffinityGroup, PlacementRule } from "./rules.ts";
 import type { ScriptedEvent } from "./script.ts";
 import type { ServiceData } from "./service-data.ts";
 import type { Service } from "./services.ts";
+import type { ReplicationStart } from "./start/start.ts";
 import type { OutageTrace } from "./traces.ts";
 import type { AssumedPause, AssumedRecovery, AssumptionScalings } from "./uncertainty/assumptions.ts";
 import type { UncertainParameters } from "./uncertainty/uncertain-parameters.ts";
@@ -31,6 +32,7 @@ export interface Model {
   readonly horizon: number;
   /** The initial period of each replication that is excluded from the statistics, in seconds. */
   readonly warmUp: number;
+  readonly start: ReplicationStart;
   /** The names of the causes to which incidents are attributed. */
   readonly causes: readonly string[];
   readonly domains: readonly Domain[];

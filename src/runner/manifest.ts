@@ -70,6 +70,7 @@ export function runManifest(
     seed,
     horizon_s: horizon,
     warm_up_s: warmUp,
+    initial_state: model.start.state,
     confidence,
     replications,
     method: runSize?.goal === undefined ? { kind: "fixed" } : stoppingRuleOf(runSize.goal, runSize, services),

@@ -15,6 +15,9 @@ export const STORED_FORMAT = 17;
  */
 export const ENGINE_VERSION = 137;
 
+/** The last engine version whose replications always began new and healthy. */
+const LAST_ENGINE_STARTING_NEW = 137;
+
 export interface Provenance {
   /** The package version. */
   readonly quorate: string;
@@ -45,6 +48,11 @@ export function currentProvenance(quorate: string): Provenance {
 export function completeProvenance({ quorate, format, engine }: StoredProvenance): Provenance {
   const released = quorate === "0.1.0" ? { format: 1, engine: 0 } : { format: 2, engine: 1 };
   return { quorate, format: format ?? released.format, engine: engine ?? released.engine };
+}
+
+/** Returns the overrides that give the stored scenario of an older result the start that it had then. */
+export function overridesOfOlderStart(stored: StoredProvenance): { initialState?: "new" } {
+  return completeProvenance(stored).engine <= LAST_ENGINE_STARTING_NEW ? { initialState: "new" } : {};
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Finds the caveats of a scenario. These checks are quick, so that every command can run them. */
+
 import { basename } from "node:path";
 import { mean } from "../kernel/distributions.ts";
 import type { Model } from "../model/model.ts";
@@ -7,6 +8,7 @@ import type { ResolvedScenario } from "../scenario/index.ts";
 import { valueAt } from "../scenario/paths.ts";
 import { importGapWarnings } from "./import-gaps.ts";
 import { locatedWarnings, warningsWithoutLocalPaths } from "./located.ts";
+import { longRunFindings } from "./long-run.ts";
 import type { ScenarioFinding, Warning } from "./warning.ts";
 
 /** Returns the warnings of a command that runs no other checks. Their locations call the scenario `file`. */
@@ -23,6 +25,7 @@ export function caveatFindings(resolved: ResolvedScenario, model: Model): Scenar
   const untriggered = [...untriggeredChances(resolved, model), ...untriggeredStarts(resolved, model)];
   return [
     ...doubtsOf(resolved),
+    ...longRunFindings(resolved, model),
     ...untriggered.filter(({ path }) => valueAt(resolved.written, path) !== undefined),
   ];
 }

@@ -44,7 +44,7 @@ export function translateOldScenario(
   { base = {}, recordings, isForRun = false }: TranslateOptions,
 ): Record<string, unknown> {
   const old = expandHostedControlPlanes(written).expanded;
-  const { title, horizon, warmUp, randomFaults, script, traces, crews, cost } = old;
+  const { title, horizon, initialState, warmUp, randomFaults, script, traces, crews, cost } = old;
   const clusters = entriesOfNestedMaps(old.clusters);
   const groups = clusters.flatMap(([, { hosts }]) =>
     hostGroupsOf(asMapOrEmpty(hosts)).map(([, group]) => group),
@@ -73,6 +73,7 @@ export function translateOldScenario(
   const scenario = withoutUndefinedValues({
     title,
     horizon,
+    initialState,
     warmUp,
     only: randomFaults === false ? "script" : undefined,
     script: scriptOf(script, traces, recordings),

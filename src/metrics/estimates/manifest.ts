@@ -1,6 +1,7 @@
 /** The structure of run.json for a run, a comparison and a batch, used to write and to read the file. */
 
 import { z } from "zod";
+import { INITIAL_STATES } from "../../model/start/start.ts";
 import { BATCH_MEMBER_FOLDER_PATTERN } from "../../storage/folder/variant-folder.ts";
 import { currentProvenance, type Provenance } from "../../storage/provenance.ts";
 import type { WarningCode } from "../../warnings/catalog.ts";
@@ -110,6 +111,8 @@ export const RUN_MANIFEST_SCHEMA = z.object({
   seed: z.string(),
   horizon_s: z.number().positive(),
   warm_up_s: z.number().nonnegative(),
+  /** The state in which the replications began. A result from before 0.10.0 lacks it, and began new. */
+  initial_state: z.enum(INITIAL_STATES).optional(),
   /** The confidence level of all intervals, between 0 and 1. */
   confidence: z.number().gt(0).lt(1),
   /** The numbers of requested and completed replications, which differ if the run was interrupted. */

@@ -1,16 +1,18 @@
 /** Removes spontaneous failures from a model, leaving only scripted events, traces and injected faults. */
+
 import { fixed, isNever } from "../../kernel/distributions.ts";
 import type { Model } from "../model.ts";
+import { startingNew } from "../start/start.ts";
 
 const NEVER = fixed(Number.POSITIVE_INFINITY);
 
 /**
  * Returns a copy of `model` without spontaneous failures, common-cause shocks, bad changes and operator
- * errors. Cascades, which other failures trigger, remain.
+ * errors. Cascades, which other failures trigger, remain. The copy begins new and healthy.
  */
 export function withoutRandomFaults(model: Model): Model {
   return {
-    ...model,
+    ...startingNew(model),
     processes: model.processes.map(({ warning: _warning, age: _age, ...process }) => ({
       ...process,
       lifetime: NEVER,

@@ -7,6 +7,7 @@ import { beginApplyingLegacySettings } from "../../compat/scenario/apply/apply.t
 import { infrastructureOnlyModel } from "../../model/causes/infrastructure.ts";
 import { withoutRandomFaults } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
+import { NEW_START } from "../../model/start/start.ts";
 import { withSiteFactors } from "../../model/uncertainty/site-factors.ts";
 import type { ResolvedScenario } from "../load/load.ts";
 import { errorFromDiagnostics } from "../load/problems.ts";
@@ -48,6 +49,7 @@ import { addAffinityGroups, addInitialPlacement, compilePlacementRules } from ".
 import { compileScript } from "./script.ts";
 import { checkRecoveryObjectives, withSlosAdaptedToScriptedRun } from "./services/objectives.ts";
 import { addServices, serviceNames, servicesWithSelfFailureFlags } from "./services/services.ts";
+import { withStart } from "./start.ts";
 import { compileDatastore, datastoresOfCluster, datastoreWitnessLocation } from "./stores.ts";
 
 const ONLY = { script: withoutRandomFaults, infrastructure: infrastructureOnlyModel };
@@ -94,7 +96,7 @@ function finished(resolved: ResolvedScenario, assembled: Model): Model {
   const recoveries = assumedRecoveries(resolved, assembled);
   const pauses = assumedPauses(resolved, assembled);
   return withFewShapes({
-    ...assembled,
+    ...withStart(resolved, assembled),
     ...(recoveries.length > 0 && { assumedRecoveries: recoveries }),
     ...(pauses.length > 0 && { assumedPauses: pauses }),
   });
@@ -232,6 +234,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
     title: scenario.title ?? name,
     horizon: scenario.horizon,
     warmUp: scenario.warmUp,
+    start: NEW_START,
     causes: compilation.causes,
     domains: compilation.domains,
     hosts: compilation.hosts,

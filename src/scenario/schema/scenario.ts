@@ -1,6 +1,7 @@
 /** The top-level schema of a scenario, from which every key, description and default can be reached. */
 
 import { sourced } from "../../catalog/sourced-default.ts";
+import { INITIAL_STATES } from "../../model/start/start.ts";
 import { YEAR } from "../../text/units.ts";
 import { recurringChangeType } from "./changes.ts";
 import { clusterJsonSchema, clusterType } from "./clusters.ts";
@@ -57,6 +58,11 @@ export const scenarioSchemaType = map({
     quantity("duration", { isPositive: true, most: HORIZON_MAX, usualUnit: "y", isChosen: true }),
     "simulated time per replication",
     sourced("1y", "availability is usually stated per year"),
+  ),
+  initialState: setting(
+    word(...INITIAL_STATES),
+    "`settled` describes a typical year; `initialState: new` describes the first year of a new, healthy site",
+    sourced("settled", "availability is a long-run share"),
   ),
   warmUp: setting(
     quantity("duration", { isChosen: true }),

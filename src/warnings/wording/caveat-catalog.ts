@@ -1,10 +1,13 @@
 /** Defines the wording of the warnings that a setting may not mean what it seems to. See catalog.ts. */
+
 import type { FewerCopiesFigures, IgnoredPreferenceFigures } from "../../scenario/compile/doubts.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { START_WARNINGS } from "./start-catalog.ts";
 
 type Names = readonly string[];
 
 export const CAVEAT_WARNINGS = {
+  ...START_WARNINGS,
   "several-locations": {
     description: "A list under `in` puts one host or domain in several locations of one kind.",
     message: ([member, ...places]: Names, figures: { domain_kind: string; members: number }) =>

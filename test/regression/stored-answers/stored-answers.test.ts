@@ -3,10 +3,12 @@
  * check that the results are correct. This one fails when they change and ENGINE_VERSION does not, even with
  * UPDATE_ANSWERS=1.
  */
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { Model } from "../../../src/model/model.ts";
+import { startingNew } from "../../../src/model/start/start.ts";
 import { executeRun } from "../../../src/runner/run.ts";
 import { describeScenarioForRun } from "../../../src/runner/stored/scenario.ts";
 import { compile, parseScenario, parseVariants, type ResolvedScenario } from "../../../src/scenario/index.ts";
@@ -61,7 +63,7 @@ function digestWithOutages(model: Model): Digest {
 // Frequent failures reach the rare paths of each platform, and give outages to a scenario that has none.
 describe("plain Monte Carlo gives the stored answers", () => {
   it.each(scenarios)("for %s", (name, resolved) => {
-    const model = { ...compile(resolved), name };
+    const model = { ...startingNew(compile(resolved)), name };
     const digest = digestOf(model, 3);
     expectStored(`scenarios/${name}`, resolved, digest);
     if (name.startsWith("same-workload") || !hasOutages(digest))
@@ -95,7 +97,7 @@ script: [{at: 1h, fail: site-1, effect: destroyed, for: 4h}]
 describe("importance sampling gives the stored answers", () => {
   it.each(Object.entries(SAMPLED))("for %s", async (name, text) => {
     const resolved = parseScenario(text, `${name}.yaml`);
-    const model = compile(resolved);
+    const model = startingNew(compile(resolved));
     const { result } = await executeRun(describeScenarioForRun(resolved, model), model, {
       seed: "stored",
       replications: 10,

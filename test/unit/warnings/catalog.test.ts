@@ -73,6 +73,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
     parts: ["prod/ceph"],
     figures: { copies: 2, default_copies: 3, copies_needed: 2, domain_kind: "host" },
   },
+  "first-year": { parts: [] },
   "idle-standby": { parts: ["generator"] },
   "instant-generator": { parts: ["generator"] },
   "untriggered-start": { parts: ["bus"], figures: { setting: "start" } },

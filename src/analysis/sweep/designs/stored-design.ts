@@ -1,9 +1,11 @@
 /** Compiles one design of a stored sweep. */
+
 import { join } from "node:path";
 import type { Model } from "../../../model/model.ts";
 import type { StoredRequest } from "../../../runner/checkpoints/request.ts";
 import { compileAtMedians } from "../../../scenario/compile/compile.ts";
 import { parseScenario, type ResolvedScenario, ScenarioError } from "../../../scenario/index.ts";
+import { overridesOfOlderStart } from "../../../storage/provenance.ts";
 import { SCENARIO_FILE } from "../../../storage/run-folder.ts";
 import type { DesignChanges } from "./reference-designs.ts";
 
@@ -14,7 +16,12 @@ export function compileStoredDesign(
   design: { readonly scenario: string; readonly changes: DesignChanges },
 ): { stored: StoredRequest["scenarios"][number]; resolved: ResolvedScenario; model: Model } {
   const stored = request.scenarios.find(({ name }) => name === design.scenario) ?? request.scenarios[0];
-  const changes = { ...stored.changes, ...design.changes, name: stored.name };
+  const changes = {
+    ...stored.changes,
+    ...design.changes,
+    ...overridesOfOlderStart(request),
+    name: stored.name,
+  };
   const resolved = parseScenario(
     stored.text,
     join(folder, SCENARIO_FILE),

@@ -1,4 +1,5 @@
-/** The top level of the 0.1.0 grammar. It is frozen: it lists exactly the keys of that release. */
+/** The top level of the 0.1.0 grammar. It lists the keys of that release, and `initialState` for its start. */
+import { INITIAL_STATES } from "../../../model/start/start.ts";
 import { moneyTypeFor } from "../../../scenario/schema/money.ts";
 import { mostSimilarName } from "../../../text/nearest.ts";
 import { HOUR } from "../../../text/units.ts";
@@ -205,6 +206,7 @@ export const legacyScenarioGrammar = mapWithClassifiedFields(
     title: translated(text),
     horizon: translated(positiveDuration),
     warmUp: translated(duration),
+    initialState: translated(oneOfKeywords(...INITIAL_STATES)),
     replications: appliedToModel(count(1, 1_000_000_000)),
     // CPU demand always changes hourly. In 0.1.0, a longer step only traded accuracy for speed, so it is
     // ignored with a warning. A shorter step is an error.

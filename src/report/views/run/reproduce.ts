@@ -73,6 +73,10 @@ export function commandBlocks(
 const UNPROBED =
   "The model is too large to be probed for lasting effects, so the intervals may omit harm that outlasts the repair of a rare failure.";
 
+function startText({ initial_state = "new" }: RunManifest): string {
+  return initial_state === "new" ? "Start: new and healthy" : "Start: settled, as in a typical year";
+}
+
 /** The version, the sampling method and the precision of a run. */
 export function samplingMethodBlocks(run: RunManifest): Blocks {
   const { scenario, seed, quorate, engine, confidence, warm_up_s: warmUp, method, failures } = run;
@@ -82,6 +86,7 @@ export function samplingMethodBlocks(run: RunManifest): Blocks {
     list([
       `quorate ${quorate}, engine version ${engine}, seed ${seed}`,
       `${replicationsText(run)}${warmUp > 0 ? ` after a warm-up of ${formatPeriodLength(warmUp)}` : ""}, ${formatCount(run.timing.events)} events`,
+      startText(run),
       `Method: ${sampling}${run.plain_because === undefined ? "" : ` (${run.plain_because})`}`,
       ...(run.unprobed ? [UNPROBED] : []),
       `Confidence level: ${formatExactPercent(confidence)}`,

@@ -1,0 +1,15 @@
+/** Chooses how the replications of a compiled scenario begin. */
+import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
+import type { Model } from "../../model/model.ts";
+import { startingNew } from "../../model/start/start.ts";
+import type { ResolvedScenario } from "../load/load.ts";
+
+/**
+ * Returns `model` with its start. A drill begins new. Without `only: script`, it can ask for a settled start,
+ * so that a script can be added to a scenario that has only planned changes.
+ */
+export function withStart({ scenario, written }: ResolvedScenario, model: Model): Model {
+  const isDrill = scenario.only === "script" || (isScriptOnly(model) && written.initialState === undefined);
+  if (isDrill || scenario.initialState === "new") return startingNew(model);
+  return { ...model, start: { state: "settled" } };
+}
