@@ -128,11 +128,12 @@ export function simulateSamplePath(
   path: SamplePath,
   onEvents: (batch: ColumnBatch) => boolean,
 ): SamplePathResult {
-  const simulation = beginSamplePath(model, path, { timeline: true });
+  const simulation = beginSamplePath(model, path, { timeline: true, warmUpIncidents: true });
   const end = samplePathEndTime(model, path);
+  const { start } = simulation.context.engine;
   let events = 0;
   for (let slice = 1; slice <= SLICES; slice++) {
-    events += simulation.advance(end * (slice / SLICES));
+    events += simulation.advance(slice === SLICES ? end : start + (end - start) * (slice / SLICES));
     if (!onEvents(simulation.takeTimeline())) break;
   }
   simulation.end(events);

@@ -1,7 +1,7 @@
 /**
  * The discrete-event simulation of one model. It assembles the state, mechanisms and observers, runs
  * replications one after another, and can pause, snapshot and resume them. consequences/ defines how
- * mechanisms react to events, and startup.ts what happens at time 0.
+ * mechanisms react to events, and startup.ts how a replication begins.
  */
 
 import type { StateArraysSnapshot } from "../kernel/arrays.ts";
@@ -14,6 +14,7 @@ import type { Model } from "../model/model.ts";
 import type { SiteMoment, SiteMomentChanges } from "../model/moment.ts";
 import { ComponentNumbering } from "../model/parts.ts";
 import { FailureSourceNumbers } from "../model/source-numbers.ts";
+import type { ReplicationStart } from "../model/start/start.ts";
 import type { Placement } from "../model/structure/graph/placement.ts";
 import type { ColumnBatch } from "../tables/table.ts";
 import { DisplayStatusTracker } from "./attribution/conditions.ts";
@@ -26,8 +27,9 @@ import { createIsUp } from "./mechanisms/is-up.ts";
 import { InitialPlacementSampler } from "./mechanisms/placement/placement-draws.ts";
 import { checkDiskInvariants, checkHasDisk } from "./mechanisms/storage/disk-invariants.ts";
 import { checkVolumeInvariants } from "./mechanisms/storage/volume-invariants.ts";
-import { Observers, type ObserversSnapshot } from "./observers/observers.ts";
+import { Observers, type ObserversSnapshot, type RecordingOptions } from "./observers/observers.ts";
 import { scheduleInitialEvents, startAllComponents } from "./startup.ts";
+import { Calendar } from "./state/calendar.ts";
 import { FailureOnDemandChances } from "./state/chances.ts";
 import { checkInvariants } from "./state/invariants.ts";
 import { CurrentSamplePath } from "./state/path.ts";
@@ -41,9 +43,9 @@ import { whyUnplaced } from "./timeline/unplaced.ts";
 /** Tells the cause of an incident, and the component at which it began. */
 export type IncidentOrigins = Pick<Observers["incidents"], "causeOf" | "partOf">;
 
-export interface SimulationOptions {
-  /** Whether to record one row for each live migration. */
-  readonly migrations?: boolean;
+export interface SimulationOptions extends RecordingOptions {
+  /** Replaces the start of the model. */
+  readonly start?: ReplicationStart;
   /** Whether to record every event, for `takeTimeline`. */
   readonly timeline?: boolean;
   /**
@@ -88,14 +90,14 @@ export interface SimulationSnapshot {
 
 export class Simulation {
   readonly context: MechanismContext;
-  private readonly engine = new Engine();
+  private readonly engine: Engine;
   readonly mechanisms: Mechanisms;
   private readonly observers: Observers;
   private readonly timeline: TimelineRecorder | undefined;
   private readonly conditions: DisplayStatusTracker | undefined;
   /**
    * An event dispatcher that notifies only the listeners that record results, so the simulated system does
-   * not react. It is used to report the components that are already down at time 0.
+   * not react. It is used to report the components that are already down at the start.
    */
   readonly recordOnly = new Events();
   /**
@@ -109,7 +111,9 @@ export class Simulation {
   private readonly hooks: LoopHooks | undefined;
 
   constructor(model: Model, options: SimulationOptions = {}) {
-    const engine = this.engine;
+    const { start = model.start } = options;
+    const engine = new Engine(0 - start.warmUp);
+    this.engine = engine;
     const state = new ClusterState(model, engine);
     const path = new CurrentSamplePath(engine.arrays, model.clusters.length);
     const [parts, sources, events] = [
@@ -119,7 +123,9 @@ export class Simulation {
     ];
     this.context = {
       model,
+      start,
       engine,
+      calendar: new Calendar(model, engine),
       state,
       parts,
       sources,
@@ -129,7 +135,7 @@ export class Simulation {
     };
     const { context } = this;
     this.mechanisms = createMechanisms(context);
-    this.observers = new Observers(context, this.mechanisms.volumes, options.migrations ?? false);
+    this.observers = new Observers(context, this.mechanisms.volumes, options);
     this.timeline = options.timeline ? new TimelineRecorder(context) : undefined;
     const conditions = options.conditions
       ? new DisplayStatusTracker(context, this.observers.reasons, this.mechanisms.degradation)
@@ -184,7 +190,7 @@ export class Simulation {
   }
 
   /**
-   * Simulates one replication from time 0 to the horizon, and returns the number of events. Its result rows
+   * Simulates one replication from its start to the horizon, and returns the number of events. Its result rows
    * are kept until `take` is called.
    */
   run(seed: string, replication: number): number {
@@ -225,7 +231,7 @@ export class Simulation {
     return { hostOf, replicaHostOf: replicas.hostOf };
   }
 
-  /** Resets the simulation to time 0 of `replication`, with the random streams that `seed` gives it. */
+  /** Resets the simulation to the start of `replication`, with the random streams that `seed` gives it. */
   begin(seed: string, replication: number): void {
     const { counts, streams, queue } = this.engine;
     this.place(seed, replication);
@@ -235,6 +241,7 @@ export class Simulation {
     this.observers.begin(replication);
     this.timeline?.begin(replication);
     startAllComponents(this.context, this.mechanisms, this.recordOnly);
+    this.mechanisms.warmUp.start(seed, replication);
     scheduleInitialEvents(this.mechanisms);
     this.conditions?.begin();
     queue.incident = NONE;

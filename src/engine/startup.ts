@@ -1,5 +1,5 @@
 /**
- * Initializes a replication at time 0. Domains, hosts and the placed instances come up, and instances that
+ * Initializes a replication. Domains, hosts and the placed instances come up, and instances that
  * could not be placed are queued for a start.
  */
 

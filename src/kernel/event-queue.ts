@@ -143,10 +143,10 @@ export class EventQueue {
   private readonly mask: number;
 
   /**
-   * Creates a queue at time 0 with `timers` idle timers (at most 2^26), and allocates its state from
-   * `arrays`.
+   * Creates a queue at the time `start` with `timers` idle timers (at most 2^26), and allocates its state
+   * from `arrays`.
    */
-  constructor(arrays: StateArrays, timers: number) {
+  constructor(arrays: StateArrays, timers: number, start = 0) {
     if (!Number.isInteger(timers) || timers < 0 || timers > TIMERS_MAX) {
       throw new RangeError(`number of timers must be an integer from 0 to ${TIMERS_MAX}, got ${timers}`);
     }
@@ -168,13 +168,14 @@ export class EventQueue {
     this.incidents = this.journal.int32();
     this.far = new FarFutureEventList(arrays, capacity > NEAR_MAX ? capacity : 0);
     this.counts[SPLIT_AT] = NEAR_MAX;
+    this.clock[NOW] = start;
     this.clock[NEXT_TAG] = span;
     this.clock[ORDERED] = Number.NaN;
     this.clock[BOUNDARY] = Infinity;
     this.counts[INCIDENT] = NONE;
   }
 
-  /** The simulated time: initially 0, then that of the last popped event or the last `advanceTo` call. */
+  /** The simulated time: initially the start, then that of the last popped event or the last `advanceTo` call. */
   get now(): number {
     return this.clock[NOW];
   }

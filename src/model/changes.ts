@@ -14,6 +14,8 @@ export interface PlannedChange {
   readonly every: number;
   /** The time at which the first rollout is due, in seconds. */
   readonly first: number;
+  /** Set if the scenario states `first`. */
+  readonly isDated?: true;
   /** The maintenance window, if any. Work starts only within these hours, but may continue past them. */
   readonly hours?: WeeklySchedule;
   readonly stages: readonly RolloutStage[];

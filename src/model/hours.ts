@@ -1,5 +1,5 @@
 /**
- * Weekly schedules, such as working hours and maintenance windows. Every replication starts on a Monday at
+ * Weekly schedules, such as working hours and maintenance windows. Time 0 is a Monday at
  * 00:00, and there are no holidays or daylight saving time.
  */
 
@@ -12,13 +12,18 @@ export const WEEK = 7 * 86_400;
  */
 export type WeeklySchedule = readonly (readonly [begin: number, end: number])[];
 
+/** Returns the time of the last Monday at 00:00, also for a `time` before 0. */
+function mondayBefore(time: number): number {
+  return Math.floor(time / WEEK) * WEEK;
+}
+
 /**
  * Returns the earliest time at or after `time` that lies within `hours`, in seconds. If `hours` is undefined,
  * every time qualifies.
  */
 export function nextTimeWithinHours(hours: WeeklySchedule | undefined, time: number): number {
   if (hours === undefined || time === Infinity) return time;
-  const monday = time - (time % WEEK);
+  const monday = mondayBefore(time);
   for (const [begin, end] of hours) if (time < monday + end) return Math.max(time, monday + begin);
   return monday + WEEK + hours[0][0];
 }
@@ -29,7 +34,7 @@ export function nextTimeWithinHours(hours: WeeklySchedule | undefined, time: num
  */
 export function addWorkingTime(hours: WeeklySchedule, time: number, duration: number): number {
   if (time + duration === Infinity) return Infinity;
-  const timeOfWeek = time % WEEK;
+  const timeOfWeek = time - mondayBefore(time);
   let openPerWeek = 0;
   let sinceMonday = duration;
   for (const [begin, end] of hours) {
@@ -37,7 +42,7 @@ export function addWorkingTime(hours: WeeklySchedule, time: number, duration: nu
     sinceMonday += Math.max(0, Math.min(end, timeOfWeek) - begin);
   }
   let left = sinceMonday % openPerWeek;
-  const monday = time - timeOfWeek + Math.round((sinceMonday - left) / openPerWeek) * WEEK;
+  const monday = mondayBefore(time) + Math.round((sinceMonday - left) / openPerWeek) * WEEK;
   let span = 0;
   for (; left >= hours[span][1] - hours[span][0]; span++) left -= hours[span][1] - hours[span][0];
   return monday + hours[span][0] + left;
@@ -54,7 +59,7 @@ export function shareOfWeek(hours: WeeklySchedule | undefined): number {
  */
 export function secondsWithinHours(hours: WeeklySchedule | undefined, from: number, to: number): number {
   if (hours === undefined) return to - from;
-  const monday = from - (from % WEEK);
+  const monday = mondayBefore(from);
   const sinceMonday = (time: number): number => {
     const weeks = Math.floor((time - monday) / WEEK);
     const rest = time - monday - weeks * WEEK;
@@ -76,7 +81,7 @@ export function intervalsWithinHours(
 ): [number, number][] {
   if (hours === undefined) return to > from ? [[from, to]] : [];
   const spans: [number, number][] = [];
-  for (let monday = from - (from % WEEK); monday < to; monday += WEEK)
+  for (let monday = mondayBefore(from); monday < to; monday += WEEK)
     for (const [begin, end] of hours) {
       const span: [number, number] = [Math.max(from, monday + begin), Math.min(to, monday + end)];
       if (span[1] > span[0]) spans.push(span);

@@ -28,9 +28,9 @@ import type { UncertainParameters } from "./uncertainty/uncertain-parameters.ts"
 export interface Model {
   readonly name: string;
   readonly title: string;
-  /** The length of a replication, in seconds. */
+  /** The time at which a replication ends, in seconds. */
   readonly horizon: number;
-  /** The initial period of each replication that is excluded from the statistics, in seconds. */
+  /** The explicit warm-up, which begins at time 0 and is excluded from the statistics, in seconds. */
   readonly warmUp: number;
   readonly start: ReplicationStart;
   /** The names of the causes to which incidents are attributed. */

@@ -90,7 +90,7 @@ export class PlaygroundSimulator {
   }
 
   exportYaml(faults: readonly InjectedFault[]) {
-    return exportYaml(this.#resolved, faults);
+    return exportYaml(this.#resolved, this.#model, faults);
   }
 
   /**

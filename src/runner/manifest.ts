@@ -71,6 +71,7 @@ export function runManifest(
     horizon_s: horizon,
     warm_up_s: warmUp,
     initial_state: model.start.state,
+    default_warm_up_s: model.start.warmUp,
     confidence,
     replications,
     method: runSize?.goal === undefined ? { kind: "fixed" } : stoppingRuleOf(runSize.goal, runSize, services),

@@ -63,7 +63,7 @@ function triggerEndsFirst({ trigger }: FailureModeSpec, model: Model): ScenarioF
 function wearBeyondHorizon(
   path: KeyPath,
   { lifetime, isAgeing }: FailureModeSpec,
-  { horizon, warmUp }: Scenario,
+  { horizon, warmUp = 0 }: Scenario,
 ): ScenarioFinding[] {
   if (lifetime === undefined || isAgeing || warmUp > 0 || isExponential(lifetime)) return [];
   const inTheLongRun = horizon / mean(lifetime);

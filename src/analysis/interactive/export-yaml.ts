@@ -1,5 +1,8 @@
 /** Exports the edits and injected faults of a playground session as scenario YAML. */
+
 import { Document, visit } from "yaml";
+import { hasRandomFaults } from "../../model/injection/without-random-faults.ts";
+import type { Model } from "../../model/model.ts";
 import type { ResolvedScenario } from "../../scenario/load/load.ts";
 import { type InjectedFault, scriptEntriesOf } from "./injected-faults.ts";
 
@@ -21,14 +24,17 @@ export interface ExportedYaml {
 /** Returns the scenario and its script as YAML, with the injected `faults` added to the script. */
 export function exportYaml(
   { written, scenario, record }: ResolvedScenario,
+  model: Model,
   faults: readonly InjectedFault[],
 ): ExportedYaml {
+  // A script would turn a scenario without random failures into a drill, which begins new.
+  const start = model.start.state === "settled" && !hasRandomFaults(model) && { initialState: "settled" };
   const before = Array.isArray(written.script) ? written.script : [];
   const script =
     faults.length === 0 ? written.script : [...before, ...scriptEntriesOf(faults, scenario.horizon)];
   return {
-    script: yamlOf({ only: written.only, script }),
-    scenario: yamlOf({ ...written, script }),
+    script: yamlOf({ only: written.only, ...start, script }),
+    scenario: yamlOf({ ...written, ...start, script }),
     replacesRecordedOutages: record !== undefined && faults.length > 0,
   };
 }

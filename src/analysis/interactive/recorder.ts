@@ -53,6 +53,8 @@ const MILESTONES = 12;
  * spaced ones.
  */
 const RECENT = 3;
+/** The warm-up is simulated in this many steps, so that its events do not pile up in memory. */
+const WARM_UP_STEPS = 100;
 
 /**
  * The causes of routine incidents, such as maintenance. These incidents occur thousands of times, so they are
@@ -88,6 +90,7 @@ export class PlaybackRecorder {
     this.#names = timelineDictionaries(this.#model);
     const breakable = this.#names.parts.slice(0, this.#simulation.context.parts.firstQuorum);
     this.#numbers = new Map(breakable.map((name, part) => [name, part]));
+    this.#skipWarmUp();
     this.#advance(0);
     this.opening = { moment: this.#simulation.moment(), events: this.#takeEvents() };
   }
@@ -137,6 +140,17 @@ export class PlaybackRecorder {
       return step.time > time && part !== undefined ? { part, time: step.time } : [];
     });
     return this.#injector.lookAhead(steps, within, repairs);
+  }
+
+  /** Simulates the default warm-up, of which the playback shows only the state at time 0. */
+  #skipWarmUp(): void {
+    const { warmUp } = this.#model.start;
+    if (warmUp === 0) return;
+    for (let step = 1; step <= WARM_UP_STEPS; step++) {
+      this.#simulation.advance(warmUp * (step / WARM_UP_STEPS - 1) - Number.MIN_VALUE);
+      this.#simulation.takeChanges();
+      this.#takeEvents();
+    }
   }
 
   get #now(): number {

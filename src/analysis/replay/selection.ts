@@ -122,7 +122,9 @@ export function selectForReplay(
   const delays = inPeriod.slice(0, limits.incidents);
   const omittedDelays = inPeriod.length - delays.length;
   const shown = outages.filter(({ incident }) => incidents?.has(incident ?? NONE));
-  const filter = eventFilter(model, { incidents, delays, outages: shown, parts, from, to });
+  // An outage that is in progress at time 0 is explained by the events of the warm-up.
+  const since = query.from ?? (incidents === undefined ? 0 : -Infinity);
+  const filter = eventFilter(model, { incidents, delays, outages: shown, parts, from: since, to });
   const lastDelay = delays.reduce((last, delay) => Math.max(last, delay.to), 0);
   const until =
     incidents === undefined ? to : Math.min(to, Math.max(lastDelay, lastEventTime(incidents, overview)));

@@ -6,6 +6,8 @@ import { type ReplayOverview, simulateReplayOverview } from "../../runner/replay
 import type { SamplePath } from "../../runner/replay/sample-path.ts";
 import { ResultsError } from "../../storage/results-error.ts";
 import { TableWriter } from "../../storage/table-writer.ts";
+import { taskRowsForTable } from "../../tables/batch-rows.ts";
+import type { ColumnBatch } from "../../tables/table.ts";
 import { TIMELINE_TABLE } from "../../tables/tables.ts";
 
 /**
@@ -28,13 +30,20 @@ export function writeTimeline(
     warm_up_s: String(model.warmUp),
   });
   try {
-    const overview = simulateReplayOverview(model, samplePath, (batch) => writer.append(batch));
+    const overview = simulateReplayOverview(model, samplePath, (batch) => writer.append(fromTimeZero(batch)));
     writer.close();
     return overview;
   } catch (error) {
     writer.abort();
     throw asResultsError(path, error);
   }
+}
+
+/** Omits the events of the default warm-up. */
+function fromTimeZero(batch: ColumnBatch): ColumnBatch {
+  const { time_s } = taskRowsForTable([batch], TIMELINE_TABLE).columns;
+  const first = time_s.findLastIndex((time) => time < 0) + 1;
+  return { ...batch, rows: batch.rows - first, columns: batch.columns.map((each) => each.subarray(first)) };
 }
 
 function openWriter(path: string, model: Model, metadata: Readonly<Record<string, string>>): TableWriter {

@@ -161,7 +161,7 @@ export class OutageAttribution {
     this.trigger = arrays.int32(services);
     this.phases = arrays.float64(services * RECOVERY_PHASES.length);
     this.attributedUntil = arrays.float64(services);
-    this.settledAt = arrays.float64(this.sectors.count + 1);
+    this.settledAt = arrays.float64(this.sectors.count + 1).fill(engine.start);
     this.changesIn = new Float64Array(this.sectors.count + 1);
     const ofGroup = servicesDependingOnGroups(model);
     this.readers = Array.from(

@@ -9,7 +9,7 @@ import type { MechanismContext } from "../mechanisms/context.ts";
 import type { EventHandlers } from "../mechanisms/dispatcher.ts";
 
 export function failureEventHandlers(
-  { model, parts }: MechanismContext,
+  { model, parts, path }: MechanismContext,
   mechanisms: Mechanisms,
 ): EventHandlers {
   const { failures, dependencies, destruction, hosts, instances, restart, hiddenFaults } = mechanisms;
@@ -53,6 +53,14 @@ export function failureEventHandlers(
   }
 
   return {
+    warmUpEnded() {
+      failures.warmUpEnded();
+      if (path.branch !== NONE) return;
+      failures.redrawMemorylessClocks();
+      mechanisms.commonCauses.redrawMemorylessClocks();
+      mechanisms.traces.redrawBlocks();
+    },
+
     faultHidden: (process) => hiddenFaults.faultHidden(process),
     domainSupplied: (domain) => failures.powerReturned(parts.firstDomain + domain),
     outerInstanceFailed: (host, effect) => hostFailed(host, effect),

@@ -65,6 +65,7 @@ import { ServiceEvaluator } from "./services.ts";
 import { PartitionResolver } from "./sites/partitions.ts";
 import { HangingGuests } from "./storage/hanging-guests.ts";
 import { Volumes } from "./storage/volumes.ts";
+import { DefaultWarmUp } from "./warm-up.ts";
 
 export type Mechanisms = ReturnType<typeof createMechanisms>;
 
@@ -73,6 +74,7 @@ export type Mechanisms = ReturnType<typeof createMechanisms>;
  * engine is sealed against further allocation.
  */
 export function createMechanisms(context: MechanismContext) {
+  const warmUp = new DefaultWarmUp(context);
   const responders = new Responders(context);
   const failures = new Failures(context, responders);
   const dependencies = new DomainFailurePropagator(context);
@@ -190,6 +192,7 @@ export function createMechanisms(context: MechanismContext) {
     context.model.data &&
     new PrimaryRoleDispatcher(context, { isUp, services, partitions, responders }, volumes);
   return {
+    warmUp,
     // `createIsSettled` checks the mechanisms in this order. `quorums` and `volumes` come first because they
     // are the likeliest to have unfinished work.
     quorums,

@@ -7,6 +7,8 @@ import type { Engine } from "../../kernel/engine.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import type { FailureSourceNumbers } from "../../model/source-numbers.ts";
+import type { ReplicationStart } from "../../model/start/start.ts";
+import type { Calendar } from "../state/calendar.ts";
 import type { FailureOnDemandChances } from "../state/chances.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 import type { ClusterState } from "../state/state.ts";
@@ -15,7 +17,10 @@ import type { Events } from "./events.ts";
 /** The model, state and engine facilities that all mechanisms of one simulation share. */
 export interface MechanismContext {
   readonly model: Model;
+  /** How replications begin. Mechanisms read it here, because a failure test overrides that of the model. */
+  readonly start: ReplicationStart;
   readonly engine: Engine;
+  readonly calendar: Calendar;
   readonly state: ClusterState;
   readonly parts: ComponentNumbering;
   readonly sources: FailureSourceNumbers;

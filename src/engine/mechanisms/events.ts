@@ -28,6 +28,11 @@ export class Events extends SiteEvents {
    */
   incidentOpened(_cause: number, _part: number): void {}
   /**
+   * The default warm-up has ended, and the time is 0. On the nominal path, all random streams have just begun
+   * again.
+   */
+  warmUpEnded(): void {}
+  /**
    * Records an event that appears in the timeline, but to which no mechanism reacts. `_subject` is the index
    * of the component concerned, and `_at` is an optional second component (see `TimelineEventDefinition.on`).
    */

@@ -1,6 +1,6 @@
 /**
  * Counts the platform's activity in one replication (failures, restarts, migrations and so on) and measures
- * the CPU demand that it could not serve.
+ * the CPU demand that it could not serve. The default warm-up does not count.
  */
 
 import type { Engine } from "../../kernel/engine.ts";
@@ -17,7 +17,7 @@ import {
   type MigrationReason,
   REBALANCING_MIGRATION,
 } from "../mechanisms/migration/outcomes.ts";
-import { Stopwatches } from "./stopwatches.ts";
+import { observedNow, Stopwatches } from "./stopwatches.ts";
 
 type Counter = Exclude<
   Extract<(typeof ACTIVITY_TABLE.columns)[number], { readonly type: "uint32" }>["name"],
@@ -105,9 +105,10 @@ export class ActivityObserver extends Listener {
     _target: number,
     reason: MigrationReason,
     outcome: MigrationOutcome,
-    _started: number,
+    started: number,
     downtime: number,
   ): void {
+    if (started < 0) return;
     this.stunnedSeconds[0] += downtime;
     this.count(COUNTER.migrations);
     if (outcome !== MIGRATION_COMPLETED) this.count(COUNTER.migrations_failed);
@@ -115,7 +116,7 @@ export class ActivityObserver extends Listener {
   }
 
   override rebalancerEvicting(): void {
-    this.evictions[0]++;
+    if (this.isObserving) this.evictions[0]++;
   }
 
   override maintenanceBegan(host: number): void {
@@ -126,12 +127,12 @@ export class ActivityObserver extends Listener {
   }
 
   override drainBlocked(host: number): void {
-    this.drainsBlocked[0]++;
+    if (this.isObserving) this.drainsBlocked[0]++;
     this.blockedTime.start(host);
   }
 
   override hostSkipped(): void {
-    this.drainsAbandoned[0]++;
+    if (this.isObserving) this.drainsAbandoned[0]++;
   }
 
   override readonly hostTakenOut = (host: number) => this.blockedTime.stop(host);
@@ -143,17 +144,17 @@ export class ActivityObserver extends Listener {
 
   override instanceStranded(instance: number): void {
     if (this.strandedSince.of(instance) === NOT_STRANDED)
-      this.strandedSince.set(instance, this.engine.queue.now);
+      this.strandedSince.set(instance, observedNow(this.engine));
   }
 
   override instanceStarting(instance: number): void {
     if (this.strandedSince.of(instance) === NOT_STRANDED) return;
-    this.strandedSeconds[0] += this.engine.queue.now - this.strandedSince.of(instance);
+    this.strandedSeconds[0] += observedNow(this.engine) - this.strandedSince.of(instance);
     this.strandedSince.set(instance, NOT_STRANDED);
   }
 
   override demandChanged(cluster: number, demanded: number, unmet: number, since: number): void {
-    this.accumulateDemand(cluster, since);
+    this.accumulateDemand(cluster, Math.max(0, since));
     this.demandNow[cluster] = demanded;
     this.unmetNow[cluster] = unmet;
   }
@@ -180,9 +181,13 @@ export class ActivityObserver extends Listener {
     columns.rollout_waiting_s[row] = this.waitingTime.stopAll();
   }
 
+  private get isObserving(): boolean {
+    return this.engine.queue.now >= 0;
+  }
+
   /** Increments a counter. `counter` is a value of `COUNTER`. */
   private count(counter: number): void {
-    this.counts[counter]++;
+    if (this.isObserving) this.counts[counter]++;
   }
 
   private accumulateDemand(cluster: number, until: number): void {

@@ -24,7 +24,7 @@ import type { RuleViolationObserver } from "./rule-violations.ts";
 import { NominalPathOutageRecorder } from "./unforced-rows.ts";
 
 /** The value of `downSince` for a service that is up. */
-const UP = -1;
+const UP = -Infinity;
 
 /**
  * The number of statistics accumulated per service: downtime, outage count, downtime caused by

@@ -17,6 +17,7 @@ import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { CurrentSamplePath } from "../state/path.ts";
 import { RowUndoLog } from "./row-undo-log.ts";
+import { observedNow } from "./stopwatches.ts";
 
 export class IncidentObserver extends Listener {
   readonly rows = new TableRowCollector(INCIDENTS_TABLE);
@@ -73,7 +74,7 @@ export class IncidentObserver extends Listener {
     this.isStranded = this.journal.uint8();
   }
 
-  /** The number of incidents opened so far in the current replication. */
+  /** The number of incidents opened so far in the current replication, from time 0 on. */
   get count(): number {
     return this.opened[0];
   }
@@ -84,7 +85,7 @@ export class IncidentObserver extends Listener {
   }
 
   override incidentOpened(cause: number, part: number): void {
-    this.opened[0]++;
+    if (this.engine.queue.now >= 0) this.opened[0]++;
     const row = this.rows.add();
     const { columns } = this.rows;
     columns.cause[row] = cause;
@@ -179,11 +180,11 @@ export class IncidentObserver extends Listener {
   }
 
   override instanceLost(instance: number): void {
-    const { incident, now } = this.engine.queue;
+    const { incident } = this.engine.queue;
     this.instanceBack(instance);
     this.journal.changing(instance);
     this.instanceLostBy[instance] = incident;
-    this.instanceLostAt.set(instance, now);
+    this.instanceLostAt.set(instance, observedNow(this.engine));
     if (incident === NONE) return;
     this.rows.columns.instances_lost[this.rowForUpdate(incident)]++;
     if (this.hasCrashed(instance, incident)) this.partTimes.beginFailure(this.partOf(incident));
@@ -241,7 +242,7 @@ export class IncidentObserver extends Listener {
   private instanceBack(instance: number): void {
     const incident = this.instanceLostBy[instance];
     if (incident === NONE) return;
-    const { now } = this.engine.queue;
+    const now = observedNow(this.engine);
     this.journal.changing(instance);
     this.instanceLostBy[instance] = NONE;
     this.isStranded[instance] = 0;

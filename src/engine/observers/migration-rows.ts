@@ -1,4 +1,4 @@
-/** Records one table row for each live migration that started, whether or not it succeeded. */
+/** Records one table row for each live migration that started from time 0 on, whether or not it succeeded. */
 import type { Engine } from "../../kernel/engine.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
 import { LIVE_MIGRATIONS_TABLE } from "../../tables/tables.ts";
@@ -26,6 +26,7 @@ export class MigrationObserver extends Listener {
     rounds: number,
     transferred: number,
   ): void {
+    if (started < 0) return;
     const { now, incident } = this.engine.queue;
     const row = this.rows.add();
     const { columns } = this.rows;

@@ -22,10 +22,18 @@ import { IncidentObserver } from "./incidents.ts";
 import { MajorityLossObserver } from "./majority-losses.ts";
 import { MigrationObserver } from "./migration-rows.ts";
 import { RuleViolationObserver } from "./rule-violations.ts";
+import { dropWarmUpIncidents, INCIDENT_REFERENCES } from "./warm-up-incidents.ts";
 
 export interface ObserversSnapshot {
   readonly logs: readonly (readonly ColumnArray[])[];
   readonly open: Int32Array;
+}
+
+export interface RecordingOptions {
+  /** Whether to record one row for each live migration. */
+  readonly migrations?: boolean;
+  /** Whether the incidents of the default warm-up keep their rows and their negative times. */
+  readonly warmUpIncidents?: boolean;
 }
 
 export class Observers {
@@ -58,6 +66,7 @@ export class Observers {
    * only during that replication.
    */
   private readonly discarded: readonly TableRowCollector<TableDefinition>[];
+  private readonly dropsWarmUp: boolean;
   private replication = 0;
   /**
    * For each table of results being recorded, the index of the first row that belongs to the current
@@ -65,11 +74,9 @@ export class Observers {
    */
   private firstRows: readonly number[] = [];
 
-  /**
-   * Creates the observers, which listen to simulation events and record the results. If `withMigrations` is
-   * true, they also record one row per live migration.
-   */
-  constructor(context: MechanismContext, holders: VolumeHolderLookup, withMigrations: boolean) {
+  /** Creates the observers, which listen to simulation events and record the results. */
+  constructor(context: MechanismContext, holders: VolumeHolderLookup, options: RecordingOptions) {
+    this.dropsWarmUp = context.engine.start < 0 && !options.warmUpIncidents;
     this.partTimes = new ComponentFailedTimeTracker(context);
     const reasons = new DownReasonRecords(context, holders);
     this.reasons = reasons;
@@ -80,7 +87,7 @@ export class Observers {
     this.degradedTime = new DegradedTimeObserver(context, this.incidents, this.availability.degraded);
     this.activity = new ActivityObserver(context);
     this.majorities = new MajorityLossObserver(context);
-    const migrations = withMigrations ? [new MigrationObserver(context)] : [];
+    const migrations = options.migrations ? [new MigrationObserver(context)] : [];
     const losses = simulatesDataLoss(context.model.services)
       ? [
           new DataLossObserver(
@@ -251,10 +258,21 @@ export class Observers {
     this.activity.end(events, this.incidents.count);
     for (const log of this.discarded) log.truncate(0);
     this.incidents.end();
+    if (this.dropsWarmUp && this.discarded.length === 0) this.dropWarmUpIncidents();
     this.logs.forEach(({ columns, length }, index) => {
       columns.variant.fill(0, this.firstRows[index], length);
       columns.replication.fill(this.replication, this.firstRows[index], length);
     });
+  }
+
+  private dropWarmUpIncidents(): void {
+    const own = this.logs.findIndex(({ table }) => table === this.incidents.rows.table);
+    const references = this.logs.flatMap(({ columns, length }, index) =>
+      INCIDENT_REFERENCES.filter((name) => index !== own && name in columns).map((name) =>
+        columns[name].subarray(this.firstRows[index], length),
+      ),
+    );
+    dropWarmUpIncidents(this.incidents.rows, this.firstRows[own], references);
   }
 
   /**

@@ -14,7 +14,7 @@ import { Listener } from "../mechanisms/dispatcher.ts";
 import type { PlacementRuleTracker } from "../state/rules.ts";
 import type { IncidentObserver } from "./incidents.ts";
 
-const NEVER = -1;
+const NEVER = -Infinity;
 
 export class RuleViolationObserver extends Listener {
   readonly rows = new TableRowCollector(RULE_VIOLATIONS_TABLE);

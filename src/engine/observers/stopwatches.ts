@@ -6,6 +6,11 @@ import type { UndoJournal } from "../../kernel/journal.ts";
 /** The start time of a stopwatch that is not running. */
 const STOPPED = -1;
 
+/** Returns the current time, or 0 during the default warm-up, so that durations omit that warm-up. */
+export function observedNow({ queue }: Engine): number {
+  return Math.max(0, queue.now);
+}
+
 export class Stopwatches {
   private readonly engine: Engine;
   private readonly since: Float64Array;
@@ -23,13 +28,13 @@ export class Stopwatches {
   start(item: number): void {
     if (this.since[item] === STOPPED) {
       this.journal.changing(item);
-      this.since[item] = this.engine.queue.now;
+      this.since[item] = observedNow(this.engine);
     }
   }
 
   stop(item: number): void {
     if (this.since[item] === STOPPED) return;
-    this.elapsed[0] += this.engine.queue.now - this.since[item];
+    this.elapsed[0] += observedNow(this.engine) - this.since[item];
     this.journal.changing(item);
     this.since[item] = STOPPED;
   }

@@ -19,7 +19,7 @@ import { TIMELINE_EVENT_TABLE, TIMELINE_EVENTS, type TimelineEvent } from "./tab
 const CODES = new Map(TIMELINE_EVENTS.map((name, code) => [name, code]));
 
 /** The placeholder timestamp for something that has not begun. */
-export const NOT_STARTED_TIME = -1;
+export const NOT_STARTED_TIME = -Infinity;
 
 /** Tracks the start time and incident of conditions that begin and end, such as a host being down. */
 export class ConditionSpanTracker {

@@ -138,7 +138,7 @@ export class TimelineRecorder extends TimelineRows {
       const part = this.parts.firstInstance + instance;
       const row = this.addEnd("instance available", part, this.unavailable, instance);
       this.rows.columns.at[row] = this.state.hostOf[instance];
-    } else if (this.ranAt[instance] !== this.engine.queue.now && this.engine.queue.now > 0) {
+    } else if (this.ranAt[instance] !== this.engine.queue.now && this.engine.queue.now > this.engine.start) {
       // The instance was unreachable when it started running, so it becomes available only now.
       this.addInstance("instance available", instance, this.engine.queue.incident);
     }

@@ -113,6 +113,8 @@ export const RUN_MANIFEST_SCHEMA = z.object({
   warm_up_s: z.number().nonnegative(),
   /** The state in which the replications began. A result from before 0.10.0 lacks it, and began new. */
   initial_state: z.enum(INITIAL_STATES).optional(),
+  /** The length of the default warm-up, which ends at time 0. Older results lack it, and had none. */
+  default_warm_up_s: z.number().nonnegative().optional(),
   /** The confidence level of all intervals, between 0 and 1. */
   confidence: z.number().gt(0).lt(1),
   /** The numbers of requested and completed replications, which differ if the run was interrupted. */

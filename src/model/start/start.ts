@@ -10,9 +10,22 @@ export type InitialState = (typeof INITIAL_STATES)[number];
 
 export interface ReplicationStart {
   readonly state: InitialState;
+  /** The length of the default warm-up, which ends at time 0, in seconds. */
+  readonly warmUp: number;
+  /** Set if the longest default warm-up is too short for something. */
+  readonly unsettled?: UnsettledCause;
 }
 
-export const NEW_START: ReplicationStart = { state: "new" };
+export interface UnsettledCause {
+  /** The name of the root cause or change that needs the longest warm-up. */
+  readonly name: string;
+  /** The warm-up that it needs, in seconds. */
+  readonly needs: number;
+  /** A cautious estimate of the share of its long-run harm that the observed time lacks. */
+  readonly missing: number;
+}
+
+export const NEW_START: ReplicationStart = { state: "new", warmUp: 0 };
 
 /** Returns a copy of `model` whose replications begin new and healthy. */
 export function startingNew(model: Model): Model {

@@ -185,6 +185,6 @@ function eventsAround(
 ): Pick<WorstSamplePath, "events" | "cutAt"> {
   const end = start + duration * (1 + AFTERMATH_FRACTION);
   const behind = [incident ?? [], contributing.slice(0, CONTRIBUTING_MAX)].flat();
-  const filter = eventFilter(model, { incidents: new Set(behind), from: 0, to: end });
+  const filter = eventFilter(model, { incidents: new Set(behind), from: -Infinity, to: end });
   return replayEvents(model, recorded, filter, end, EVENTS_MAX);
 }

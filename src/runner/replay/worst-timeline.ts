@@ -96,6 +96,8 @@ function omissible<T>(type: z.ZodType<T>) {
  * finite.
  */
 const SECONDS = z.number().min(0).max(1e30);
+/** The schema of a point in time, which is negative in the default warm-up. */
+const TIME = z.number().min(-1e30).max(1e30);
 const COUNT = z.int().nonnegative();
 
 const OUTAGE = z.object({
@@ -131,11 +133,11 @@ const STORED = z.object({
   longest: OUTAGE,
   outageCount: COUNT,
   outages: z.array(OUTAGE),
-  incidents: z.array(z.object({ incident: COUNT, cause: z.string(), part: z.string(), start: SECONDS })),
+  incidents: z.array(z.object({ incident: COUNT, cause: z.string(), part: z.string(), start: TIME })),
   events: z.array(
     z
       .object({
-        time: SECONDS,
+        time: TIME,
         incident: omissible(COUNT),
         cause: omissible(z.string()),
         event: z.enum(TIMELINE_EVENTS),

@@ -72,7 +72,8 @@ function changeOf(compilation: Compilation, name: string, spec: ChangeSpec): Pla
   };
   // A change that is turned off has no targets. It stays in the model, because failure modes can name it.
   const active = every === Infinity ? [] : stages.map(withWork);
-  return { name, every, first, hours, stages: active, pause, atOnce, takes, whenBlocked };
+  const dated = spec.first !== undefined && { isDated: true as const };
+  return { name, every, first, ...dated, hours, stages: active, pause, atOnce, takes, whenBlocked };
 }
 
 function isWorkload({ instances, groups }: Compilation, { kind, subjects }: RolloutStage): boolean {

@@ -175,7 +175,7 @@ function addSite(compilation: Compilation): void {
 }
 
 function checkBasics(compilation: Compilation, scenario: Scenario): void {
-  const { clusters, horizon, warmUp } = scenario;
+  const { clusters, horizon, warmUp = 0 } = scenario;
   if (warmUp >= horizon) compilation.report(["warmUp"], "the warm-up must be shorter than the horizon");
   for (const [name, spec] of Object.entries(scenario.domains ?? {}))
     if (declaredItemCount(scenario, spec) === 0)
@@ -233,7 +233,7 @@ function assemble(compilation: Compilation, { name, scenario, record, legacy }: 
     name,
     title: scenario.title ?? name,
     horizon: scenario.horizon,
-    warmUp: scenario.warmUp,
+    warmUp: scenario.warmUp ?? 0,
     start: NEW_START,
     causes: compilation.causes,
     domains: compilation.domains,

@@ -1,7 +1,9 @@
 /** Chooses how the replications of a compiled scenario begin. */
+
 import { isScriptOnly } from "../../model/injection/without-random-faults.ts";
 import type { Model } from "../../model/model.ts";
 import { startingNew } from "../../model/start/start.ts";
+import { defaultWarmUpOf } from "../../model/start/warm-up.ts";
 import type { ResolvedScenario } from "../load/load.ts";
 
 /**
@@ -11,5 +13,6 @@ import type { ResolvedScenario } from "../load/load.ts";
 export function withStart({ scenario, written }: ResolvedScenario, model: Model): Model {
   const isDrill = scenario.only === "script" || (isScriptOnly(model) && written.initialState === undefined);
   if (isDrill || scenario.initialState === "new") return startingNew(model);
-  return { ...model, start: { state: "settled" } };
+  const warmUp = scenario.warmUp === undefined ? defaultWarmUpOf(model) : { warmUp: 0 };
+  return { ...model, start: { state: "settled", ...warmUp } };
 }

@@ -64,10 +64,9 @@ export const scenarioSchemaType = map({
     "`settled` describes a typical year; `initialState: new` describes the first year of a new, healthy site",
     sourced("settled", "availability is a long-run share"),
   ),
-  warmUp: setting(
+  warmUp: optional(
     quantity("duration", { isChosen: true }),
-    "warm-up period that is excluded from the results",
-    sourced("0s", "the whole horizon is measured"),
+    "period from time 0 that is excluded from the results; it replaces the default warm-up, which ends at time 0",
   ),
   only: optional(
     word("script", "infrastructure"),

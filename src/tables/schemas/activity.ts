@@ -50,16 +50,20 @@ export const REBALANCING_EVICTIONS_COLUMN = {
 export const ACTIVITY_TABLE = defineTable({
   name: "activity",
   file: "activity.arrow",
-  description: "Event counts of one replication, including its warm-up.",
+  description: "Event counts of one replication, from time 0 on.",
   columns: [
     VARIANT_COLUMN,
     REPLICATION_COLUMN,
-    { name: "events", type: "float64", description: "Simulation events processed." },
+    {
+      name: "events",
+      type: "float64",
+      description: "Simulation events processed, including those of the default warm-up.",
+    },
     {
       name: "simulated_s",
       type: "float64",
       unit: "s",
-      description: "Simulated time, including the warm-up.",
+      description: "Simulated time from 0, including an explicit `warmUp`.",
     },
     { name: "incidents", type: "uint32", description: "Initiating events." },
     { name: "host_failures", type: "uint32", description: "Unplanned host failures." },

@@ -27,7 +27,8 @@ export const INCIDENTS_TABLE = defineTable({
       name: "start_s",
       type: "float64",
       unit: "s",
-      description: "Time of the initiating event.",
+      description:
+        "Time of the initiating event. An incident of the default warm-up has a row only if another table refers to it, and is cut at 0.",
     },
     {
       name: "recovery_s",

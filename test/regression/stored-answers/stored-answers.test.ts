@@ -94,10 +94,28 @@ script: [{at: 1h, fail: site-1, effect: destroyed, for: 4h}]
 `,
 };
 
+/** The other answers begin new, which shows that a change to the settled start leaves them alone. */
+const SETTLED = {
+  "settled-vsphere": `${SAMPLED.vsphere}changes: {patches: {to: prod, every: 45d, hours: Sat 00:00..08:00}}\n`,
+  "settled-parts": `domains: {generator: {failures: {from: none, latent: {mtbf: 3y, tested: 240d, repair: 1d}}}}
+clusters:
+  prod:
+    platform: plain
+    hosts:
+      host:
+        count: 2
+        failures: {from: none, board: {mtbf: 2y, mttr: 30d}, wear: {lifetime: {weibull: {shape: 3, mean: 3y}}, repair: 8h}}
+changes: {replacement: {to: app, every: 3y, takes: 8h}}
+services:
+  app: {needs: 1 of host, failures: {certificate: {lifetime: 200d, repair: 4h}}}
+  standby: {needs: generator, coldStandby: true}
+`,
+};
+
 describe("importance sampling gives the stored answers", () => {
-  it.each(Object.entries(SAMPLED))("for %s", async (name, text) => {
+  it.each(Object.entries({ ...SAMPLED, ...SETTLED }))("for %s", async (name, text) => {
     const resolved = parseScenario(text, `${name}.yaml`);
-    const model = startingNew(compile(resolved));
+    const model = name in SETTLED ? compile(resolved) : startingNew(compile(resolved));
     const { result } = await executeRun(describeScenarioForRun(resolved, model), model, {
       seed: "stored",
       replications: 10,
@@ -117,7 +135,8 @@ describe("importance sampling gives the stored answers", () => {
 // This test comes last. If a partial update recorded the version, the other answers could no longer be
 // replaced.
 it("the stored answers belong to the current engine version", () => {
-  const isComplete = IS_UPDATE && finished === scenarios.length + Object.keys(SAMPLED).length;
+  const isComplete =
+    IS_UPDATE && finished === scenarios.length + Object.keys({ ...SAMPLED, ...SETTLED }).length;
   if (isComplete) writeFileSync(ENGINE_FILE, `${ENGINE_VERSION}\n`);
   expect(storedEngine(), HOW_TO_UPDATE).toBe(ENGINE_VERSION);
 });

@@ -74,6 +74,8 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
     figures: { copies: 2, default_copies: 3, copies_needed: 2, domain_kind: "host" },
   },
   "first-year": { parts: [] },
+  "no-long-run": { parts: ["disk wear"] },
+  "short-warm-up": { parts: ["hall fire"], figures: { needed_s: 3e8, warm_up_s: 157_680_000 } },
   "idle-standby": { parts: ["generator"] },
   "instant-generator": { parts: ["generator"] },
   "untriggered-start": { parts: ["bus"], figures: { setting: "start" } },

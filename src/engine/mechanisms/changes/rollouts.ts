@@ -3,8 +3,10 @@
  * then runs its stages in order, with a pause between stages. At most one rollout of a change waits at a
  * time. For example, if a weekly rollout takes three weeks, only one rollout is waiting when it ends.
  */
+
 import { NONE } from "../../../kernel/none.ts";
 import { nextTimeWithinHours } from "../../../model/hours.ts";
+import { isRolledOut } from "../../../model/start/rollouts.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 
 /**
@@ -59,10 +61,9 @@ export class Rollouts implements Mechanism {
   }
 
   start(): void {
-    const { model, engine } = this.context;
-    model.changes.forEach(({ every, first, stages }, change) => {
-      if (every < Infinity && stages.length > 0) engine.queue.schedule(this.dueTimer + change, first);
-    });
+    const { model, engine, calendar } = this.context;
+    for (const [change, spec] of model.changes.entries())
+      if (isRolledOut(spec)) engine.queue.schedule(this.dueTimer + change, calendar.firstRollout(change));
   }
 
   stageEnded(change: number): void {

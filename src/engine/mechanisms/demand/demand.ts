@@ -97,7 +97,8 @@ export class CpuDemandTracker implements Mechanism {
         if (state.phase[instance] === INSTANCE_RUNNING)
           this.forecast.move(instance, state.hostOf[instance], cluster);
       }
-      if (this.forecast.varies(cluster)) engine.queue.schedule(this.timer + cluster, DEMAND_STEP_SECONDS);
+      if (this.forecast.varies(cluster))
+        engine.queue.schedule(this.timer + cluster, engine.start + DEMAND_STEP_SECONDS);
       this.recompute(cluster);
     }
   }

@@ -3,16 +3,24 @@
  * not depend on simulated events (see profiles.ts). When an instance moves, its demand for the rest of the
  * day is therefore subtracted from the old host and added to the new one.
  */
+
 import type { UndoJournal } from "../../../kernel/journal.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { MechanismContext } from "../context.ts";
-import { DEMAND_STEPS_PER_DAY, DemandProfiles } from "./profiles.ts";
+import { NOISE_SERIES_HOURS } from "./noise.ts";
+import { DEMAND_STEP_SECONDS, DEMAND_STEPS_PER_DAY, DemandProfiles } from "./profiles.ts";
 
 /**
  * The base-2 logarithm of the number of hosts per row in the undo log for hourly CPU demand. A row is saved
  * before it changes, so that the simulation can roll back.
  */
 const ROW_SHIFT = 2;
+
+/**
+ * The hours after which both the daily curve and the noise repeat. Adding them makes a step of the default
+ * warm-up positive without changing its demand.
+ */
+const CYCLE = 3 * NOISE_SERIES_HOURS;
 
 export class DemandForecast {
   /** For each cluster, the index of the current hourly step, counted from time 0. */
@@ -52,7 +60,7 @@ export class DemandForecast {
     }
     this.journal = arrays.journal((model.hosts.length >> ROW_SHIFT) + 1, DEMAND_STEPS_PER_DAY << ROW_SHIFT);
     this.hourly = this.journal.float64();
-    this.steps = arrays.int32(model.clusters.length).fill(NONE);
+    this.steps = arrays.int32(model.clusters.length).fill(engine.start / DEMAND_STEP_SECONDS - 1);
     this.instanceJournal = arrays.journal(model.instances.length);
     this.countedOn = this.instanceJournal.int32().fill(NONE);
     this.instances = new Int32Array(model.instances.length);
@@ -73,7 +81,7 @@ export class DemandForecast {
 
   /** Returns the cores that `instance`, a member of `cluster`, demands in the current hour if it runs. */
   ofInstance(instance: number, cluster: number): number {
-    return this.profiles.at(instance, this.steps[cluster]);
+    return this.profiles.at(instance, this.steps[cluster] + CYCLE);
   }
 
   /** Returns the cores demanded on `host` at the start of hour `step` of the current day. */
@@ -95,7 +103,7 @@ export class DemandForecast {
     const source = this.countedOn[instance];
     this.instanceJournal.changing(instance);
     this.countedOn[instance] = host;
-    const next = this.steps[cluster] + 1;
+    const next = this.steps[cluster] + 1 + CYCLE;
     // Skip the update of `hourly` in the last hour of the day, because no hours remain. Also skip it if
     // demand is constant, because such a cluster reads `hourly` only once, at the start.
     if (!this.varies(cluster) || next % DEMAND_STEPS_PER_DAY === 0) return;
@@ -106,7 +114,7 @@ export class DemandForecast {
 
   /** Returns the current hour of the day in `cluster`, from 0 to 23. */
   stepOf(cluster: number): number {
-    return (this.steps[cluster] + DEMAND_STEPS_PER_DAY) % DEMAND_STEPS_PER_DAY;
+    return (this.steps[cluster] + CYCLE) % DEMAND_STEPS_PER_DAY;
   }
 
   /** Computes the hourly demand on every host of `cluster` for the day that begins now. */
@@ -118,7 +126,13 @@ export class DemandForecast {
       for (let instance = state.firstOn[host]; instance !== NONE; instance = state.nextOn[instance]) {
         if (this.countedOn[instance] === host) instances[count++] = instance;
       }
-      this.profiles.sumDay(instances, count, this.steps[cluster], this.hourly, this.writableRow(host));
+      this.profiles.sumDay(
+        instances,
+        count,
+        this.steps[cluster] + CYCLE,
+        this.hourly,
+        this.writableRow(host),
+      );
     }
   }
 

@@ -43,8 +43,8 @@ export class RecoveryPointTracker {
     this.specs = specs;
     this.streams = Int32Array.from(specs, ({ name }) => engine.stream(`${name}|replication`));
     this.since = engine.arrays.float64(specs.length).fill(-Infinity);
-    this.point = engine.arrays.float64(specs.length);
-    this.stopped = engine.arrays.float64(specs.length);
+    this.point = engine.arrays.float64(specs.length).fill(engine.start);
+    this.stopped = engine.arrays.float64(specs.length).fill(engine.start);
     this.phase = engine.arrays.float64(specs.length);
   }
 

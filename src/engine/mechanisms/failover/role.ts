@@ -117,7 +117,7 @@ export class PrimaryRole {
     this.integers = engine.arrays.int32(8);
     this.integers.set([0, HELD, NONE, NONE, NONE, 0, 0]);
     this.times = engine.arrays.float64(6);
-    this.times.set([0, Infinity, -Infinity, 0, 0, -Infinity]);
+    this.times.set([engine.start, Infinity, -Infinity, engine.start, 0, -Infinity]);
   }
 
   /** The member that holds the role, or held it last. */

@@ -11,7 +11,7 @@
  * its triggers are up again.
  */
 
-import { sample } from "../../../kernel/distributions.ts";
+import { isExponential, sample } from "../../../kernel/distributions.ts";
 import { hazard } from "../../../kernel/hazard.ts";
 import { NONE } from "../../../kernel/none.ts";
 import {
@@ -152,12 +152,17 @@ export class CommonCauses implements Mechanism {
     this.triggersDown = arrays.int32(causes.length);
     this.firedAt = arrays.float64(causes.length);
     this.firedIn = arrays.int32(causes.length);
-    this.wentDownAt = arrays.float64(triggers.items.length > 0 ? parts.count : 0).fill(NONE);
+    this.wentDownAt = arrays.float64(triggers.items.length > 0 ? parts.count : 0).fill(-Infinity);
     this.triggersOf = groupPositionsByKey(parts.count, triggers.items);
   }
 
   start(): void {
     for (let cause = 0; cause < this.streams.length; cause++) this.schedule(cause);
+  }
+
+  redrawMemorylessClocks(): void {
+    for (const [cause, { interval }] of this.context.model.commonCauses.entries())
+      if (isExponential(interval)) this.schedule(cause);
   }
 
   /**

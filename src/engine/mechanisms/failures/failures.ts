@@ -25,6 +25,7 @@ import { NONE } from "../../../kernel/none.ts";
 import type { JournaledTimes } from "../../../kernel/times.ts";
 import { type FailureProcess, isNoticedLate } from "../../../model/failures.ts";
 import { groupPositionsByKey, type PackedLists } from "../../../model/lists.ts";
+import { processesWithoutLongRun } from "../../../model/start/no-long-run.ts";
 import { INSTANCE_RUNNING } from "../../state/phases.ts";
 import type { ComponentFilter, Mechanism, MechanismContext } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
@@ -83,6 +84,8 @@ export class Failures implements Mechanism {
   private readonly lifetimeStart: JournaledTimes;
   /** For each process with warnings, how far ahead its next failure is announced if it is, in seconds. */
   private readonly lead: JournaledTimes;
+  /** The processes that have no long run, and so cannot fail during the default warm-up. */
+  private readonly heldBack: ReadonlySet<number>;
 
   constructor(context: MechanismContext, responders: Responders) {
     this.context = context;
@@ -120,14 +123,34 @@ export class Failures implements Mechanism {
     this.failed = engine.arrays.uint8(count);
     this.isAnnounced = engine.arrays.uint8(count);
     this.withWarnings = model.processes.flatMap(({ warning }, process) => (warning ? process : []));
-    this.fixedEnd = engine.arrays.times(count);
-    this.lifetimeStart = engine.arrays.times(count);
+    this.fixedEnd = engine.arrays.times(count, engine.start);
+    this.lifetimeStart = engine.arrays.times(count, engine.start);
     this.lead = engine.arrays.times(this.withWarnings.length > 0 ? count : 0);
+    this.heldBack = engine.start < 0 ? processesWithoutLongRun(model) : new Set();
   }
 
   start(): void {
     for (let process = 0; process < this.failed.length; process++) {
       if (this.isOfHost[process] === 0 || this.canFail(process)) this.scheduleFailure(process);
+    }
+  }
+
+  /** Starts the clocks that were held back. */
+  warmUpEnded(): void {
+    for (const process of this.heldBack)
+      if (this.isOfHost[process] === 0 || this.canFail(process)) this.scheduleFailure(process);
+  }
+
+  /** Draws each running exponential clock again, which does not change the distribution of its failures. */
+  redrawMemorylessClocks(): void {
+    const { queue } = this.context.engine;
+    for (let process = 0; process < this.failed.length; process++) {
+      const isMemoryless = this.lifetime[process].kind === EXPONENTIAL && this.aged[process] === undefined;
+      const isRunning = queue.isPending(this.failTimer + process) && this.isAnnounced[process] === 0;
+      if (!isMemoryless || !isRunning || this.heldBack.has(process)) continue;
+      // No warning has come so far, so a draw whose warning would be overdue is rejected.
+      do queue.cancel(this.warningTimer + process);
+      while (this.scheduleFailure(process) === queue.now);
     }
   }
 
@@ -386,6 +409,7 @@ export class Failures implements Mechanism {
    */
   private canFail(process: number): boolean {
     const { model, state } = this.context;
+    if (this.isHeldBack(process)) return false;
     if (this.isOfHost[process] === 1) return state.hasJoined(this.subject[process]);
     return (
       model.processes[process].resetBy === undefined ||
@@ -393,14 +417,20 @@ export class Failures implements Mechanism {
     );
   }
 
-  private scheduleFailure(process: number): void {
-    if (this.isClockStopped(process)) return;
+  private isHeldBack(process: number): boolean {
+    return this.context.engine.queue.now < 0 && this.heldBack.has(process);
+  }
+
+  /** Begins a new lifetime. Returns the time of its warning, or Infinity if it has none. */
+  private scheduleFailure(process: number): number {
+    if (this.isClockStopped(process) || this.isHeldBack(process)) return Infinity;
     const { queue } = this.context.engine;
     this.lifetimeStart.set(process, queue.now);
     const lifetime = this.sampleLifetime(process);
     // Schedule the warning first, so that it precedes the failure even if both fall on the same instant.
-    if (this.warningStream[process] !== NONE) this.scheduleWarning(process, lifetime);
+    const warnsAt = this.warningStream[process] === NONE ? Infinity : this.scheduleWarning(process, lifetime);
     queue.schedule(this.failTimer + process, queue.now + lifetime);
+    return warnsAt;
   }
 
   private sampleLifetime(process: number): number {
@@ -415,18 +445,21 @@ export class Failures implements Mechanism {
 
   /**
    * Draws whether the failure at the end of `lifetime` is announced and how far ahead, and schedules the
-   * warning. Both draws are always made, to keep the random stream aligned.
+   * warning. Returns its time. Both draws are always made, to keep the random stream aligned.
    */
-  private scheduleWarning(process: number, lifetime: number): void {
+  private scheduleWarning(process: number, lifetime: number): number {
     const { model, engine } = this.context;
     const { warning } = model.processes[process];
-    if (warning === undefined) return;
+    if (warning === undefined) return Infinity;
     const { queue, streams } = engine;
     const stream = this.warningStream[process];
     const isAnnounced = streams.uniform(stream) < warning.share;
     this.lead.set(process, sample(warning.ahead, streams, stream));
     const ahead = Math.min(lifetime, this.lead.of(process));
-    if (isAnnounced) queue.schedule(this.warningTimer + process, queue.now + (lifetime - ahead));
+    if (!isAnnounced) return Infinity;
+    const time = queue.now + (lifetime - ahead);
+    queue.schedule(this.warningTimer + process, time);
+    return time;
   }
 
   private warn(process: number): void {

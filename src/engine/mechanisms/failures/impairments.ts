@@ -68,7 +68,7 @@ export class DomainImpairments implements Mechanism {
       const { paths } = impairment;
       const tracked: TrackedImpairment = {
         ...impairment,
-        end: engine.arrays.float64(1),
+        end: engine.arrays.float64(1).fill(engine.start),
         states: engine.arrays.uint8(paths.length),
         delayTimer: engine.timers.block(paths.length, (path) => {
           tracked.states[path] = IMPAIRED;

@@ -87,7 +87,7 @@ export class Repairs {
     this.presetDuration = arrays.times(count, Number.NaN);
     this.unnoticed = arrays.uint8(count);
     if (model.crews.some(({ alarms }) => alarms !== undefined)) {
-      this.planned = { start: arrays.times(count, -1), duration: arrays.times(count) };
+      this.planned = { start: arrays.times(count, -Infinity), duration: arrays.times(count) };
       responders.onArrivalsChanged(() => this.reschedule());
     }
   }
@@ -234,7 +234,7 @@ export class Repairs {
 
   private end(process: number): void {
     if (this.unnoticed[process] === 1) this.clearUnnoticed(process);
-    this.planned?.start.set(process, -1);
+    this.planned?.start.set(process, -Infinity);
     this.repaired(process);
     const crew = this.queue[process];
     if (crew === NONE) return;

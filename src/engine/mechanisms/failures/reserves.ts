@@ -37,7 +37,7 @@ export class RideThroughReserves {
     this.recharge = Float64Array.from(requirements, ({ recharge = 0 }) => recharge);
     this.journal = engine.arrays.journal(requirements.length);
     this.used = this.journal.float64();
-    this.since = this.journal.float64();
+    this.since = this.journal.float64().fill(engine.start);
     this.lasts = this.journal.float64();
     this.fills = this.journal.float64();
   }

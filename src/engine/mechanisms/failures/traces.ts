@@ -49,6 +49,12 @@ export class OutageLogReplay implements Mechanism {
     });
   }
 
+  /** Begins a new block of each resampled log. */
+  redrawBlocks(): void {
+    for (const [trace, { block }] of this.context.model.traces.entries())
+      if (block < Infinity) this.beginBlock(trace);
+  }
+
   /**
    * Starts replaying a fixed-length stretch of the outage log `trace` from a uniformly random position (block
    * bootstrap).

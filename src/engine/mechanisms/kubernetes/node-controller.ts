@@ -129,7 +129,7 @@ export class NodeController {
     this.nodesIn = arrays.int32(zones);
     this.notReadyIn = arrays.int32(zones);
     this.interval = arrays.float64(zones).fill(TAINT_INTERVAL);
-    this.nextTaint = arrays.float64(zones);
+    this.nextTaint = arrays.float64(zones).fill(engine.start);
     this.offset = arrays.float64(clusters.length).fill(Number.NaN);
     this.leaseStream = Int32Array.from(hosts, ({ name, cluster }) =>
       clusters[cluster].nodes === undefined ? NONE : engine.stream(`${name}|lease`),

@@ -48,8 +48,8 @@ export class AntiAffinityRaces implements Mechanism {
         this.groupsOf.set(instance, [...(this.groupsOf.get(instance) ?? []), instances]);
     }
     const count = this.groupsOf.size === 0 ? 0 : model.instances.length;
-    this.checkedAt = engine.arrays.times(count);
-    this.evacuatedAt = engine.arrays.times(count);
+    this.checkedAt = engine.arrays.times(count, engine.start);
+    this.evacuatedAt = engine.arrays.times(count, engine.start);
   }
 
   /**

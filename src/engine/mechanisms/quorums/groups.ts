@@ -91,8 +91,8 @@ export class QuorumGroups implements Mechanism {
     this.leader = engine.arrays.int32(quorums.length).fill(NONE);
     this.isServing = engine.arrays.uint8(quorums.length);
     this.incumbent = engine.arrays.int32(quorums.length).fill(NONE);
-    this.deposedAt = engine.arrays.float64(quorums.length);
-    this.leftAt = engine.arrays.float64(count).fill(NONE);
+    this.deposedAt = engine.arrays.float64(quorums.length).fill(engine.start);
+    this.leftAt = engine.arrays.float64(count).fill(-Infinity);
     this.isCold = engine.arrays.uint8(quorums.length);
   }
 

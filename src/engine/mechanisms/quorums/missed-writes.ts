@@ -21,7 +21,7 @@ export class QuorumMemberLagTracker {
     this.members = members;
     const { arrays } = context.engine;
     this.missingSince = arrays.float64(members.groupOf.length).fill(Infinity);
-    this.lastWrite = arrays.float64(members.of.length);
+    this.lastWrite = arrays.float64(members.of.length).fill(context.engine.start);
   }
 
   memberLeft(member: number): void {

@@ -53,7 +53,7 @@ export class QuorumMemberReplacements {
     this.isAutomatic = automaticMembers(model);
     this.isUnderWay = engine.arrays.uint8(count);
     this.incident = engine.arrays.int32(count);
-    this.leftAt = engine.arrays.float64(count);
+    this.leftAt = engine.arrays.float64(count).fill(engine.start);
     responders.onArrivalsChanged(() => {
       for (let member = 0; member < count; member++) if (this.isUnderWay[member] === 0) this.begin(member);
     });

@@ -26,7 +26,7 @@ export class QuorumDiskStallTracker {
     const { timers, arrays } = context.engine;
     this.endTimer = timers.block(members, (member) => this.end(member));
     this.causes = arrays.int32(members);
-    this.endsAt = arrays.float64(members);
+    this.endsAt = arrays.float64(members).fill(context.engine.start);
   }
 
   isStalled(member: number): boolean {

@@ -37,7 +37,7 @@ export class RoomMaker implements Mechanism {
     this.migrations = migrations;
     this.search = new RoomSearch(context, placement, migrations);
     this.failed = new FailedSearches(state);
-    this.dueAt = engine.arrays.float64(model.clusters.length).fill(NONE);
+    this.dueAt = engine.arrays.float64(model.clusters.length).fill(-Infinity);
     this.watched = engine.arrays.int32(WATCHED_MAX * model.clusters.length).fill(NONE);
     this.timer = engine.timers.block(model.clusters.length, (cluster) => {
       this.dueAt[cluster] = engine.queue.now;

@@ -98,13 +98,13 @@ export class HostFailureDetection implements Mechanism {
       engine.stream(`${name}|management back`),
     );
     this.primary = engine.arrays.int32(clusters);
-    this.monitoredFrom = engine.arrays.float64(clusters);
+    this.monitoredFrom = engine.arrays.float64(clusters).fill(engine.start);
     this.suspected = new BitSet(hosts, (length) => engine.arrays.int32(length));
     this.hasLostInstances = engine.arrays.uint8(hosts);
     this.journal = engine.arrays.journal(hosts);
     this.totalDelay = this.journal.float64();
     this.afterFencing = this.journal.float64();
-    this.due = this.journal.float64();
+    this.due = this.journal.float64().fill(engine.start);
     this.incident = this.journal.int32();
     this.afterTaint = this.journal.float64().fill(Number.NaN);
     model.clusters.forEach(({ hosts: members, recovery }, cluster) => {
@@ -127,7 +127,7 @@ export class HostFailureDetection implements Mechanism {
       // in another cluster.
       if (isByPrimary) this.primary[cluster] = this.successor(cluster);
       const isWatched = isByPrimary ? this.primary[cluster] !== NONE : this.context.state.isManaged(cluster);
-      this.monitoredFrom[cluster] = isWatched ? 0 : Number.POSITIVE_INFINITY;
+      this.monitoredFrom[cluster] = isWatched ? -Infinity : Number.POSITIVE_INFINITY;
       engine.queue.cancel(this.watchTimer + cluster);
       engine.queue.cancel(this.graceTimer + cluster);
     });
@@ -484,7 +484,7 @@ export class HostFailureDetection implements Mechanism {
    */
   private noticesFrom(cluster: number): number {
     const { remediation } = this.context.model.clusters[cluster].recovery;
-    return remediation === "notification" ? 0 : this.monitoredFrom[cluster];
+    return remediation === "notification" ? -Infinity : this.monitoredFrom[cluster];
   }
 
   private isRemediated(host: number): boolean {

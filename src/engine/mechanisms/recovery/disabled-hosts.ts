@@ -30,7 +30,7 @@ export class DisabledHosts implements Mechanism {
     this.timer = engine.timers.block(hosts.length, (host) => this.enable(host));
     this.streams = Int32Array.from(hosts, ({ name }) => engine.stream(`${name}|enabling`));
     this.ready = new BitSet(hosts.length, (length) => engine.arrays.int32(length));
-    this.begins = engine.arrays.float64(hosts.length);
+    this.begins = engine.arrays.float64(hosts.length).fill(engine.start);
     this.incident = engine.arrays.int32(hosts.length);
   }
 

@@ -55,7 +55,7 @@ export class RestartCoordinator implements Mechanism {
     this.records = this.starts.records;
     this.conditions = this.starts.conditions;
     this.launcher = this.starts.launcher;
-    this.lostAt = context.engine.arrays.times(context.model.instances.length);
+    this.lostAt = context.engine.arrays.times(context.model.instances.length, context.engine.start);
   }
 
   instanceLost(instance: number): void {

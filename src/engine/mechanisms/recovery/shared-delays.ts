@@ -16,7 +16,7 @@ export class SharedRecoveryDelays {
   constructor(context: MechanismContext) {
     this.context = context;
     const { model, engine } = context;
-    this.beganAt = engine.arrays.float64(model.clusters.length).fill(-1);
+    this.beganAt = engine.arrays.float64(model.clusters.length).fill(-Infinity);
     this.delay = engine.arrays.float64(model.clusters.length);
   }
 

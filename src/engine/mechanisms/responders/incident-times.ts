@@ -10,7 +10,7 @@ export class TimeByIncident {
 
   constructor(arrays: StateArrays, slots: number) {
     this.incidents = arrays.int32(slots).fill(NONE);
-    this.times = arrays.float64(slots).fill(-1);
+    this.times = arrays.float64(slots).fill(-Infinity);
   }
 
   /** Returns the time that was recorded for `incident`, or NaN if there is none. */
@@ -36,6 +36,6 @@ export class TimeByIncident {
     const slot = this.incidents.indexOf(incident);
     if (slot === NONE) return;
     this.incidents[slot] = NONE;
-    this.times[slot] = -1;
+    this.times[slot] = -Infinity;
   }
 }

@@ -74,7 +74,7 @@ export class ManualStartTracker {
     this.incident = this.journal.int32();
     this.isAnnounced = this.journal.uint8();
     this.tasks = arrays.int32(clusters);
-    this.checkStart = arrays.float64(responders.teams.length).fill(-1);
+    this.checkStart = arrays.float64(responders.teams.length).fill(-Infinity);
     this.checkEnd = arrays.float64(responders.teams.length);
     responders.onArrivalsChanged(() => {
       for (let instance = 0; instance < this.stage.length; instance++)

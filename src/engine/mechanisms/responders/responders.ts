@@ -64,8 +64,8 @@ export class Responders implements Mechanism {
     this.alarms = Int32Array.from(model.crews, ({ alarms }) =>
       alarms === undefined || alarms.service === NONE ? NONE : parts.firstService + alarms.service,
     );
-    this.alarmsLost = arrays.float64(model.crews.length);
-    this.alarmsBack = arrays.float64(model.crews.length);
+    this.alarmsLost = arrays.float64(model.crews.length).fill(engine.start);
+    this.alarmsBack = arrays.float64(model.crews.length).fill(engine.start);
     model.crews.forEach(({ alarms }, crew) => {
       if (alarms?.service === NONE) this.alarmsBack[crew] = Infinity;
     });

@@ -7,7 +7,6 @@
  */
 
 import { fixed } from "../../../kernel/distributions.ts";
-import { NONE } from "../../../kernel/none.ts";
 import type { MechanismContext } from "../context.ts";
 import type { DomainFailurePropagator } from "../failures/dependencies.ts";
 import { slowHostStallPeriod } from "../storage/gray-hosts.ts";
@@ -54,7 +53,7 @@ export class SlowLinks {
     this.mirrors = mirrors;
     const { model, engine } = context;
     this.timer = engine.timers.block(model.stores.length + 1, (store) => this.stall(store));
-    this.periodFrom = engine.arrays.float64(model.stores.length + 1).fill(NONE);
+    this.periodFrom = engine.arrays.float64(model.stores.length + 1).fill(-Infinity);
     this.isStalled = engine.arrays.uint8(model.hosts.length);
   }
 
@@ -74,9 +73,9 @@ export class SlowLinks {
     const writeLoad = (datastore?.kind === "replicated" && datastore.writeLoad) || WRITE_LOAD;
     const slow = this.map.slowPairs().filter(({ speed }) => speed < writeLoad);
     const period = slowHostStallPeriod(datastore ?? { pause: fixed(0) });
-    const isNewPeriod = this.periodFrom[store] === NONE || queue.now >= this.periodFrom[store] + period;
+    const isNewPeriod = queue.now >= this.periodFrom[store] + period;
     const from = isNewPeriod ? queue.now : this.periodFrom[store];
-    this.periodFrom[store] = slow.length === 0 ? NONE : from;
+    this.periodFrom[store] = slow.length === 0 ? -Infinity : from;
     const stalled = slow
       .map(({ sites, speed }) => ({ sites, until: from + period * (1 - speed / writeLoad) }))
       .filter(({ until }) => until > queue.now);

@@ -48,7 +48,7 @@ export class ReplicaCatchUp {
       listener.peered(sets.setOf[replica]);
     });
     this.streams = Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume resync`));
-    this.staleSince = engine.arrays.float64(peering);
+    this.staleSince = engine.arrays.float64(peering).fill(engine.start);
     this.noLoad = new Int32Array(model.hosts.length);
   }
 

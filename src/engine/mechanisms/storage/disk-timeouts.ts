@@ -64,7 +64,7 @@ export class DiskTimeouts {
     this.journal = engine.arrays.journal(instances.length);
     this.isDeferred = this.journal.uint8();
     this.deferred = engine.arrays.int32(groups.length);
-    this.deferredAt = engine.arrays.float64(groups.length);
+    this.deferredAt = engine.arrays.float64(groups.length).fill(engine.start);
   }
 
   /** Starts the timeout of `instance`, whose I/O has just stalled. */

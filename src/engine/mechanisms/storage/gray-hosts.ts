@@ -97,8 +97,8 @@ export class StorageGrayFailures {
     this.isSlow = arrays.uint8(hosts);
     this.isHolding = arrays.uint8(hosts);
     this.losses = arrays.int32(hosts);
-    this.lastLossAt = arrays.float64(hosts);
-    this.nextStallAt = arrays.float64(hosts);
+    this.lastLossAt = arrays.float64(hosts).fill(engine.start);
+    this.nextStallAt = arrays.float64(hosts).fill(engine.start);
     this.removed = arrays.int32(1);
   }
 

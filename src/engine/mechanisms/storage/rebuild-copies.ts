@@ -83,7 +83,7 @@ export class RebuildCopyOperations {
     this.width = arrays.int32(sets.count);
     this.incident = arrays.int32(sets.count);
     this.remaining = arrays.float64(sets.count);
-    this.settledAt = arrays.float64(sets.count);
+    this.settledAt = arrays.float64(sets.count).fill(engine.start);
     this.rate = arrays.float64(sets.count);
     links.subscribe((host) => this.shareChanged(host));
   }

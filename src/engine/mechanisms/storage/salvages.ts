@@ -8,7 +8,7 @@ import type { MechanismContext } from "../context.ts";
 import type { Responders } from "../responders/responders.ts";
 
 /** The value of `lostAt` for a data set that has a reachable replica. */
-const NEVER = -1;
+const NEVER = -Infinity;
 
 export class VolumeSalvageTracker {
   /** For each data set (a volume or a striped datastore), 1 while it waits for its salvage. */

@@ -111,7 +111,7 @@ export class Volumes implements Mechanism {
     this.pauseStream = Int32Array.from(sets.name, (name) => engine.stream(`${name}|volume pause`));
     this.isUp = arrays.uint8(sets.count).fill(1);
     this.isPaused = arrays.uint8(sets.count);
-    this.resumesAt = arrays.float64(sets.count);
+    this.resumesAt = arrays.float64(sets.count).fill(engine.start);
   }
 
   /**
@@ -408,7 +408,7 @@ export class Volumes implements Mechanism {
     this.context.events.volumeCausesChanging(this.sets.store[set].cluster);
     this.isUp[set] = isUp ? 1 : 0;
     // The loss of a side first blocks stretch mode, which then still has to detect the failed hosts.
-    this.resumesAt[set] = Math.max(queue.now, this.needsBothSides(set) ? this.resumesAt[set] : 0);
+    this.resumesAt[set] = Math.max(queue.now, this.needsBothSides(set) ? this.resumesAt[set] : -Infinity);
     this.isPaused[set] = isUp && this.resumesAt[set] > queue.now ? 1 : 0;
     // Resume I/O only after all other events at this time. Another replica may be about to return, and
     // resuming first would mark it stale for missing writes.

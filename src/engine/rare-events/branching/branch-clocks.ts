@@ -14,6 +14,7 @@
  * - Failures on demand, such as a generator that does not start, advance a clock with each success instead of
  *   with time. If a start fails with probability p, each success adds p / (1 - p) expected natural failures.
  */
+
 import { NONE } from "../../../kernel/none.ts";
 import { groupPositionsByKey } from "../../../model/lists.ts";
 import type { MechanismContext } from "../../mechanisms/context.ts";
@@ -33,6 +34,7 @@ import { type Sectors, sectorsByFailureSource, sectorsOf } from "./sectors/secto
 import type { BranchStream } from "./sources/branch-streams.ts";
 import type { ForcedFailureInjector } from "./sources/sources.ts";
 import { strataOf } from "./strata.ts";
+import { firstForcingTimes } from "./warm-up-forcing.ts";
 
 /**
  * The maximum number of branches per demand, such as one start of a generator. Without this limit, a parent
@@ -144,6 +146,10 @@ export class BranchScheduler extends Listener {
   private readonly stratum: Int32Array;
   private readonly weight: Float64Array;
 
+  private readonly opensAt: Float64Array;
+  private readonly isOpen: Uint8Array;
+  private readonly openingTimer: number;
+
   /** The number of sectors of the current branch that have yet to recover, in a one-element array. */
   private readonly unrecovered: Int32Array;
   /**
@@ -208,16 +214,20 @@ export class BranchScheduler extends Listener {
     this.rates = arrays.float64(branchStreams.length);
     this.state = arrays.uint8(clocks).fill(ATTACHED, 0, this.shared > 1 ? clocks : 1);
     this.nextStream = arrays.int32(clocks);
-    this.since = arrays.float64(clocks);
+    this.since = arrays.float64(clocks).fill(engine.start);
     this.stratum = arrays.int32(clocks);
     this.weight = arrays.float64(clocks);
     this.unrecovered = arrays.int32(1);
     this.lastCounted = arrays.float64(1);
     this.unforcedLossRate = arrays.float64(1);
+    this.opensAt = firstForcingTimes(model, classes);
+    this.isOpen = arrays.uint8(classes.length);
+    this.openingTimer = engine.timers.block(1, () => this.openClasses());
     this.rule = new ForcingRule(model, sources, relevance, this.shares, {
       stratum: this.stratum,
       weight: this.weight,
       scales: this.countdowns.scales,
+      isOpen: this.isOpen,
     });
   }
 
@@ -230,9 +240,36 @@ export class BranchScheduler extends Listener {
     this.rule.isBudgetSpent = false;
     this.failedClasses.clear();
     this.clearPending();
-    for (let stream = 0; stream < this.rates.length; stream++) this.countdowns.restart(stream, false);
+    this.restartCountdowns();
     if (this.rule.followsRelevance) this.relevance.begin();
     this.outdated.clear();
+    this.openClasses();
+  }
+
+  /**
+   * Restarts the nominal path's countdowns and tallies at the end of the default warm-up. The caller must
+   * first call `settleAll`, and seed the `LowDiscrepancySequence`.
+   */
+  beginObservedTime(): void {
+    for (const tally of [this.exposure, this.atRisk, this.samples]) tally.fill(0);
+    this.restartCountdowns();
+    this.rescheduleAll();
+  }
+
+  private restartCountdowns(): void {
+    for (let stream = 0; stream < this.rates.length; stream++) this.countdowns.restart(stream, false);
+  }
+
+  /** Begins to force the classes whose time has come. */
+  private openClasses(): void {
+    const { queue } = this.context.engine;
+    this.settleAll();
+    let next = Infinity;
+    for (const [sourceClass, time] of this.opensAt.entries()) {
+      if (time <= queue.now) this.isOpen[sourceClass] = 1;
+      else next = Math.min(next, time);
+    }
+    queue.schedule(this.openingTimer, next);
     this.rescheduleAll();
   }
 
@@ -501,6 +538,7 @@ export class BranchScheduler extends Listener {
     for (let stream = this.firstStream[clock]; stream < this.firstStream[clock + 1]; stream++) {
       const { sourceClass, share } = this.sources.branchStreams[stream];
       if (this.secondsPerDemand[sourceClass] > 0 || !this.covers(clock, sourceClass)) continue;
+      if (this.isOpen[sourceClass] === 0) continue;
       this.countdowns.advance(stream, this.rates[stream] * elapsed);
       const seconds = share * this.weight[clock] * elapsed;
       for (let level = 0; level < RELEVANCE_LEVELS; level++) {

@@ -3,9 +3,11 @@
  * with a forced failure). Branches can be nested. The history consists of the nominal path up to the
  * first forced failure, and then each enclosing branch up to the next forced failure.
  */
+
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { MechanismContext } from "../../mechanisms/context.ts";
+import { warmUpSeedOf } from "../../mechanisms/warm-up.ts";
 import { Simulation, type SimulationOptions } from "../../simulation.ts";
 import { RelevanceTracker } from "./relevance/tracker.ts";
 import { idleOtherClusters } from "./sectors/sector-tracker.ts";
@@ -88,7 +90,12 @@ export function enterBranch(
   // The sectors are looked up by name, because a replay may use an edited model in which they differ.
   if (!counted.includes(NONE)) idleOtherClusters(path, sectors, counted);
   const name = branchPoints.map(({ className, count }) => `${className} ${count}`).join("/");
-  engine.streams.reseedForBranch(`${seed}|branch=${name}`, replication);
+  engine.streams.reseedForBranch(`${seedOfBranch(seed, branchPoints)}|branch=${name}`, replication);
+}
+
+/** The branches of the warm-up are counted separately, so they need another seed. */
+export function seedOfBranch(seed: string, [first]: readonly BranchPoint[]): string {
+  return first.time < 0 ? warmUpSeedOf(seed) : seed;
 }
 
 /**

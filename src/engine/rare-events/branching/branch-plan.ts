@@ -130,7 +130,8 @@ export function relativeEventCost(model: Model): number {
  * so counting events alone would miss it.
  */
 export function replicationOverheadInEvents(model: Model): number {
-  const perInstance = PLACEMENT_COST_IN_EVENTS + model.horizon / DEMAND_STEP_SECONDS / DEMAND_STEPS_PER_EVENT;
+  const simulated = model.start.warmUp + model.horizon;
+  const perInstance = PLACEMENT_COST_IN_EVENTS + simulated / DEMAND_STEP_SECONDS / DEMAND_STEPS_PER_EVENT;
   return (model.instances.length * perInstance) / relativeEventCost(model);
 }
 

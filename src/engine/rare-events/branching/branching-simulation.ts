@@ -10,11 +10,12 @@ import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
 import type { ColumnBatch } from "../../../tables/table.ts";
 import { createIsSettled } from "../../mechanisms/all.ts";
+import { warmUpSeedOf } from "../../mechanisms/warm-up.ts";
 import { STATISTICS_PER_SERVICE } from "../../observers/availability.ts";
 import { Simulation, type SimulationExtension, type SimulationOptions } from "../../simulation.ts";
 import { emptyPilotStatisticsFor, type PilotStatistics } from "../planning/pilot-statistics.ts";
 import { BranchScheduler, type BranchStart } from "./branch-clocks.ts";
-import { type BranchPath, type BranchPoint, enterBranch } from "./branch-path.ts";
+import { type BranchPath, type BranchPoint, enterBranch, seedOfBranch } from "./branch-path.ts";
 import { type BranchPlan, initialBranchPlan, STATE_COPY_COST_IN_EVENTS } from "./branch-plan.ts";
 import { type ResidualDegradation, ResidualDegradationChecker } from "./look-ahead.ts";
 import { LowDiscrepancySequence } from "./low-discrepancy-sequence.ts";
@@ -135,6 +136,7 @@ export class BranchingSimulation {
           clocks.episodes,
           clocks,
           scheduled,
+          { warmUpEnded: () => this.beginObservedTime() },
         ],
         isStopped: () => clocks.isDue || clocks.isBranchOver,
         afterEvent: () => clocks.followState(),
@@ -164,7 +166,7 @@ export class BranchingSimulation {
     this.squares[0] = new Float64Array(this.statistics.totals.length);
     this.draws.begin(this.plan.probe);
     this.simulation.begin(seed, replication);
-    this.sequence.begin(seed, replication, []);
+    this.sequence.begin(this.model.start.warmUp > 0 ? warmUpSeedOf(seed) : seed, replication, []);
     this.clocks.begin(this.plan);
     this.scheduled.begin();
     const { probe } = this.plan;
@@ -178,11 +180,7 @@ export class BranchingSimulation {
     this.statistics.replications++;
     this.statistics.nominalEvents += nominalEvents;
     this.statistics.events += this.events;
-    const { exposure, atRisk } = this.statistics;
-    for (let cell = 0; cell < exposure.length; cell++) {
-      exposure[cell] += this.clocks.exposure[cell];
-      atRisk[cell] += this.clocks.atRisk[cell];
-    }
+    this.addExposure();
     this.simulation.runningTotals().forEach((value, statistic) => {
       if (this.steersSampling(statistic)) this.statistics.totals[statistic] += value;
       this.statistics.branchSquares[statistic] += this.squares[0][statistic];
@@ -243,6 +241,23 @@ export class BranchingSimulation {
   /** The classes of similar failures that importance sampling can inject. */
   get classes(): ForcedFailureInjector["classes"] {
     return this.sources.classes;
+  }
+
+  /** Gives the nominal path the branches that it would have without a warm-up, so that designs stay paired. */
+  private beginObservedTime(): void {
+    if (this.simulation.context.path.branch !== NONE) return;
+    this.clocks.settleAll();
+    this.addExposure();
+    this.sequence.begin(this.seed, this.replication, []);
+    this.clocks.beginObservedTime();
+  }
+
+  private addExposure(): void {
+    const { exposure, atRisk } = this.statistics;
+    for (let cell = 0; cell < exposure.length; cell++) {
+      exposure[cell] += this.clocks.exposure[cell];
+      atRisk[cell] += this.clocks.atRisk[cell];
+    }
   }
 
   private recordSamples(): void {
@@ -349,7 +364,7 @@ export class BranchingSimulation {
     this.branchPoints.push(branchPoint);
     this.onBranch?.(this.branchPoints);
     enterBranch(context, this.branchPoints, this.seed, this.replication);
-    this.sequence.begin(this.seed, this.replication, this.branchPoints);
+    this.sequence.begin(seedOfBranch(this.seed, this.branchPoints), this.replication, this.branchPoints);
     this.clocks.beginBranch(start, weight * this.sources.drawRepair(source, repair));
     this.sources.fail(source);
     queue.incident = NONE;

@@ -14,6 +14,8 @@ interface ClockState {
   readonly stratum: Int32Array;
   readonly weight: Float64Array;
   readonly scales: Float64Array;
+  /** For each class, 1 once the warm-up has reached the time from which it is forced. */
+  readonly isOpen: Uint8Array;
 }
 
 /** A source to force, with its level of relevance and that level's frequency. */
@@ -93,6 +95,7 @@ export class ForcingRule {
     const share = this.shareOf(stream, level);
     if (share === 0 || this.isBudgetSpent) return 0;
     const { clock, sourceClass } = this.sources.branchStreams[stream];
+    if (this.clocks.isOpen[sourceClass] === 0) return 0;
     const frequency = this.clocks.scales[stream] * this.plan.frequencies[this.cellOf(stream, level)];
     const weight = (share * this.sources.classes[sourceClass].rate) / frequency;
     const isWorthwhile = weight < NATURAL_PER_FORCED_FAILURE_MAX * this.clocks.weight[clock];

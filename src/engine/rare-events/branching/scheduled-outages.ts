@@ -93,10 +93,10 @@ export class ScheduledOutageTracker extends Listener {
    * unrepaired when the event occurs.
    */
   begin(): void {
-    const { model, engine } = this.context;
-    for (const [change, { first }] of model.changes.entries()) this.expectRollout(change, first);
+    const { model, engine, calendar } = this.context;
+    for (const change of model.changes.keys()) this.expectRollout(change, calendar.firstRollout(change));
     model.script.forEach(({ at }, event) => {
-      engine.queue.schedule(this.timer + 2 * event, Math.max(0, at - this.lead));
+      engine.queue.schedule(this.timer + 2 * event, Math.max(engine.start, at - this.lead));
       engine.queue.schedule(this.timer + 2 * event + 1, at);
     });
   }
@@ -107,9 +107,8 @@ export class ScheduledOutageTracker extends Listener {
   }
 
   override rolloutEnded(change: number): void {
-    const { model, engine } = this.context;
-    const { first, every } = model.changes[change];
-    this.expectRollout(change, first + every * (1 + Math.floor((engine.queue.now - first) / every)));
+    const { engine, calendar } = this.context;
+    this.expectRollout(change, calendar.rolloutAfter(change, engine.queue.now));
   }
 
   private expectRollout(change: number, due: number): void {

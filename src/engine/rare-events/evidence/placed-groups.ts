@@ -1,8 +1,10 @@
 /** Lists the redundant groups of a model under one placement, with the failures that cost them members. */
+
 import { NONE } from "../../../kernel/none.ts";
 import { groupPositionsByKey } from "../../../model/lists.ts";
 import type { Model } from "../../../model/model.ts";
 import { allComponentNames } from "../../../model/parts.ts";
+import { NEW_START } from "../../../model/start/start.ts";
 import type { ReplicatedDataSets } from "../../../model/structure/data-sets.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { formatAbridgedNameList } from "../../../text/format/name-list.ts";
@@ -164,6 +166,7 @@ function startedTracker(
 ): { simulation: Simulation; tracker: RelevanceTracker } {
   let tracker!: RelevanceTracker;
   const simulation = new Simulation(model, {
+    start: NEW_START,
     extension: (context, mechanisms) => {
       tracker = new RelevanceTracker(context, mechanisms);
       return { listeners: [{ partChanged: (part, up) => listener.onPartChanged(part, up) }] };

@@ -73,8 +73,10 @@ export function commandBlocks(
 const UNPROBED =
   "The model is too large to be probed for lasting effects, so the intervals may omit harm that outlasts the repair of a rare failure.";
 
-function startText({ initial_state = "new" }: RunManifest): string {
-  return initial_state === "new" ? "Start: new and healthy" : "Start: settled, as in a typical year";
+function startText({ initial_state = "new", default_warm_up_s: warmUp = 0 }: RunManifest): string {
+  if (initial_state === "new") return "Start: new and healthy";
+  const before = warmUp > 0 ? `, after a warm-up of ${formatPeriodLength(warmUp)} before time 0` : "";
+  return `Start: settled, as in a typical year${before}`;
 }
 
 /** The version, the sampling method and the precision of a run. */

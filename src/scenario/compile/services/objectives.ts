@@ -78,7 +78,7 @@ function limitsMeanOfAllDowntime({ windows, years, hours, excludesMaintenance }:
 }
 
 function horizonProblem({ scenario }: Compilation, slo: ErrorBudgetSlo): string | undefined {
-  const { horizon, warmUp } = scenario;
+  const { horizon, warmUp = 0 } = scenario;
   if (slo.years !== undefined && horizon - warmUp < YEAR)
     return `"years" requires at least one simulated year after the warm-up; specify horizon: ${1 + Math.ceil(warmUp / YEAR)}y`;
   const { window = 0 } = slo;

@@ -254,7 +254,8 @@ test("the playground edits old paths, and saves a file that opens again", () => 
     Number.isNaN(Number(value)) ? value : Number(value),
   ]);
   expect(compile(open(Object.fromEntries(unchanged)))).toEqual(compile(open()));
-  const { scenario } = exportYaml(open({ "quorums.etcd.electionTimeout": "5s" }), [
+  const edited = open({ "quorums.etcd.electionTimeout": "5s" });
+  const { scenario } = exportYaml(edited, compile(edited), [
     { at: 60_000, verb: "fail", part: "rack-1", lasts: 600_000 },
   ]);
   expect(compile(open({}, scenario))).toMatchObject({

@@ -1,0 +1,140 @@
+/**
+ * Chooses the default warm-up of a model. It depends only on durations, so designs that differ only in
+ * failure rates have the same one.
+ */
+import {
+  type Distribution,
+  empirical,
+  FIXED,
+  fixed,
+  isNever,
+  mean,
+  uniform,
+} from "../../kernel/distributions.ts";
+import { sumBy } from "../../statistics/sum.ts";
+import { DAY, YEAR } from "../../text/units.ts";
+import type { FailureProcess } from "../failures.ts";
+import { WEEK } from "../hours.ts";
+import type { Model } from "../model.ts";
+import { processesWithoutLongRun } from "./no-long-run.ts";
+import { hasEarlierRollouts, timeIntoRollout } from "./rollouts.ts";
+import type { ReplicationStart } from "./start.ts";
+import { DurationTail } from "./tails.ts";
+
+export const WARM_UP_MAX = 5 * YEAR;
+
+/** The durations that follow each other from an initiating event until its harm has ended. */
+type Aftermath = readonly (Distribution | undefined)[];
+
+/** Returns the default warm-up of a settled model. */
+export function defaultWarmUpOf(model: Model): Omit<ReplicationStart, "state"> {
+  const times = new SettlingTimes(model);
+  const { name, aftermath, needs } = aftermathsOf(model, times)
+    .map((each) => ({ ...each, needs: times.of(each.aftermath) }))
+    .reduce((most, each) => (each.needs > most.needs ? each : most), { name: "", aftermath: [], needs: 0 });
+  if (needs > WARM_UP_MAX)
+    return { warmUp: WARM_UP_MAX, unsettled: { name, needs, missing: times.missingShareOf(aftermath) } };
+  // CPU demand is computed one day at a time.
+  const unit = model.instances.length > 0 || model.horizon >= WEEK ? DAY : 1;
+  return { warmUp: unit * Math.ceil(needs / unit) };
+}
+
+function aftermathsOf(model: Model, times: SettlingTimes): { name: string; aftermath: Aftermath }[] {
+  const { processes, causes, changes, commonCauses } = model;
+  const transient = processesWithoutLongRun(model);
+  const ofProcesses = (indices: readonly number[], before: Aftermath = []) =>
+    indices
+      .filter((index) => !transient.has(index))
+      .map((index) => ({
+        name: causes[processes[index].cause],
+        aftermath: [...before, ...times.aftermathOf(processes[index])],
+      }));
+  const rollouts = changes.map((change) =>
+    hasEarlierRollouts(change) ? fixed(timeIntoRollout(model, change)) : undefined,
+  );
+  const isSpontaneous = ({ lifetime, atStart }: FailureProcess): boolean =>
+    !isNever(lifetime) || atStart !== undefined;
+  return [
+    ...ofProcesses([...processes.keys()].filter((index) => isSpontaneous(processes[index]))),
+    ...commonCauses.flatMap(({ processes: victims, spread, jointFailure }) =>
+      ofProcesses(victims, [spread, jointFailure?.noticed, jointFailure?.repair]),
+    ),
+    ...changes.flatMap(({ name, takes }, change) =>
+      rollouts[change] ? { name, aftermath: [rollouts[change], isRandom(takes) ? takes : undefined] } : [],
+    ),
+    ...model.badChanges.flatMap(({ name, change, dormant, after, noticed, rollback }) =>
+      rollouts[change] ? { name, aftermath: [rollouts[change], dormant, after, noticed, rollback] } : [],
+    ),
+    ...model.operatorErrors.flatMap(({ change, after, processes: victims }) =>
+      rollouts[change] ? ofProcesses(victims.slice(0, 1), [rollouts[change], after]) : [],
+    ),
+    ...model.traces.flatMap(({ name, block, durations }) =>
+      block < Infinity && durations.length > 0 ? { name, aftermath: [empirical([...durations])] } : [],
+    ),
+  ];
+}
+
+function isRandom(duration: Distribution | undefined): boolean {
+  return duration !== undefined && duration.kind !== FIXED;
+}
+
+/** Tells how long before time 0 an event can begin, and still do noticeable harm after it. */
+export class SettlingTimes {
+  private readonly observed: number;
+  private readonly tails = new Map<Distribution, DurationTail>();
+  private readonly waitsForTests = new Map<number, Distribution>();
+  /** The slowest response or recovery in the model, which any event may need. */
+  private readonly recovery: Distribution;
+
+  constructor(model: Model) {
+    const { horizon, crews, clusters, groups, stores, quorums, data, domains } = model;
+    this.observed = horizon;
+    const durations = distributionsIn([crews, clusters, groups, stores, quorums, data, domains]);
+    if (crews.some(({ hours, onCall }) => hours !== undefined && onCall === undefined))
+      durations.push(uniform(0, WEEK));
+    this.recovery = durations.reduce(
+      (slowest, each) => (this.tailOf(each).needs > this.tailOf(slowest).needs ? each : slowest),
+      fixed(0),
+    );
+  }
+
+  /** Returns the time in seconds for an event with this `aftermath`. */
+  of(aftermath: Aftermath): number {
+    return sumBy(this.tailsOf(aftermath), ({ needs }) => needs);
+  }
+
+  aftermathOf({ warning, atStart, noticed, tested, repair }: FailureProcess): Aftermath {
+    return [warning?.ahead, atStart?.after, tested ? this.waitForTest(tested, noticed) : noticed, repair];
+  }
+
+  /** Divides the longest warm-up among the durations, and adds up what each of them then lacks. */
+  missingShareOf(aftermath: Aftermath): number {
+    const scale = WARM_UP_MAX / this.of(aftermath);
+    const missing = sumBy(this.tailsOf(aftermath), (tail) => tail.missingAfter(scale * tail.needs));
+    return Math.min(1, missing);
+  }
+
+  private tailsOf(aftermath: Aftermath): DurationTail[] {
+    return [...aftermath, this.recovery].flatMap((duration) => (duration ? this.tailOf(duration) : []));
+  }
+
+  private waitForTest(tested: number, noticed: Distribution | undefined): Distribution {
+    const wait = this.waitsForTests.get(tested) ?? uniform(0, tested);
+    this.waitsForTests.set(tested, wait);
+    const isSooner = noticed && mean(noticed) < Infinity && this.tailOf(noticed).needs < tested;
+    return isSooner ? noticed : wait;
+  }
+
+  private tailOf(duration: Distribution): DurationTail {
+    const tail = this.tails.get(duration) ?? new DurationTail(duration, this.observed);
+    this.tails.set(duration, tail);
+    return tail;
+  }
+}
+
+/** Returns every distribution within `value`, so that a duration that is added to the model counts too. */
+function distributionsIn(value: unknown): Distribution[] {
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return [];
+  if ("table" in value && "parts" in value) return [value as Distribution];
+  return Object.values(value).flatMap(distributionsIn);
+}
