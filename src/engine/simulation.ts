@@ -125,7 +125,7 @@ export class Simulation {
       model,
       start,
       engine,
-      calendar: new Calendar(model, engine),
+      calendar: new Calendar(model, start),
       state,
       parts,
       sources,
@@ -236,6 +236,7 @@ export class Simulation {
     const { counts, streams, queue } = this.engine;
     this.place(seed, replication);
     counts.restore(this.initialCounts);
+    this.context.calendar.begin(seed, replication);
     streams.reseed(seed, replication);
     queue.incident = NONE;
     this.observers.begin(replication);

@@ -12,7 +12,7 @@ export interface PlannedChange {
   readonly name: string;
   /** The interval between rollouts, in seconds, or Infinity if there are none. */
   readonly every: number;
-  /** The time at which the first rollout is due, in seconds. */
+  /** The time at which the first rollout from time 0 on is due without a calendar offset, in seconds. */
   readonly first: number;
   /** Set if the scenario states `first`. */
   readonly isDated?: true;

@@ -211,8 +211,8 @@ const SCENARIO = {
   "test-beyond-horizon": {
     description: "The proof-test interval exceeds the horizon.",
     message: ([part], _: { failure: string; interval_s: number; horizon_s: number }) =>
-      `Each replication ends before the first test of ${part}, so hidden faults are underestimated. ` +
-      "Set a horizon at least as long as the test interval.",
+      `Each replication is shorter than the test interval of ${part}, so hidden faults are underestimated. ` +
+      "Remove initialState and warmUp, or set a horizon at least as long as the test interval.",
   },
   "ignored-dependency": {
     description: "A service ignores a domain's dependencies.",

@@ -8,7 +8,7 @@ import type { ResolvedScenario } from "../scenario/index.ts";
 import { valueAt } from "../scenario/paths.ts";
 import { importGapWarnings } from "./import-gaps.ts";
 import { locatedWarnings, warningsWithoutLocalPaths } from "./located.ts";
-import { longRunFindings } from "./long-run.ts";
+import { assumedTimesOfDay, longRunFindings } from "./long-run.ts";
 import type { ScenarioFinding, Warning } from "./warning.ts";
 
 /** Returns the warnings of a command that runs no other checks. Their locations call the scenario `file`. */
@@ -26,6 +26,7 @@ export function caveatFindings(resolved: ResolvedScenario, model: Model): Scenar
   return [
     ...doubtsOf(resolved),
     ...longRunFindings(resolved, model),
+    ...assumedTimesOfDay(model),
     ...untriggered.filter(({ path }) => valueAt(resolved.written, path) !== undefined),
   ];
 }

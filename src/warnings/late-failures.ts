@@ -14,10 +14,11 @@ import type { FailureModeSpec } from "../scenario/schema/failures.ts";
 import type { ScenarioFinding } from "./warning.ts";
 
 export function suppressedFailureModeWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
+  const isWarmedUp = model.start.warmUp > 0;
   return failuresIn(scenario).flatMap(([path, failure]) => [
     ...triggerEndsFirst(failure, model),
     ...(maintenanceResetsWear(path, failure, model) ?? wearBeyondHorizon(path, failure, scenario)),
-    ...testBeyondHorizon(path, failure, scenario),
+    ...(isWarmedUp ? [] : testBeyondHorizon(path, failure, scenario)),
   ]);
 }
 
@@ -104,8 +105,8 @@ function maintenanceResetsWear(
 }
 
 /**
- * Warns if the interval between tests for hidden faults exceeds the simulated time. Every replication starts
- * without hidden faults, so the simulation then underestimates how common such faults are.
+ * Warns if the interval between tests for hidden faults exceeds the simulated time. Without a default warm-up,
+ * a replication starts without hidden faults, and so underestimates how common they are.
  */
 function testBeyondHorizon(
   path: KeyPath,

@@ -25,6 +25,7 @@ const WARNING_CODES = {
   "unlucky-placement": "unsampled-placement",
   "unforced-failure": "unforced-failure",
   "lasting-effect": "lasting-effect",
+  "rare-rollout": "unsampled-rollout",
   prescan: "unseen-failure",
 } as const satisfies Record<EntryKind, Warning["code"]>;
 
@@ -82,6 +83,7 @@ function warningAbout(alike: readonly ServiceEntry[]): Warning | undefined {
     case "unsampled-placement":
       return toWarning({ code, parts, figures: { needed } });
     case "unforced-failure":
+    case "unsampled-rollout":
     case "unsampled-overlaps": {
       const names = [...new Set(alike.map(({ entry }) => `"${entry.unforced ?? entry.cause}"`))];
       const causes = formatAbridgedNameList(names, 2, " and ");

@@ -82,7 +82,10 @@ export const recurringChangeType = map({
     "target clusters, hosts, instances, domains or services; a list defines rollout stages",
   ),
   every: required(meanIntervalOrNeverType, "interval between rollouts; `never` turns the change off"),
-  first: optional(duration, "start of the first rollout; by default half of `every`"),
+  first: optional(
+    duration,
+    "start of the first rollout after time 0; by default the schedule has a random offset",
+  ),
   hours: optional(weeklyHoursType, "maintenance window in which work can start"),
   atOnce: setting(
     count(),

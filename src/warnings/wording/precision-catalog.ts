@@ -67,6 +67,12 @@ export const PRECISION_WARNINGS = {
       `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run may have missed ${causes}, which importance ` +
       `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
   },
+  "unsampled-rollout": {
+    description: "The run has seen fewer than ten rollouts of a rare change.",
+    message: (services: readonly string[], { causes, needed }: UnforceableFailureFigures): string =>
+      `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run has seen too few rollouts of ${causes}, ` +
+      `so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
+  },
   "unseen-failure": {
     description:
       "Plain Monte Carlo has not seen a rare failure that could move the downtime beyond its interval.",

@@ -18,6 +18,19 @@ export const START_WARNINGS = {
       `The results for ${formatAbridgedNameList(names, 3, " and ")} are those of the first year, because ` +
       "unrepaired failures, rates by age and growth have no long run. Set a longer horizon to include later years.",
   },
+  "untypical-rollouts": {
+    description: "`first` makes the number of rollouts differ from that of the long run by over a fifth.",
+    message: ([change, dated]: Names, figures: { rollouts: number; long_run: number }) =>
+      `A replication has ${Number(figures.rollouts.toPrecision(3))} rollouts of ${change}, but the long run has ` +
+      `${Number(figures.long_run.toPrecision(3))} in that time. ` +
+      `Remove "first" from ${dated ?? change}, unless the date matters.`,
+  },
+  "assumed-time-of-day": {
+    description: "A change without `hours` can harm a service whose SLO has `hours`.",
+    message: ([change, ...services]: Names) =>
+      `The time of day of ${change} is assumed, and the SLO of ${formatAbridgedNameList(services, 3, " and ")} ` +
+      'counts only some hours. State the "hours" in which the change runs.',
+  },
   "short-warm-up": {
     description: "A repair, a delay or a test interval outlasts the longest default warm-up.",
     message: ([name]: Names, { needed_s, warm_up_s }: { needed_s: number; warm_up_s: number }) => {

@@ -111,8 +111,8 @@ export class Repairs {
    */
   noticeAfter(process: number, delay: number): void {
     const { queue } = this.context.engine;
-    const { tested } = this.context.model.processes[process];
-    const test = tested === undefined ? Infinity : (Math.floor(queue.now / tested) + 1) * tested;
+    const { tested = Infinity } = this.context.model.processes[process];
+    const test = this.context.calendar.multipleAfter(tested, queue.now);
     queue.schedule(this.noticeTimer + process, Math.min(queue.now + delay, test));
   }
 

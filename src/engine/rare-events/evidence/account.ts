@@ -9,6 +9,7 @@ import type { BranchPlan } from "../branching/branch-plan.ts";
 import { stepsUnderPlan } from "./background-steps.ts";
 import { type FailureSequence, failureSequencesOf } from "./failure-sequences.ts";
 import { type LastingEffect, lastingEffectsMissedByBranches, samplesOfEffect } from "./lasting-effects.ts";
+import { rareRolloutsOf } from "./rare-rollouts.ts";
 import { plannedSamplesOf } from "./sequence-coverage.ts";
 import type { SequenceStep } from "./sequence-steps.ts";
 import { allowanceForSearch, hasSloOrPrice, unluckyPlacements } from "./unlucky-placements.ts";
@@ -22,6 +23,7 @@ export const ENTRY_KINDS = [
   "unlucky-placement",
   "unforced-failure",
   "lasting-effect",
+  "rare-rollout",
   "prescan",
 ] as const;
 
@@ -58,6 +60,9 @@ export function accountsOf(model: Model, plan?: BranchPlan): AccountEntry[][] {
   for (const sequence of failureSequencesOf(model))
     if (plan !== undefined || sequence.kind !== "unforced-failure")
       accounts[sequence.service].push(entryOfSequence(model, sequence, plan));
+  for (const { services, ...harm } of rareRolloutsOf(model, plan !== undefined))
+    for (const service of services)
+      accounts[service].push({ ...harm, measure: "downtime", outages: 1, plannedSamples: harm.failures });
   return accounts;
 }
 

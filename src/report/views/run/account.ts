@@ -24,6 +24,7 @@ const DESCRIPTIONS: Readonly<Record<EntryKind, (row: AccountRow) => string>> = {
   "unlucky-placement": () => "unlucky placement",
   "unforced-failure": ({ cause }) => `${cause}, which is not forced`,
   "lasting-effect": () => "lasting effect of a rare failure",
+  "rare-rollout": ({ cause }) => `too few rollouts of ${cause}`,
   prescan: ({ cause }) => `unseen outage from ${cause}`,
 };
 
