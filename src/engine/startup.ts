@@ -45,6 +45,7 @@ export function scheduleInitialEvents(mechanisms: Mechanisms): void {
   mechanisms.kubernetes?.blocked.shares.start();
   mechanisms.data?.start();
   mechanisms.failures.start();
+  mechanisms.agedStart.start();
   mechanisms.commonCauses.start();
   mechanisms.hosts.start();
   mechanisms.script.start();

@@ -200,7 +200,7 @@ const SCENARIO = {
     description: "Wear-out comes after the horizon.",
     message: ([part], _: { failure: string; lifetime_s: number; horizon_s: number }) =>
       `${part} starts new in every replication and rarely wears out within the horizon. ` +
-      "To model mixed ages, set a longer horizon and a warmUp.",
+      "To model mixed ages, remove initialState.",
   },
   "maintenance-resets-wear": {
     description: "Maintenance resets the age of hosts.",

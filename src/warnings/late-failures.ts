@@ -17,7 +17,8 @@ export function suppressedFailureModeWarnings(scenario: Scenario, model: Model):
   const isWarmedUp = model.start.warmUp > 0;
   return failuresIn(scenario).flatMap(([path, failure]) => [
     ...triggerEndsFirst(failure, model),
-    ...(maintenanceResetsWear(path, failure, model) ?? wearBeyondHorizon(path, failure, scenario)),
+    ...(maintenanceResetsWear(path, failure, model) ??
+      (model.start.state === "new" ? wearBeyondHorizon(path, failure, scenario) : [])),
     ...(isWarmedUp ? [] : testBeyondHorizon(path, failure, scenario)),
   ]);
 }
@@ -58,8 +59,8 @@ function triggerEndsFirst({ trigger }: FailureModeSpec, model: Model): ScenarioF
 }
 
 /**
- * Warns if a wear-out failure usually occurs only after the simulated time has ended. Components start new in
- * every replication, so the simulated failure rate is far below the long-run rate.
+ * Warns if a wear-out failure usually occurs only after the simulated time has ended. If components start new,
+ * the simulated failure rate is far below the long-run rate.
  */
 function wearBeyondHorizon(
   path: KeyPath,

@@ -12,6 +12,7 @@ import { Rollouts } from "./changes/rollouts.ts";
 import type { ComponentFilter, Mechanism, MechanismContext } from "./context.ts";
 import { CpuDemandTracker } from "./demand/demand.ts";
 import { PrimaryRoleDispatcher } from "./failover/data-services.ts";
+import { AgedStart } from "./failures/aged-start.ts";
 import { ColdStartDetector } from "./failures/cold-starts.ts";
 import { CommonCauses } from "./failures/common-causes.ts";
 import { DomainFailurePropagator } from "./failures/dependencies.ts";
@@ -77,6 +78,7 @@ export function createMechanisms(context: MechanismContext) {
   const warmUp = new DefaultWarmUp(context);
   const responders = new Responders(context);
   const failures = new Failures(context, responders);
+  const agedStart = new AgedStart(context, failures);
   const dependencies = new DomainFailurePropagator(context);
   const quorums = new QuorumGroups(context, responders);
   const services = new ServiceEvaluator(context);
@@ -193,6 +195,7 @@ export function createMechanisms(context: MechanismContext) {
     new PrimaryRoleDispatcher(context, { isUp, services, partitions, responders }, volumes);
   return {
     warmUp,
+    agedStart,
     // `createIsSettled` checks the mechanisms in this order. `quorums` and `volumes` come first because they
     // are the likeliest to have unfinished work.
     quorums,

@@ -2,9 +2,11 @@
  * Tells when the recurring events of a replication are due. A settled replication has one calendar offset, so
  * schedules stay aligned with each other as in a long run. All times are in seconds.
  */
+
 import { StateArrays } from "../../kernel/arrays.ts";
 import { RandomStreams } from "../../kernel/streams.ts";
 import type { Model } from "../../model/model.ts";
+import { isPeriodic, meanCycleOf } from "../../model/start/lifetimes.ts";
 import { offsetStepsOf } from "../../model/start/offsets.ts";
 import { hasEarlierRollouts } from "../../model/start/rollouts.ts";
 import type { ReplicationStart } from "../../model/start/start.ts";
@@ -30,6 +32,7 @@ export class Calendar {
     const periods = [
       ...model.changes.flatMap(({ every }, change) => (this.steps[change] < Infinity ? every : [])),
       ...model.processes.map(({ tested = 0 }) => tested),
+      ...model.processes.filter(isPeriodic).map(meanCycleOf),
     ];
     const finite = periods.filter((period) => period < Infinity);
     this.longest = start.state === "new" ? 0 : finite.reduce((most, each) => Math.max(most, each), 0);

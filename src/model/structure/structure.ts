@@ -26,25 +26,28 @@ export function withUniformFailureRates(model: Model): Model {
     name: "",
     title: "",
     isMetricsOnly: true,
-    processes: model.processes.map(withoutRate),
+    processes: model.processes.map((process) => withoutRate(model, process)),
     commonCauses: model.commonCauses.map((cause) =>
-      isRandom(cause.interval) ? { ...cause, interval: LIFETIME } : cause,
+      isRandom(model, cause.interval) ? { ...cause, interval: LIFETIME } : cause,
     ),
     services: model.services.map(withoutSlos),
   };
 }
 
 /**
- * Returns whether a failure occurs at a random time. A failure at a fixed age occurs in every replication or
- * in none, so it counts as part of the model's structure.
+ * Returns whether a failure occurs at a random time. One at a fixed age that occurs in every replication or
+ * in none counts as part of the model's structure.
  */
-function isRandom(lifetime: Distribution, aged?: Distribution): boolean {
-  return !isNever(lifetime) && (lifetime.kind !== FIXED || aged !== undefined);
+function isRandom({ start, horizon }: Model, lifetime: Distribution, aged?: Distribution): boolean {
+  if (isNever(lifetime)) return false;
+  return (
+    lifetime.kind !== FIXED || aged !== undefined || (start.state === "settled" && lifetime.a >= horizon)
+  );
 }
 
-function withoutRate(process: FailureProcess): FailureProcess {
+function withoutRate(model: Model, process: FailureProcess): FailureProcess {
   const { lifetime, aged, age: _age, ...rest } = process;
-  return isRandom(lifetime, aged) ? { ...rest, lifetime: LIFETIME } : process;
+  return isRandom(model, lifetime, aged) ? { ...rest, lifetime: LIFETIME } : process;
 }
 
 function withoutSlos(service: Service): Service {

@@ -26,11 +26,13 @@ import {
   type PackedLists,
   packLists,
 } from "../../../model/lists.ts";
+import { hasMemory } from "../../../model/start/lifetimes.ts";
 import { HOST_UP } from "../../state/phases.ts";
 import type { Mechanism, MechanismContext } from "../context.ts";
 import { drawFailureOnDemand } from "../failure-on-demand.ts";
 import type { IsUp } from "../is-up.ts";
 import type { Failures } from "./failures.ts";
+import { InitialAges } from "./initial-ages.ts";
 
 /** A choice of victims that replaces the natural draw for some of the processes of a common cause. */
 export interface AimedVictims {
@@ -157,7 +159,20 @@ export class CommonCauses implements Mechanism {
   }
 
   start(): void {
-    for (let cause = 0; cause < this.streams.length; cause++) this.schedule(cause);
+    const { model, start } = this.context;
+    for (const [cause, { interval }] of model.commonCauses.entries()) {
+      if (start.state === "settled" && hasMemory({ lifetime: interval })) this.resume(cause);
+      else this.schedule(cause);
+    }
+  }
+
+  /** Begins in the middle of an interval. */
+  private resume(cause: number): void {
+    const { model, engine } = this.context;
+    const members = [{ lifetime: model.commonCauses[cause].interval }];
+    const { since, lengths } = new InitialAges(this.context).draw({ members }, this.streams[cause]);
+    this.occurredAt[cause] = since;
+    engine.queue.schedule(this.clockTimer + cause, Math.max(engine.start, since + lengths[0]));
   }
 
   redrawMemorylessClocks(): void {

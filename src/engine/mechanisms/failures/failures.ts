@@ -135,6 +135,12 @@ export class Failures implements Mechanism {
     }
   }
 
+  /** Replaces the lifetime of `process` by one of `length` seconds that begins at the time `since`. */
+  resume(process: number, since: number, length: number): void {
+    this.context.engine.queue.cancel(this.warningTimer + process);
+    this.scheduleLifetime(process, since, length);
+  }
+
   /** Starts the clocks that were held back. */
   warmUpEnded(): void {
     for (const process of this.heldBack)
@@ -224,7 +230,7 @@ export class Failures implements Mechanism {
    */
   hazard(process: number): number {
     if (this.failed[process] === 1 || !this.canFail(process) || this.isClockStopped(process)) return 0;
-    if (this.isAnnounced[process] === 1) return 0;
+    if (this.isAnnounced[process] === 1 || this.currentAge(process) < 0) return 0;
     const signs = this.firstSignsOf(process);
     return signs ? signs.warning + signs.failure : hazard(this.lifetime[process], this.currentAge(process));
   }
@@ -424,12 +430,15 @@ export class Failures implements Mechanism {
   /** Begins a new lifetime. Returns the time of its warning, or Infinity if it has none. */
   private scheduleFailure(process: number): number {
     if (this.isClockStopped(process) || this.isHeldBack(process)) return Infinity;
+    return this.scheduleLifetime(process, this.context.engine.queue.now, this.sampleLifetime(process));
+  }
+
+  private scheduleLifetime(process: number, since: number, lifetime: number): number {
     const { queue } = this.context.engine;
-    this.lifetimeStart.set(process, queue.now);
-    const lifetime = this.sampleLifetime(process);
+    this.lifetimeStart.set(process, since);
     // Schedule the warning first, so that it precedes the failure even if both fall on the same instant.
     const warnsAt = this.warningStream[process] === NONE ? Infinity : this.scheduleWarning(process, lifetime);
-    queue.schedule(this.failTimer + process, queue.now + lifetime);
+    queue.schedule(this.failTimer + process, Math.max(queue.now, since + lifetime));
     return warnsAt;
   }
 
@@ -457,7 +466,7 @@ export class Failures implements Mechanism {
     this.lead.set(process, sample(warning.ahead, streams, stream));
     const ahead = Math.min(lifetime, this.lead.of(process));
     if (!isAnnounced) return Infinity;
-    const time = queue.now + (lifetime - ahead);
+    const time = Math.max(queue.now, this.lifetimeStart.of(process) + (lifetime - ahead));
     queue.schedule(this.warningTimer + process, time);
     return time;
   }
@@ -466,8 +475,9 @@ export class Failures implements Mechanism {
     const { engine, events } = this.context;
     // Do not emit `sourceFailing` for a warning at the very start of a lifetime. That single instant has a
     // nonzero probability of a warning, so the warning's rate there is not finite. Importance sampling
-    // therefore never forces such a warning.
-    if (engine.queue.now > this.lifetimeStart.of(process)) events.sourceFailing(process);
+    // therefore never forces such a warning. The same holds at the start of the replication.
+    if (engine.queue.now > Math.max(engine.start, this.lifetimeStart.of(process)))
+      events.sourceFailing(process);
     this.announce(process);
   }
 

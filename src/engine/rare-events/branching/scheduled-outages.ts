@@ -62,7 +62,9 @@ export class ScheduledOutageTracker extends Listener {
       .filter(isScheduledClass)
       .map(({ name }) => model.causes.indexOf(name));
     const periodic = model.processes.flatMap(({ lifetime, cause }) =>
-      lifetime.kind === FIXED && lifetime.a < model.horizon ? cause : [],
+      lifetime.kind === FIXED && lifetime.a < (model.start.state === "new" ? model.horizon : Infinity)
+        ? cause
+        : [],
     );
     this.causes = new Set([...plannedCauses(model), ...scriptedCauses(model), ...frequent, ...periodic]);
     this.sectorsOfPart = sectorsOf(model).ofPart;

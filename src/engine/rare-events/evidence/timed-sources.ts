@@ -1,15 +1,18 @@
 /** Gives the rate and the duration of every timed source of failure, whether or not it can be forced. */
+
 import { cumulativeHazard, isExponential, isNever } from "../../../kernel/distributions.ts";
 import type { FailureProcess } from "../../../model/failures.ts";
 import type { Model } from "../../../model/model.ts";
+import { isPeriodic, meanLifetimeOf } from "../../../model/start/lifetimes.ts";
 import { exp, log } from "../../../statistics/numerics/elementary.ts";
 import { sum, sumBy } from "../../../statistics/sum.ts";
 import { type FailureClass, forcibleFailureClasses } from "../branching/sources/source-classes.ts";
 import {
+  agingSpan,
   chanceOfFailingBy,
   expectedFailures,
   isScheduledClass,
-  renewalPeriod,
+  isStationary,
   timedFailureProcesses,
   unforcedFailureClasses,
 } from "../branching/sources/unforced-classes.ts";
@@ -125,8 +128,9 @@ export class TimedSources {
  */
 function relativeRatesOf(model: Model, process: FailureProcess, rate: number, lasts: number): number[] {
   if (rate === 0) return [1];
+  if (isStationary(model, process) && !isPeriodic(process)) return [1];
   const { lifetime, age } = process;
-  const span = Math.min(model.horizon, renewalPeriod(model, process));
+  const span = isStationary(model, process) ? meanLifetimeOf(process) : agingSpan(model, process);
   const periods = Math.ceil(Math.min(CLUSTERING_PERIODS_MAX, span / lasts));
   const failuresBy = (time: number): number =>
     age === undefined ? chanceOfFailingBy(process, time) : cumulativeHazard(lifetime, age, age + time);

@@ -1,14 +1,10 @@
 /** Lists the timed failures that importance sampling cannot force, with their expected numbers. */
-import {
-  cumulativeHazard,
-  type Distribution,
-  FIXED,
-  isNever,
-  mean,
-} from "../../../../kernel/distributions.ts";
+
+import { cumulativeHazard, type Distribution, isNever, mean } from "../../../../kernel/distributions.ts";
 import { cumulativeProbability } from "../../../../kernel/hazard.ts";
 import type { FailureProcess } from "../../../../model/failures.ts";
 import type { Model } from "../../../../model/model.ts";
+import { hasMemory, isPeriodic, meanLifetimeOf } from "../../../../model/start/lifetimes.ts";
 import { groupByKey } from "../../../../text/format/grouped.ts";
 import {
   forcibleFailureClasses,
@@ -67,9 +63,10 @@ function classify(model: Model): UnforcedFailureClass[] {
   const forced = new Set(forcibleFailureClasses(model).flatMap(({ members }) => members));
   const kinds = hostClassLabels(model);
   const sources = timedFailureProcesses(model).flatMap((process, source) => {
-    const { name, owner, subject, cause, lifetime, aged } = process;
-    // A failure with a fixed lifetime is not random: it occurs in every replication or in none.
-    if (forced.has(source) || isNever(lifetime) || (lifetime.kind === FIXED && aged === undefined)) return [];
+    const { name, owner, subject, cause, lifetime } = process;
+    if (forced.has(source) || isNever(lifetime)) return [];
+    // A failure with a fixed lifetime is random only if its age is, and some replications lack it.
+    if (isPeriodic(process) && (model.start.state === "new" || mean(lifetime) < horizon)) return [];
     const failures = expectedFailures(model, process);
     const lasts = meanDurationOf(process, horizon);
     const kind = owner === "host" ? `${kinds[subject]} ${cause}` : maskNumbersInName(name);
@@ -101,7 +98,8 @@ export function meanDurationOf(
 export function expectedFailures(model: Model, process: FailureProcess): number {
   const { lifetime, aged, age } = process;
   if (age !== undefined) return cumulativeHazard(lifetime, age, age + model.horizon);
-  const period = Math.min(model.horizon, renewalPeriod(model, process));
+  if (isStationary(model, process)) return model.horizon / meanLifetimeOf(process);
+  const period = agingSpan(model, process);
   const first = chanceOfFailingBy(process, period);
   // Each further failure is at most as likely as the first, so the geometric series `first / (1 - first)`
   // estimates the failures per period. The estimate is capped at `max(1, longRun)`, where `longRun` is the
@@ -115,8 +113,20 @@ export function chanceOfFailingBy({ lifetime, aged }: FailureProcess, time: numb
   return aged === undefined ? cumulativeProbability(lifetime, time) : chanceOfBoth(lifetime, aged, time);
 }
 
+/** Returns whether `process` begins at an equilibrium age, so that it fails at its long-run rate throughout. */
+export function isStationary(model: Model, process: FailureProcess): boolean {
+  const isSettled = model.start.state === "settled" && process.age === undefined;
+  return isSettled && hasMemory(process) && renewalPeriod(model, process) === Infinity;
+}
+
+/** Returns the time after a renewal for which `process` is observed, unless it is stationary. */
+export function agingSpan(model: Model, process: FailureProcess): number {
+  const period = renewalPeriod(model, process);
+  return model.start.state === "settled" && period < Infinity ? period : Math.min(model.horizon, period);
+}
+
 /** Returns the shortest interval of the planned changes that renew the lifetime of `process`. */
-export function renewalPeriod({ changes }: Model, { renewed, owner, subject }: FailureProcess): number {
+function renewalPeriod({ changes }: Model, { renewed, owner, subject }: FailureProcess): number {
   if (renewed === undefined) return Infinity;
   const renewing = changes.filter(({ stages }, change) =>
     typeof renewed === "number"
