@@ -190,8 +190,8 @@ export class Simulation {
   }
 
   /**
-   * Simulates one replication from its start to the horizon, and returns the number of events. Its result rows
-   * are kept until `take` is called.
+   * Simulates one replication from its start to the horizon, and returns the number of events. Its result
+   * rows are kept until `take` is called.
    */
   run(seed: string, replication: number): number {
     this.begin(seed, replication);

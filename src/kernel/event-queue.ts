@@ -175,7 +175,7 @@ export class EventQueue {
     this.counts[INCIDENT] = NONE;
   }
 
-  /** The simulated time: initially the start, then that of the last popped event or the last `advanceTo` call. */
+  /** The simulated time: the start, or else that of the last popped event or `advanceTo` call. */
   get now(): number {
     return this.clock[NOW];
   }

@@ -3,8 +3,9 @@
  * 00:00, and there are no holidays or daylight saving time.
  */
 
-/** The length of a week, in seconds. */
-export const WEEK = 7 * 86_400;
+/** The lengths of a day and of a week, in seconds. */
+export const DAY = 86_400;
+export const WEEK = 7 * DAY;
 
 /**
  * A weekly schedule: one or more intervals [begin, end), in seconds from Monday 00:00. The intervals are

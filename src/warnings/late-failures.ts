@@ -59,8 +59,8 @@ function triggerEndsFirst({ trigger }: FailureModeSpec, model: Model): ScenarioF
 }
 
 /**
- * Warns if a wear-out failure usually occurs only after the simulated time has ended. If components start new,
- * the simulated failure rate is far below the long-run rate.
+ * Warns if a wear-out failure usually occurs only after the simulated time has ended. If components start
+ * new, the simulated failure rate is far below the long-run rate.
  */
 function wearBeyondHorizon(
   path: KeyPath,
@@ -106,8 +106,8 @@ function maintenanceResetsWear(
 }
 
 /**
- * Warns if the interval between tests for hidden faults exceeds the simulated time. Without a default warm-up,
- * a replication starts without hidden faults, and so underestimates how common they are.
+ * Warns if the interval between tests for hidden faults exceeds the simulated time. Without a default
+ * warm-up, a replication starts without hidden faults, and so underestimates how common they are.
  */
 function testBeyondHorizon(
   path: KeyPath,

@@ -67,7 +67,7 @@ export class Calendar {
     return nextAfter(time, this.anyRollout(change), this.model.changes[change].every);
   }
 
-  /** Returns the first time after `time` of something that recurs at multiples of `period`, such as a test. */
+  /** Returns the first time after `time` of what recurs at multiples of `period`, such as a test. */
   multipleAfter(period: number, time: number): number {
     return period === Infinity ? Infinity : nextAfter(time, 0 - (this.offset % period), period);
   }

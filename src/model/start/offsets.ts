@@ -26,7 +26,7 @@ export function offsetStepsOf({ changes }: Model): number[] {
   });
 }
 
-/** Returns the changes with `first` to which a chain of multiples and divisors ties the interval of `change`. */
+/** Returns the changes with `first` to which a chain of multiples and divisors ties `change`. */
 export function datedChangesCollidingWith(
   changes: readonly PlannedChange[],
   change: PlannedChange,

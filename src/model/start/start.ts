@@ -1,5 +1,4 @@
 /** Defines the state in which each replication begins. */
-import type { Model } from "../model.ts";
 
 /**
  * A "settled" replication describes a typical year of a site that has run for a long time. A "new" one
@@ -28,6 +27,6 @@ export interface UnsettledCause {
 export const NEW_START: ReplicationStart = { state: "new", warmUp: 0 };
 
 /** Returns a copy of `model` whose replications begin new and healthy. */
-export function startingNew(model: Model): Model {
+export function startingNew<Model extends { readonly start: ReplicationStart }>(model: Model): Model {
   return { ...model, start: NEW_START };
 }

@@ -12,16 +12,15 @@ import {
   uniform,
 } from "../../kernel/distributions.ts";
 import { sumBy } from "../../statistics/sum.ts";
-import { DAY, YEAR } from "../../text/units.ts";
 import type { FailureProcess } from "../failures.ts";
-import { WEEK } from "../hours.ts";
+import { DAY, WEEK } from "../hours.ts";
 import type { Model } from "../model.ts";
 import { processesWithoutLongRun } from "./no-long-run.ts";
 import { hasEarlierRollouts, timeIntoRollout } from "./rollouts.ts";
 import type { ReplicationStart } from "./start.ts";
 import { DurationTail } from "./tails.ts";
 
-export const WARM_UP_MAX = 5 * YEAR;
+const WARM_UP_MAX = 5 * 365 * DAY;
 
 /** The durations that follow each other from an initiating event until its harm has ended. */
 type Aftermath = readonly (Distribution | undefined)[];

@@ -48,6 +48,8 @@ function withoutHostCheck(shared: Policies, own: Policies = {}): Policies {
 export function modelOf({ policies = {}, engine, ...fragment }: Fragment, file = "story.yaml"): Model {
   const clusters = Object.entries(fragment.clusters as FragmentsByName);
   const scenario = {
+    // These tests time their failures with fixed lifetimes, which must therefore begin at 0.
+    initialState: "new",
     ...fragment,
     domains: mapValues((fragment.domains as FragmentsByName) ?? {}, withoutDefaultFailures),
     clusters: mapValues(fragment.clusters as FragmentsByName, ({ policies: _, rules: __, ...cluster }) => ({

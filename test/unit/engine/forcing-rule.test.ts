@@ -18,7 +18,7 @@ services: {api: {needs: 1 of host}}`,
     branchStreams: [{ clock: 0, sourceClass: 0, rate: crashes.rate }],
   };
   // With so large a weight, forcing would always be worthwhile.
-  const clocks = { stratum: [0], scales: [1], weight: [1000] };
+  const clocks = { stratum: [0], scales: [1], weight: [1000], isOpen: [1] };
   const rule = new ForcingRule(model, sources, {}, { of: () => 1 }, clocks);
   rule.plan.frequencies.fill(forced / model.horizon);
   return rule;

@@ -1,4 +1,4 @@
-/** The top level of the 0.1.0 grammar. It lists the keys of that release, and `initialState` for its start. */
+/** The top level of the 0.1.0 grammar. It lists the keys of that release, and also `initialState`. */
 import { INITIAL_STATES } from "../../../model/start/start.ts";
 import { moneyTypeFor } from "../../../scenario/schema/money.ts";
 import { mostSimilarName } from "../../../text/nearest.ts";

@@ -1,6 +1,6 @@
 /**
- * Draws the lifetimes that are in progress when a settled replication begins. Lifetimes that renew each other,
- * such as two kinds of wear on one host, have the same age.
+ * Draws the lifetimes that are in progress when a settled replication begins. Lifetimes that renew each
+ * other, such as two kinds of wear on one host, have the same age.
  * - If a scheduled change renews them, their history is drawn from its last rollout on.
  * - Otherwise the age has the equilibrium distribution, given that nothing else has renewed them since.
  */

@@ -243,7 +243,7 @@ export class BranchingSimulation {
     return this.sources.classes;
   }
 
-  /** Gives the nominal path the branches that it would have without a warm-up, so that designs stay paired. */
+  /** Gives the nominal path the branches that it has without a warm-up, which keeps designs paired. */
   private beginObservedTime(): void {
     if (this.simulation.context.path.branch !== NONE) return;
     this.clocks.settleAll();

@@ -10,6 +10,7 @@ import {
   MIGRATION_OUTCOMES,
   MIGRATION_REASONS,
 } from "../../../../src/engine/mechanisms/migration/outcomes.ts";
+import { Calendar } from "../../../../src/engine/state/calendar.ts";
 import { FailureOnDemandChances } from "../../../../src/engine/state/chances.ts";
 import { CurrentSamplePath } from "../../../../src/engine/state/path.ts";
 import { INSTANCE_RUNNING } from "../../../../src/engine/state/phases.ts";
@@ -29,6 +30,7 @@ import type { PlacementPolicy } from "../../../../src/model/policies/placement.t
 import type { RebalancingPolicy } from "../../../../src/model/policies/rebalancing.ts";
 import type { PlacementRule } from "../../../../src/model/rules.ts";
 import { FailureSourceNumbers } from "../../../../src/model/source-numbers.ts";
+import { NEW_START } from "../../../../src/model/start/start.ts";
 
 export type TinyGroup = Partial<Omit<InstanceGroup, "demand">> & {
   readonly count: number;
@@ -60,6 +62,7 @@ export function tinyModel(tiny: TinyCluster): Model {
     title: "Tiny",
     horizon: Infinity,
     warmUp: 0,
+    start: NEW_START,
     causes: [],
     domains: [],
     hosts: tiny.hosts.map((host, index) => ({
@@ -293,7 +296,9 @@ export class TinySimulation {
     this.state = new ClusterState(model, this.engine);
     this.context = {
       model,
+      start: model.start,
       engine: this.engine,
+      calendar: new Calendar(model, model.start),
       state: this.state,
       parts: new ComponentNumbering(model),
       sources: new FailureSourceNumbers(model),

@@ -113,7 +113,7 @@ export function chanceOfFailingBy({ lifetime, aged }: FailureProcess, time: numb
   return aged === undefined ? cumulativeProbability(lifetime, time) : chanceOfBoth(lifetime, aged, time);
 }
 
-/** Returns whether `process` begins at an equilibrium age, so that it fails at its long-run rate throughout. */
+/** Returns whether `process` begins at an equilibrium age, and so always fails at its long-run rate. */
 export function isStationary(model: Model, process: FailureProcess): boolean {
   const isSettled = model.start.state === "settled" && process.age === undefined;
   return isSettled && hasMemory(process) && renewalPeriod(model, process) === Infinity;
