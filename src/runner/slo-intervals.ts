@@ -10,6 +10,7 @@ import {
 import { tolerancesOf } from "../engine/rare-events/planning/tolerance.ts";
 import type { ExceedanceAccumulator } from "../metrics/accumulators/exceedances.ts";
 import type { ServiceRecords } from "../metrics/accumulators/run-accumulator.ts";
+import { FOR_SIZING } from "../metrics/definitions/service/account-margins.ts";
 import {
   exceedancePseudoValues,
   pooledExceedanceChance,
@@ -53,7 +54,9 @@ function sloIntervals(accumulator: ServiceRecords, confidence: number): RunSizin
     (relativeHalfWidthOf(interval) ?? Infinity) /
     precisionNeededBy(interval, DEFAULT_PRECISION_GOAL.precision);
   const totals = unavailabilitiesWithSamplingError(accumulator, confidence);
-  const widened = accumulator.uncertainty.isNone ? totals : unavailabilitiesOfRun(accumulator, confidence);
+  const widened = accumulator.uncertainty.isNone
+    ? totals
+    : unavailabilitiesOfRun(accumulator, confidence, FOR_SIZING);
   const tolerances = tolerancesOf(
     accumulator.model,
     totals.map(({ estimate }) => YEAR * estimate),

@@ -63,7 +63,7 @@ function warningsOf(
   return [
     ...unseenFailureWarnings(unseen, { method: "chosen" }),
     ...smallSampleWarnings({
-      model: { services: shown.map((i) => model.services[i]) },
+      model: { ...model, services: shown.map((i) => model.services[i]) },
       services: shown.map((i) => services[i]),
     }),
     ...mechanisms,

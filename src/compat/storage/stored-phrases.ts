@@ -13,6 +13,7 @@ const QUALIFIER_PHRASES: readonly (readonly [IntervalQualifier, ...phrases: stri
   ["approximate", "; approximate, widened to cover the unforced years"],
   ["censored", "longest seen, cut off by the horizon"],
   ["lasting effect", "; widened for a lasting effect"],
+  ["later years", "; widened for later years"],
   ["rule of three", "none seen: one-sided bound", "; few events: upper bound as for none"],
   ["unforced years", "; counted in the unforced years"],
   ["unseen failures", "; widened for unseen failures"],

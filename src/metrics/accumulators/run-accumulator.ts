@@ -23,6 +23,8 @@ import type { Model } from "../../model/model.ts";
 import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { isDeschedulerStrategy } from "../../model/policies/rebalancing.ts";
 import type { Service, ServiceObjectives } from "../../model/services.ts";
+import { driftScopeOf } from "../../model/start/drift-scope.ts";
+import { servicesReachedFrom } from "../../model/structure/graph/reach.ts";
 import { type ComponentLevels, componentLevelsOf } from "../../model/structure/levels.ts";
 import { momentsOf } from "../../statistics/moments.ts";
 import {
@@ -51,7 +53,11 @@ import { QuorumAccumulator, type QuorumSummary, summarizeQuorums } from "./quoru
 import { RecoverySavingsAccumulator } from "./recovery-savings.ts";
 import { addRuleViolations, RuleViolationAccumulator } from "./rule-accumulator.ts";
 import type { ServiceAccumulator } from "./service-accumulator.ts";
-import { distinctReplicationNumbers, ServiceAccumulators } from "./service-accumulators.ts";
+import {
+  distinctReplicationNumbers,
+  type ModelForServiceEstimates,
+  ServiceAccumulators,
+} from "./service-accumulators.ts";
 import { assumedPauseOf, type DatastorePause } from "./service-pauses.ts";
 import { ViolationCauseAccumulator } from "./violation-causes.ts";
 
@@ -75,7 +81,7 @@ export const ACTIVITY_COLUMNS = [
 export type ActivityColumn = (typeof ACTIVITY_COLUMNS)[number];
 
 /** The properties of a model that the accumulators and estimators need. */
-export interface ModelSummary {
+export interface ModelSummary extends Pick<ModelForServiceEstimates, "driftScope" | "unsettled"> {
   readonly name: string;
   readonly services: readonly (ServiceObjectives & {
     readonly name: string;
@@ -169,6 +175,8 @@ export function summarizeModel(
     accounts: accountsOf(model, plan).map((entries, service) => entries.concat(placements[service] ?? [])),
     ...(plan && { isForced: true }),
     prescanned,
+    driftScope: driftScopeOf(model),
+    unsettled: unsettledByService(model),
     regularChances: nonPoissonFailureChances(model),
     hours: model.crews[0]?.hours,
     quorums: summarizeQuorums(model),
@@ -190,6 +198,12 @@ export function summarizeModel(
       createViolationCauses: () => new ViolationCauseAccumulator(model),
     }),
   };
+}
+
+function unsettledByService(model: Model): ModelSummary["unsettled"] {
+  const { unsettled } = model.start;
+  const reached = servicesReachedFrom(model, unsettled?.parts ?? []);
+  return model.services.map((_, service) => (reached.includes(service) ? unsettled : undefined));
 }
 
 function restartingClusters({ clusters, groups }: Model): string[] {

@@ -7,11 +7,13 @@ import type { AccountEntry } from "../../engine/rare-events/evidence/account.ts"
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
+import type { UnsettledCause } from "../../model/start/start.ts";
 import { shareOfTimeBlockedByEpisodes } from "../../statistics/blocking.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { DATA_LOSSES_TABLE, UNFORCED_OUTAGES_TABLE } from "../../tables/tables.ts";
 import { YEAR } from "../../text/units.ts";
 import { SloDowntimeAccumulator } from "./counted-downtime.ts";
+import type { DriftAccumulator } from "./drift.ts";
 import { episodeTotalsOfBranches, type OutageReducer, reducerForOutageLimits } from "./episodes.ts";
 import { ExceedanceAccumulator } from "./exceedances.ts";
 import { DataLossAccumulator } from "./loss-accumulator.ts";
@@ -84,6 +86,10 @@ export class ServiceAccumulator {
    */
   prescanned: readonly PrescannedOutage[] = [];
   readonly lengths = new OutageLengthCounts();
+  /** Undefined if the service is not tested for drift. */
+  halves: DriftAccumulator | undefined;
+  /** Set if the service depends on something that outlasts the default warm-up. */
+  unsettled: UnsettledCause | undefined;
   /**
    * Returns an upper bound on the fraction by which importance sampling may overestimate downtime, because
    * branches and nominal paths count some time twice.
@@ -181,6 +187,7 @@ export class ServiceAccumulator {
   addReplication(downtime: number, outages: number, rows = outages, degraded = 0): void {
     this.#chains = undefined;
     this.yearly.addReplication();
+    this.halves?.addReplication();
     this.outages.addReplication(rows);
     for (const counted of this.counted) counted.addReplication();
     for (const { breaches } of this.recovery) breaches.addReplication();
@@ -226,6 +233,7 @@ export class ServiceAccumulator {
       if (slo.kind === "rto" && !breaches.isExceededBy(chained?.previous?.longest ?? 0))
         breaches.add(start, isCensored && slo.isScripted ? Infinity : duration, weight, branch);
     this.lengths.add(cause, duration);
+    this.halves?.addOutage(start, weight * duration, cause);
     if (duration > this.longest) {
       this.longest = duration;
       this.longestCensored = isCensored;

@@ -8,6 +8,8 @@ import type { AccountEntry } from "../../engine/rare-events/evidence/account.ts"
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
 import { maxMeanDowntimeForSlos } from "../../engine/rare-events/planning/downtime-floor.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
+import type { DriftScope } from "../../model/start/drift-scope.ts";
+import type { UnsettledCause } from "../../model/start/start.ts";
 import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, TableDefinition } from "../../tables/table.ts";
 import {
@@ -18,6 +20,7 @@ import {
   UNFORCED_OUTAGES_TABLE,
 } from "../../tables/tables.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
+import { DriftAccumulator } from "./drift.ts";
 import { NO_PLANNED_DOWNTIME } from "./outage-log.ts";
 import { type ServiceAccumulationSettings, ServiceAccumulator } from "./service-accumulator.ts";
 import { TakenSamples } from "./taken-samples.ts";
@@ -37,6 +40,9 @@ export interface ModelForServiceEstimates {
    * Only a run without importance sampling has a prescan.
    */
   readonly prescanned?: readonly PrescannedOutage[];
+  readonly driftScope?: DriftScope;
+  /** For each service, what it depends on that outlasts the default warm-up. */
+  readonly unsettled?: readonly (UnsettledCause | undefined)[];
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
   readonly horizon: number;
@@ -76,6 +82,8 @@ export class ServiceAccumulators {
       isForced,
       regularChances = [],
       prescanned = [],
+      driftScope,
+      unsettled = [],
     }: ModelForServiceEstimates,
     numbers?: readonly number[],
     outagesMax?: number,
@@ -96,6 +104,9 @@ export class ServiceAccumulators {
       accumulator.account = accounts[service] ?? [];
       accumulator.allowedDowntime = maxMeanDowntimeForSlos({ objective: Number.NaN, ...services[service] });
       accumulator.taken = this.#taken;
+      accumulator.unsettled = unsettled[service];
+      if (driftScope?.services.includes(service))
+        accumulator.halves = new DriftAccumulator(driftScope, warmUp);
       accumulator.prescanned = prescannedOf.get(service) ?? [];
       accumulator.overcountedShare = () =>
         accumulator.hasBranches ? downtimeOverestimateBound(sources, horizon, accumulator.replications) : 0;

@@ -1,4 +1,7 @@
-/** Warns about the open entries of the services' accounts. unseen-warnings.ts has those from the prescan. */
+/**
+ * Warns about the open entries of the services' accounts. Those from the prescan, and those for later
+ * years, have their own checks.
+ */
 
 import type { AccountEntry, EntryKind } from "../../engine/rare-events/evidence/account.ts";
 import {
@@ -15,6 +18,7 @@ import { roundUpToTwoSignificantDigits } from "../../warnings/wording/precision-
 import type { ModelSummary } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { largeEntriesAmong } from "../definitions/service/account-margins.ts";
+import { isOfLaterYears } from "../definitions/service/later-years.ts";
 import { totalShareOf, type WideningEntry, wideningEntriesOf } from "../definitions/service/open-entries.ts";
 
 const WARNING_CODES = {
@@ -27,6 +31,8 @@ const WARNING_CODES = {
   "lasting-effect": "lasting-effect",
   "rare-rollout": "unsampled-rollout",
   prescan: "unseen-failure",
+  drift: "drift",
+  "short-warm-up": "short-warm-up",
 } as const satisfies Record<EntryKind, Warning["code"]>;
 
 /**
@@ -54,7 +60,7 @@ export function accountWarnings(
   accumulators: readonly ServiceAccumulator[],
 ): Warning[] {
   const found = accumulators.flatMap((accumulator, i) => {
-    const entries = wideningEntriesOf(accumulator);
+    const entries = wideningEntriesOf(accumulator).filter(({ entry }) => !isOfLaterYears(entry));
     const floor = Math.max(ANNUAL_DOWNTIME_FLOOR, negligibleDowntimeForSlo(services[i]));
     const derived = entries.filter(({ entry }) => entry.length !== undefined);
     const estimate = momentsOf(accumulator.downtimeShares.values()).mean;
@@ -96,6 +102,8 @@ function warningAbout(alike: readonly ServiceEntry[]): Warning | undefined {
         figures: { measure, needed },
       });
     case "unseen-failure":
+    case "drift":
+    case "short-warm-up":
       return undefined;
   }
 }

@@ -48,6 +48,10 @@ export function verdictReason(service: ServiceEstimates, threshold: SloWithVerdi
     const clause = `${seen} ${formatCount(observations)} replications cannot confirm the target; ${adviceFor(needed)}`;
     return { label: "too few replications", clause };
   }
+  if (hasQualifier(reached, "later years")) {
+    const clause = `the ${interval} allows for more downtime in later years; a longer warmUp may decide it`;
+    return { label: "not yet settled", clause };
+  }
   if (isWidenedForUnsampledHarm(reached)) {
     const clause = `the ${interval} allows for the harm of a rare failure that the run may have missed`;
     return { label: "too few replications", clause };

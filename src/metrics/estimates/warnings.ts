@@ -10,9 +10,9 @@ import { groupByKey } from "../../text/format/grouped.ts";
 import type { WarningFinding } from "../../warnings/catalog.ts";
 import { toWarning, type Warning } from "../../warnings/warning.ts";
 import { weightedOutageDowntimes } from "../accumulators/episodes.ts";
-import type { ModelSummary } from "../accumulators/run-accumulator.ts";
 import type { ServiceAccumulator } from "../accumulators/service-accumulator.ts";
 import { accountWarnings } from "./account-warnings.ts";
+import { driftWarnings } from "./drift-warnings.ts";
 import type { ServiceResult } from "./result.ts";
 import { identicalServiceSets } from "./sets.ts";
 
@@ -49,7 +49,7 @@ export function smallSampleWarnings({
   model,
   services,
 }: {
-  readonly model: Pick<ModelSummary, "services">;
+  readonly model: Parameters<typeof driftWarnings>[0];
   readonly services: readonly ServiceAccumulator[];
 }): Warning[] {
   const sets = identicalServiceSets(model.services);
@@ -71,7 +71,7 @@ export function smallSampleWarnings({
       figures: { replications: finding.figures.replications, set: set.name, set_size: set.members.length },
     });
   });
-  return [...accountWarnings(model.services, services), ...thin];
+  return [...driftWarnings(model, services), ...accountWarnings(model.services, services), ...thin];
 }
 
 function findingOf(accumulator: ServiceAccumulator, service: string): SampleFinding | undefined {

@@ -22,6 +22,8 @@ export interface UnsettledCause {
   readonly needs: number;
   /** A cautious estimate of the share of its long-run harm that the observed time lacks. */
   readonly missing: number;
+  /** The components that it, or anything else that outlasts the warm-up, takes down. */
+  readonly parts: readonly number[];
 }
 
 export const NEW_START: ReplicationStart = { state: "new", warmUp: 0 };

@@ -2,6 +2,7 @@
  * Chooses the default warm-up of a model. It depends only on durations, so designs that differ only in
  * failure rates have the same one.
  */
+
 import {
   type Distribution,
   empirical,
@@ -15,6 +16,7 @@ import { sumBy } from "../../statistics/sum.ts";
 import type { FailureProcess } from "../failures.ts";
 import { DAY, WEEK } from "../hours.ts";
 import type { Model } from "../model.ts";
+import { ComponentNumbering } from "../parts.ts";
 import { processesWithoutLongRun } from "./no-long-run.ts";
 import { hasEarlierRollouts, timeIntoRollout } from "./rollouts.ts";
 import type { ReplicationStart } from "./start.ts";
@@ -25,27 +27,42 @@ const WARM_UP_MAX = 5 * 365 * DAY;
 /** The durations that follow each other from an initiating event until its harm has ended. */
 type Aftermath = readonly (Distribution | undefined)[];
 
+/** An event that can begin in the warm-up, with the components that it takes down. */
+interface EarlierEvent {
+  readonly name: string;
+  readonly parts: readonly number[];
+  readonly aftermath: Aftermath;
+}
+
 /** Returns the default warm-up of a settled model. */
 export function defaultWarmUpOf(model: Model): Omit<ReplicationStart, "state"> {
   const times = new SettlingTimes(model);
-  const { name, aftermath, needs } = aftermathsOf(model, times)
-    .map((each) => ({ ...each, needs: times.of(each.aftermath) }))
-    .reduce((most, each) => (each.needs > most.needs ? each : most), { name: "", aftermath: [], needs: 0 });
-  if (needs > WARM_UP_MAX)
-    return { warmUp: WARM_UP_MAX, unsettled: { name, needs, missing: times.missingShareOf(aftermath) } };
+  const events = earlierEventsOf(model, times).map((each) => ({ ...each, needs: times.of(each.aftermath) }));
+  const needs = events.reduce((most, each) => Math.max(most, each.needs), 0);
+  const tooSlow = events.filter((each) => each.needs > WARM_UP_MAX);
+  const slowest = tooSlow.find((each) => each.needs === needs);
+  if (slowest !== undefined) {
+    const missing = tooSlow.reduce((most, each) => Math.max(most, times.missingShareOf(each.aftermath)), 0);
+    const parts = [...new Set(tooSlow.flatMap((each) => each.parts))];
+    return { warmUp: WARM_UP_MAX, unsettled: { name: slowest.name, needs, missing, parts } };
+  }
   // CPU demand is computed one day at a time.
   const unit = model.instances.length > 0 || model.horizon >= WEEK ? DAY : 1;
   return { warmUp: unit * Math.ceil(needs / unit) };
 }
 
-function aftermathsOf(model: Model, times: SettlingTimes): { name: string; aftermath: Aftermath }[] {
+function earlierEventsOf(model: Model, times: SettlingTimes): EarlierEvent[] {
   const { processes, causes, changes, commonCauses } = model;
+  const numbering = new ComponentNumbering(model);
   const transient = processesWithoutLongRun(model);
-  const ofProcesses = (indices: readonly number[], before: Aftermath = []) =>
+  const ownersOf = (indices: Iterable<number>): number[] =>
+    Array.from(new Set(indices), (index) => numbering.ownerOf(processes[index]));
+  const failuresOf = (indices: readonly number[], before: Aftermath = []): EarlierEvent[] =>
     indices
       .filter((index) => !transient.has(index))
       .map((index) => ({
         name: causes[processes[index].cause],
+        parts: ownersOf([index]),
         aftermath: [...before, ...times.aftermathOf(processes[index])],
       }));
   const rollouts = changes.map((change) =>
@@ -54,22 +71,32 @@ function aftermathsOf(model: Model, times: SettlingTimes): { name: string; after
   const isSpontaneous = ({ lifetime, atStart }: FailureProcess): boolean =>
     !isNever(lifetime) || atStart !== undefined;
   return [
-    ...ofProcesses([...processes.keys()].filter((index) => isSpontaneous(processes[index]))),
+    ...failuresOf([...processes.keys()].filter((index) => isSpontaneous(processes[index]))),
     ...commonCauses.flatMap(({ processes: victims, spread, jointFailure }) =>
-      ofProcesses(victims, [spread, jointFailure?.noticed, jointFailure?.repair]),
+      failuresOf(victims, [spread, jointFailure?.noticed, jointFailure?.repair]),
     ),
-    ...changes.flatMap(({ name, takes }, change) =>
-      rollouts[change] ? { name, aftermath: [rollouts[change], isRandom(takes) ? takes : undefined] } : [],
-    ),
-    ...model.badChanges.flatMap(({ name, change, dormant, after, noticed, rollback }) =>
-      rollouts[change] ? { name, aftermath: [rollouts[change], dormant, after, noticed, rollback] } : [],
-    ),
+    ...changes.flatMap(({ name, takes, stages }, change) => {
+      const parts = stages.flatMap(({ kind, subjects }) =>
+        subjects.map((index) => numbering.of({ kind, index })),
+      );
+      return rollouts[change]
+        ? { name, parts, aftermath: [rollouts[change], isRandom(takes) ? takes : undefined] }
+        : [];
+    }),
+    ...model.badChanges.flatMap(({ name, change, processes: victims, dormant, after, noticed, rollback }) => {
+      const aftermath = [rollouts[change], dormant, after, noticed, rollback];
+      return rollouts[change] ? { name, parts: ownersOf(victims), aftermath } : [];
+    }),
     ...model.operatorErrors.flatMap(({ change, after, processes: victims }) =>
-      rollouts[change] ? ofProcesses(victims.slice(0, 1), [rollouts[change], after]) : [],
+      rollouts[change] ? failuresOf(victims.slice(0, 1), [rollouts[change], after]) : [],
     ),
-    ...model.traces.flatMap(({ name, block, durations }) =>
-      block < Infinity && durations.length > 0 ? { name, aftermath: [empirical([...durations])] } : [],
-    ),
+    ...model.traces
+      .filter(({ block, durations }) => block < Infinity && durations.length > 0)
+      .map(({ name, processes: victims, durations }) => ({
+        name,
+        parts: ownersOf(victims),
+        aftermath: [empirical([...durations])],
+      })),
   ];
 }
 

@@ -4,6 +4,7 @@ import type { ExceedanceAccumulator } from "../../metrics/accumulators/exceedanc
 import type { ServiceRecords } from "../../metrics/accumulators/run-accumulator.ts";
 import {
   estimateWidenedTimeShare,
+  FOR_SIZING,
   replicationsToSampleRedundancyLoss,
 } from "../../metrics/definitions/service/account-margins.ts";
 import { unseenOverloadTimeShare } from "../../metrics/definitions/service/degraded.ts";
@@ -77,7 +78,7 @@ function extendForVerdicts(
   const { model, services, replications } = accumulator;
   if (replications !== forVerdicts?.first) return runSize;
   const strict = confidenceOfLook(confidence);
-  const isOpen = unavailabilitiesOfRun(accumulator, strict).some((share, i) => {
+  const isOpen = unavailabilitiesOfRun(accumulator, strict, FOR_SIZING).some((share, i) => {
     const slos = slosOf(model.services[i]);
     // A long-run availability needs only the unavailability. The full estimates are costly.
     if (slos.every(({ measure, budget }) => measure === "downtime" && !budget))

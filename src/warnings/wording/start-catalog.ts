@@ -5,7 +5,36 @@ import { YEAR } from "../../text/units.ts";
 
 type Names = readonly string[];
 
+export interface DriftFigures {
+  /** The downtimes per year of the first service in the two halves of the observed time. */
+  readonly first_half_s: number;
+  readonly second_half_s: number;
+  readonly cause: string;
+  readonly likely: "placement" | "backlog";
+  readonly warm_up_s: number;
+}
+
+function driftText([first, ...others]: Names, figures: DriftFigures): string {
+  const [before, after] = [figures.first_half_s, figures.second_half_s].map((each) => formatDuration(each));
+  const years = figures.warm_up_s / YEAR;
+  const [reason, remedy] =
+    figures.likely === "placement"
+      ? ["Restarted instances probably stay on worse hosts", "a hard placement rule or a rebalancer"]
+      : ["Repairs probably pile up", "responders"];
+  return (
+    `The downtime of ${first} rises from ${before} to ${after} a year between the halves of the observed time, ` +
+    `mostly through ${figures.cause}. ` +
+    (others.length > 0 ? `That of ${formatAbridgedNameList(others, 3, " and ")} rises too. ` : "") +
+    `${reason}, so the upper bound continues that trend for ten years. ` +
+    `Add ${remedy}, or estimate the long run with warmUp: ${years}y and horizon: ${2 * years}y.`
+  );
+}
+
 export const START_WARNINGS = {
+  drift: {
+    description: "A downtime rises significantly between the halves of the observed time.",
+    message: driftText,
+  },
   "first-year": {
     description: "The replications begin new and healthy, with `initialState: new`.",
     message: () =>
@@ -37,7 +66,7 @@ export const START_WARNINGS = {
       const years = Math.ceil(needed_s / YEAR);
       return (
         `The harm of ${name} can outlast the default warm-up of ${formatDuration(warm_up_s)}, so the ` +
-        `estimates may be too low. Write warmUp: ${years}y and horizon: ${2 * years}y.`
+        `estimates may be too low, and their intervals are widened. Write warmUp: ${years}y and horizon: ${2 * years}y.`
       );
     },
   },

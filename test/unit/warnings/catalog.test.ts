@@ -79,6 +79,16 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "untypical-rollouts": { parts: ["upgrade"], figures: { rollouts: 1, long_run: 1.46 } },
   "assumed-time-of-day": { parts: ["upgrade", "shop"] },
   "unsampled-rollout": { parts: ["shop"], figures: { causes: '"replacement"', needed: 500 } },
+  drift: {
+    parts: ["api"],
+    figures: {
+      first_half_s: 6,
+      second_half_s: 13,
+      cause: "rack power",
+      likely: "placement",
+      warm_up_s: 315_360_000,
+    },
+  },
   "idle-standby": { parts: ["generator"] },
   "instant-generator": { parts: ["generator"] },
   "untriggered-start": { parts: ["bus"], figures: { setting: "start" } },

@@ -362,7 +362,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
   /** Returns the warnings that the sample is too small for a reported service. */
   smallSampleWarnings(): Warning[] {
     return smallSampleWarnings({
-      model: { services: this.#watched.map(({ index }) => this.model.services[index]) },
+      model: { ...this.model, services: this.#watched.map(({ index }) => this.model.services[index]) },
       services: this.#watched.map(({ index }) => this.services[index]),
     });
   }

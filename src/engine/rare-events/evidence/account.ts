@@ -25,6 +25,8 @@ export const ENTRY_KINDS = [
   "lasting-effect",
   "rare-rollout",
   "prescan",
+  "drift",
+  "short-warm-up",
 ] as const;
 
 export type EntryKind = (typeof ENTRY_KINDS)[number];

@@ -7,15 +7,25 @@ import { momentsOf } from "../../../statistics/moments.ts";
 import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { type ConfidenceIntervalOptions, estimateShareOfTime } from "../estimators.ts";
+import { isOfLaterYears } from "./later-years.ts";
 import { isSampledEnough, totalShareOf, type WideningEntry, wideningEntriesOf } from "./open-entries.ts";
 
 /** The amounts by which the true value may lie below and above an interval. */
 export interface AccountMargins {
   readonly below: number;
   readonly above: number;
+  /** Set if they include an entry for later years. */
+  readonly hasLaterYears?: true;
 }
 
 export const NO_ACCOUNT_MARGINS: AccountMargins = { below: 0, above: 0 };
+
+export interface IntervalPurpose {
+  /** Set if the interval decides the number of replications. It then omits the entries for later years. */
+  readonly isForSizing?: true;
+}
+
+export const FOR_SIZING: IntervalPurpose = { isForSizing: true };
 
 type TimeMeasure = AccountEntry["measure"];
 
@@ -59,13 +69,16 @@ export function accountMargins(
   accumulator: ServiceAccumulator,
   quantity: WidenedQuantity,
   scale = 1,
+  { isForSizing }: IntervalPurpose = {},
 ): AccountMargins {
-  const margins = { ...NO_ACCOUNT_MARGINS };
+  const margins: { below: number; above: number; hasLaterYears?: true } = { ...NO_ACCOUNT_MARGINS };
   // The interval of a share of plain years or windows already allows for those that were not seen.
-  if (quantity === "breaches" && accumulator.taken === undefined) return margins;
+  const allowsForUnseen = quantity === "breaches" && accumulator.taken === undefined;
   for (const { entry, missed } of wideningEntriesOf(accumulator)) {
     const { kind, measure, seconds, outages } = entry;
     if (kind === "prescan" || (measure === "degraded") !== (quantity === "degraded")) continue;
+    if (isOfLaterYears(entry) ? isForSizing : allowsForUnseen) continue;
+    if (isOfLaterYears(entry) && quantity !== "outages") margins.hasLaterYears = true;
     const perSecond = (quantity === "outages" ? outages : seconds) / accumulator.observed;
     // As a worst case, each missed failure is assumed to breach every window of its replication.
     const each = quantity === "breaches" ? Math.sign(seconds) : perSecond;
@@ -75,9 +88,14 @@ export function accountMargins(
 }
 
 /** Widens the interval of a share of downtime for all open entries, multiplied by `scale`. */
-export function widenedForOpenEntries(share: Interval, accumulator: ServiceAccumulator, scale = 1): Interval {
+export function widenedForOpenEntries(
+  share: Interval,
+  accumulator: ServiceAccumulator,
+  scale = 1,
+  purpose: IntervalPurpose = {},
+): Interval {
   const prescanned = wideningEntriesOf(accumulator).filter(({ entry }) => entry.kind === "prescan");
-  const widened = widenedByMargins(share, accountMargins(accumulator, "downtime", scale));
+  const widened = widenedByMargins(share, accountMargins(accumulator, "downtime", scale, purpose));
   const above = scale * totalShareOf(prescanned);
   return widenedByMargins(widened, { below: 0, above }, 1, 0, markWidenedForUnseenFailures);
 }
@@ -101,17 +119,18 @@ function markedAsLasting(interval: Interval): Interval {
  */
 export function widenedByMargins(
   interval: Interval,
-  { below, above }: AccountMargins,
+  { below, above, hasLaterYears }: AccountMargins,
   most = 1,
   least = 0,
   mark = markedAsLasting,
 ): Interval {
   if (below === 0 && above === 0) return interval;
-  return mark({
+  const widened = mark({
     ...interval,
     lower: Math.max(least, interval.lower - below),
     upper: Math.min(most, interval.upper + above),
   });
+  return hasLaterYears ? withIntervalQualifier(widened, "later years", "widened for later years") : widened;
 }
 
 /** Returns whether `interval` was widened for a lasting effect or for unseen failures. */
@@ -126,12 +145,12 @@ export function isWidenedForUnsampledHarm(interval: Interval): boolean {
 export function estimateWidenedTimeShare(
   accumulator: ServiceAccumulator,
   measure: TimeMeasure,
-  options: ConfidenceIntervalOptions,
+  options: ConfidenceIntervalOptions & IntervalPurpose,
 ): Interval {
   const interval = estimateShareOfTime(accumulator[`${measure}Shares`].values(), options);
   const lowered = loweredForOvercounting(interval, accumulator.overcountedShare());
   return measure === "downtime"
-    ? widenedForOpenEntries(lowered, accumulator)
+    ? widenedForOpenEntries(lowered, accumulator, 1, options)
     : widenedByMargins(lowered, accountMargins(accumulator, measure));
 }
 

@@ -6,6 +6,7 @@
 import { explicitLongRunTarget } from "../../../model/services.ts";
 import { type Interval, scaleInterval } from "../../../statistics/interval.ts";
 import { complementInterval } from "../../../statistics/nines.ts";
+import { hasQualifier } from "../../../statistics/qualifiers.ts";
 import { replicationsToDecide } from "../../../statistics/replications-to-decide.ts";
 import {
   formatDuration,
@@ -146,6 +147,7 @@ export const SLO_METRICS = {
     estimate: ({ accumulator, objective, unavailability, confidence, uncertainty }) => {
       if (
         !uncertainty.isNone ||
+        hasQualifier(unavailability, "later years") ||
         availabilitySloWithVerdict(objective, complementInterval(unavailability))?.verdict !== "undecided"
       )
         return undefined;

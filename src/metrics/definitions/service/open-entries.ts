@@ -13,6 +13,7 @@ import { groupByKey } from "../../../text/format/grouped.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { MISSED_SAMPLES_MAX } from "../../accumulators/taken-samples.ts";
+import { laterYearEntriesOf } from "./later-years.ts";
 
 export interface OpenEntry {
   readonly entry: AccountEntry;
@@ -140,7 +141,7 @@ export function wideningEntriesOf(accumulator: ServiceAccumulator): readonly Wid
     replications === 0 ? [] : openEntriesOf(accumulator),
     ({ entry }) => entry.measure,
   );
-  const entries = byMeasure.flatMap(([measure, open]) => {
+  const sampled = byMeasure.flatMap(([measure, open]) => {
     const all = unlessNegligible(open, accumulator[`${measure}Shares`].values());
     if (all.length > 0 || measure === "degraded") return all;
     // An SLO that counts only some of the downtime can have a much smaller estimate.
@@ -149,6 +150,14 @@ export function wideningEntriesOf(accumulator: ServiceAccumulator): readonly Wid
     );
     return bySlo.find(({ length }) => length > 0) ?? [];
   });
+  const later = laterYearEntriesOf(accumulator).map((entry) => ({
+    entry,
+    samples: replications,
+    missed: entry.failures,
+    share: entry.seconds / accumulator.observed,
+    needed: replications,
+  }));
+  const entries = [...sampled, ...later];
   known.set(accumulator, { replications, entries });
   return entries;
 }

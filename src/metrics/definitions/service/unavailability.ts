@@ -8,7 +8,12 @@ import type { RunAccumulator, ServiceRecords } from "../../accumulators/run-accu
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import type { ModelForServiceEstimates } from "../../accumulators/service-accumulators.ts";
 import { estimateShareOfTime } from "../estimators.ts";
-import { estimateWidenedTimeShare, widenedForOpenEntries } from "./account-margins.ts";
+import {
+  estimateWidenedTimeShare,
+  FOR_SIZING,
+  type IntervalPurpose,
+  widenedForOpenEntries,
+} from "./account-margins.ts";
 
 /**
  * Estimates the unavailability of the services whose indexes are in `numbers`. Requires at least one
@@ -23,11 +28,16 @@ export function estimateUnavailabilities(
   accumulatorOf: (service: number) => ServiceAccumulator,
   confidence: number,
   uncertainty = NO_PARAMETER_UNCERTAINTY,
+  purpose: IntervalPurpose = {},
 ): Interval[] {
   const needsLess = serviceUpImplicationTest(services);
   const estimates = numbers.map((service) => ({
     service,
-    interval: estimateWidenedTimeShare(accumulatorOf(service), "downtime", { confidence, uncertainty }),
+    interval: estimateWidenedTimeShare(accumulatorOf(service), "downtime", {
+      confidence,
+      uncertainty,
+      ...purpose,
+    }),
   }));
   return estimates.map(({ service, interval }) => {
     let { lower, upper } = interval;
@@ -50,6 +60,7 @@ export function estimateUnavailabilities(
 export function unavailabilitiesOfRun(
   { model, services, uncertainty }: ServiceRecords,
   confidence: number,
+  purpose: IntervalPurpose = {},
 ): Interval[] {
   return estimateUnavailabilities(
     model,
@@ -57,6 +68,7 @@ export function unavailabilitiesOfRun(
     (service) => services[service],
     confidence,
     uncertainty,
+    purpose,
   );
 }
 
@@ -68,11 +80,11 @@ export function unavailabilitiesWithSamplingError(
   accumulator: ServiceRecords,
   confidence: number,
 ): Interval[] {
-  if (accumulator.uncertainty.isNone) return unavailabilitiesOfRun(accumulator, confidence);
+  if (accumulator.uncertainty.isNone) return unavailabilitiesOfRun(accumulator, confidence, FOR_SIZING);
   return accumulator.services.map((service) => {
     const shares = service.downtimeShares.values();
     const sampled = accumulator.uncertainty.samplingError(unavailabilityInterval(shares, confidence), shares);
-    return widenedForOpenEntries(sampled, service);
+    return widenedForOpenEntries(sampled, service, 1, FOR_SIZING);
   });
 }
 

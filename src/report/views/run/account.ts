@@ -1,6 +1,8 @@
 /** Shows the few entries of each service's account that widen its interval the most. */
+
 import type { EntryKind } from "../../../engine/rare-events/evidence/account.ts";
 import { LARGE_ENTRY_SHARE } from "../../../metrics/definitions/service/account-margins.ts";
+import { isOfLaterYears } from "../../../metrics/definitions/service/later-years.ts";
 import type { AccountRow } from "../../../metrics/estimates/manifest.ts";
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { sumBy } from "../../../statistics/sum.ts";
@@ -25,6 +27,8 @@ const DESCRIPTIONS: Readonly<Record<EntryKind, (row: AccountRow) => string>> = {
   "unforced-failure": ({ cause }) => `${cause}, which is not forced`,
   "lasting-effect": () => "lasting effect of a rare failure",
   "rare-rollout": ({ cause }) => `too few rollouts of ${cause}`,
+  drift: ({ cause }) => `ten more years of rising downtime from ${cause}`,
+  "short-warm-up": ({ cause }) => `${cause}, which outlasts the warm-up`,
   prescan: ({ cause }) => `unseen outage from ${cause}`,
 };
 
@@ -57,7 +61,7 @@ export function accountSection(result: Result, most: number, prefix = ""): Secti
       fold: "screen",
     },
     text(
-      "The run has seldom or never seen the harm of these events, so a cautious estimate of it widens the interval. The amount shrinks with more samples.",
+      "The run has seldom or never seen the harm of these events, so a cautious estimate of it widens the interval. The amount shrinks with more samples, unless it is for later years.",
     ),
     groupedTable("Largest additions to each interval", groups, [
       ["event", describe],
@@ -69,7 +73,10 @@ export function accountSection(result: Result, most: number, prefix = ""): Secti
       ],
       [
         numericColumn("replications to settle"),
-        ({ replications_needed }) => formatCount(roundUpToTwoSignificantDigits(replications_needed)),
+        ({ kind, replications_needed }) =>
+          isOfLaterYears({ kind })
+            ? "no number"
+            : formatCount(roundUpToTwoSignificantDigits(replications_needed)),
       ],
     ]),
   );
