@@ -81,7 +81,7 @@ export const ACTIVITY_COLUMNS = [
 export type ActivityColumn = (typeof ACTIVITY_COLUMNS)[number];
 
 /** The properties of a model that the accumulators and estimators need. */
-export interface ModelSummary extends Pick<ModelForServiceEstimates, "driftScope" | "unsettled"> {
+export interface ModelSummary extends Pick<ModelForServiceEstimates, "driftScope" | "unsettled" | "tails"> {
   readonly name: string;
   readonly services: readonly (ServiceObjectives & {
     readonly name: string;
@@ -177,6 +177,7 @@ export function summarizeModel(
     prescanned,
     driftScope: driftScopeOf(model),
     unsettled: unsettledByService(model),
+    tails: model.start.tails,
     regularChances: nonPoissonFailureChances(model),
     hours: model.crews[0]?.hours,
     quorums: summarizeQuorums(model),

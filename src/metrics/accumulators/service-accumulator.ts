@@ -7,7 +7,7 @@ import type { AccountEntry } from "../../engine/rare-events/evidence/account.ts"
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
 import { NONE } from "../../kernel/none.ts";
 import type { RecoveryObjective, Service } from "../../model/services.ts";
-import type { UnsettledCause } from "../../model/start/start.ts";
+import type { HeavyTail, UnsettledCause } from "../../model/start/start.ts";
 import { shareOfTimeBlockedByEpisodes } from "../../statistics/blocking.ts";
 import type { ColumnsOf } from "../../tables/table.ts";
 import type { DATA_LOSSES_TABLE, UNFORCED_OUTAGES_TABLE } from "../../tables/tables.ts";
@@ -90,6 +90,8 @@ export class ServiceAccumulator {
   halves: DriftAccumulator | undefined;
   /** Set if the service depends on something that outlasts the default warm-up. */
   unsettled: UnsettledCause | undefined;
+  /** The heavy tails of the model, each with the weighted seconds of downtime from its root cause. */
+  tails: readonly (HeavyTail & { seconds: number })[] = [];
   /**
    * Returns an upper bound on the fraction by which importance sampling may overestimate downtime, because
    * branches and nominal paths count some time twice.
@@ -233,6 +235,7 @@ export class ServiceAccumulator {
       if (slo.kind === "rto" && !breaches.isExceededBy(chained?.previous?.longest ?? 0))
         breaches.add(start, isCensored && slo.isScripted ? Infinity : duration, weight, branch);
     this.lengths.add(cause, duration);
+    for (const tail of this.tails) if (tail.cause === cause) tail.seconds += weight * duration;
     this.halves?.addOutage(start, weight * duration, cause);
     if (duration > this.longest) {
       this.longest = duration;

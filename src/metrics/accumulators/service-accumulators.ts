@@ -9,7 +9,7 @@ import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-
 import { maxMeanDowntimeForSlos } from "../../engine/rare-events/planning/downtime-floor.ts";
 import { type Service, simulatesDataLoss } from "../../model/services.ts";
 import type { DriftScope } from "../../model/start/drift-scope.ts";
-import type { UnsettledCause } from "../../model/start/start.ts";
+import type { HeavyTail, UnsettledCause } from "../../model/start/start.ts";
 import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
 import type { ColumnBatch, TableDefinition } from "../../tables/table.ts";
 import {
@@ -43,6 +43,7 @@ export interface ModelForServiceEstimates {
   readonly driftScope?: DriftScope;
   /** For each service, what it depends on that outlasts the default warm-up. */
   readonly unsettled?: readonly (UnsettledCause | undefined)[];
+  readonly tails?: readonly HeavyTail[];
   /** The time at which observation begins in each replication, in seconds. */
   readonly warmUp: number;
   readonly horizon: number;
@@ -84,6 +85,7 @@ export class ServiceAccumulators {
       prescanned = [],
       driftScope,
       unsettled = [],
+      tails = [],
     }: ModelForServiceEstimates,
     numbers?: readonly number[],
     outagesMax?: number,
@@ -105,6 +107,7 @@ export class ServiceAccumulators {
       accumulator.allowedDowntime = maxMeanDowntimeForSlos({ objective: Number.NaN, ...services[service] });
       accumulator.taken = this.#taken;
       accumulator.unsettled = unsettled[service];
+      accumulator.tails = tails.map((tail) => ({ ...tail, seconds: 0 }));
       if (driftScope?.services.includes(service))
         accumulator.halves = new DriftAccumulator(driftScope, warmUp);
       accumulator.prescanned = prescannedOf.get(service) ?? [];

@@ -13,6 +13,14 @@ export interface ReplicationStart {
   readonly warmUp: number;
   /** Set if the longest default warm-up is too short for something. */
   readonly unsettled?: UnsettledCause;
+  readonly tails?: readonly HeavyTail[];
+}
+
+/** A root cause whose very longest repairs outlast the default warm-up. */
+export interface HeavyTail {
+  readonly cause: number;
+  /** The share of its long-run downtime that the observed time lacks. */
+  readonly missing: number;
 }
 
 export interface UnsettledCause {

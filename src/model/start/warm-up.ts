@@ -19,10 +19,12 @@ import type { Model } from "../model.ts";
 import { ComponentNumbering } from "../parts.ts";
 import { processesWithoutLongRun } from "./no-long-run.ts";
 import { hasEarlierRollouts, timeIntoRollout } from "./rollouts.ts";
-import type { ReplicationStart } from "./start.ts";
+import type { HeavyTail, ReplicationStart } from "./start.ts";
 import { DurationTail } from "./tails.ts";
 
 const WARM_UP_MAX = 5 * 365 * DAY;
+/** A smaller omitted share could not widen an interval noticeably. */
+const HEAVY_TAIL_SHARE_MIN = 0.005;
 
 /** The durations that follow each other from an initiating event until its harm has ended. */
 type Aftermath = readonly (Distribution | undefined)[];
@@ -48,7 +50,18 @@ export function defaultWarmUpOf(model: Model): Omit<ReplicationStart, "state"> {
   }
   // CPU demand is computed one day at a time.
   const unit = model.instances.length > 0 || model.horizon >= WEEK ? DAY : 1;
-  return { warmUp: unit * Math.ceil(needs / unit) };
+  const warmUp = unit * Math.ceil(needs / unit);
+  const tails = heavyTailsOf(model, times, warmUp);
+  return { warmUp, ...(tails.length > 0 && { tails }) };
+}
+
+function heavyTailsOf({ processes }: Model, times: SettlingTimes, warmUp: number): HeavyTail[] {
+  const tails = new Map<number, number>();
+  for (const { cause, lifetime, repair } of processes) {
+    const missing = isNever(lifetime) ? 0 : times.tailOf(repair).missingAfter(warmUp);
+    if (missing > (tails.get(cause) ?? HEAVY_TAIL_SHARE_MIN)) tails.set(cause, missing);
+  }
+  return Array.from(tails, ([cause, missing]) => ({ cause, missing }));
 }
 
 function earlierEventsOf(model: Model, times: SettlingTimes): EarlierEvent[] {
@@ -151,7 +164,7 @@ export class SettlingTimes {
     return isSooner ? noticed : wait;
   }
 
-  private tailOf(duration: Distribution): DurationTail {
+  tailOf(duration: Distribution): DurationTail {
     const tail = this.tails.get(duration) ?? new DurationTail(duration, this.observed);
     this.tails.set(duration, tail);
     return tail;

@@ -103,6 +103,7 @@ script: [{at: 1h, fail: prod-datastore-software, for: 10m}]`;
 
   it("a software fault of the Proxmox VE management plane fences no host, because the quorum remains", () => {
     const text = `horizon: 10d
+initialState: new
 clusters:
   prod: {platform: proxmox, hosts: {node: {count: 3, failures: none}}, instances: {vm: {failures: none}}}
 services:

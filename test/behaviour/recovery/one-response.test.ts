@@ -2,8 +2,10 @@
  * Tests that all manual work of an incident waits for the same responders, and how they learn of it. The
  * expected times follow from the rules in docs/methods/failures.md. Every replication starts on a Monday.
  */
+
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../src/engine/simulation.ts";
+import { startingNew } from "../../../src/model/start/start.ts";
 import { durations, modelFor, simulate } from "../../support/simulate.ts";
 import { HOUR, MINUTE } from "./site.ts";
 
@@ -105,7 +107,9 @@ clusters:
 services: {shop: {needs: vm}, monitor: {needs: watch}}
 script: [${script}]`;
   const hours = (...args: Parameters<typeof text>) =>
-    durations(simulate(text(...args), 1, { policies: { recovery: { hostCheck: "0s" } } }))[0] / HOUR;
+    durations(
+      simulate(text(...args), 1, { change: startingNew, policies: { recovery: { hostCheck: "0s" } } }),
+    )[0] / HOUR;
   const saturday = (blind: string) => `{at: 5d, fail: app, for: 1m}, {at: 5d, fail: watch, for: ${blind}}`;
   const users = "alarms: monitor, reported: {after: 20m, hours: Mon..Fri 09:00..17:00}";
 

@@ -40,6 +40,10 @@ describe("the length of the warm-up", () => {
     ],
     [CRASH, "people: {staff: {count: 1, response: 20d}}", 20],
     [CRASH, "script: [{at: 1h, fail: host, for: 300d}]", 0],
+    // The 99.9th percentile of this lognormal repair is 5 min * 72^(3.09 / 1.645), or 10.7 days.
+    ["link: {mtbf: 9y, repair: {median: 5m, p95: 6h}}", "", 11],
+    // The long repairs have 12.6 % of the downtime, and lack (60 - w)^2 / (2 * 60 * 365) of it.
+    ["link: {mtbf: 9y, repair: {99.99%: 1h, rest: 60d}}", "", 41.3],
     [LONG_REPAIR, "warmUp: 0s", 0],
     [LONG_REPAIR, "initialState: new", 0],
   ])("with %s and %j, it is about %d days", (failures, more, days) => {

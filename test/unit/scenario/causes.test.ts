@@ -39,9 +39,10 @@ test.each([
 
 test.each([
   [{ lifetime: { weibull: { shape: 3, mean: "5y" } } }, "write renewed: repair"],
-  [{ mtbf: "5y", tested: "10y" }, "Each replication ends before the first test"],
-])("%j gets a warning: %s", (failure, message) => {
-  const resolved = parseScenario(SITE, "s.yaml", { [HOST]: { own: { ...failure, repair: "1h" } } });
+  [{ mtbf: "5y", tested: "10y" }, "can outlast the default warm-up"],
+  [{ mtbf: "5y", tested: "10y" }, "is shorter than the test interval", { warmUp: "0s" }],
+])("%j gets a warning: %s", (failure, message, more = {}) => {
+  const resolved = parseScenario(SITE, "s.yaml", { ...more, [HOST]: { own: { ...failure, repair: "1h" } } });
   expect(scenarioWarnings(resolved, compile(resolved))).toMatchObject([
     { message: expect.stringContaining(message) },
   ]);

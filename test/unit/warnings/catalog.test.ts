@@ -63,22 +63,6 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "all-members-required": { parts: ["shop", "web"], figures: { members: 6, needs: "web" } },
   "members-counted-together": { parts: ["shop", "web", "db"], figures: { members: 6, needed: 2 } },
   "replicas-not-stretched": { parts: ["prod/vsan"], figures: { domain_kind: "site" } },
-  "several-locations": {
-    parts: ["esx-01", "rack-1", "rack-2"],
-    figures: { domain_kind: "rack", members: 4 },
-  },
-  "location-opens-host": { parts: ["zone-3", "controllers-03"] },
-  "ignored-preference": { parts: ["db"], figures: { reason: "platform", platform: "openstack" } },
-  "fewer-default-copies": {
-    parts: ["prod/ceph"],
-    figures: { copies: 2, default_copies: 3, copies_needed: 2, domain_kind: "host" },
-  },
-  "first-year": { parts: [] },
-  "no-long-run": { parts: ["disk wear"] },
-  "short-warm-up": { parts: ["hall fire"], figures: { needed_s: 3e8, warm_up_s: 157_680_000 } },
-  "untypical-rollouts": { parts: ["upgrade"], figures: { rollouts: 1, long_run: 1.46 } },
-  "assumed-time-of-day": { parts: ["upgrade", "shop"] },
-  "unsampled-rollout": { parts: ["shop"], figures: { causes: '"replacement"', needed: 500 } },
   drift: {
     parts: ["api"],
     figures: {
@@ -88,6 +72,21 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
       likely: "placement",
       warm_up_s: 315_360_000,
     },
+  },
+  "first-year": { parts: [] },
+  "no-long-run": { parts: ["disk wear"] },
+  "untypical-rollouts": { parts: ["upgrade"], figures: { rollouts: 1, long_run: 1.46 } },
+  "assumed-time-of-day": { parts: ["upgrade", "shop"] },
+  "short-warm-up": { parts: ["hall fire"], figures: { needed_s: 3e8, warm_up_s: 157_680_000 } },
+  "several-locations": {
+    parts: ["esx-01", "rack-1", "rack-2"],
+    figures: { domain_kind: "rack", members: 4 },
+  },
+  "location-opens-host": { parts: ["zone-3", "controllers-03"] },
+  "ignored-preference": { parts: ["db"], figures: { reason: "platform", platform: "openstack" } },
+  "fewer-default-copies": {
+    parts: ["prod/ceph"],
+    figures: { copies: 2, default_copies: 3, copies_needed: 2, domain_kind: "host" },
   },
   "idle-standby": { parts: ["generator"] },
   "instant-generator": { parts: ["generator"] },
@@ -125,6 +124,7 @@ const EXAMPLES: { [Code in WarningCode]: Omit<WarningFinding<Code>, "code"> } = 
   "imprecise-without-slo": { parts: ["api", "db"], figures: { precision: 0.05, reached: 0.2 } },
   "lasting-effect": { parts: ["api"], figures: { measure: "downtime", needed: 250 } },
   "unforced-failure": { parts: ["api"], figures: { causes: '"board"', needed: 1000 } },
+  "unsampled-rollout": { parts: ["shop"], figures: { causes: '"replacement"', needed: 500 } },
   "unseen-failure": {
     parts: ["api"],
     figures: {

@@ -206,11 +206,13 @@ test("a wear-out failure gets a warning if the simulated period is too early to 
   const worn = (lifetime: string, more = "") =>
     warningsIn(
       `${site("plain", `n: {count: 3, SIZE, failures: {wear: {lifetime: ${lifetime}, repair: 1d}}}`, 1)}${more}`,
-    );
+    ).filter((warning) => warning.includes("starts new"));
   const weibull = "{weibull: {shape: 2, mean: 3y}}";
   // 1 - exp(-(gamma(1.5) / 3)^2) = 8 % fail in the first year, compared with 33 % per year in the long run.
-  expect(worn(weibull)).toEqual([expect.stringMatching(/^6 .*wear.lifetime: n starts new/)]);
-  expect(worn(weibull, "horizon: 10y")).toEqual([]);
-  expect(worn(weibull, "horizon: 2y\nwarmUp: 1y")).toEqual([]);
-  expect(worn("{exponential: 3y}")).toEqual([]);
+  const isNew = "initialState: new\n";
+  expect(worn(weibull, isNew)).toEqual([expect.stringMatching(/^6 .*wear.lifetime: n starts new/)]);
+  expect(worn(weibull)).toEqual([]);
+  expect(worn(weibull, `${isNew}horizon: 10y`)).toEqual([]);
+  expect(worn(weibull, `${isNew}horizon: 2y\nwarmUp: 1y`)).toEqual([]);
+  expect(worn("{exponential: 3y}", isNew)).toEqual([]);
 });

@@ -90,3 +90,11 @@ test("a service that depends on a host that joins later is not tested", () => {
   expect(driftScopeOf(modelFor(text, {})).services).toEqual([0, 1]);
   expect(driftScopeOf(modelFor(text.replace("a + b", "a + b + c"), {})).services).toEqual([0]);
 });
+
+test("the tail of a repair that outlasts the warm-up widens the bound over the long run", () => {
+  const { text, exact } = LONG_RUN_KINDS["repair with a heavy tail"];
+  const { accumulator, downtime } = driftOf(text, 300, "forced");
+  expect(wideningEntriesOf(accumulator.services[0])).toMatchObject([{ entry: { kind: "short-warm-up" } }]);
+  expect(downtime.estimate).toBeLessThan(exact);
+  expect(downtime.upper).toBeGreaterThan(exact);
+});

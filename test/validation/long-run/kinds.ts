@@ -67,6 +67,7 @@ function replacedWear(years) {
   });
 }
 
+const HEAVY_TAIL_MEAN = 300 * Math.exp((Math.log(72) / 1.644854) ** 2 / 2);
 const PIECEWISE_MEAN = 3650 * -Math.expm1(-0.3) + 365 * Math.exp(-0.3);
 
 export const LONG_RUN_KINDS = {
@@ -114,6 +115,9 @@ export const LONG_RUN_KINDS = {
   "slow repair of a pair": kind(share(60, 365) ** 2 / YEAR, {
     host: "board: {mtbf: 1y, mttr: 60d}",
     count: 2,
+  }),
+  "repair with a heavy tail": kind(share(HEAVY_TAIL_MEAN, YEAR), {
+    host: "link: {mtbf: 1y, repair: {median: 5m, p95: 6h}}",
   }),
   "rare, long outage": kind(share(120, 300 * 365) + CRASHES, {
     host: `${CRASH}, fire: {mtbf: 300y, repair: 120d}`,

@@ -7,7 +7,7 @@ import { LONG_RUN_KINDS } from "./kinds.ts";
 const modelOf = ({ text }) => compile(parseScenario(text, "site.yaml"));
 /** The other kinds are too rare for plain replications, or need more than the longest warm-up. */
 const kinds = Object.entries(LONG_RUN_KINDS).filter(
-  ([name, kind]) => name !== "rare, long outage" && modelOf(kind).start.unsettled === undefined,
+  ([name, kind]) => !/long outage|heavy tail/.test(name) && modelOf(kind).start.unsettled === undefined,
 );
 
 test.each(kinds)("a year with %s has its long-run downtime", (_, kind) => {

@@ -14,8 +14,8 @@ import { isSampledEnough, totalShareOf, type WideningEntry, wideningEntriesOf } 
 export interface AccountMargins {
   readonly below: number;
   readonly above: number;
-  /** Set if they include an entry for later years. */
-  readonly hasLaterYears?: true;
+  /** The part of `above` that is for later years, if any is. */
+  readonly later?: number;
 }
 
 export const NO_ACCOUNT_MARGINS: AccountMargins = { below: 0, above: 0 };
@@ -71,18 +71,18 @@ export function accountMargins(
   scale = 1,
   { isForSizing }: IntervalPurpose = {},
 ): AccountMargins {
-  const margins: { below: number; above: number; hasLaterYears?: true } = { ...NO_ACCOUNT_MARGINS };
+  const margins: { below: number; above: number; later?: number } = { ...NO_ACCOUNT_MARGINS };
   // The interval of a share of plain years or windows already allows for those that were not seen.
   const allowsForUnseen = quantity === "breaches" && accumulator.taken === undefined;
   for (const { entry, missed } of wideningEntriesOf(accumulator)) {
     const { kind, measure, seconds, outages } = entry;
     if (kind === "prescan" || (measure === "degraded") !== (quantity === "degraded")) continue;
     if (isOfLaterYears(entry) ? isForSizing : allowsForUnseen) continue;
-    if (isOfLaterYears(entry) && quantity !== "outages") margins.hasLaterYears = true;
     const perSecond = (quantity === "outages" ? outages : seconds) / accumulator.observed;
     // As a worst case, each missed failure is assumed to breach every window of its replication.
     const each = quantity === "breaches" ? Math.sign(seconds) : perSecond;
     margins[each < 0 ? "below" : "above"] += scale * missed * Math.abs(each);
+    if (isOfLaterYears(entry)) margins.later = (margins.later ?? 0) + scale * missed * each;
   }
   return margins;
 }
@@ -119,7 +119,7 @@ function markedAsLasting(interval: Interval): Interval {
  */
 export function widenedByMargins(
   interval: Interval,
-  { below, above, hasLaterYears }: AccountMargins,
+  { below, above, later = 0 }: AccountMargins,
   most = 1,
   least = 0,
   mark = markedAsLasting,
@@ -130,7 +130,8 @@ export function widenedByMargins(
     lower: Math.max(least, interval.lower - below),
     upper: Math.min(most, interval.upper + above),
   });
-  return hasLaterYears ? withIntervalQualifier(widened, "later years", "widened for later years") : widened;
+  const isMostlyLater = later > interval.upper - interval.estimate + (above - later);
+  return isMostlyLater ? withIntervalQualifier(widened, "later years", "widened for later years") : widened;
 }
 
 /** Returns whether `interval` was widened for a lasting effect or for unseen failures. */

@@ -16,7 +16,7 @@ export function isOfLaterYears({ kind }: { readonly kind: string }): boolean {
 }
 
 export function laterYearEntriesOf(accumulator: ServiceAccumulator): AccountEntry[] {
-  const { halves, unsettled, observed, downtimeShares } = accumulator;
+  const { halves, unsettled, tails, observed, replications, downtimeShares } = accumulator;
   const entryOf = (share: number) =>
     ({
       measure: "downtime",
@@ -34,6 +34,10 @@ export function laterYearEntriesOf(accumulator: ServiceAccumulator): AccountEntr
     // An outage is assumed to need two such failures at once, and so to lack that share twice.
     const share = momentsOf(downtimeShares.values()).mean * (1 / (seen * seen) - 1);
     if (share > 0) entries.push({ ...entryOf(share), kind: "short-warm-up", cause: unsettled.name });
+  }
+  for (const { cause, missing, seconds } of tails) {
+    const share = ((seconds / (replications * observed)) * missing) / (1 - missing);
+    if (share > 0) entries.push({ ...entryOf(share), kind: "short-warm-up", shownBy: [cause] });
   }
   return entries;
 }

@@ -157,9 +157,15 @@ export function wideningEntriesOf(accumulator: ServiceAccumulator): readonly Wid
     share: entry.seconds / accumulator.observed,
     needed: replications,
   }));
-  const entries = [...sampled, ...later];
+  const entries = [...sampled, ...(isNoticeable(later, accumulator) ? later : [])];
   known.set(accumulator, { replications, entries });
   return entries;
+}
+
+function isNoticeable(entries: readonly OpenEntry[], { downtimeShares }: ServiceAccumulator): boolean {
+  if (entries.length === 0) return false;
+  const { estimate, upper } = unavailabilityInterval(downtimeShares.values(), MARGIN_CONFIDENCE);
+  return isSignificantWidening(totalShareOf(entries), estimate, upper - estimate);
 }
 
 /** Returns the `open` entries, unless their total, times `scale`, is negligible beside `shares`. */

@@ -160,7 +160,9 @@ test("applies working hours according to the weekday and time zone in which the 
 });
 
 describe("planned work", () => {
-  const model = modelOf(`${plainSite("1000y")}changes: {patches: {to: site, every: 2d, takes: 20m}}`);
+  const model = modelOf(
+    `${plainSite("1000y")}changes: {patches: {to: site, every: 2d, first: 1d, takes: 20m}}`,
+  );
 
   test("does not count as a host failure in a ticket log, but counts as an outage of a service that needs the host", () => {
     const log = csvOf([

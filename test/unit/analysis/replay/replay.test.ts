@@ -301,8 +301,10 @@ describe("the event filter", () => {
     );
 
   it("keeps only the events of the specified incidents", () => {
-    const { events } = kept({ incidents: new Set([1, 3]) });
-    expect(events).toEqual(everything.filter(({ incident }) => incident === 1 || incident === 3));
+    const opened = everything.filter(({ event }) => event === "incident opened");
+    const incidents = new Set([opened[1].incident, opened[3].incident]);
+    const { events } = kept({ incidents });
+    expect(events).toEqual(everything.filter(({ incident }) => incidents.has(incident)));
     expect(events.length).toBeGreaterThan(2);
   });
 
