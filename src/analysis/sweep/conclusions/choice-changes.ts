@@ -96,10 +96,10 @@ export function choiceChangesOf(
         if (to !== undefined) lines.set(choice, [from, to]);
       const [first, next] = rivals.map((design) => lines.get(choices.get(design)));
       const others = [...lines.values()].filter((line) => line !== first && line !== next);
-      const position = first && next && breakEvenPosition(first, next, others, scoreOf);
       const [from, to] = ends.map(({ values }) => scale.rateOf(values[condition]));
-      if (position !== undefined && Number.isFinite(from + to))
-        return scale.textOf(from + position * (to - from));
+      if (!first || !next || !Number.isFinite(from + to)) continue;
+      const position = breakEvenPosition(first, next, others, scoreOf, [from, to]);
+      if (position !== undefined) return scale.textOf(from + position * (to - from));
     }
     return undefined;
   }

@@ -6,22 +6,24 @@ import { HOUR, YEAR } from "../../../../src/text/units.ts";
 function breakEvens(
   layouts,
   rates,
-  { key = "mtbf", verdictAt = (hours) => (hours < 1 ? "met" : "missed") } = {},
+  { key = "mtbf", powers = [], verdictAt = (hours) => (hours < 1 ? "met" : "missed") } = {},
 ) {
   const designs = layouts
     .flatMap(([cost, price, hours = 0], layout) =>
-      Object.entries(rates).map(([text, rate]) => ({
-        values: [`layout-${layout}`, text],
-        cost,
-        totalCost: { estimate: cost + price * rate },
-        services: [
-          {
-            downtime: { estimate: hours * HOUR * rate },
-            target: 1 - HOUR / YEAR,
-            verdict: verdictAt(hours * rate),
-          },
-        ],
-      })),
+      Object.entries(rates)
+        .map(([text, each]) => [text, each ** (powers[layout] ?? 1)])
+        .map(([text, rate]) => ({
+          values: [`layout-${layout}`, text],
+          cost,
+          totalCost: { estimate: cost + price * rate },
+          services: [
+            {
+              downtime: { estimate: hours * HOUR * rate },
+              target: 1 - HOUR / YEAR,
+              verdict: verdictAt(hours * rate),
+            },
+          ],
+        })),
     )
     .map((design, number) => ({ ...design, number }));
   const parameters = ["domains.room.count", `domains.room.failures.outage.${key}`].map((name) => ({
@@ -73,4 +75,24 @@ test("a verdict that the mean downtime does not explain gives no break-even", ()
 
 test("nor does a crossing at which a third layout is cheaper", () => {
   expect(breakEvens([...PAIR, [120, 60]], ENDS)).toEqual([undefined]);
+});
+
+/** A pair loses 64,000 r^2 a year, and three hosts cost 4,000 more and lose 260 r^3. They tie at r = 0.25. */
+test("the downtime of redundant hosts is interpolated as a power of the rate", () => {
+  const layouts = [
+    [8000, 64_000],
+    [12_000, 260],
+  ];
+  expect(breakEvens(layouts, { "1y": 1, "10y": 0.1 }, { powers: [2, 3] })).toEqual(["4y"]);
+});
+
+test("so is the rate at which they use up their error budget", () => {
+  // 25 r^2 hours are one hour at r = 0.2, and the outages cost nothing.
+  expect(breakEvens([[100, 0, 25], PAIR[1]], ENDS, { powers: [2] })).toEqual(["5y"]);
+});
+
+test("a downtime of 0 at one end gives no break-even, unless the rates are near", () => {
+  const layouts = [[100, 200, 0.5], PAIR[1]];
+  expect(breakEvens(layouts, { "1y": 1, never: 0 })).toEqual([undefined]);
+  expect(breakEvens(layouts, { "3y": 0.5, "5y": 0 })).toEqual(["3.8y"]);
 });
