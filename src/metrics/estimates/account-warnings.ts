@@ -25,6 +25,7 @@ const WARNING_CODES = {
   sequence: "unsampled-redundancy-loss",
   "random-victims": "unsampled-redundancy-loss",
   "spare-capacity": "unsampled-redundancy-loss",
+  "responder-wait": "unsampled-redundancy-loss",
   remainder: "unsampled-redundancy-loss",
   "unlucky-placement": "unsampled-placement",
   "unforced-failure": "unforced-failure",

@@ -92,7 +92,7 @@ function replicationLine({ horizon }: Model, { samplePath, overview }: ReplaySel
     return `Replication ${replication}, branch ${branch.number} (seed ${seed}): ${from} to ${to}.`;
   }
   const length = horizon < YEAR ? formatDuration(horizon) : formatPeriodLength(horizon);
-  const counts = `${formatCountWithNoun(overview.events, "event")} and ${formatCountWithNoun(overview.incidents.length, "incident")}`;
+  const counts = `${formatCountWithNoun(overview.events, "event")} and ${formatCountWithNoun(overview.incidents.filter(({ start }) => start >= 0).length, "incident")}`;
   return `Replication ${replication} (seed ${seed}): ${counts} in ${length}.`;
 }
 

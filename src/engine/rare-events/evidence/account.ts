@@ -19,6 +19,7 @@ export const ENTRY_KINDS = [
   "sequence",
   "random-victims",
   "spare-capacity",
+  "responder-wait",
   "remainder",
   "unlucky-placement",
   "unforced-failure",

@@ -39,7 +39,8 @@ export type CoveredProcessFields = Covering<
     Record<"owner" | "subject", "unlucky-placement" | "lasting-effect"> &
     Record<"atStart", OnDemand | "random-victims"> &
     Record<"diskLoss" | "diskLossPerHost", OnDemand> &
-    Record<"name" | "cause" | "crew" | "scope" | "effect" | "slow", NoEntry> &
+    Record<"crew", "responder-wait"> &
+    Record<"name" | "cause" | "scope" | "effect" | "slow", NoEntry> &
     Record<"isCalledCrash" | "isInherited" | "endsWithPod", NoEntry>
 >;
 

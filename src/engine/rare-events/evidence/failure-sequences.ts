@@ -2,11 +2,13 @@
  * Collects, from a model's structure, the sequences of failures that can take each service down. To be
  * cautious, it assumes that a broken group takes all services down that depend on it.
  */
+
 import type { Model } from "../../../model/model.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { OverlapFinder } from "./overlapping-failures.ts";
 import { keyOfMembers, type PlacedGroup, placedGroupsOf } from "./placed-groups.ts";
+import { ResponderWaitFinder } from "./responder-waits.ts";
 import {
   type GroupSequence,
   StepBuilder,
@@ -48,6 +50,7 @@ function findAll(model: Model): FailureSequence[] {
   const builder = new StepBuilder(model, timed, placed.levels);
   const overlaps = new OverlapFinder(model, placed, timed, builder);
   const singleEvents = new SingleEventFinder(model, placed, timed, builder, overlaps);
+  const waits = new ResponderWaitFinder(model, placed, timed, builder);
   const pooled = model.services.map(() => new Map<string, GroupSequence>());
   const add = (service: number, sequence: GroupSequence): void => {
     const key = samplingKeyOf(sequence);
@@ -55,10 +58,15 @@ function findAll(model: Model): FailureSequence[] {
     pooled[service].set(key, earlier ? sumOfSequences(earlier, sequence, model.horizon) : sequence);
   };
   for (const group of withoutRepeatedSupplies(placed.groups))
-    for (const sequence of [...overlaps.sequencesOf(group), ...singleEvents.sequencesOf(group)])
+    for (const sequence of [
+      ...overlaps.sequencesOf(group),
+      ...singleEvents.sequencesOf(group),
+      ...waits.sequencesOf(group),
+    ])
       for (const service of group.services) add(service, sequence);
   for (const group of singleEvents.singlePoints())
-    for (const sequence of singleEvents.sequencesOf(group)) add(group.services[0], sequence);
+    for (const sequence of [...singleEvents.sequencesOf(group), ...waits.sequencesOf(group)])
+      add(group.services[0], sequence);
   for (const { group, instancesByService } of spareCapacitiesOf(placed))
     for (const sequence of overlaps.sequencesOf(group))
       for (const [service, instances] of instancesByService)

@@ -35,6 +35,7 @@ export interface GroupSequence {
     | "random-victims"
     | "unforced-failure"
     | "spare-capacity"
+    | "responder-wait"
     | "remainder"
     | "unlucky-placement";
   /** The name of the first such group (see `PlacedGroup.name`). */

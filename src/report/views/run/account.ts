@@ -21,6 +21,7 @@ function lossText({ group, failures_at_once, cause }: AccountRow): string {
 const DESCRIPTIONS: Readonly<Record<EntryKind, (row: AccountRow) => string>> = {
   sequence: lossText,
   "spare-capacity": lossText,
+  "responder-wait": ({ group, cause }) => `loss of ${group} while responders repair ${cause}`,
   remainder: () => "all other overlaps",
   "random-victims": ({ group, cause }) => `loss of ${group} by random victims of ${cause}`,
   "unlucky-placement": () => "unlucky placement",

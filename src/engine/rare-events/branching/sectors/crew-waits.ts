@@ -2,8 +2,10 @@
  * Finds the repair crews whose rare, long repairs delay their other repairs. Through such a crew, a failure
  * in one cluster can prolong outages in another.
  */
-import { isNever, mean } from "../../../../kernel/distributions.ts";
+import { type Distribution, isNever, mean } from "../../../../kernel/distributions.ts";
+import { cumulativeProbability } from "../../../../kernel/hazard.ts";
 import type { Model } from "../../../../model/model.ts";
+import { sumBy } from "../../../../statistics/sum.ts";
 import { groupByKey } from "../../../../text/format/grouped.ts";
 
 /**
@@ -16,33 +18,51 @@ export const RARE_FAILURES_PER_REPLICATION = 1 / 3;
  * repair time.
  */
 const NEGLIGIBLE_CREW_WAIT_FRACTION = 0.01;
+/** A repair is long from this multiple of its mean on. Its tail is integrated in steps of this ratio. */
+const LONG_REPAIR = { ofMean: 10, step: 1.1 };
 
 /** One kind of failure that a crew repairs, described by the workload that it creates. */
-interface RepairWork {
+export interface RepairWork {
+  /** One of its sources, as defined by `FailureSourceNumbers`. */
+  readonly source: number;
   /** How often this work arises, per second. */
   readonly rate: number;
   /** The number of repairs that one occurrence requires at the same time. */
   readonly repairs: number;
   /** The mean duration of one repair, in seconds. */
   readonly takes: number;
+  /** The share of the failures of its sources that cause this work. The default is 1. */
+  readonly share?: number;
 }
 
-/**
- * Finds the crews whose rare repairs noticeably delay their other repairs. Returns, for each such crew, the
- * indexes of the failure processes that it repairs.
- */
-export function processesOfCongestedCrews(model: Model): number[][] {
+/** Rare work that keeps a whole crew busy for `seconds`, if its other members are busy with `chance`. */
+export interface CrewBlock {
+  readonly work: RepairWork;
+  readonly seconds: number;
+  readonly chance: number;
+}
+
+export interface CongestedCrew {
+  /** The failure processes that the crew repairs. */
+  readonly queue: readonly number[];
+  readonly blocks: readonly CrewBlock[];
+}
+
+/** Returns the crews whose rare repairs noticeably delay their other repairs. */
+export function congestedCrewsOf(model: Model): CongestedCrew[] {
   return model.crews.flatMap(({ size }, crew) => {
     const queue = model.processes.flatMap((process, index) =>
       process.crew === crew && process.owner !== "service" && !isNever(process.repair) ? index : [],
     );
     if (queue.length <= size) return [];
     const work = workOf(model, queue);
-    const load = work.reduce((sum, { rate, repairs, takes }) => sum + rate * repairs * takes, 0);
-    const wait = work
-      .filter(({ rate }) => rate * model.horizon < RARE_FAILURES_PER_REPLICATION)
-      .reduce((sum, rare) => sum + waitBehind(rare, size, load), 0);
-    return work.some(({ takes }) => wait > NEGLIGIBLE_CREW_WAIT_FRACTION * takes) ? [queue] : [];
+    const load = sumBy(work, ({ rate, repairs, takes }) => rate * repairs * takes);
+    const blocks = [...work, ...work.flatMap((each) => longRepairsOf(model, each))]
+      .filter(({ rate }) => rate > 0 && rate * model.horizon < RARE_FAILURES_PER_REPLICATION)
+      .map((rare) => blockBy(rare, size, load));
+    // The mean wait behind some work is in proportion to the second moment of its duration.
+    const wait = sumBy(blocks, ({ work: { rate }, seconds, chance }) => rate * seconds * seconds * chance);
+    return work.some(({ takes }) => wait > NEGLIGIBLE_CREW_WAIT_FRACTION * takes) ? { queue, blocks } : [];
   });
 }
 
@@ -56,28 +76,42 @@ function workOf({ processes, commonCauses }: Model, queue: readonly number[]): R
   const queued = new Set(queue);
   return [
     ...groupByKey(queue, (process) => `${lifetime(process)} ${takes(process)}`).map(([, alike]) => ({
+      source: alike[0],
       rate: alike.length / lifetime(alike[0]),
       repairs: 1,
       takes: takes(alike[0]),
     })),
-    ...commonCauses.flatMap(({ interval, probability, processes: victims }) => {
+    ...commonCauses.flatMap(({ interval, probability, processes: victims }, cause) => {
       const hit = victims.filter((process) => queued.has(process));
       if (hit.length === 0) return [];
       const expected = probability * hit.length;
       const rate = Math.min(1, expected) / mean(interval);
-      return { rate, repairs: Math.max(1, expected), takes: takes(hit[0]) };
+      return { source: processes.length + cause, rate, repairs: Math.max(1, expected), takes: takes(hit[0]) };
     }),
   ];
 }
 
-/**
- * Returns the rough mean wait, in seconds, that `work` causes in a crew of `size` people, of whom `load` are
- * busy on average:
- * wait = mean remaining time of `work` * chance that the rest of the crew is also busy
- */
-function waitBehind({ rate, repairs, takes }: RepairWork, size: number, load: number): number {
-  const busy = takes * Math.max(1, repairs / size);
-  let wait = rate * busy * busy;
-  for (let colleague = 1; colleague <= size - repairs; colleague++) wait *= Math.min(1, load / colleague);
-  return wait;
+/** Returns the long repairs among `work`, as work of one length that has their first two moments. */
+function longRepairsOf({ processes, horizon }: Model, work: RepairWork): RepairWork[] {
+  const repair: Distribution | undefined = processes[work.source]?.repair;
+  if (repair === undefined || !(work.takes > 0 && work.takes < Infinity)) return [];
+  let [first, second] = [0, 0];
+  for (let from = LONG_REPAIR.ofMean * work.takes; from < horizon; from *= LONG_REPAIR.step) {
+    const to = from * LONG_REPAIR.step;
+    const chance =
+      (to < horizon ? cumulativeProbability(repair, to) : 1) - cumulativeProbability(repair, from);
+    first += chance * to;
+    second += chance * to * to;
+  }
+  if (!(first > 0)) return [];
+  const share = (first * first) / second;
+  return [{ ...work, rate: share * work.rate, takes: second / first, share }];
+}
+
+/** The crew has `size` people, of whom `load` are busy on average. */
+function blockBy(work: RepairWork, size: number, load: number): CrewBlock {
+  let chance = 1;
+  for (let colleague = 1; colleague <= size - work.repairs; colleague++)
+    chance *= Math.min(1, load / colleague);
+  return { work, seconds: work.takes * Math.max(1, work.repairs / size), chance };
 }

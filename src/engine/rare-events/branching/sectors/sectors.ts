@@ -9,7 +9,7 @@ import { ComponentNumbering } from "../../../../model/parts.ts";
 import { hasSloExcludingDowntime } from "../../../../model/services.ts";
 import { type DependencyGraph, dependencyGraphOf } from "../../../../model/structure/graph/graph.ts";
 import { ClusterTies, united } from "./cluster-ties.ts";
-import { processesOfCongestedCrews } from "./crew-waits.ts";
+import { congestedCrewsOf } from "./crew-waits.ts";
 
 export interface Sectors {
   readonly count: number;
@@ -107,7 +107,7 @@ function otherTiedClusters(graph: DependencyGraph, ties: ClusterTies): (readonly
   const isMonitored = crews.some(({ alarms }) => alarms !== undefined && alarms.service >= 0);
   if (model.data !== undefined || isMonitored) return [all];
   return [
-    ...processesOfCongestedCrews(model).map((queue) =>
+    ...congestedCrewsOf(model).map(({ queue }) =>
       queue.some((process) => model.processes[process].owner === "domain")
         ? all
         : ties.under(victimsOf(graph, queue)),
