@@ -39,6 +39,8 @@ export class ExceedanceAccumulator {
   readonly #warmUp: number;
   readonly #observed: number;
   readonly #period: number;
+  /** Whether the breaches of an RTO are extrapolated to a year from a shorter time. */
+  readonly #isCutShort: boolean;
   /** The latest period of the current replication in which the nominal path had an exceedance. */
   #lastPeriod = NONE;
   /** The branches of the current replication that have had an exceedance. */
@@ -58,8 +60,8 @@ export class ExceedanceAccumulator {
     const years = isScripted ? 0 : wholeYears(horizon - warmUp);
     // For an RTO in an unscripted run shorter than a year, subtract `limit` from the observed time. An outage
     // that begins within `limit` of the horizon cannot exceed the limit.
-    const isCutShort = kind === "rto" && years === 0 && !isScripted;
-    this.#observed = horizon - warmUp - (isCutShort ? limit : 0);
+    this.#isCutShort = kind === "rto" && years === 0 && !isScripted;
+    this.#observed = horizon - warmUp - (this.#isCutShort ? limit : 0);
     this.periods = Math.max(1, years);
     this.#period = years > 0 ? YEAR : Infinity;
     this.repeats = years > 0 || isScripted ? 1 : YEAR / this.#observed;
@@ -82,6 +84,9 @@ export class ExceedanceAccumulator {
    */
   add(time: number, seconds: number, weight: number, branch: number): void {
     if (!this.isExceededBy(seconds)) return;
+    // A branch's outage that began in the warm-up is not part of the rate that is extrapolated. On the
+    // nominal path it counts, because that outage may have a date, or may never end.
+    if (this.#isCutShort && branch !== NONE && time <= this.#warmUp) return;
     if (branch === NONE) {
       const period = Math.floor((time - this.#warmUp) / this.#period);
       if (period !== this.#lastPeriod && period < this.periods) this.nominal.addToLast(1);
