@@ -10,8 +10,8 @@ import type { ResolvedScenario } from "../load/load.ts";
  * Returns `model` with its start. A drill begins new. Without `only: script`, it can ask for a settled start,
  * so that a script can be added to a scenario that has only planned changes.
  */
-export function withStart({ scenario, written }: ResolvedScenario, model: Model): Model {
-  const isDrill = scenario.only === "script" || (isScriptOnly(model) && written.initialState === undefined);
+export function withStart({ scenario }: ResolvedScenario, model: Model): Model {
+  const isDrill = scenario.only === "script" || (isScriptOnly(model) && scenario.initialState === undefined);
   if (isDrill || scenario.initialState === "new") return startingNew(model);
   const warmUp = scenario.warmUp === undefined ? defaultWarmUpOf(model) : { warmUp: 0 };
   return { ...model, start: { state: "settled", ...warmUp } };

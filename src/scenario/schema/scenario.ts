@@ -59,10 +59,9 @@ export const scenarioSchemaType = map({
     "simulated time per replication",
     sourced("1y", "availability is usually stated per year"),
   ),
-  initialState: setting(
+  initialState: optional(
     word(...INITIAL_STATES),
-    "`settled` describes a typical year; `initialState: new` describes the first year of a new, healthy site",
-    sourced("settled", "availability is a long-run share"),
+    "`settled` describes a typical year, and is the default except in a drill; `initialState: new` describes the first year of a new, healthy site",
   ),
   warmUp: optional(
     quantity("duration", { isChosen: true }),

@@ -103,6 +103,7 @@ function defaultsOfOptionalKeys({ raw, scenario }: ResolvedScenario): Default[] 
       Object.hasOwn(instances, name.replace(/^.*\/|-\d+$/g, "")),
     );
   return [
+    ...at([], { initialState: scenario.script === undefined ? "settled" : undefined }),
     ...(scenario.script?.lines ?? []).flatMap(({ fail }, i) =>
       fail === undefined || fail.some(({ name }) => isSoftware(name))
         ? []
@@ -139,9 +140,7 @@ function defaultsOfOptionalKeys({ raw, scenario }: ResolvedScenario): Default[] 
         ]),
       ];
     }),
-    ...Object.entries(scenario.changes ?? {}).flatMap(([name, { every }]) =>
-      at(["changes", name], { first: `${every / 2}s`, pause: "0s" }),
-    ),
+    ...Object.keys(scenario.changes ?? {}).flatMap((name) => at(["changes", name], { pause: "0s" })),
     ...within(["services"]).flatMap(([path]) => [
       ...at(path, { standby: false }),
       ...failures(path, () => ({ by: firstPeople })),
