@@ -2,7 +2,9 @@
  * Tests failures that depend on calendar age, which repairs do not reset. They form a nonhomogeneous Poisson
  * process whose rate is the hazard at the component's age.
  */
+
 import { describe, expect, test } from "vitest";
+import { startingNew } from "../../../src/model/start/start.ts";
 import { cases } from "../../support/cases.ts";
 import { firstOutages, outagesBegun, simulate, unavailability } from "../../support/simulate.ts";
 import { expectMean } from "./expect-exact.ts";
@@ -120,7 +122,8 @@ test("a host keeps aging during a long repair, but cannot fail again until it is
 test("a new aging host first fails at the same time as a host whose lifetime has the same hazard", () => {
   const steps = YEARLY.map((rate, i) => `{${i < 3 ? `until: ${i + 1}y, ` : ""}mtbf: ${8760 / rate}h}`);
   const ageing = firstOutages(simulate(shop(`${AFRS}, repair: 1h`), 200));
-  const renewed = firstOutages(simulate(shop(`lifetime: {hazard: [${steps}]}, repair: 1h`), 200));
+  const lifetime = shop(`lifetime: {hazard: [${steps}]}, repair: 1h`);
+  const renewed = firstOutages(simulate(lifetime, 200, { change: startingNew }));
   expect(new Set(ageing).size).toBeGreaterThan(190);
   expect(Math.max(...ageing.map((time, i) => Math.abs(time - renewed[i])))).toBeLessThan(0.01);
 });

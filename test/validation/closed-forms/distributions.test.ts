@@ -102,7 +102,7 @@ describe("one new host with a Weibull lifetime and a fixed repair time", () => {
     site(
       1,
       1,
-      `horizon: ${hours}h`,
+      `initialState: new\nhorizon: ${hours}h`,
       `lifetime: {weibull: {shape: ${shape}, mean: 100h}}, repair: ${repair}h`,
     ),
     cases(2000),

@@ -47,7 +47,7 @@ describe.each([
 
 describe("in the first hours after starting with all hosts up, two of three hosts", () => {
   const hours = 12;
-  const result = simulate(site(3, 2, `horizon: ${hours}h`, 40), cases(8000));
+  const result = simulate(site(3, 2, `initialState: new\nhorizon: ${hours}h`, 40), cases(8000));
   const interval = exact.intervalUnavailability(units(3, 2, 40), hours * HOUR);
 
   test("match the interval unavailability, which is well below the long-run value", () => {

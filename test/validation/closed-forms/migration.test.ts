@@ -47,7 +47,7 @@ clusters:
     storage: shared
     hosts: {first: {network: 8Gbps, memory: 256GB}, other: {count: 2, network: 8Gbps, memory: 256GB, joins: 1m}}
     instances: {vm: {count: ${count}, memory: 16GB, dirtyRate: ${dirtyRate}B/s}}
-changes: {patches: {to: prod, every: 2h, takes: 10h}}
+changes: {patches: {to: prod, every: 2h, first: 1h, takes: 10h}}
 `;
   const change = (model: Model) => ({
     ...model,

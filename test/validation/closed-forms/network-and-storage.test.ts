@@ -26,6 +26,7 @@ const RECOVERY = {
 function cutOff(isolationResponse: string, effect: string, place: "first" | "last") {
   const hosts = ["struck: {in: bad-switch}", "spare: {}"];
   const text = `
+initialState: new
 horizon: 2h
 domains: {bad-switch: {failures: {outage: {lifetime: 1h, repair: 30m, effect: ${effect}}}}}
 clusters:
@@ -125,6 +126,7 @@ describe("when a host fails during a storage outage", () => {
    */
   function lossOf(repair: string, horizon: string): number[] {
     const text = `
+initialState: new
 horizon: ${horizon}
 domains: {array: {failures: {outage: {lifetime: 3590s, repair: ${repair}}}}}
 clusters:

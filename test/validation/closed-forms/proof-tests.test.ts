@@ -137,12 +137,14 @@ function hippsAt(time: number): number {
 }
 
 test("the HIPPS example matches the published 0.0016209 at 8,760 h", () => {
-  const atTheEnd = unavailability(simulateBranches(hipps("horizon: 8761h\nwarmUp: 8759h"), cases(30)));
+  const atTheEnd = unavailability(
+    simulateBranches(hipps("initialState: new\nhorizon: 8761h\nwarmUp: 8759h"), cases(30)),
+  );
   expectMean(atTheEnd, 0.0016209);
   reportMeasurement(`HIPPS: ${mean(atTheEnd).toPrecision(4)}, published 0.0016209`);
 });
 
 test("the HIPPS example matches the exact mean over its first year", () => {
   expect(hippsAt(8760)).toBeCloseTo(0.0016209, 7);
-  expectMean(unavailability(simulate(hipps(""), cases(8000))), meanOver(8760, hippsAt));
+  expectMean(unavailability(simulate(hipps("initialState: new"), cases(8000))), meanOver(8760, hippsAt));
 });

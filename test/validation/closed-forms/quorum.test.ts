@@ -75,6 +75,7 @@ describe("with election timeouts that are uniform between T and 2T", () => {
 test("when the majority returns, the election ends with the first of two timers that have 0 to 2T left", () => {
   const result = simulate(
     `
+initialState: new
 horizon: 2h
 domains: {feed: {failures: {outage: {lifetime: 1h, repair: 600s}}}}
 clusters: {site: {platform: plain, hosts: {one: {}, two: {count: 2, in: feed}}}}
@@ -135,6 +136,7 @@ test("a leader that a migration pauses is replaced if a follower's election time
   // is 1 s, and there are two followers.
   const result = simulate(
     `
+initialState: new
 horizon: 2h
 clusters:
   prod:

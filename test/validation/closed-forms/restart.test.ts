@@ -151,6 +151,7 @@ describe("when ten instances are lost with one host and three can power on at a 
   function cluster(handling: unknown, replications: number): Simulated {
     const services = Array.from({ length: 10 }, (_, i) => `  atleast-${i + 1}: {needs: ${i + 1} of vm}`);
     const text = `
+initialState: new
 horizon: 20h
 clusters:
   prod:
@@ -221,6 +222,7 @@ test("an instance waits for free capacity when the only other host fails too", (
   // takes the instance again.
   const result = simulate(
     `
+initialState: new
 horizon: 510m
 clusters:
   prod:
@@ -247,6 +249,7 @@ test("capacity that returns while the cluster has no primary is used once a new 
   // fails at 3,650 s, and its successor restarts instances from 3,740 s.
   const result = simulate(
     `
+initialState: new
 horizon: 5000s
 clusters:
   prod:

@@ -51,7 +51,10 @@ describe("when observation starts at the end of the warm-up", () => {
   });
 
   test("an outage that spans the end of the warm-up counts from exactly that moment", () => {
-    const result = simulate(oneHost("horizon: 40h\nwarmUp: 12h", "lifetime: 10h, repair: 5h"), 1);
+    const result = simulate(
+      oneHost("initialState: new\nhorizon: 40h\nwarmUp: 12h", "lifetime: 10h, repair: 5h"),
+      1,
+    );
     expect([...result.outages.start_s]).toEqual([12 * HOUR, 25 * HOUR]);
     expect([...result.outages.duration_s]).toEqual([3 * HOUR, 5 * HOUR]);
     expect(totals(result, "observed_s")).toEqual([28 * HOUR]);
@@ -60,7 +63,10 @@ describe("when observation starts at the end of the warm-up", () => {
   });
 
   test("an outage that ends with the warm-up does not count", () => {
-    const result = simulate(oneHost("horizon: 20h\nwarmUp: 15h", "lifetime: 10h, repair: 5h"), 1);
+    const result = simulate(
+      oneHost("initialState: new\nhorizon: 20h\nwarmUp: 15h", "lifetime: 10h, repair: 5h"),
+      1,
+    );
     expect(result.outages.start_s).toHaveLength(0);
     expect(totals(result, "outages")).toEqual([0]);
   });
@@ -68,14 +74,14 @@ describe("when observation starts at the end of the warm-up", () => {
 
 describe("when the horizon cuts an outage short", () => {
   test("that outage is marked as censored", () => {
-    const result = simulate(oneHost("horizon: 27h", "lifetime: 10h, repair: 5h"), 1);
+    const result = simulate(oneHost("initialState: new\nhorizon: 27h", "lifetime: 10h, repair: 5h"), 1);
     expect([...result.outages.duration_s]).toEqual([5 * HOUR, 2 * HOUR]);
     expect([...result.outages.censored].map(Number)).toEqual([0, 1]);
     expect(totals(result, "downtime_s")).toEqual([7 * HOUR]);
   });
 
   test("censored outages are as frequent as the host being down at the horizon", () => {
-    const result = simulate(oneHost("horizon: 20h", "mtbf: 30h, mttr: 10h"), cases(2000));
+    const result = simulate(oneHost("initialState: new\nhorizon: 20h", "mtbf: 30h, mttr: 10h"), cases(2000));
     const censored = new Array<number>(result.count).fill(0);
     result.outages.replication.forEach((replication, row) => {
       censored[replication] += Number(result.outages.censored[row]);

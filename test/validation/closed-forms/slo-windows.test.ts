@@ -99,10 +99,7 @@ ${site("mtbf: 300d, repair: 20m", `[{${MONTHLY}}, {${MONTHLY}, excluding: mainte
 changes: {patches: {to: s, every: 30d, takes: 30m}}`;
     const [all, unplanned] = thresholdsOf(scenario);
     expectInterval(all.estimates?.windowBreach, 1 - Math.exp(-0.1));
-    expectInterval(
-      all.estimates?.usedBy.find(({ of }) => of === "rollout")?.value,
-      (12 * 30 * 30) / 365 / 43.2,
-    );
+    expectInterval(all.estimates?.usedBy.find(({ of }) => of === "rollout")?.value, 30 / 43.2);
     expectInterval(unplanned.estimates?.used, 2 / 43.2);
     expect(unplanned.estimates?.windowBreach?.upper).toBeLessThan(0.001);
   });

@@ -18,6 +18,7 @@ function bootstrapped(csv: string, blocks: number, block: number, until: number)
   writeFileSync(inFolder("outages.csv"), csv);
   return simulateFile(
     {
+      initialState: "new",
       horizon: `${blocks * block}h`,
       clusters: { prod: { platform: "plain", hosts: { host: { count: 3 } } } },
       services: { one: { needs: "prod" }, two: { needs: "2 of prod" } },

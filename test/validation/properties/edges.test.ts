@@ -20,7 +20,11 @@ const LINE = "services: {line: {needs: shop}}";
 
 describe("in degenerate scenarios", () => {
   test("a horizon before the first event gives a row for each replication and no downtime", () => {
-    const result = simulate(scenario("horizon: 1h", "lifetime: 10h, repair: 1h", LINE), 3, { checked: true });
+    const result = simulate(
+      scenario("initialState: new\nhorizon: 1h", "lifetime: 10h, repair: 1h", LINE),
+      3,
+      { checked: true },
+    );
     expect(result.events).toBe(0);
     expect(totals(result, "downtime_s")).toEqual([0, 0, 0]);
     expect([...result.activity.simulated_s]).toEqual([HOUR, HOUR, HOUR]);
@@ -82,7 +86,11 @@ describe("shocks", () => {
    */
   const shocked = (chance: string) => {
     const hits = `hits: {shocks: {mtbf: 10h, chance: ${chance}}}`;
-    const text = scenario("horizon: 1000h", `lifetime: 100000h, repair: 1h, ${hits}`, LINE);
+    const text = scenario(
+      "initialState: new\nhorizon: 1000h",
+      `lifetime: 100000h, repair: 1h, ${hits}`,
+      LINE,
+    );
     const model = compile(parseScenario(text, "test.yaml"));
     const commonCauses = model.commonCauses.map((shock) => ({ ...shock, interval: fixed(10 * HOUR) }));
     const simulation = new Simulation({ ...model, commonCauses }, { checked: true, migrations: true });

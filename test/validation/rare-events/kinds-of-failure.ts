@@ -1,5 +1,5 @@
 /**
- * Generates a model for each kind of failure in the schema, with its downtime in the first year. A service
+ * Generates a model for each kind of failure in the schema, with its long-run downtime. A service
  * needs some of a few VMs, which never restart. Its frequent glitches make a short run look precise.
  */
 import { sumBy } from "../../../src/statistics/sum.ts";
@@ -19,7 +19,10 @@ export const GROUPS = [
 /** The hours in a step of the numerical integrations. */
 const STEP = 2;
 
-/** Integrates the downtime of independent hosts by the renewal equation. `failedBy` takes an age in years. */
+/**
+ * Integrates the first year's downtime of independent hosts by the renewal equation. `failedBy` takes an age
+ * in years.
+ */
 const renewal =
   (failedBy) =>
   ({ need, members, repair }) => {
@@ -41,7 +44,7 @@ const renewal =
 
 /**
  * Integrates the Markov chain of the members that are down, for events at a yearly `rate` with random
- * victims.
+ * victims. The first of two years lets it settle.
  */
 const randomVictims =
   (rate) =>
@@ -52,7 +55,7 @@ const randomVictims =
     const jumps = chances.map((_, down) =>
       range(0, members - down).map((k) => binomial(members - down, k, hit)),
     );
-    for (let i = 0; i < steps; i++) {
+    for (let i = -steps; i < steps; i++) {
       const next = [...chances];
       for (const [down, chance] of chances.entries()) {
         const [struck, repaired] = [(chance * rate) / steps, (chance * down) / repair / 10];
@@ -61,7 +64,7 @@ const randomVictims =
         for (const [k, jump] of jumps[down].entries()) next[down + k] += struck * jump;
       }
       chances = next;
-      share += sumBy(range(members - need + 1, members), (down) => chances[down]) / steps;
+      if (i >= 0) share += sumBy(range(members - need + 1, members), (down) => chances[down]) / steps;
     }
     return share;
   };
@@ -82,17 +85,12 @@ const joint =
     return (breaking * 4) / HOURS;
   };
 
-/** Integrates the standard normal density with the midpoint rule. */
-const normalShareBelow = (z) =>
-  sumBy(range(1, 400), (i) => Math.exp(-((z - (i - 0.5) / 50) ** 2) / 2)) / 50 / Math.sqrt(2 * Math.PI);
-const exponential = (years) => (age) => 1 - Math.exp(-age / years);
-const weibull = (shape, scale) => (age) => 1 - Math.exp(-((age / scale) ** shape));
-const timed = (keys, failedBy) => ({
+/** A failure of independent hosts. In the long run, only its mean lifetime in `years` matters. */
+const timed = (keys, years) => ({
   mode: ({ repair }) => `${keys}, mttr: ${repair}h`,
-  share: renewal(failedBy),
+  share: ({ need, members, repair }) => tailUnavailability(members, need, repair / (years * HOURS + repair)),
 });
-const lifetime = (value, failedBy, more = "") =>
-  timed(`lifetime: ${value}, renewed: repair${more}`, failedBy);
+const lifetime = (value, years, more = "") => timed(`lifetime: ${value}, renewed: repair${more}`, years);
 const struck =
   (keys) =>
   ({ repair, hit }) =>
@@ -105,33 +103,23 @@ const ALPHA = [0.7, 0.1, 0.1, 0.1];
 
 /** The kinds, named by their key in the schema. `share` is the exact unavailability without the glitches. */
 export const KINDS = {
-  mtbf: timed("mtbf: 10y", exponential(10)),
-  afr: timed("afr: 10%", exponential(-1 / Math.log(0.9))),
-  fit: timed("fit: 10000", exponential(1e5 / HOURS)),
-  count: timed("mtbf: 20y, count: 2", exponential(10)),
-  exponential: lifetime("{exponential: 10y}", exponential(10)),
-  hazard: lifetime("{hazard: [{until: 0.5y, mtbf: 20y}, {mtbf: 5y}]}", (age) =>
-    exponential(1)(Math.min(age, 0.5) / 20 + Math.max(0, age - 0.5) / 5),
-  ),
-  renewed: lifetime("{weibull: {shape: 3, scale: 2y}}", weibull(3, 2)),
-  warning: lifetime(
-    "{weibull: {shape: 1.2, scale: 6y}}",
-    weibull(1.2, 6),
-    ", warning: {share: 30%, ahead: 1h}",
-  ),
-  weibull: lifetime("{weibull: {shape: 0.5, scale: 100y}}", weibull(0.5, 100)),
-  gamma: lifetime("{gamma: {shape: 2, scale: 2y}}", (age) => 1 - (1 + age / 2) * Math.exp(-age / 2)),
-  lognormal: lifetime("{median: 4y, p95: 20y}", (age) =>
-    age === 0 ? 0 : normalShareBelow((1.6448536 * Math.log(age / 4)) / Math.log(5)),
-  ),
-  uniform: lifetime("0s..10y", (age) => age / 10),
-  empirical: lifetime(`{empirical: [100d${", 9y".repeat(19)}]}`, (age) => 0.05 * Number(age > 100 / 365)),
-  lifetime: lifetime("{10%: 0s..1y, 90%: never}", (age) => 0.1 * age),
-  after: lifetime(
-    "{exponential: 2y}",
-    (age) => 1 - (1 + age / 2) * Math.exp(-age / 2),
-    ", after: {exponential: 2y}",
-  ),
+  mtbf: timed("mtbf: 10y", 10),
+  afr: timed("afr: 10%", -1 / Math.log(0.9)),
+  fit: timed("fit: 10000", 1e5 / HOURS),
+  count: timed("mtbf: 20y, count: 2", 10),
+  exponential: lifetime("{exponential: 10y}", 10),
+  hazard: lifetime("{hazard: [{until: 0.5y, mtbf: 20y}, {mtbf: 5y}]}", 20 - 15 * Math.exp(-0.5 / 20)),
+  // The mean of a Weibull distribution is its scale times Γ(1 + 1 / shape).
+  renewed: lifetime("{weibull: {shape: 3, scale: 2y}}", 2 * 0.89298),
+  warning: lifetime("{weibull: {shape: 1.2, scale: 6y}}", 6 * 0.94066, ", warning: {share: 30%, ahead: 1h}"),
+  weibull: lifetime("{weibull: {shape: 0.5, scale: 100y}}", 100 * 2),
+  gamma: lifetime("{gamma: {shape: 2, scale: 2y}}", 4),
+  lognormal: lifetime("{median: 4y, p95: 20y}", 4 * Math.exp((Math.log(5) / 1.6448536) ** 2 / 2)),
+  uniform: lifetime("0s..10y", 5),
+  empirical: lifetime(`{empirical: [100d${", 9y".repeat(19)}]}`, (100 / 365 + 19 * 9) / 20),
+  // A lifetime that may never end has no long run, so it keeps the value of the first year.
+  lifetime: { ...lifetime("{10%: 0s..1y, 90%: never}", Infinity), share: renewal((age) => 0.1 * age) },
+  after: lifetime("{exponential: 2y}", 4, ", after: {exponential: 2y}"),
   shocks: {
     mode: struck("mtbf: 1e6y, hits: {shocks: {mtbf: 2y, chance: HIT}}"),
     share: randomVictims(1 / 2),

@@ -29,11 +29,13 @@ services: {s: {needs: ${need} of m, objective: 99.9999%, failures: {glitch: {mtb
 
 const sequencesOf = (text: string) => failureSequencesOf(modelFor(text, {}));
 
+const firstYearOf = (text: string) => `initialState: new${text}`;
+
 const WEAR = "wear: {lifetime: {weibull: {shape: 0.5, mean: 100y}}, mttr: 72h, renewed: repair}";
 
-test("a lifetime with a shape of 0.5 is bounded at its natural rate", () => {
+test("a lifetime with a shape of 0.5 is bounded at its natural rate in the first year", () => {
   // The chance of two of three being down, integrated over the first year, gives 225 s.
-  const [{ downtime, steps }, ...others] = sequencesOf(site(WEAR));
+  const [{ downtime, steps }, ...others] = sequencesOf(firstYearOf(site(WEAR)));
   expect([steps.map(({ cell }) => cell), others]).toEqual([[-1, -1], []]);
   expect(downtime).toBeGreaterThan(225);
   expect(downtime).toBeLessThan(2 * 225);
@@ -43,21 +45,31 @@ test.each([
   [0.7, 100],
   [3, 3],
 ])(
-  "a forced lifetime with a shape of %s has the rate of the horizon, and not that of its mean",
+  "a new, forced lifetime with a shape of %s has the rate of the horizon, and not that of its mean",
   (shape, scale) => {
     const wear = `wear: {lifetime: {weibull: {shape: ${shape}, scale: ${scale}y}}, repair: 7d, renewed: repair}`;
     const failedBy = (day: number) => 1 - Math.exp(-((Math.max(0, day) / 365 / scale) ** shape));
     const days = Array.from({ length: 365 }, (_, day) => failedBy(day + 0.5) - failedBy(day - 6.5));
     const exact = sum(days.map((down) => 24 * HOUR * atLeast(4, 7, down)));
-    const bound = sum(sequencesOf(site(wear, { need: 4, members: 7 })).map(({ downtime }) => downtime));
+    const text = firstYearOf(site(wear, { need: 4, members: 7 }));
+    const bound = sum(sequencesOf(text).map(({ downtime }) => downtime));
     expect(bound / exact).toBeGreaterThan(1);
     expect(bound / exact).toBeLessThan(2);
   },
 );
 
-test("failures that cluster in one period overlap more often", () => {
+test.each([0.5, 0.7, 3])("a settled lifetime with a shape of %s has the rate of its mean", (shape) => {
+  const wear = `wear: {lifetime: {weibull: {shape: ${shape}, mean: 10y}}, repair: 7d, renewed: repair}`;
+  const exact = YEAR * atLeast(4, 7, 7 / 3657);
+  const bound = sum(sequencesOf(site(wear, { need: 4, members: 7 })).map(({ downtime }) => downtime));
+  expect(bound / exact).toBeGreaterThan(1);
+  expect(bound / exact).toBeLessThan(2);
+});
+
+test("failures that cluster in one period of the first year overlap more often", () => {
   // Each host fails in one particular month with a chance of 1/120, and is then down for an hour.
-  const [{ downtime }] = sequencesOf(site("wear: {lifetime: 335d..3935d, mttr: 1h, renewed: repair}"));
+  const wear = "wear: {lifetime: 335d..3935d, mttr: 1h, renewed: repair}";
+  const [{ downtime }] = sequencesOf(firstYearOf(site(wear)));
   const exact = 3 * (HOUR / (3600 * 24 * HOUR)) ** 2 * 30 * 24 * HOUR;
   expect(downtime / exact).toBeCloseTo(1, 1);
 });
@@ -75,7 +87,7 @@ test("an unforced failure is sampled in the branches of the failure before it", 
 });
 
 test("a short run that has not seen two early failures overlap does not meet the SLO", async () => {
-  const { metric, run } = await runModel(site(WEAR));
+  const { metric, run } = await runModel(firstYearOf(site(WEAR)));
   expect(metric("downtime_per_year").estimate).toBeLessThan(2);
   expect(metric("downtime_per_year").upper).toBeGreaterThan(225);
   expect(run.diagnostics.map(({ code }) => code)).toContain("unsampled-overlaps");
@@ -166,7 +178,7 @@ test("a restart shortens the outage that one event can cause", () => {
 test("an unforced failure of the one host that matters has an entry", () => {
   const wear = "wear: {lifetime: 0d..100y, mttr: 48h, renewed: repair}";
   const { events, hours } = throughOneEvent(site(wear, { need: 1, members: 1 }));
-  expect([events, hours]).toEqual([expect.closeTo(0.01, 3), expect.closeTo(48, 6)]);
+  expect([events, hours]).toEqual([expect.closeTo(1 / 50, 3), expect.closeTo(48, 6)]);
 });
 
 const powered = (domains: string, boots = "") => `
@@ -213,7 +225,7 @@ test("a generator that stops does harm only if it does so before the mains retur
 });
 
 test.each([
-  ["lifetime: 0d..100y, renewed: repair", 0.01 * 0.005],
+  ["lifetime: 0d..100y, renewed: repair", 0.005 / 50],
   ["mtbf: 100y", 0],
 ])("a feed with %s that trips the other has an entry only if it is not forced", (rate, exact) => {
   const domains = `

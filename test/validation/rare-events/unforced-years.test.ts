@@ -97,6 +97,7 @@ clusters:
 services: {s: {needs: db, objective: ${objective}}}`;
 
 const WEAR = `
+initialState: new
 domains: {a: {kind: row, failures: {wear: {lifetime: {weibull: {shape: 4, mean: 2.1y}}, repair: 5h}}}}
 clusters: {c: {platform: plain, hosts: {h: 1}}}
 services: {s: {needs: a, objective: {availability: 99.9%, years: 99.97%}}}`;

@@ -14,7 +14,10 @@ const UNIFORM = "lifetime: 0d..100y, renewed: repair";
 const WARNED = "afr: [1%, 2%], warning: {share: 50%, ahead: 1h}";
 const FEED = "domains: {feed: {count: 1, failures: {from: none, dip: {mtbf: 1y, repair: 1h}}}}";
 
-/** For each key or distribution of the schema, a scenario and the yearly number of its three-day outages. */
+/**
+ * For each key or distribution of the schema, a scenario and the number of its three-day outages in the first
+ * year. If the long run differs, the mean lifetime in years follows.
+ */
 const SOURCES = {
   mtbf: [host("mtbf: 100y"), 0.01],
   afr: [host("afr: [1%, 2%]"), 0.01],
@@ -22,17 +25,18 @@ const SOURCES = {
   count: [host("mtbf: 200y, count: 2"), 0.01],
   warning: [host(WARNED), 0.01],
   lifetime: [host("lifetime: {1%: 100d, 99%: never}"), 0.01],
-  hazard: [host("lifetime: {hazard: [{until: 1y, mtbf: 100y}, {mtbf: 1y}]}, renewed: repair"), 0.01],
+  hazard: [host("lifetime: {hazard: [{until: 1y, mtbf: 100y}, {mtbf: 1y}]}, renewed: repair"), 0.01, 1.985],
   exponential: [host("lifetime: {exponential: 100y}"), 0.01],
-  uniform: [host("lifetime: 0s..100y, renewed: repair"), 0.01],
-  weibull: [host("lifetime: {weibull: {shape: 0.5, scale: 10000y}}, renewed: repair"), 0.01],
+  uniform: [host("lifetime: 0s..100y, renewed: repair"), 0.01, 50],
+  weibull: [host("lifetime: {weibull: {shape: 0.5, scale: 10000y}}, renewed: repair"), 0.01, 20_000],
   // For a small x, the incomplete gamma function is x^a / Γ(a + 1).
-  gamma: [host("lifetime: {gamma: {shape: 0.5, scale: 10000y}}, renewed: repair"), 0.01128],
-  lognormal: [host("lifetime: {median: 10.24y, p95: 53y}, renewed: repair"), 0.01],
-  empirical: [host(`lifetime: {empirical: [100d${", 9y".repeat(99)}]}, renewed: repair`), 0.01],
+  gamma: [host("lifetime: {gamma: {shape: 0.5, scale: 10000y}}, renewed: repair"), 0.01128, 5000],
+  lognormal: [host("lifetime: {median: 10.24y, p95: 53y}, renewed: repair"), 0.01, 16.87],
+  empirical: [host(`lifetime: {empirical: [100d${", 9y".repeat(99)}]}, renewed: repair`), 0.01, 8.913],
   after: [
     host("lifetime: {exponential: 7y}, after: {exponential: 7y}, renewed: repair"),
     1 - (8 / 7) * Math.exp(-1 / 7),
+    14,
   ],
   renewed: [host("lifetime: 0s..100y, renewed: u", "changes: {u: {to: h, every: 73d, takes: 0s}}"), 0.01],
   hits: [host("mtbf: 1e9y, hits: {shocks: {mtbf: 1y, chance: 0.1%}}", "", 2).replace("1 of h", "h-1"), 0.001],
@@ -47,16 +51,22 @@ test("every key of a failure mode and every distribution has a case", () => {
   expect(Object.keys(SOURCES).sort()).toEqual(keysOfOccurrence());
 });
 
-test.each(Object.entries(SOURCES))(
-  "30 replications allow for a rare failure with %s",
-  async (_, [text, count]) => {
-    const { metric } = await runModel(text);
-    const exact = 600 + count * 259_200;
-    // The horizon cuts short 0.4 % of the downtime, and a forced failure has a sampling error of about 1 %.
-    expect(metric("downtime_per_year").upper).toBeGreaterThan(0.97 * exact);
-    expect(metric("downtime_per_year").lower).toBeLessThan(1.03 * exact);
-  },
-);
+test.each(
+  Object.entries(SOURCES).flatMap(([key, [text, count, lifetime]]) =>
+    lifetime === undefined
+      ? [[key, text, count]]
+      : [
+          [key, text, 1 / (lifetime + 3 / 365)],
+          [`${key} in the first year`, `initialState: new${text}`, count],
+        ],
+  ),
+)("30 replications allow for a rare failure with %s", async (_, text, count) => {
+  const { metric } = await runModel(text);
+  const exact = 600 + count * 259_200;
+  // The horizon cuts short 0.4 % of the downtime, and a forced failure has a sampling error of about 1 %.
+  expect(metric("downtime_per_year").upper).toBeGreaterThan(0.97 * exact);
+  expect(metric("downtime_per_year").lower).toBeLessThan(1.03 * exact);
+});
 
 const codesOf = ({ run }) => run.diagnostics.map(({ code }) => code);
 
@@ -64,7 +74,7 @@ test("a run that is too short for an unforced failure leaves the SLO undecided, 
   const { run } = await runModel(host(UNIFORM).replace("1 of h", "h, objective: 99.995%"));
   expect(run.objectives[0].verdict).toBe("undecided");
   expect(run.diagnostics.find(({ code }) => code === "unforced-failure")?.message).toMatch(
-    /rare.*--replications 990 /,
+    /rare.*--replications 550 /,
   );
 });
 

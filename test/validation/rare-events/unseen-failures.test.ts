@@ -135,7 +135,7 @@ const CHANGE = "changes: {u: {to: h, every: 73d, takes: 0s}}";
 
 test.each([
   ["a constant rate", host("mtbf: 100y, repair: 3d"), 0.01],
-  ["a uniform lifetime", host("lifetime: 0s..100y, renewed: repair, repair: 3d"), 0.01],
+  ["a uniform lifetime", host("lifetime: 0s..100y, renewed: repair, repair: 3d"), 0.02],
   ["a warning", host("afr: [1%, 2%], warning: {share: 50%, ahead: 1h}, repair: 3d"), 0.01],
   [
     "a shock",

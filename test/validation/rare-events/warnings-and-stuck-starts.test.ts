@@ -53,14 +53,23 @@ function wornPairUnavailability(scaleInHours: number): number {
 }
 
 test.each(["1h", "{exponential: 200h}"])(
-  "wear that is announced %s ahead has the exact unavailability",
+  "wear that is announced %s ahead has the exact unavailability in the first year",
   (ahead) => {
     // One host in a thousand fails in the year, so second failures of one host are negligible.
     expectMean(
-      unavailability(simulateBranches(wornPair(ahead), cases(150))),
+      unavailability(simulateBranches(`initialState: new${wornPair(ahead)}`, cases(150))),
       wornPairUnavailability(87_600),
       0.1,
     );
+  },
+);
+
+test.each(["1h", "{exponential: 200h}"])(
+  "wear that is announced %s ahead has the exact long-run unavailability",
+  (ahead) => {
+    // The mean lifetime is the scale times Γ(4/3).
+    const exact = tailUnavailability(2, 1, 100 / (87_600 * 0.89298 + 100));
+    expectMean(unavailability(simulateBranches(wornPair(ahead), cases(400))), exact, 0.1);
   },
 );
 
@@ -86,7 +95,13 @@ test("proactive HA leaves only the unannounced share of wear", () => {
   const wear =
     "lifetime: {weibull: {shape: 2, scale: 100y}}, renewed: repair, warning: {share: 80%, ahead: 5h}";
   const text = restarted(wear, "stuck: none", "proactive: maintenance").replace("mtbf: 10000y, ", "");
-  expectMean(totals(simulateBranches(text, cases(30)), "outages"), 0.2 * 0.01 ** 2, 0.07);
+  expectMean(
+    totals(simulateBranches(`initialState: new${text}`, cases(30)), "outages"),
+    0.2 * 0.01 ** 2,
+    0.07,
+  );
+  // In the long run, a host fails once per mean lifetime, which is the scale times Γ(3/2).
+  expectMean(totals(simulateBranches(text, cases(300)), "outages"), 0.2 / (100 * 0.88623), 0.07);
 });
 
 /** Returns the expected number of outages in each replication that last between `least` and `most` hours. */

@@ -11,12 +11,12 @@ test.each([
   ["quorum-in-one-rack", "downtime_per_year", AFTER_FAILURE * 10],
   // This follows from a two-state Markov chain for the holder of the role, with 10 min for each failover.
   ["role-on-worse-host", "downtime_per_year", 5.5],
-  // These two are one-year averages of the Markov chain of a first-come, first-served repair queue.
-  ["shared-team", "downtime_per_year", 29_983],
-  ["team-of-two", "downtime_per_year", 6812],
-  // These two are the unavailability of y, which starts the year healthy, divided by the error budget.
-  ["planned-outage", "slo_budget_used", ((48 / 20) * (1 - 24 / 8760)) / 2.19],
-  ["nightly-work-office-hours", "slo_budget_used", ((30 / 60) * (1 - 30 / 8760)) / 0.876],
+  // These two are stationary values of the Markov chain of a first-come, first-served repair queue.
+  ["shared-team", "downtime_per_year", 33_170],
+  ["team-of-two", "downtime_per_year", 7043],
+  // These two are the unavailability of y, divided by the error budget.
+  ["planned-outage", "slo_budget_used", 48 / 20 / 2.19],
+  ["nightly-work-office-hours", "slo_budget_used", 30 / 60 / 0.876],
 ])("30 replications of %s give the exact %s", async (name, metric, exact) => {
   const { estimate, lower, upper } = (await runModel(modelText(name))).metric(metric);
   expect(Math.abs(estimate - exact)).toBeLessThan(upper - lower + 0.01 * exact);
