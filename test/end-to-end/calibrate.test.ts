@@ -141,14 +141,21 @@ test("a log of incidents alone is not explained by planned work", async () => {
   );
 });
 
-test("wear gets corrected factors, and a run of the written file agrees with them", async () => {
-  host("lifetime: {weibull: {shape: 3, mean: 2y}}, repair: {median: 1h, p95: 4h}");
+// In the long run, the failures are proportional to the factor. In the first year, they rise more steeply.
+test.each([
+  ["settled", [0]],
+  ["new", [1, 2]],
+])("a run of the written file agrees with the factors for wear that begins %s", async (start, needed) => {
+  host(
+    "lifetime: {weibull: {shape: 3, mean: 2y}}, repair: {median: 1h, p95: 4h}",
+    `initialState: ${start}\nservices: {api: {needs: h, objective: 99.9%}}`,
+  );
   logOf(SIX);
   const {
     corrections,
     services: [{ after }],
   } = await calibrated("");
-  expect([1, 2]).toContain(corrections);
+  expect(needed).toContain(corrections);
   expect(Math.abs(after.outages_per_year - 6)).toBeLessThan(Math.sqrt(6));
   const { metrics } = JSON.parse(
     (await run("run site-calibrated.yaml --method plain -n 4000 --json -q --no-report")).stdout,

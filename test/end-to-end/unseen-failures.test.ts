@@ -36,10 +36,11 @@ const PLAIN = "--method plain --no-report";
 
 test("run names the failure, its frequency and the remedy, and leaves the verdict undecided", async () => {
   const stdout = await command(`run s.yaml ${PLAIN} -n 30 -o r`);
+  // A year also sees an outage that began in the 100 h before it, so one year in 494 has one.
   expect(stdout).toContain(
-    'api: The run saw no outage from "room outage", which is expected about once in 500 y.',
+    'api: The run saw no outage from "room outage", which is expected about once in 490 y.',
   );
-  expect(stdout).toMatch(/Omit --method plain, or use --replications 5[01]00 or more/);
+  expect(stdout).toMatch(/Omit --method plain, or use --replications (49|50)00 or more/);
   expect(json("r/run.json").objectives[0].verdict).toBe("undecided");
 });
 
