@@ -1,4 +1,5 @@
 /** Computes the CPU and memory that instances claim on an overloaded host. */
+import { sumBy } from "../statistics/sum.ts";
 import type { InstanceGroup } from "./instances.ts";
 import type { Model } from "./model.ts";
 import type { ComponentRef } from "./services.ts";
@@ -18,6 +19,15 @@ export function peakCpuOf({ cpu, demand }: InstanceGroup): number {
  */
 export function heldMemoryOf({ neededMemory, guaranteedMemory }: InstanceGroup): number {
   return Math.max(neededMemory, guaranteedMemory);
+}
+
+/** Returns whether a host of `cluster` would be overloaded if it ran all instances of the cluster. */
+export function mayOverloadHost({ clusters, hosts, groups, instances }: Model, cluster: number): boolean {
+  if (clusters[cluster].overload === undefined) return false;
+  const sizes = instances.map(({ group }) => groups[group]).filter((group) => group.cluster === cluster);
+  const cpu = sumBy(sizes, (size) => size.cpu);
+  const memory = sumBy(sizes, heldMemoryOf);
+  return clusters[cluster].hosts.some((host) => hosts[host].cores < cpu || hosts[host].memory < memory);
 }
 
 /**

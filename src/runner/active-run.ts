@@ -96,7 +96,7 @@ export class ActiveRun extends Evaluation<RunAccumulator> {
 
   constructor(run: PreparedRun) {
     const { scenario, model, sampling, options } = run;
-    const summary = summarizeModel(model, sampling.runner.plan, sampling.prescanned);
+    const summary = summarizeModel(model, sampling.runner.plan, sampling.prescanned, !sampling.isUnprobed);
     super(
       sampling,
       new RunAccumulator(summary, parameterUncertaintyOf(options.seed, model)),

@@ -36,7 +36,7 @@ export class DesignEvaluation extends Evaluation<RunAccumulator> {
   readonly #lost: number[] = [];
 
   constructor(model: Model, sampling: SamplingSetup, seed: string) {
-    const summary = summarizeModel(model, sampling.runner.plan, sampling.prescanned);
+    const summary = summarizeModel(model, sampling.runner.plan, sampling.prescanned, !sampling.isUnprobed);
     super(sampling, new RunAccumulator(summary, parameterUncertaintyOf(seed, model)), seed);
     this.model = model;
   }

@@ -15,6 +15,7 @@ import {
   accountsOf,
   placementEntriesOf,
 } from "../../engine/rare-events/evidence/account.ts";
+import { servicesCoveredByAccount } from "../../engine/rare-events/evidence/account-coverage.ts";
 import type { PrescannedOutage } from "../../engine/rare-events/evidence/outage-prescan.ts";
 import { nonInfrastructureCauses } from "../../model/causes/infrastructure.ts";
 import type { CostModel } from "../../model/cost.ts";
@@ -81,7 +82,8 @@ export const ACTIVITY_COLUMNS = [
 export type ActivityColumn = (typeof ACTIVITY_COLUMNS)[number];
 
 /** The properties of a model that the accumulators and estimators need. */
-export interface ModelSummary extends Pick<ModelForServiceEstimates, "driftScope" | "unsettled" | "tails"> {
+export interface ModelSummary
+  extends Pick<ModelForServiceEstimates, "driftScope" | "unsettled" | "tails" | "isCovered"> {
   readonly name: string;
   readonly services: readonly (ServiceObjectives & {
     readonly name: string;
@@ -156,13 +158,20 @@ export interface PlacementRuleSummary {
 
 /**
  * Returns the summary of `model`. A run has an importance sampling `plan`, or else the `prescanned` outages.
- * Only the samples from which other estimates are planned have neither.
+ * Only the samples from which other estimates are planned have neither. `isProbed` is set if the pilot
+ * has probed the model for lasting effects.
  */
 export function summarizeModel(
   model: Model,
   plan?: BranchPlan,
   prescanned?: readonly PrescannedOutage[],
+  isProbed = false,
 ): ModelSummary {
+  let covered: readonly number[] | undefined;
+  const isCovered = (service: number): boolean => {
+    covered ??= servicesCoveredByAccount(model);
+    return covered.includes(service);
+  };
   const placements = prescanned === undefined ? [] : placementEntriesOf(model);
   return {
     name: model.name,
@@ -174,6 +183,7 @@ export function summarizeModel(
     ),
     accounts: accountsOf(model, plan).map((entries, service) => entries.concat(placements[service] ?? [])),
     ...(plan && { isForced: true }),
+    ...(plan && isProbed && { isCovered }),
     prescanned,
     driftScope: driftScopeOf(model),
     unsettled: unsettledByService(model),

@@ -76,6 +76,8 @@ export class ServiceAccumulator {
   synthesisEffort = 1;
   /** The ways in which the service can be harmed that the run may miss, apart from those of the prescan. */
   account: readonly AccountEntry[] = [];
+  /** Returns whether the account has all the ways in which the service can go down. */
+  isCovered = (): boolean => false;
   /** The mean downtime, in seconds per year, at which the service is sure to meet its SLOs. */
   allowedDowntime = Infinity;
   /** The samples of the whole run. It is undefined without importance sampling. */

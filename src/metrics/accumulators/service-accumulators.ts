@@ -33,6 +33,8 @@ export interface ModelForServiceEstimates {
   readonly regularChances?: readonly number[];
   /** The account of each service. */
   readonly accounts?: readonly (readonly AccountEntry[])[];
+  /** Returns whether the account of a service has all the ways in which it can go down. */
+  readonly isCovered?: (service: number) => boolean;
   /** Set if the run uses importance sampling. */
   readonly isForced?: true;
   /**
@@ -83,6 +85,7 @@ export class ServiceAccumulators {
       isForced,
       regularChances = [],
       prescanned = [],
+      isCovered = () => false,
       driftScope,
       unsettled = [],
       tails = [],
@@ -104,6 +107,7 @@ export class ServiceAccumulators {
       accumulator.synthesisEffort = Math.min(1, FULL_EFFORT_SLOS / slos);
       accumulator.regularChances = regularChances;
       accumulator.account = accounts[service] ?? [];
+      accumulator.isCovered = () => isCovered(service);
       accumulator.allowedDowntime = maxMeanDowntimeForSlos({ objective: Number.NaN, ...services[service] });
       accumulator.taken = this.#taken;
       accumulator.unsettled = unsettled[service];

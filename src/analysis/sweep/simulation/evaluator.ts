@@ -292,7 +292,7 @@ export class SweepEvaluator {
     if (sampling === undefined) return undefined;
     const accumulator = new DesignAccumulator(
       reportedServicesOfDesign(this.#sweep.candidates[design.point], this.services),
-      summarizeModel(design.model, sampling.runner.plan, sampling.prescanned),
+      summarizeModel(design.model, sampling.runner.plan, sampling.prescanned, !sampling.isUnprobed),
       leastReplicationsOf(sampling, design.model),
       this.#serviceIndexesOf(design.point),
     );

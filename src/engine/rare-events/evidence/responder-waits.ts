@@ -23,7 +23,7 @@ export class ResponderWaitFinder {
     this.crews = congestedCrewsOf(model);
   }
 
-  /** To be cautious, a group that loses too many members meanwhile is down for the whole of the long repair. */
+  /** To be cautious, a group that loses too many members meanwhile is down for all of the long repair. */
   sequencesOf({ name, victims, requirement }: PlacedGroup): GroupSequence[] {
     const { horizon, warmUp, causes, processes } = this.model;
     return this.crews.flatMap(({ queue, blocks }) => {

@@ -4,7 +4,10 @@ import type { AccountEntry } from "../../../engine/rare-events/evidence/account.
 import { NEGLIGIBLE_EFFECT_FRACTION } from "../../../engine/rare-events/evidence/lasting-effects.ts";
 import type { Interval } from "../../../statistics/interval.ts";
 import { momentsOf } from "../../../statistics/moments.ts";
-import { hasQualifier, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
+import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
+import { hasQualifier, withIntervalMethod, withIntervalQualifier } from "../../../statistics/qualifiers.ts";
+import { sumBy } from "../../../statistics/sum.ts";
+import { YEAR } from "../../../text/units.ts";
 import type { ServiceAccumulator } from "../../accumulators/service-accumulator.ts";
 import { type ConfidenceIntervalOptions, estimateShareOfTime } from "../estimators.ts";
 import { isOfLaterYears } from "./later-years.ts";
@@ -87,13 +90,32 @@ export function accountMargins(
   return margins;
 }
 
-/** Widens the interval of a share of downtime for all open entries, multiplied by `scale`. */
+/**
+ * Returns a bound on the share of downtime of a service that never went down, if its account covers it. The
+ * bound is the total of the cautious estimates, but at least the floor.
+ */
+function boundFromAccount(accumulator: ServiceAccumulator): number | undefined {
+  const { account, downtimeShares, observed } = accumulator;
+  if (downtimeShares.values().some((share) => share > 0) || !accumulator.isCovered()) return undefined;
+  const total = sumBy(account, ({ measure, failures, seconds }) =>
+    measure === "downtime" ? failures * Math.abs(seconds) : 0,
+  );
+  return Math.max(total / observed, ANNUAL_DOWNTIME_FLOOR / YEAR);
+}
+
+/**
+ * Widens the interval of a share of downtime for all open entries, multiplied by `scale`. For a service that
+ * never went down, the account can instead narrow it.
+ */
 export function widenedForOpenEntries(
   share: Interval,
   accumulator: ServiceAccumulator,
   scale = 1,
   purpose: IntervalPurpose = {},
 ): Interval {
+  const bound = scale * (boundFromAccount(accumulator) ?? Infinity);
+  if (bound < share.upper)
+    return withIntervalMethod({ ...share, upper: bound }, "no downtime seen: bounded by the account");
   const prescanned = wideningEntriesOf(accumulator).filter(({ entry }) => entry.kind === "prescan");
   const widened = widenedByMargins(share, accountMargins(accumulator, "downtime", scale, purpose));
   const above = scale * totalShareOf(prescanned);
