@@ -51,6 +51,10 @@ function codeOf({
   return kind === "random-victims" && length === 1 ? "unforced-failure" : WARNING_CODES[kind];
 }
 
+function quotedCauseOf({ unforced, cause, during }: AccountEntry): string {
+  return during === undefined ? `"${unforced ?? cause}"` : `"${cause}" during "${during}"`;
+}
+
 interface ServiceEntry extends WideningEntry {
   readonly service: string;
 }
@@ -92,7 +96,7 @@ function warningAbout(alike: readonly ServiceEntry[]): Warning | undefined {
     case "unforced-failure":
     case "unsampled-rollout":
     case "unsampled-overlaps": {
-      const names = [...new Set(alike.map(({ entry }) => `"${entry.unforced ?? entry.cause}"`))];
+      const names = [...new Set(alike.map(({ entry }) => quotedCauseOf(entry)))];
       const causes = formatAbridgedNameList(names, 2, " and ");
       return toWarning({ code, parts, figures: { causes, needed } });
     }

@@ -1,4 +1,5 @@
 /** Determines the step of a Prometheus range query, which the response does not state. */
+import { greatestCommonDivisor } from "../../statistics/divisor.ts";
 import { formatDuration } from "../../text/format/format.ts";
 import { type OutageLogProblemCollector, WHOLE_FILE_POSITION } from "./problems.ts";
 
@@ -129,8 +130,4 @@ function countClose(intervals: Float64Array, step: number): number {
 
 function isClose(interval: number, step: number): boolean {
   return Math.abs(interval - step) <= step / 20;
-}
-
-function greatestCommonDivisor(a: number, b: number): number {
-  return b === 0 ? a : greatestCommonDivisor(b, a % b);
 }

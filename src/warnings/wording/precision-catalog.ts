@@ -68,7 +68,7 @@ export const PRECISION_WARNINGS = {
       `sampling cannot force, so the interval is widened. Use --replications ${BigInt(needed)} or more.`,
   },
   "unsampled-rollout": {
-    description: "The run has seen fewer than ten rollouts of a rare change.",
+    description: "The run has seen fewer than ten rollouts of a rare change, or collisions of two changes.",
     message: (services: readonly string[], { causes, needed }: UnforceableFailureFigures): string =>
       `${formatAbridgedNameList(services, NAMES_MAX, " and ")}: This run has seen too few rollouts of ${causes}, ` +
       `so the interval is widened. Use --replications ${BigInt(needed)} or more.`,

@@ -93,6 +93,49 @@ describe("a change every 50 years", () => {
   });
 });
 
+describe("two changes that seldom collide", () => {
+  const SELDOM = "a: {to: east, every: 3y, takes: 10d}, b: {to: west, every: 251d, takes: 3d}";
+  const collisionsOf = (changes) =>
+    accountsOf(compile(resolve(site(changes)))).map((own) =>
+      own.filter(({ during }) => during !== undefined),
+    );
+
+  test("have an entry for the service that needs either host", () => {
+    // The rollouts begin whole days apart, so at most 14 distances collide in 1,095 times 251 days.
+    const entry = {
+      cause: "a",
+      during: "b",
+      failures: expect.closeTo((365 * 14) / (1095 * 251), 9),
+      seconds: 3 * DAY,
+    };
+    expect(collisionsOf(SELDOM)).toMatchObject([[], [], [entry]]);
+    expect(collisionsOf(SELDOM.replace("3y", "3y, first: 1d"))[2][0].failures).toBeCloseTo(
+      (365 * 13) / (1095 * 251),
+      9,
+    );
+  });
+
+  test.each([
+    ["both have dates", SELDOM.replaceAll("takes", "first: 1d, takes")],
+    ["one interval is a multiple of the other", SELDOM.replace("251d", "1y")],
+    ["they collide every year", SELDOM.replace("3y", "90d").replace("251d", "31d")],
+  ])("have no entry if %s", (_, changes) => {
+    expect(collisionsOf(changes).flat()).toEqual([]);
+  });
+
+  test("keep the long-run downtime within the interval of a short run", () => {
+    const text = site(SELDOM).replaceAll(
+      "failures: none",
+      "failures: {from: none, crash: {mtbf: 10d, repair: 1s}}",
+    );
+    const exact = (YEAR * 10 * 3) / (1095 * 251);
+    for (const seed of ["a", "b", "c", "d", "e", "f"])
+      expect(
+        estimateServices(text, "plain", 40, seed).services[2].metrics.downtime_per_year.upper,
+      ).toBeGreaterThan(exact);
+  });
+});
+
 test.each([
   ["a: {to: east, every: 250d, first: 125d}", [["a"]]],
   ["a: {to: east, every: 250d, first: 0s}", [["a"]]],

@@ -40,6 +40,8 @@ export interface AccountEntry extends Pick<LastingEffect, "failures" | "seconds"
   readonly plannedSamples: number;
   /** The name of the root cause, if there is only one, or of the first. */
   readonly cause?: string;
+  /** For a collision of two changes, the name of the second. */
+  readonly during?: string;
   /** The redundant group that the event breaks, and the number of failures that this takes. */
   readonly group?: string;
   readonly length?: number;
