@@ -50,8 +50,8 @@ export const START_WARNINGS = {
   "untypical-rollouts": {
     description: "`first` makes the number of rollouts differ from that of the long run by over a fifth.",
     message: ([change, dated]: Names, figures: { rollouts: number; long_run: number }) =>
-      `A replication has ${Number(figures.rollouts.toPrecision(3))} rollouts of ${change}, but the long run has ` +
-      `${Number(figures.long_run.toPrecision(3))} in that time. ` +
+      `The number of rollouts of ${change} is ${Number(figures.rollouts.toPrecision(3))} per replication, but ` +
+      `${Number(figures.long_run.toPrecision(3))} in the long run. ` +
       `Remove "first" from ${dated ?? change}, unless the date matters.`,
   },
   "assumed-time-of-day": {
