@@ -64,7 +64,7 @@ function untypicalRollouts(model: Model): ScenarioFinding[] {
 function shortWarmUp({ start: { warmUp, unsettled } }: Model): ScenarioFinding[] {
   if (unsettled === undefined) return [];
   const figures = { needed_s: unsettled.needs, warm_up_s: warmUp };
-  return [{ code: "short-warm-up", parts: [causeDisplayName(unsettled.name)], figures, path: [] }];
+  return [{ code: "short-warm-up", parts: [causeDisplayName(unsettled.name)], figures, path: ["warmUp"] }];
 }
 
 function withoutLongRun(model: Model): ScenarioFinding[] {
@@ -73,5 +73,5 @@ function withoutLongRun(model: Model): ScenarioFinding[] {
     ...[...processesWithoutLongRun(model)].map((index) => causeDisplayName(causes[processes[index].cause])),
     ...hosts.flatMap(({ name, joins }) => (joins === undefined ? [] : name)),
   ]);
-  return names.size === 0 ? [] : [{ code: "no-long-run", parts: [...names], path: [] }];
+  return names.size === 0 ? [] : [{ code: "no-long-run", parts: [...names], path: ["horizon"] }];
 }

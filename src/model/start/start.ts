@@ -24,7 +24,7 @@ export interface HeavyTail {
 }
 
 export interface UnsettledCause {
-  /** The name of the root cause or change that needs the longest warm-up. */
+  /** The name of the root cause, change or repair queue that needs the longest warm-up. */
   readonly name: string;
   /** The warm-up that it needs, in seconds. */
   readonly needs: number;
@@ -32,6 +32,8 @@ export interface UnsettledCause {
   readonly missing: number;
   /** The components that it, or anything else that outlasts the warm-up, takes down. */
   readonly parts: readonly number[];
+  /** Set if a repair queue is still growing. It can then cause outages of a kind that the run never sees. */
+  readonly hasQueue: boolean;
 }
 
 export const NEW_START: ReplicationStart = { state: "new", warmUp: 0 };

@@ -1,11 +1,12 @@
 /**
- * Chooses the default warm-up of a model. It depends only on durations, so designs that differ only in
- * failure rates have the same one.
+ * Chooses the default warm-up of a model. Unless a crew is busy, it depends only on durations, so designs
+ * that differ only in failure rates have the same one.
  */
 
 import {
   type Distribution,
   empirical,
+  exponential,
   FIXED,
   fixed,
   isNever,
@@ -18,6 +19,7 @@ import { DAY, WEEK } from "../hours.ts";
 import type { Model } from "../model.ts";
 import { ComponentNumbering } from "../parts.ts";
 import { processesWithoutLongRun } from "./no-long-run.ts";
+import { busyQueuesOf } from "./queues.ts";
 import { hasEarlierRollouts, timeIntoRollout } from "./rollouts.ts";
 import type { HeavyTail, ReplicationStart } from "./start.ts";
 import { DurationTail } from "./tails.ts";
@@ -34,6 +36,7 @@ interface EarlierEvent {
   readonly name: string;
   readonly parts: readonly number[];
   readonly aftermath: Aftermath;
+  readonly isQueue?: true;
 }
 
 /** Returns the default warm-up of a settled model. */
@@ -46,7 +49,8 @@ export function defaultWarmUpOf(model: Model): Omit<ReplicationStart, "state"> {
   if (slowest !== undefined) {
     const missing = tooSlow.reduce((most, each) => Math.max(most, times.missingShareOf(each.aftermath)), 0);
     const parts = [...new Set(tooSlow.flatMap((each) => each.parts))];
-    return { warmUp: WARM_UP_MAX, unsettled: { name: slowest.name, needs, missing, parts } };
+    const hasQueue = tooSlow.some(({ isQueue }) => isQueue);
+    return { warmUp: WARM_UP_MAX, unsettled: { name: slowest.name, needs, missing, parts, hasQueue } };
   }
   // CPU demand is computed one day at a time.
   const unit = model.instances.length > 0 || model.horizon >= WEEK ? DAY : 1;
@@ -102,6 +106,14 @@ function earlierEventsOf(model: Model, times: SettlingTimes): EarlierEvent[] {
     }),
     ...model.operatorErrors.flatMap(({ change, after, processes: victims }) =>
       rollouts[change] ? failuresOf(victims.slice(0, 1), [rollouts[change], after]) : [],
+    ),
+    ...busyQueuesOf(model).map(
+      ({ name, parts, relaxation }): EarlierEvent => ({
+        name,
+        parts,
+        aftermath: [exponential(relaxation)],
+        isQueue: true,
+      }),
     ),
     ...model.traces
       .filter(({ block, durations }) => block < Infinity && durations.length > 0)

@@ -61,11 +61,12 @@ export const START_WARNINGS = {
       'counts only some hours. State the "hours" in which the change runs.',
   },
   "short-warm-up": {
-    description: "A repair, a delay or a test interval outlasts the longest default warm-up.",
+    description:
+      "A repair, a delay, a test interval or the growth of a repair queue outlasts the longest default warm-up.",
     message: ([name]: Names, { needed_s, warm_up_s }: { needed_s: number; warm_up_s: number }) => {
       const years = Math.ceil(needed_s / YEAR);
       return (
-        `The harm of ${name} can outlast the default warm-up of ${formatDuration(warm_up_s)}, so the ` +
+        `The effects of "${name}" can outlast the default warm-up of ${formatDuration(warm_up_s)}, so the ` +
         `estimates may be too low, and their intervals are widened. Write warmUp: ${years}y and horizon: ${2 * years}y.`
       );
     },

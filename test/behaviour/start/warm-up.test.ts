@@ -1,4 +1,5 @@
 /** Tests the default warm-up, which ends at time 0. */
+
 import { describe, expect, test } from "vitest";
 import { selectForReplay, TEXT_INCIDENT_LIMITS } from "../../../src/analysis/replay/selection.ts";
 import { initialBranchPlan } from "../../../src/engine/rare-events/branching/branch-plan.ts";
@@ -8,6 +9,7 @@ import { samplePathOf } from "../../../src/runner/replay/sample-path.ts";
 import { compile, parseScenario } from "../../../src/scenario/index.ts";
 import { DAY, YEAR } from "../../../src/text/units.ts";
 import { caveatsAndGaps } from "../../../src/warnings/caveats.ts";
+import { estimateServices } from "../../support/estimate-services.ts";
 import { rowsOf, SEED, simulate } from "../../support/simulate.ts";
 
 function site(failures, more = "") {
@@ -145,4 +147,32 @@ test("a replay explains a natural outage that began in the warm-up", () => {
   const { events } = selectForReplay(model, path, overview, { all: false }, TEXT_INCIDENT_LIMITS);
   expect(events[0]).toMatchObject({ incident: outages.incident[row] });
   expect(events[0].time).toBeCloseTo(outages.duration_s[row] - 60 * DAY, 3);
+});
+
+describe("a repair queue", () => {
+  const farm = (mtbf, mttr, team = "count: 1") => `people: {ops: {${team}}}
+clusters: {farm: {platform: plain, hosts: {host: {count: 100, failures: {board: {mtbf: ${mtbf}, mttr: ${mttr}}}}}}}
+services: {app: {needs: 50 of host, objective: 90%}}`;
+  const warmUpOf = (...args) => modelOf(farm(...args)).start.warmUp;
+
+  test("lengthens the warm-up only if its team is busy", () => {
+    expect(warmUpOf("10y", "5d")).toBe(warmUpOf("100y", "5d"));
+    expect(warmUpOf("2y", "5d")).toBeGreaterThan(20 * warmUpOf("100y", "5d"));
+    expect(warmUpOf("2y", "5d", "count: 4")).toBe(warmUpOf("100y", "5d"));
+  });
+
+  test("settles more slowly if repairs begin only in working hours", () => {
+    const office = "count: 1, response: 10m, hours: Mon..Fri 09:00..17:00";
+    expect(warmUpOf("0.5y", "8h", office)).toBeGreaterThan(10 * warmUpOf("100y", "8h", office));
+    expect(warmUpOf("0.5y", "8h", `${office}, onCall: 1h`)).toBeLessThan(10 * DAY);
+  });
+
+  test("that grows for decades gets a warning, and leaves the SLO undecided", () => {
+    // The team repairs two hosts a year, so in the long run only 40 hosts are up.
+    const text = farm("20y", "182d");
+    expect(codesOf(text)).toContain("short-warm-up");
+    const [app] = estimateServices(text, "plain", 100).services;
+    expect(app.metrics.downtime_per_year.estimate).toBe(0);
+    expect(app.thresholds[0].verdict).toBe("undecided");
+  });
 });

@@ -22,6 +22,19 @@ function integral(f, end, steps = 20_000) {
   return (total * end) / steps;
 }
 
+/** Solves the birth-death chain of 40 hosts, of which 30 are needed, and one person who repairs them. */
+function busyTeam(days) {
+  const weights = [1];
+  for (let down = 0; down < 40; down++) weights.push((weights[down] * (40 - down) * days) / 365);
+  const total = (some) => some.reduce((sum, weight) => sum + weight, 0);
+  return kind((YEAR * total(weights.slice(11))) / total(weights), {
+    host: `board: {mtbf: 1y, mttr: ${days}d}`,
+    count: 40,
+    service: "needs: 30 of host",
+    more: "people: {ops: {count: 1}}",
+  });
+}
+
 function change(days, settings = "", perRollout = 8 * HOUR) {
   const more = `changes: {work: {to: app, every: ${days}d, ${settings || "takes: 8h"}}}`;
   return kind((perRollout * 365) / days + CRASHES, { more });
@@ -116,6 +129,8 @@ export const LONG_RUN_KINDS = {
     host: "board: {mtbf: 1y, mttr: 60d}",
     count: 2,
   }),
+  "busy team": busyTeam(8),
+  "overloaded team": busyTeam(12),
   "repair with a heavy tail": kind(share(HEAVY_TAIL_MEAN, YEAR), {
     host: "link: {mtbf: 1y, repair: {median: 5m, p95: 6h}}",
   }),

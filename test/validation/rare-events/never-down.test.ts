@@ -64,10 +64,7 @@ test.each([
     "a single point of failure",
     `${withHosts("in: room")}domains: {room: {failures: {f: {mtbf: 1e6y, mttr: 1h}}}}`,
   ],
-  [
-    "a blocked team",
-    `${withHosts("failures: {f: {mtbf: 50y, mttr: 60d}, g: {mtbf: 1y, mttr: 10m}}")}people: {ops: {count: 1}}`,
-  ],
+  ["repairs that can wait for a team", `${SAFE}people: {ops: {count: 1}}`],
   ["hosts that can be overloaded", SAFE.replace("count: 4, cpu: 4", "count: 4, cpu: 16")],
   ["faults of its own", SAFE.replace("objective: 99.99%", "failures: {bug: {mtbf: 1e6y, mttr: 1h}}")],
   ["data", SAFE.replace("objective: 99.99%", "backup: {every: 1d, restore: 4h}")],

@@ -5,8 +5,8 @@
 import type { Model } from "../../../model/model.ts";
 import { mayOverloadHost } from "../../../model/overload.ts";
 import { ComponentNumbering } from "../../../model/parts.ts";
+import { queueOf } from "../../../model/repair-work.ts";
 import { servicesHarmedBy, servicesReachedFrom } from "../../../model/structure/graph/reach.ts";
-import { congestedCrewsOf } from "../branching/sectors/crew-waits.ts";
 import { type PlacedGroup, placedGroupsOf } from "./placed-groups.ts";
 
 /** Returns the covered services of a run that uses importance sampling, and probed for lasting effects. */
@@ -15,7 +15,11 @@ export function servicesCoveredByAccount(model: Model): number[] {
   // The entries assume the medians of the parameters, and leave out dated events and the loss of data.
   if (model.unknowns !== undefined || script.length + traces.length > 0) return [];
   const parts = new ComponentNumbering(model);
-  const waiting = congestedCrewsOf(model).flatMap(({ queue }) => queue);
+  // The entries assume that an ordinary repair begins at once.
+  const waiting = model.crews.flatMap(({ size }, crew) => {
+    const queue = queueOf(model, crew);
+    return queue.length > size ? queue : [];
+  });
   const overloaded = model.clusters.filter((_, cluster) => mayOverloadHost(model, cluster));
   const { groups, sourcesTakingDown } = placedGroupsOf(model);
   const uncovered = new Set([

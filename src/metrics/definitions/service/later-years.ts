@@ -32,7 +32,8 @@ export function laterYearEntriesOf(accumulator: ServiceAccumulator): AccountEntr
   if (unsettled !== undefined) {
     const seen = 1 - Math.min(MISSING_SHARE_MAX, unsettled.missing);
     // An outage is assumed to need two such failures at once, and so to lack that share twice.
-    const share = momentsOf(downtimeShares.values()).mean * (1 / (seen * seen) - 1);
+    const lacking = momentsOf(downtimeShares.values()).mean * (1 / (seen * seen) - 1);
+    const share = Math.max(lacking, unsettled.hasQueue ? unsettled.missing : 0);
     if (share > 0) entries.push({ ...entryOf(share), kind: "short-warm-up", cause: unsettled.name });
   }
   for (const { cause, missing, seconds } of tails) {

@@ -2,11 +2,11 @@
  * Finds the repair crews whose rare, long repairs delay their other repairs. Through such a crew, a failure
  * in one cluster can prolong outages in another.
  */
-import { type Distribution, isNever, mean } from "../../../../kernel/distributions.ts";
+import type { Distribution } from "../../../../kernel/distributions.ts";
 import { cumulativeProbability } from "../../../../kernel/hazard.ts";
 import type { Model } from "../../../../model/model.ts";
+import { queueOf, type RepairWork, workOf } from "../../../../model/repair-work.ts";
 import { sumBy } from "../../../../statistics/sum.ts";
-import { groupByKey } from "../../../../text/format/grouped.ts";
 
 /**
  * A failure counts as rare if it occurs fewer than this many times per replication on average. A run of the
@@ -20,20 +20,6 @@ export const RARE_FAILURES_PER_REPLICATION = 1 / 3;
 const NEGLIGIBLE_CREW_WAIT_FRACTION = 0.01;
 /** A repair is long from this multiple of its mean on. Its tail is integrated in steps of this ratio. */
 const LONG_REPAIR = { ofMean: 10, step: 1.1 };
-
-/** One kind of failure that a crew repairs, described by the workload that it creates. */
-export interface RepairWork {
-  /** One of its sources, as defined by `FailureSourceNumbers`. */
-  readonly source: number;
-  /** How often this work arises, per second. */
-  readonly rate: number;
-  /** The number of repairs that one occurrence requires at the same time. */
-  readonly repairs: number;
-  /** The mean duration of one repair, in seconds. */
-  readonly takes: number;
-  /** The share of the failures of its sources that cause this work. The default is 1. */
-  readonly share?: number;
-}
 
 /** Rare work that keeps a whole crew busy for `seconds`, if its other members are busy with `chance`. */
 export interface CrewBlock {
@@ -51,9 +37,7 @@ export interface CongestedCrew {
 /** Returns the crews whose rare repairs noticeably delay their other repairs. */
 export function congestedCrewsOf(model: Model): CongestedCrew[] {
   return model.crews.flatMap(({ size }, crew) => {
-    const queue = model.processes.flatMap((process, index) =>
-      process.crew === crew && process.owner !== "service" && !isNever(process.repair) ? index : [],
-    );
+    const queue = queueOf(model, crew);
     if (queue.length <= size) return [];
     const work = workOf(model, queue);
     const load = sumBy(work, ({ rate, repairs, takes }) => rate * repairs * takes);
@@ -64,31 +48,6 @@ export function congestedCrewsOf(model: Model): CongestedCrew[] {
     const wait = sumBy(blocks, ({ work: { rate }, seconds, chance }) => rate * seconds * seconds * chance);
     return work.some(({ takes }) => wait > NEGLIGIBLE_CREW_WAIT_FRACTION * takes) ? { queue, blocks } : [];
   });
-}
-
-/**
- * Returns one entry for each group of processes in `queue` with the same mean lifetime and repair time, and
- * one for each common cause that can fail any of them.
- */
-function workOf({ processes, commonCauses }: Model, queue: readonly number[]): RepairWork[] {
-  const takes = (process: number): number => mean(processes[process].repair);
-  const lifetime = (process: number): number => mean(processes[process].lifetime);
-  const queued = new Set(queue);
-  return [
-    ...groupByKey(queue, (process) => `${lifetime(process)} ${takes(process)}`).map(([, alike]) => ({
-      source: alike[0],
-      rate: alike.length / lifetime(alike[0]),
-      repairs: 1,
-      takes: takes(alike[0]),
-    })),
-    ...commonCauses.flatMap(({ interval, probability, processes: victims }, cause) => {
-      const hit = victims.filter((process) => queued.has(process));
-      if (hit.length === 0) return [];
-      const expected = probability * hit.length;
-      const rate = Math.min(1, expected) / mean(interval);
-      return { source: processes.length + cause, rate, repairs: Math.max(1, expected), takes: takes(hit[0]) };
-    }),
-  ];
 }
 
 /** Returns the long repairs among `work`, as work of one length that has their first two moments. */
