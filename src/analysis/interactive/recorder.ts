@@ -62,6 +62,23 @@ const WARM_UP_STEPS = 100;
  */
 const ROUTINE = ["maintenance", "rollout", "rebalancing", "warning"];
 
+/** Returns those `events` that begin a failure or outage that does not end, or that open its incident. */
+function eventsInProgress(events: readonly ReplayedEvent[]): ReplayedEvent[] {
+  const open = new Map<string, ReplayedEvent>();
+  for (const each of events) {
+    const { event, part, detail } = each;
+    if (event === "service down") open.set(part, each);
+    else if (event === "service up") open.delete(part);
+    else if (event === "process failed") open.set(`${part} ${detail}`, each);
+    else if (event === "process repaired") open.delete(`${part} ${detail}`);
+  }
+  const kept = new Set(open.values());
+  const incidents = new Set([...kept].map(({ incident }) => incident));
+  return events.filter(
+    (each) => kept.has(each) || (each.event === "incident opened" && incidents.has(each.incident)),
+  );
+}
+
 export class PlaybackRecorder {
   /** The initial state and the events at time 0. */
   readonly opening: { readonly moment: SiteMoment; readonly events: readonly ReplayedEvent[] };
@@ -90,9 +107,9 @@ export class PlaybackRecorder {
     this.#names = timelineDictionaries(this.#model);
     const breakable = this.#names.parts.slice(0, this.#simulation.context.parts.firstQuorum);
     this.#numbers = new Map(breakable.map((name, part) => [name, part]));
-    this.#skipWarmUp();
+    const inProgress = this.#skipWarmUp();
     this.#advance(0);
-    this.opening = { moment: this.#simulation.moment(), events: this.#takeEvents() };
+    this.opening = { moment: this.#simulation.moment(), events: [...inProgress, ...this.#takeEvents()] };
   }
 
   /** Replaces the injected faults with `faults`. Faults on components that the model lacks have no effect. */
@@ -142,15 +159,20 @@ export class PlaybackRecorder {
     return this.#injector.lookAhead(steps, within, repairs);
   }
 
-  /** Simulates the default warm-up, of which the playback shows only the state at time 0. */
-  #skipWarmUp(): void {
+  /**
+   * Simulates the default warm-up. Returns the events that began the failures and outages that are still in
+   * progress, moved to time 0.
+   */
+  #skipWarmUp(): ReplayedEvent[] {
     const { warmUp } = this.#model.start;
-    if (warmUp === 0) return;
+    if (warmUp === 0) return [];
+    let events: ReplayedEvent[] = [];
     for (let step = 1; step <= WARM_UP_STEPS; step++) {
       this.#simulation.advance(warmUp * (step / WARM_UP_STEPS - 1) - Number.MIN_VALUE);
       this.#simulation.takeChanges();
-      this.#takeEvents();
+      events = eventsInProgress([...events, ...this.#takeEvents()]);
     }
+    return events.map((event) => ({ ...event, time: 0 }));
   }
 
   get #now(): number {
