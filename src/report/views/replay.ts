@@ -183,6 +183,7 @@ function incidentSummary(
   const { contributing, concurrent } = relatedIncidents(incident, outages, overview);
   const details = {
     Start: firstEvent > incident.start + LATE_EVENT ? formatSimTimeToTenthSecond(incident.start) : "",
+    "Warm-up": incident.start < 0 ? "The incident began before day 0, but its outages count from then." : "",
     Impact: impact,
     "Time to full recovery": impact && recovery,
     "Causal chain": chain.length > 2 ? chain.join(" › ") : "",
