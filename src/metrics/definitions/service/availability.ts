@@ -38,7 +38,8 @@ export const AVAILABILITY_METRICS = {
   outages_per_year: {
     unit: "1/year",
     label: "outages per year",
-    description: "Expected number of outages per year.",
+    description:
+      "Expected number of outages per year, including one that is in progress when the year begins.",
     format: formatNumberInterval,
     estimate: ({ accumulator, ...options }) =>
       widenedByMargins(

@@ -51,7 +51,8 @@ export const OUTAGE_DURATION_METRICS = {
     unit: "s",
     label: "mean outage duration",
     detail: "page",
-    description: "Downtime divided by the number of outages. Censored outages count up to the horizon.",
+    description:
+      "Downtime divided by the number of outages. An outage counts only within the observed time, so use a longer horizon for outages that last months.",
     format: formatDurationInterval,
     estimate: ({ accumulator, ...options }) => {
       if (accumulator.outages.length === 0) return undefined;
