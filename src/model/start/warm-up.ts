@@ -18,6 +18,8 @@ import type { FailureProcess } from "../failures.ts";
 import { DAY, WEEK } from "../hours.ts";
 import type { Model } from "../model.ts";
 import { ComponentNumbering } from "../parts.ts";
+import { nodesReachedFrom } from "../structure/graph/reach.ts";
+import { hasMemory, scheduledRenewalsOf } from "./lifetimes.ts";
 import { processesWithoutLongRun } from "./no-long-run.ts";
 import { busyQueuesOf } from "./queues.ts";
 import { hasEarlierRollouts, timeIntoRollout } from "./rollouts.ts";
@@ -92,13 +94,13 @@ function earlierEventsOf(model: Model, times: SettlingTimes): EarlierEvent[] {
     ...commonCauses.flatMap(({ processes: victims, spread, jointFailure }) =>
       failuresOf(victims, [spread, jointFailure?.noticed, jointFailure?.repair]),
     ),
-    ...changes.flatMap(({ name, takes, stages }, change) => {
+    ...changes.flatMap(({ name, every, takes, stages }, change) => {
       const parts = stages.flatMap(({ kind, subjects }) =>
         subjects.map((index) => numbering.of({ kind, index })),
       );
-      return rollouts[change]
-        ? { name, parts, aftermath: [rollouts[change], isRandom(takes) ? takes : undefined] }
-        : [];
+      if (rollouts[change] === undefined) return [];
+      const interval = mayRenewDependents(model, parts) ? fixed(every) : undefined;
+      return { name, parts, aftermath: [rollouts[change], isRandom(takes) ? takes : undefined, interval] };
     }),
     ...model.badChanges.flatMap(({ name, change, processes: victims, dormant, after, noticed, rollback }) => {
       const aftermath = [rollouts[change], dormant, after, noticed, rollback];
@@ -123,6 +125,21 @@ function earlierEventsOf(model: Model, times: SettlingTimes): EarlierEvent[] {
         aftermath: [empirical([...durations])],
       })),
   ];
+}
+
+/**
+ * Returns whether work on `parts` can restart another component that has a lifetime with memory, such as a
+ * guest that cannot migrate. Only a simulated rollout gives that component its long-run age.
+ */
+function mayRenewDependents(model: Model, parts: readonly number[]): boolean {
+  const numbering = new ComponentNumbering(model);
+  const aging = model.processes.filter(
+    (process) =>
+      process.renewed === "restart" && hasMemory(process) && scheduledRenewalsOf(model, process).length === 0,
+  );
+  if (aging.length === 0) return false;
+  const reached = nodesReachedFrom(model, parts);
+  return aging.some((process) => reached.has(numbering.ownerOf(process)));
 }
 
 function isRandom(duration: Distribution | undefined): boolean {

@@ -176,3 +176,15 @@ services: {app: {needs: 50 of host, objective: 90%}}`;
     expect(app.thresholds[0].verdict).toBe("undecided");
   });
 });
+
+test("a guest that stops with its host begins at the age since that restart", () => {
+  const text = (lifetime) => `
+clusters: {c: {platform: plain, hosts: {host: {failures: none}}, instances: {vm: {failures: {leak: {${lifetime}, repair: 1h}}}}}}
+changes: {restarts: {to: host, every: 90d}}
+services: {s: {needs: vm}}`;
+  const aging = modelOf(text("lifetime: 100d..200d"));
+  const leak = aging.processes.find(({ renewed }) => renewed === "restart").cause;
+  expect(aging.causes[leak]).toContain("leak");
+  expect([...simulate(aging, 200).incidents.cause]).not.toContain(leak);
+  expect(modelOf(text("mtbf: 150d")).start.warmUp).toBeLessThan(10 * DAY);
+});

@@ -9,15 +9,21 @@ import { isIndirect } from "./placement.ts";
 
 const known = new WeakMap<Model, readonly (readonly number[])[]>();
 
-/** Returns the indexes of the services that depend on any of the components `parts`, or are among them. */
-export function servicesReachedFrom(model: Model, parts: readonly number[]): number[] {
-  if (parts.length === 0) return [];
-  const graph = dependencyGraphOf(model);
-  const dependents = known.get(model) ?? dependentsByNode(graph);
+/** Returns the components `parts`, and all nodes of the graph that depend on any of them. */
+export function nodesReachedFrom(model: Model, parts: readonly number[]): Set<number> {
+  const dependents = known.get(model) ?? dependentsByNode(dependencyGraphOf(model));
   known.set(model, dependents);
   const reached = new Set(parts);
   for (const node of reached) for (const dependent of dependents[node]) reached.add(dependent);
-  return [...model.services.keys()].filter((service) => reached.has(graph.nodes.firstService + service));
+  return reached;
+}
+
+/** Returns the indexes of the services that depend on any of the components `parts`, or are among them. */
+export function servicesReachedFrom(model: Model, parts: readonly number[]): number[] {
+  if (parts.length === 0) return [];
+  const reached = nodesReachedFrom(model, parts);
+  const { firstService } = dependencyGraphOf(model).nodes;
+  return [...model.services.keys()].filter((service) => reached.has(firstService + service));
 }
 
 /** Returns the services that a change can harm, by its work or by a failure that it causes. */
