@@ -11,6 +11,7 @@ const HOUR = 3600;
 
 function shop(n: number, crews: number, horizonHours: number): string {
   return `
+initialState: new
 horizon: ${horizonHours}h
 people: {team: {count: ${crews}}}
 clusters:

@@ -21,6 +21,7 @@ interface Pair {
 }
 
 const scenarioOf = ({ horizon, mtbf, mttr, takes, fails, repair }: Pair) => `
+initialState: new
 horizon: ${horizon}h
 people: {operators: {count: 2, response: 0s}}
 clusters: {site: {platform: plain, hosts: {pg: {count: 2, failures: {crash: {mtbf: ${mtbf}h, mttr: ${mttr}h}}}}}}

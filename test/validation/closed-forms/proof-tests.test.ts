@@ -99,7 +99,8 @@ services: {trip: {needs: ${k} of channel, standby: true}}
     );
     // Where diagnosed failures dominate, the branches vary little. The standard error is then honest only if
     // the main simulation has their common cause too, which 1,000 replications show about eight times.
-    const branching = diagnosed > 0.9 ? 1000 : cases(40);
+    // Elsewhere it needs the few replications whose own hidden faults leave little to force.
+    const branching = diagnosed > 0.9 ? 1000 : cases(400);
     const result = isRare ? simulateBranches(model, branching) : simulate(model, cases(20_000));
     const estimate = mean(unavailability(result));
     expectMean(unavailability(result), exact, 0.08);

@@ -24,7 +24,8 @@ clusters:
 changes: {u: {to: web, every: 90d, takes: 30m}}
 services: {s: {needs: 1 of web}}`;
 // The end of an update cuts short a crash in its last two minutes.
-const duringUpdates = YEAR * (120 / 2_592_000) ** 2 + (8 * (1800 * 120 - 120 ** 2 / 2)) / 2_592_000;
+const duringUpdates =
+  YEAR * (120 / 2_592_000) ** 2 + (2 * (365 / 90) * (1800 * 120 - 120 ** 2 / 2)) / 2_592_000;
 
 test.each([
   ["an inspection of a domain", INSPECTION, duringInspections],
@@ -48,7 +49,7 @@ clusters:
       a: {count: 1, failures: {crash: {${DIP}}, reboot: {lifetime: 90d, renewed: repair, repair: 1h}}}
       b: {count: 1, failures: {crash: {${DIP}}}}
 services: {s: {needs: 1 of a + b}}`,
-    720 * rate * 60 + 4 * 3600 * rate * 60,
+    720 * rate * 60 + (365 / 90) * 3600 * rate * 60,
   ],
   ["an update of VMs", UPDATE, duringUpdates],
 ])("30 replications find the failures during %s", async (_, text, exact) => {
