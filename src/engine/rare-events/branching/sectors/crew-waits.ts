@@ -15,7 +15,7 @@ import { sumBy } from "../../../../statistics/sum.ts";
 export const RARE_FAILURES_PER_REPLICATION = 1 / 3;
 /**
  * A mean wait for a repair crew is negligible if it is less than this share of the crew's shortest mean
- * repair time.
+ * repair time, including the wait behind frequent repairs.
  */
 const NEGLIGIBLE_CREW_WAIT_FRACTION = 0.01;
 /** A repair is long from this multiple of its mean on. Its tail is integrated in steps of this ratio. */
@@ -41,13 +41,22 @@ export function congestedCrewsOf(model: Model): CongestedCrew[] {
     if (queue.length <= size) return [];
     const work = workOf(model, queue);
     const load = sumBy(work, ({ rate, repairs, takes }) => rate * repairs * takes);
+    const isRare = ({ rate }: RepairWork): boolean => rate * model.horizon < RARE_FAILURES_PER_REPLICATION;
     const blocks = [...work, ...work.flatMap((each) => longRepairsOf(model, each))]
-      .filter(({ rate }) => rate > 0 && rate * model.horizon < RARE_FAILURES_PER_REPLICATION)
+      .filter((each) => each.rate > 0 && isRare(each))
       .map((rare) => blockBy(rare, size, load));
-    // The mean wait behind some work is in proportion to the second moment of its duration.
-    const wait = sumBy(blocks, ({ work: { rate }, seconds, chance }) => rate * seconds * seconds * chance);
-    return work.some(({ takes }) => wait > NEGLIGIBLE_CREW_WAIT_FRACTION * takes) ? { queue, blocks } : [];
+    const wait = meanWaitBehind(blocks);
+    const usualWait = meanWaitBehind(
+      work.filter((each) => !isRare(each)).map((each) => blockBy(each, size, load)),
+    );
+    const isCongested = work.some(({ takes }) => wait > NEGLIGIBLE_CREW_WAIT_FRACTION * (usualWait + takes));
+    return isCongested ? { queue, blocks } : [];
   });
+}
+
+/** The mean wait behind some work is in proportion to the second moment of its duration. */
+function meanWaitBehind(blocks: readonly CrewBlock[]): number {
+  return sumBy(blocks, ({ work: { rate }, seconds, chance }) => rate * seconds * seconds * chance);
 }
 
 /** Returns the long repairs among `work`, as work of one length that has their first two moments. */
