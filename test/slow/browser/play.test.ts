@@ -130,7 +130,9 @@ describe.each(BROWSERS)("in %s", (name) => {
     "the same rack failure costs minutes on vSphere and hours on KubeVirt without fencing",
     inCi,
     async () => {
-      const { press, choose, sees, select } = await open(REFERENCE);
+      // The API depends on rack-1 in the initial placement, which a warm-up would change.
+      writeFileSync(inFolder("new.yaml"), `${readFileSync(REFERENCE, "utf8")}\ninitialState: new\n`);
+      const { press, choose, sees, select } = await open(inFolder("new.yaml"));
       await select("Compare with", "platform kubevirt");
       await choose("rack-1");
       await sees(".forecast", /vsphere.*api down for \d min.*kubevirt.*api down for \d h/);

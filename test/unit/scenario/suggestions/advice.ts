@@ -452,8 +452,8 @@ export const WARNINGS: readonly Advice[] = [
   ["FAILURES.wear.renewed: null", "FAILURES.wear.«renewed: restart»"],
   [`${FAILURE}: {chance: 50%, when: feed, after: 30d, repair: 1h}`, `${FAILURE}.«after»: 1m`],
   [
-    "warmUp: null, FAILURES.wear: {lifetime: {weibull: {shape: 5, mean: 20y}}, renewed: repair, repair: 1h}",
-    "«horizon»: 100y, «warmUp»: 50y",
+    "initialState: new, warmUp: null, FAILURES.wear: {lifetime: {weibull: {shape: 5, mean: 20y}}, renewed: repair, repair: 1h}",
+    "«initialState»: null",
   ],
   [
     "domains.generator: {failures: {x: {mtbf: 1y, repair: 1h, tested: 5y}}}, domains.rack.needs: 1 of feed + generator",
