@@ -88,6 +88,8 @@ export interface ReplicatedDatastore {
   readonly hasDurabilityComponents?: boolean;
   /** Whether a destroyed replica or witness has no vote, although its host can be reached. */
   readonly votesNeedDisks?: boolean;
+  /** Whether a disruption budget limits how many hosts with a monitor may be out of service at once. */
+  readonly hasMonitorBudget?: boolean;
   /** The voters, if the datastore is stretched over two sites or has monitors. */
   readonly arbitration?: DatastoreArbitration;
   /** How far the replicas on other hosts are behind, if replication is asynchronous. */

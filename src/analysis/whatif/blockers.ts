@@ -21,7 +21,7 @@ const NAMES_MAX = 3;
 const HOST_OBSTACLES: Partial<Record<MaintenanceObstacleName, { clause: string; check: PlatformCheckName }>> =
   {
     "no management": { clause: "the management plane is down", check: "quorum" },
-    "replicas needed": { clause: "its datastore needs the copies on it", check: "data-copies" },
+    "replicas needed": { clause: "its datastore cannot spare it", check: "data-copies" },
     "migration failed": { clause: "a live migration does not converge", check: "migration" },
   };
 

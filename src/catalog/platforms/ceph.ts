@@ -77,11 +77,28 @@ export const NOOUT_REBUILD_DELAY = assumed(
   "an operator sets noout, and clears it if the host does not return",
 );
 
-/** Ceph on Kubernetes, managed by the Rook operator. */
-export const ROOK_DATASTORE = cephDatastore(
+/**
+ * Returns how many monitors Rook lets be down after a drain. With fewer than three, it creates no budget
+ * (rook pkg/operator/ceph/cluster/mon/drain.go).
+ */
+export function monitorBudgetOf(monitors: number): number {
+  if (monitors < 3) return monitors;
+  return monitors < 5 ? 1 : 2;
+}
+
+const DRAINED_BY_ROOK = cephDatastore(
   sourced(
     "when-whole",
     "rook design/ceph/ceph-managed-disruptionbudgets.md: no host in another failure domain can be drained until all placement groups are active+clean",
   ),
   sourced("30m", "rook deploy/examples/cluster.yaml osdMaintenanceTimeout"),
 );
+
+/** Ceph on Kubernetes, managed by the Rook operator. */
+export const ROOK_DATASTORE: PlatformDatastore = {
+  ...DRAINED_BY_ROOK,
+  store: {
+    ...DRAINED_BY_ROOK.store,
+    hasMonitorBudget: sourced(true, "rook pkg/operator/ceph/cluster/mon/drain.go"),
+  },
+};

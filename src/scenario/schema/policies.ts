@@ -348,6 +348,7 @@ export const POLICY_SETTINGS: PolicySettings = {
     placementGroupsPerHost: policy(count(0), 0, "number of placement groups with a replica on each host"),
     hasDurabilityComponents: does("a spare failure domain records the writes that a replica misses"),
     votesNeedDisks: does("a replica or witness loses its vote when its disks are destroyed"),
+    hasMonitorBudget: does("a drain waits while too many of the other monitors are down"),
     witnesses: policy(count(0, 100), 0, "number of witnesses, which vote but hold no data"),
     need: policy(
       count(1, 100),

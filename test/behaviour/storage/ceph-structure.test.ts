@@ -44,6 +44,26 @@ describe("buckets", () => {
   });
 });
 
+describe("the drain of a second monitor's host", () => {
+  const isUpAfterDrains = (platform, monitors, drained) => {
+    const text = site(`hosts: compute, copies: 1, monitors: [${monitors}]`).replace("proxmox", platform);
+    const script = drained.map((host, i) => `{at: ${1 + i}h, maintain: ${host}, for: 12h}`);
+    const drill = new Drill(text, script).at(6 * HOUR);
+    const { state } = drill.simulation.context;
+    return [drill.isUp("app"), drained.filter((_, host) => !state.isServing(host)).length];
+  };
+
+  test.each([
+    ["kubevirt", "h-1, h-2, h-3", true, 1],
+    ["kubevirt", "h-1, h-2, h-3, h-4, h-5", true, 2],
+    ["kubevirt", "h-1, h-2", false, 3],
+    ["kubevirt", "h-1, h-5, h-6", true, 3],
+    ["proxmox", "h-1, h-2, h-3", false, 3],
+  ])("on %s with the monitors %s leaves Ceph up: %s, and takes %i hosts", (platform, monitors, ...result) => {
+    expect(isUpAfterDrains(platform, monitors, ["h-1", "h-2", "h-3"])).toEqual(result);
+  });
+});
+
 describe("monitors on VMs", () => {
   const text = site("hosts: [h-1, h-2, h-3], monitors: mon", {
     instances: "mon: {count: 3, storage: local, in: {h-4: 2, h-5: 1}}",

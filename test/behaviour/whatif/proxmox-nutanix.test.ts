@@ -124,7 +124,7 @@ describe("on Proxmox VE", () => {
     [
       "all OSDs of another node down",
       "unsafe",
-      "its datastore needs the copies on it",
+      "its datastore cannot spare it",
       ceph(UP, UP, ["down", "down"]),
     ],
     ["one OSD of another node down", "unknown", "Ceph may stop its I/O", ceph(UP, UP, ["up", "down"])],

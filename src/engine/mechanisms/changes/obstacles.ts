@@ -22,7 +22,7 @@ export const NOT_MIGRATABLE = 0;
 export const NO_MIGRATION_TARGET = 1;
 export const MIGRATION_FAILED = 2;
 export const MANAGEMENT_PLANE_DOWN = 3;
-/** A drain or rollout is blocked because the datastore cannot spare the replicas on the host. */
+/** A drain or rollout is blocked because the datastore cannot spare the replicas or monitor on the host. */
 export const CANNOT_SPARE_REPLICAS = 4;
 export const COMPONENT_DOWN = 5;
 /** A drain or rollout is blocked because admission control cannot spare the host's capacity. */

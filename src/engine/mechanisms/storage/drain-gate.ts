@@ -1,3 +1,4 @@
+import { monitorBudgetOf } from "../../../catalog/platforms/ceph.ts";
 import { NONE } from "../../../kernel/none.ts";
 import type { ReplicatedDataSets } from "../../../model/structure/data-sets.ts";
 import type { MechanismContext } from "../context.ts";
@@ -15,6 +16,8 @@ export class StorageDrainGate {
    */
   private readonly firstAwaited: Int32Array;
   private readonly awaitedEnd: Int32Array;
+  /** For each datastore whose monitors have a disruption budget, their hosts and the size of that budget. */
+  private readonly monitorBudgets: readonly { hosts: readonly number[]; downMax: number }[];
 
   constructor(context: MechanismContext, sets: ReplicatedDataSets, replicas: StorageReplicaTracker) {
     this.context = context;
@@ -22,6 +25,12 @@ export class StorageDrainGate {
     this.replicas = replicas;
     this.firstAwaited = new Int32Array(context.model.clusters.length).fill(sets.setOf.length);
     this.awaitedEnd = new Int32Array(context.model.clusters.length);
+    this.monitorBudgets = [...new Set(sets.store)]
+      .flatMap(({ hasMonitorBudget, arbitration }) => (hasMonitorBudget && arbitration) || [])
+      .map(({ monitors }) => ({
+        hosts: monitors.flatMap(({ kind, index }) => (kind === "host" ? index : [])),
+        downMax: monitorBudgetOf(monitors.length),
+      }));
     for (let set = 0; set < sets.count; set++) {
       const { maintenance, cluster } = sets.store[set];
       if (maintenance === "when-whole") {
@@ -34,7 +43,7 @@ export class StorageDrainGate {
   /**
    * Returns whether storage allows `host` to enter maintenance. Every volume with a replica on the host must
    * stay available without this host and the hosts already draining. Volumes that have no readable copy, and
-   * datastores whose maintenance policy is "anytime", are ignored.
+   * datastores whose maintenance policy is "anytime", are ignored. A monitor on the host must fit its budget.
    */
   canSpare(host: number): boolean {
     const { firstOn, nextOn } = this.replicas;
@@ -42,6 +51,18 @@ export class StorageDrainGate {
       const set = this.sets.setOf[replica];
       if (this.sets.store[set].maintenance === "anytime" || !this.replicas.hasSource(set)) continue;
       if (!this.replicas.isUpWithout(replica)) return false;
+    }
+    return this.canSpareMonitorOn(host);
+  }
+
+  private canSpareMonitorOn(host: number): boolean {
+    const { isReachable } = this.replicas;
+    if (isReachable[host] === 0) return true;
+    for (const { hosts, downMax } of this.monitorBudgets) {
+      if (!hosts.includes(host)) continue;
+      let down = 1;
+      for (const other of hosts) down += 1 - isReachable[other];
+      if (down > downMax) return false;
     }
     return true;
   }

@@ -81,15 +81,11 @@ async function expectAgreement(platform, storage, seeds) {
     for (const question of questionsAbout(site)) {
       const answer = await whatif(files, { [question.action]: question.names });
       const drilled = drill(estate, scriptOf(question));
-      // The estate of KubeVirt's hosts has no pods, and so lacks the budget that protects Rook's monitors.
-      const isHeld =
-        platform === "kubevirt" && answer.findings.some(({ text }) => /budget \S+-mon /.test(text));
       for (const service of SERVICES) {
         const isDown = staysDown(answer, service);
         said.push(isDown);
         const agreeing = drilled.filter((down) => down.includes(service) === isDown).length;
-        if (isDown === undefined || (isHeld && !isDown) || agreeing >= (isPlacementRandom ? 1 : REPLICATIONS))
-          continue;
+        if (isDown === undefined || agreeing >= (isPlacementRandom ? 1 : REPLICATIONS)) continue;
         differences.push(`seed ${seed} --${question.action} ${question.names}: ${service} down is ${isDown}`);
       }
     }
