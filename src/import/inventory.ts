@@ -124,7 +124,7 @@ export interface ClusterFacts {
     /** Set if the doubt concerns only a drain. */
     readonly step?: "drain";
   }[];
-  readonly reserves: HostLossLimit<InventoryHost>[];
+  readonly reserves: HostLossLimit<InventoryHost, Vm>[];
   readonly datastores: InventoryDatastore[];
   /**
    * True if the exports say which hosts hold the copies of the data. `reserves` then limits how many of those

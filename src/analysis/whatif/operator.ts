@@ -164,12 +164,18 @@ export class SimulatedEngineer {
 
   /** Fails all `targets` at the same moment. */
   fail(targets: readonly QuestionTarget[]): void {
-    const { ofHost, ofDomain, ofVm } = this.#events;
+    const { ofHost, ofDomain, ofInstance } = this.#events;
     const events = targets.flatMap(({ domain, datastore, hosts }) => {
-      if (datastore !== undefined) return datastore.instances.map((vm) => ofVm.get(vm) as number);
+      if (datastore !== undefined) return datastore.instances.map((vm) => ofInstance.get(vm) as number);
       return domain === undefined ? hosts.map((host) => ofHost[host].fail) : ofDomain[domain];
     });
     for (const event of new Set(events)) this.#probe.simulation.runScriptedEvent(event);
+  }
+
+  /** Stops VMs or pods for the rest of the question. */
+  stop(instances: readonly number[]): void {
+    for (const instance of instances)
+      this.#probe.simulation.runScriptedEvent(this.#events.ofInstance.get(instance) as number);
   }
 
   /**

@@ -32,8 +32,8 @@ export interface WhatIfModel {
   readonly ofHost: readonly HostEvents[];
   /** The event that fails each domain. */
   readonly ofDomain: readonly number[];
-  /** For each VM that loses its datastore in a question, the scripted event that stops the VM. */
-  readonly ofVm: ReadonlyMap<number, number>;
+  /** For each VM or pod that can lose its datastore or volume, the scripted event that stops it. */
+  readonly ofInstance: ReadonlyMap<number, number>;
 }
 
 /** A drained hypervisor stays in maintenance for this long, so that it never returns during a question. */
@@ -52,8 +52,9 @@ export function buildWhatIfModel(site: LiveSite, failingVms: ReadonlySet<number>
     if (pod?.state === "unready" || pod?.state === "unstarted")
       podFaults.push(builder.addFailure({ kind: "instance", index }, { endsWithPod: true }));
   const ofDomain = base.domains.map((_, index) => builder.addFailure({ kind: "domain", index }));
-  const ofVm = new Map(
-    [...failingVms].map((index) => [index, builder.addFailure({ kind: "instance", index })]),
+  const failing = new Set([...failingVms, ...site.reserves.flatMap(({ users = [] }) => users)]);
+  const ofInstance = new Map(
+    [...failing].map((index) => [index, builder.addFailure({ kind: "instance", index })]),
   );
   const brokenHosts = [...site.hosts.keys()].filter((host) => site.hosts[host].broken);
   return {
@@ -79,7 +80,7 @@ export function buildWhatIfModel(site: LiveSite, failingVms: ReadonlySet<number>
     ],
     ofHost,
     ofDomain,
-    ofVm,
+    ofInstance,
   };
 }
 

@@ -28,7 +28,7 @@ import {
   unreadyPodGaps,
 } from "./relevant-gaps.ts";
 import { brokenHostFindings, informationalFindings, waitingReplicaFindings } from "./remarks.ts";
-import { findExceededHostLossLimits } from "./reserves.ts";
+import { findExceededHostLossLimits, type OutOfServiceHosts, usersOfLostVolumes } from "./reserves.ts";
 import type { LiveSite, QuestionTarget, SiteGap, SiteWorkload } from "./site.ts";
 import { slowStartGaps } from "./slow-starts.ts";
 
@@ -205,15 +205,13 @@ export class QuestionSimulator {
 
     const { drains, off, waiting, exposedMeanwhile } = this.#act(question);
 
-    const lost = {
-      drained: new Set([...drains].flatMap(([host, { seconds }]) => (seconds < Infinity ? host : []))),
-      failed: new Set([...off, ...[...this.#site.hosts.keys()].filter((host) => this.#hasFailed(host))]),
-      vms: this.#recorder.lost,
-    };
-    const reserves = findExceededHostLossLimits(this.#site, lost);
+    const reserves = findExceededHostLossLimits(this.#site, this.#outOfService(drains, off));
     const touched = { drains: targets, failures: question.failures };
     const relevant = relevantGaps(probe, [...this.#site.gaps, ...doubts], touched, new Set(residents));
-    const harms = outageFindings(probe, new Set(residents));
+    const explained = new Set(reserves.findings.map(({ subject }) => subject));
+    const harms = outageFindings(probe, new Set(residents)).filter(
+      ({ kind, subject }) => kind !== "interrupted" || !explained.has(subject),
+    );
     const gaps = [
       ...relevant.filter(({ isRemark }) => !isRemark),
       ...reserves.gaps,
@@ -269,7 +267,19 @@ export class QuestionSimulator {
     const meanwhile = off.length > 0 ? this.#awaitReturn(off) : { waiting: [], exposedMeanwhile: [] };
     if (failures.length > 0) operator.waitForRecovery(RECOVERY_TIME.afterFailures);
     else if (off.length > 0) operator.wait(RECOVERY_TIME.afterDrains);
+    // The simulation does not know where the real replicas are, so it has kept their users running.
+    const users = usersOfLostVolumes(this.#site, this.#outOfService(drains, []));
+    operator.stop(users);
+    if (users.length > 0) operator.waitForRecovery(RECOVERY_TIME.afterFailures);
     return { drains, off, ...meanwhile };
+  }
+
+  #outOfService(drains: ActionLog["drains"], off: readonly number[]): OutOfServiceHosts {
+    return {
+      drained: new Set([...drains].flatMap(([host, { seconds }]) => (seconds < Infinity ? host : []))),
+      failed: new Set([...off, ...[...this.#site.hosts.keys()].filter((host) => this.#hasFailed(host))]),
+      vms: this.#recorder.lost,
+    };
   }
 
   #awaitReturn(off: readonly number[]): Pick<ActionLog, "waiting" | "exposedMeanwhile"> {

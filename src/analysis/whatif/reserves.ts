@@ -41,6 +41,12 @@ export function drainBlockersFromHostLossLimits(
     .map(({ subject, messageSuffix, check }) => createFinding("blocked", subject, messageSuffix, [check]));
 }
 
+/** Returns the VMs and pods whose volumes have no replica left without the `lost` hosts. */
+export function usersOfLostVolumes(site: LiveSite, lost: OutOfServiceHosts): number[] {
+  const limits = site.reserves.filter((reserve) => reserve.users && isExceeded(site, reserve, lost));
+  return [...new Set(limits.flatMap(({ users = [] }) => users))];
+}
+
 /**
  * Returns an outage finding or a gap for each set of hosts that has more members out of service than it
  * tolerates. Call it after all drains, reboots and failures of a question.

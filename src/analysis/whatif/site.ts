@@ -188,11 +188,13 @@ export interface SiteHostExclusion {
  * A set of hosts that tolerates only a limited number of its members being out of service, such as the hosts
  * that hold a volume's replicas.
  */
-export interface HostLossLimit<Host = number> {
+export interface HostLossLimit<Host = number, User = number> {
   readonly check: PlatformCheckName;
   readonly hosts: readonly Host[];
   /** The VMs that count like `hosts`. */
   readonly vms?: readonly number[];
+  /** The VMs or pods that stay down once the limit is exceeded, because they lose a volume. */
+  readonly users?: readonly User[];
   /** The number of `hosts` that may be out of service. */
   readonly spare: number;
   /**

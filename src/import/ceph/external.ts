@@ -29,21 +29,25 @@ export function missingExternalCephInputs(
 }
 
 /**
- * Records what is unknown about such volumes. Their Ceph may run on any hypervisor, and the estate stalls
- * them only through a node whose own disk is on Ceph.
+ * Returns the workloads whose volumes may be on a Ceph cluster that the exports describe. The estate stalls
+ * them only through a node whose own disk is on Ceph, so those with such nodes alone are left out.
  */
+export function possibleCephClientsOf(inventory: Inventory): InventoryWorkload[] {
+  const { osds, monitors } = describedPartsOf(inventory);
+  if (!osds && !monitors) return [];
+  const vms = inventory.clusters.flatMap((cluster) => cluster.vms);
+  return [...inventory.workloads].flatMap(([kubernetes, { workloads }]) => {
+    const onCeph = vms.filter(({ node, settings }) => node?.of === kubernetes && settings.storage === "ceph");
+    return onCeph.length === kubernetes.nodes.length ? [] : workloads.filter(usesExternalCeph);
+  });
+}
+
+/** Records what is unknown about such volumes. Their Ceph may run on any hypervisor. */
 export function noteExternalCephVolumes(inventory: Inventory): void {
   const all = [...inventory.workloads.values()].flatMap(({ workloads }) => workloads);
   for (const check of missingExternalCephInputs(inventory, all))
     for (const { platform, facts } of inventory.clusters)
       if (mayRunCeph(platform)) facts.missingInputs.add(check);
-  const { osds, monitors } = describedPartsOf(inventory);
-  if (!osds && !monitors) return;
-  const vms = inventory.clusters.flatMap((cluster) => cluster.vms);
-  for (const [kubernetes, { workloads }] of inventory.workloads) {
-    const onCeph = vms.filter(({ node, settings }) => node?.of === kubernetes && settings.storage === "ceph");
-    if (onCeph.length === kubernetes.nodes.length) continue;
-    const users = workloads.filter(usesExternalCeph).map(({ label }) => ({ name: label }));
-    addNote(inventory, "external-ceph-volumes", users);
-  }
+  const users = possibleCephClientsOf(inventory).map(({ label }) => ({ name: label }));
+  addNote(inventory, "external-ceph-volumes", users);
 }

@@ -1,15 +1,21 @@
 /** Limits how many hosts and VMs a question may take from a Ceph cluster that runs on them. */
+
 import type { HostLossLimit } from "../../analysis/whatif/site.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
+import { possibleCephClientsOf } from "../ceph/external.ts";
 import { monitorLossLimits, osdHostLossLimits, unlistedOsdHostLimits } from "../ceph/limits.ts";
-import type { CephLayout, Machine } from "../inventory.ts";
+import type { CephLayout, Inventory, Machine } from "../inventory.ts";
 import type { ClusterDraft, LiveSiteDraft } from "./draft.ts";
+
+const MAY_STOP_WITH_CEPH = "stays down with its callers, unless its volume is on another Ceph cluster";
 
 export function addCephLimits(
   draft: LiveSiteDraft,
   clusters: readonly ClusterDraft[],
-  onVms: readonly CephLayout[],
+  inventory: Inventory,
 ): void {
+  const { cephOnVms: onVms = [] } = inventory;
+  const limits: HostLossLimit[] = [];
   const hostIndexes = new Map(clusters.flatMap(({ hosts }) => [...hosts]));
   const vmIndexes = new Map(clusters.flatMap(({ instances }) => [...instances]));
   const indexes = {
@@ -18,15 +24,24 @@ export function addCephLimits(
   };
   for (const { source, hosts } of clusters)
     for (const layout of source.ceph ?? []) {
-      draft.reserves.push(...monitorLossLimits(layout, { ...indexes, all: [...hosts.values()] }));
+      limits.push(...monitorLossLimits(layout, { ...indexes, all: [...hosts.values()] }));
       // The sites of a stretched cluster decide whether its data is available, and the estate models them.
-      if (source.stretched === undefined) draft.reserves.push(...dataLimitsOf(layout, hosts));
+      if (source.stretched === undefined) limits.push(...dataLimitsOf(layout, hosts));
     }
   for (const layout of onVms)
-    draft.reserves.push(
+    limits.push(
       ...monitorLossLimits(layout, { ...indexes, all: [...hostIndexes.values()] }),
       ...dataLimitsOf(layout, vmIndexes).map((limit) => ({ ...limit, hosts: [], vms: limit.hosts })),
     );
+  draft.reserves.push(...limits);
+  for (const { label } of possibleCephClientsOf(inventory))
+    for (const limit of limits.filter(({ outcome }) => outcome === "interrupted"))
+      draft.reserves.push({
+        ...limit,
+        outcome: "unknown",
+        subject: label,
+        messageSuffix: MAY_STOP_WITH_CEPH,
+      });
   for (const { osdHosts = [], quorums } of [
     ...clusters.flatMap(({ source }) => source.ceph ?? []),
     ...onVms,

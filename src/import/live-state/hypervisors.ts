@@ -119,12 +119,16 @@ function whyBroken(host: InventoryHost, node: KubernetesNode | undefined): SiteH
   return host.state === "offline" ? host.state : undefined;
 }
 
-function addClusterFacts(draft: LiveSiteDraft, { source, hosts }: ClusterDraft): void {
+function addClusterFacts(draft: LiveSiteDraft, { source, hosts, instances }: ClusterDraft): void {
   const indexesOf = (some: readonly InventoryHost[] = source.hosts): number[] =>
     some.flatMap((host) => hosts.get(host) ?? []);
   for (const doubt of source.facts.doubts) draft.gaps.push({ ...doubt, hosts: indexesOf(doubt.hosts) });
   for (const reserve of source.facts.reserves)
-    draft.reserves.push({ ...reserve, hosts: indexesOf(reserve.hosts) });
+    draft.reserves.push({
+      ...reserve,
+      hosts: indexesOf(reserve.hosts),
+      users: reserve.users?.flatMap((vm) => instances.get(vm) ?? []),
+    });
   if (source.failoverLevel === undefined) return;
   const usable = source.hosts.filter(({ state }) => state === undefined);
   draft.reserves.push({

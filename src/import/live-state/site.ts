@@ -39,7 +39,7 @@ export async function readLiveSite(files: readonly string[]): Promise<LiveSite> 
   const hypervisors = clusters
     .filter((cluster) => !withPods.some(({ name }) => name === cluster.name))
     .map((cluster) => addHypervisorLiveState(draft, cluster, names));
-  addCephLimits(draft, hypervisors, inventory.cephOnVms ?? []);
+  addCephLimits(draft, hypervisors, inventory);
   for (const cluster of withPods) {
     const applications = inventory.workloads.get(cluster.source) as LiveApplications;
     const missingInputs = missingExternalCephInputs(inventory, cluster.workloads);

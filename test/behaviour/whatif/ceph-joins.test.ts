@@ -1,4 +1,5 @@
 /** Each fact that an export gives about Ceph is matched to a machine or a pool, or becomes a named doubt. */
+
 import { describe, expect, test } from "vitest";
 import { list } from "../../../bench/inputs/site.ts";
 import { whatif } from "../../../src/api/whatif.ts";
@@ -15,6 +16,8 @@ import {
 import { useImport } from "../../unit/import/imported.ts";
 import { object } from "../../unit/import/manifests.ts";
 import { cephFiles, claimOf, readyNode } from "../../validation/properties/joins/kubernetes.ts";
+import { exportsOf } from "../../validation/properties/joins/platforms.ts";
+import { randomSite } from "../../validation/properties/joins/site.ts";
 import { checksWith, expectAnswer, reportOf, running } from "./support.ts";
 
 const { write, imported } = useImport();
@@ -150,6 +153,15 @@ describe("in stretch mode", () => {
   });
 });
 
+test("a service stays down with its callers once its Longhorn volume has no replica", async () => {
+  const pods = { web: ["w3", "w4"], db: ["w4"], zookeeper: ["w2", "w3", "w4"] };
+  const site = { ...randomSite("vsphere", "longhorn", 0), pods, osds: ["w1", "w2"], copies: 2 };
+  const report = reportOf(await ask(exportsOf(site), { fail: ["w1", "w2"] }));
+  expect(report).toContain("default/db stays down");
+  expect(report).toContain("default/web stays down, through default/db");
+  expect(reportOf(await ask(exportsOf(site), { fail: ["w1"] }))).not.toContain("default/db");
+});
+
 describe("a Ceph cluster in VMs", () => {
   const OSDS = numbered("osd", 3);
   const volumes = [{ name: "data", persistentVolumeClaim: { claimName: "data" } }];
@@ -167,6 +179,11 @@ describe("a Ceph cluster in VMs", () => {
     const files = { ...site, "tree.json": osdTree(OSDS) };
     expectAnswer(await ask(files, question("pve1")), "unsafe", "Ceph stops its I/O");
     expectAnswer(await ask(files, question("pve2")), "safe");
+  });
+
+  test("names the workloads whose volumes it may hold", async () => {
+    const files = { ...site, "tree.json": osdTree(OSDS) };
+    expectAnswer(await ask(files, question("pve1")), "unsafe", "files stays down with its callers, unless");
   });
 
   test("is listed as not checked without its files", async () => {

@@ -143,5 +143,5 @@ function checkReplicas(
     if (onNodes.copies === 1) doubts.push({ check: "replicas", text });
     return;
   }
-  reserves.push(...replicaHostLossLimits(subject, name, holders, cluster.nodes ?? []));
+  reserves.push(...replicaHostLossLimits(subject, name, holders, cluster.nodes ?? [], [vm]));
 }

@@ -45,14 +45,15 @@ export function replicaHostsByVolume<Host extends { readonly name: string }>(
 
 /**
  * Returns the limits on how many of `holders` may be drained or lost. `holders` are the hosts with replicas
- * of the volume `name`, and `subject` is the VM or pod that uses the volume.
+ * of the volume `name`, and `subject` names one of the `users`, which are VMs or pods.
  */
-export function replicaHostLossLimits<Host extends { readonly name: string }>(
+export function replicaHostLossLimits<Host extends { readonly name: string }, User>(
   subject: string,
   name: string,
   holders: readonly Host[],
   nodes: readonly KubernetesNode[],
-): HostLossLimit<Host>[] {
+  users: readonly User[],
+): HostLossLimit<Host, User>[] {
   // Longhorn does not count a replica on a cordoned or lost node.
   const isUsable = ({ name: host }: Host): boolean =>
     !nodes.some((node) => node.name === host && (node.isCordoned || node.isNotReady));
@@ -74,6 +75,7 @@ export function replicaHostLossLimits<Host extends { readonly name: string }>(
     {
       ...reserve,
       hosts: holders,
+      users,
       spare: holders.length - 1,
       step: "failure",
       outcome: "interrupted",

@@ -2,8 +2,10 @@
  * Models how Longhorn affects drains. During a drain, Longhorn deletes the disruption budget of the node's
  * instance manager, unless the node has the last healthy replica of a volume.
  */
+
 import type { HostLossLimit } from "../../../analysis/whatif/site.ts";
 import { valueAt } from "../../../scenario/paths.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { replicaHostLossLimits, replicaHostsByVolume } from "../../formats/workloads/longhorn.ts";
 import { namespacedKeyOf } from "../../formats/workloads/objects.ts";
 import { controllerOf } from "../../formats/workloads/pods.ts";
@@ -32,16 +34,13 @@ export function recordLonghornLastReplicaRisks(cluster: LiveCluster, hasVms: boo
     cluster.pods.some(({ imported }) => imported.volume?.onNodes?.software === "longhorn");
   if (isInUse && holdersOf.size === 0) cluster.missingInputs.add("replicas");
   recordUnclaimedReplicas(cluster, holdersOf);
-  const userOf = new Map(
-    cluster.pods.flatMap(({ pod }) =>
-      [...cluster.claimsOf(pod).keys()].map((name) => [
-        namespacedKeyOf({ ...pod.metadata, name }),
-        namespacedKeyOf(pod.metadata),
-      ]),
-    ),
+  const uses = cluster.pods.flatMap(({ pod, replica }) =>
+    [...cluster.claimsOf(pod).keys()].map((name) => ({ name, pod, replica })),
   );
+  const usesOf = new Map(groupByKey(uses, ({ pod, name }) => namespacedKeyOf({ ...pod.metadata, name })));
   for (const { metadata } of manifests.claims) {
-    const user = userOf.get(namespacedKeyOf(metadata));
+    const users = usesOf.get(namespacedKeyOf(metadata)) ?? [];
+    const user = users.map(({ pod }) => namespacedKeyOf(pod.metadata)).at(-1);
     const claim = cluster.claimOf({ metadata }, metadata.name);
     const isCovered = hasVms && user === undefined;
     if (claim.onNodes?.software !== "longhorn" || isCovered || (claim.volumeName ?? user) === undefined)
@@ -49,8 +48,9 @@ export function recordLonghornLastReplicaRisks(cluster: LiveCluster, hasVms: boo
     const holders = holdersOf.get(claim.volumeName);
     if (holders === undefined) cluster.missingInputs.add("replicas");
     const subject = user ?? `The namespace ${metadata.namespace ?? "default"}`;
+    const replicas = users.map(({ replica }) => replica);
     const reserves = holders
-      ? replicaHostLossLimits(subject, metadata.name, holders, nodes)
+      ? replicaHostLossLimits(subject, metadata.name, holders, nodes, replicas)
       : assumedReserves(cluster, `The volume ${namespacedKeyOf(metadata)}`, claim, storageNodes);
     // A volume that no pod uses cannot interrupt a workload, but it can still block a drain.
     for (const reserve of reserves.filter(({ step }) => user !== undefined || step === "drain"))

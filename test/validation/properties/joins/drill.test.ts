@@ -41,16 +41,38 @@ function scriptOf({ action, kind, names, hosts = names }) {
   return isNode ? { drain: names } : { maintain: hosts, for: "1d" };
 }
 
-/** Returns the services that are down at the end of each replication. As in whatif, nobody rebuilds a quorum. */
-function drill(estate, event) {
+/** Returns a drill of `event`. As in whatif, nobody rebuilds a quorum. */
+function simulationOf(estate, event) {
   const people = { ops: { response: "10m" } };
   const scenario = { ...estate, people, only: "script", horizon: "12h", script: [{ at: "10m", ...event }] };
   const compiled = compile(parseScenario(JSON.stringify(scenario), "drill.yaml"));
   const quorums = compiled.quorums.map((quorum) => ({ ...quorum, patience: fixed(Infinity) }));
-  const simulation = new Simulation({ ...compiled, quorums }, { checked: true });
+  return new Simulation({ ...compiled, quorums }, { checked: true });
+}
+
+/** Returns the first replications that place Longhorn's replicas as the exports do. The estate draws them. */
+function replicationsLike({ storage, osds, copies }, estate) {
+  const simulation = simulationOf(estate, { fail: HOSTS[0].name, for: "1d" });
+  const { hosts } = simulation.context.model;
+  const isLike = (replication) => {
+    simulation.begin("drill", replication);
+    const holders = [...simulation.mechanisms.volumes.replicas.hostOf].map((host) => hosts[host].name);
+    return osds.slice(0, copies).every((node) => holders.some((name) => name.endsWith(node)));
+  };
+  const found = [];
+  for (let replication = 0; replication < 2000 && found.length < REPLICATIONS; replication++)
+    if (storage !== "longhorn" || isLike(replication)) found.push(replication);
+  expect(found).toHaveLength(REPLICATIONS);
+  return found;
+}
+
+/** Returns the services that are down at the end of each of `replications`. */
+function drill(estate, event, replications) {
+  const simulation = simulationOf(estate, event);
+  const { services } = simulation.context.model;
   const isUp = (name) =>
-    simulation.mechanisms.services.isUp(compiled.services.findIndex((each) => each.name === name));
-  return Array.from({ length: REPLICATIONS }, (_, replication) => {
+    simulation.mechanisms.services.isUp(services.findIndex((each) => each.name === name));
+  return replications.map((replication) => {
     simulation.run("drill", replication);
     return SERVICES.filter((name) => !isUp(name));
   });
@@ -71,21 +93,19 @@ function staysDown({ findings, unknowns }, service) {
 
 /** Expects agreement on the sites of `seeds`. whatif may be uncertain in a quarter of the comparisons. */
 async function expectAgreement(platform, storage, seeds) {
-  // The estate places these data replicas at random, so only one replication has to agree.
-  const isPlacementRandom = storage === "longhorn" || (storage === "converged" && platform === "vsphere");
   const [said, differences] = [[], []];
   for (const seed of seeds) {
     const site = randomSite(platform, storage, seed);
     const files = write(inFolder(`${seed}`, exportsOf(site)));
     const estate = parse((await importEstate(files)).text);
+    const replications = replicationsLike(site, estate);
     for (const question of questionsAbout(site)) {
       const answer = await whatif(files, { [question.action]: question.names });
-      const drilled = drill(estate, scriptOf(question));
+      const drilled = drill(estate, scriptOf(question), replications);
       for (const service of SERVICES) {
         const isDown = staysDown(answer, service);
         said.push(isDown);
-        const agreeing = drilled.filter((down) => down.includes(service) === isDown).length;
-        if (isDown === undefined || agreeing >= (isPlacementRandom ? 1 : REPLICATIONS)) continue;
+        if (isDown === undefined || drilled.every((down) => down.includes(service) === isDown)) continue;
         differences.push(`seed ${seed} --${question.action} ${question.names}: ${service} down is ${isDown}`);
       }
     }
