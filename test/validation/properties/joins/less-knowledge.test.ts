@@ -1,6 +1,6 @@
 /**
  * Damages the complete exports of an unsafe question in one place at a time. The answer must stay unsafe,
- * become unknown, list a further check as not made, or be refused.
+ * become unknown, or list the damaged input as not checked. A refusal gives no verdict, and so no hope.
  */
 import { expect, test } from "vitest";
 import { whatif } from "../../../../src/api/whatif.ts";
@@ -14,6 +14,16 @@ import { randomSite, STORAGE_KINDS } from "./site.ts";
 const { write } = useImport();
 /** The harms that would keep a question unsafe whatever became of the join that it tests. */
 const SIDE_EFFECTS = /^(default\/zookeeper|rook-ceph\/)/;
+
+/** For each check, the damage that removes its own input. */
+const LOSS_OF_INPUT = {
+  datastores: /tabvDatastore|tabvInfo.csv lacks "Path"/,
+  "data-copies": /tabvDatastore|tree.json/,
+  "ceph-monitors": /quorum.json|daemons.json/,
+  "ceph-pools": /pools.json/,
+  replicas: /replicas.json/,
+  volumes: /volumes.json/,
+};
 
 /** Each returns a question whose harm to db or web depends on one kind of join. */
 const QUESTIONS = {
@@ -56,8 +66,10 @@ async function hopefulCopiesOf([platform, storage, topic], step = 1, first = 0) 
     const answer = await whatif(write(inFolder(`${i}`, damaged)), question).catch((error) => {
       if (error.name !== "UsageError") throw error;
     });
-    if (answer?.verdict === "safe" && checksWith(answer, "no input").length <= unchecked.length)
-      hopeful.push(label);
+    if (answer?.verdict !== "safe") continue;
+    const listed = checksWith(answer, "no input").filter((check) => !unchecked.includes(check));
+    if (!listed.some((check) => LOSS_OF_INPUT[check]?.test(label)))
+      hopeful.push(`${label} lists [${listed}]`);
   }
   return hopeful;
 }
