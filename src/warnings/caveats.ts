@@ -9,6 +9,7 @@ import { valueAt } from "../scenario/paths.ts";
 import { importGapWarnings } from "./import-gaps.ts";
 import { locatedWarnings, warningsWithoutLocalPaths } from "./located.ts";
 import { assumedTimesOfDay, longRunFindings } from "./long-run.ts";
+import { translationFindings } from "./translation.ts";
 import type { ScenarioFinding, Warning } from "./warning.ts";
 
 /** Returns the warnings of a command that runs no other checks. Their locations call the scenario `file`. */
@@ -27,6 +28,7 @@ export function caveatFindings(resolved: ResolvedScenario, model: Model): Scenar
     ...doubtsOf(resolved),
     ...longRunFindings(resolved, model),
     ...assumedTimesOfDay(model),
+    ...translationFindings(resolved),
     ...untriggered.filter(({ path }) => valueAt(resolved.written, path) !== undefined),
   ];
 }

@@ -47,7 +47,6 @@ import {
 } from "./placement.ts";
 import { platformShortfallWarnings } from "./platform-needs.ts";
 import { unstretchedReplicaWarnings } from "./stretched-storage.ts";
-import { translationFindings } from "./translation.ts";
 import { twoMemberQuorumWarnings } from "./two-member-quorums.ts";
 import { twoSiteOmissionWarnings } from "./two-sites.ts";
 import { undescribedStorageWarnings } from "./undescribed-storage.ts";
@@ -141,7 +140,6 @@ function findingsIn(
     ...volumeIgnoredByRecoveryWarnings(resolved, model),
     ...logWithRandomFailures(resolved, model),
     ...impliedPlatformSoftware(resolved),
-    ...translationFindings(resolved),
     ...(resolved.legacy?.warnings ?? []).map(({ message, path, atKey }) => note(message, path, atKey)),
     ...(resolved.record ? scenarioOutageLogNotes(resolved.record) : []).map((text) => note(text, ["script"])),
   ];

@@ -57,6 +57,11 @@ test.each([
   expect(screen).not.toContain("no price");
 });
 
+test.each(["advise", "contingency --size 1"])("%s names the price that was dropped", async (command) => {
+  const result = await jsonOf(`${command} today.yaml --variant moved -q -o out`);
+  expect(JSON.stringify(result)).toContain('"translation-lacks-price"');
+});
+
 test("a run has what the translation dropped, added and assumed", async () => {
   const { stdout } = await quorate(`run today.yaml --variant moved ${PLAIN} --json`.split(" "), inFolder());
   for (const code of ["lacks-price", "prices-hosts", "drops-gap", "leaves-vms"])
