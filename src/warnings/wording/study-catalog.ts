@@ -25,7 +25,7 @@ export interface UnequalCapacityFigures {
 export const STUDY_WARNINGS = {
   "unequal-capacity": {
     description:
-      "A platform leaves a design at least 5 % less capacity than another has on no more hardware.",
+      "A platform leaves a design at least 5 % less capacity than another has on no more hardware. A reserve on each host counts only if the instances have more vCPUs than there are cores, or need over half the memory.",
     message: (_: Names, { reason, resource, shortfall, hosts, usable_hosts }: UnequalCapacityFigures) =>
       (reason === "control plane"
         ? `The control plane takes ${hosts - usable_hosts} of ${hosts} hosts, so `
