@@ -31,7 +31,8 @@ test("one room has the most downtime on every platform", { tags: ["docs"] }, asy
   symlinkSync(`${REPOSITORY}/scenarios`, inFolder("scenarios"));
   const { code, stdout } = await quorate([...STUDY_ARGUMENTS, "--quiet"], inFolder());
   expect(code).toBe(0);
-  expect(stdout).toMatch(/With platform=openstack or kubevirt: The control plane takes 3 of 18 hosts/);
+  const warnings = stdout.split("\n").filter((line) => line.startsWith("! "));
+  expect(warnings).toEqual([expect.stringContaining("The result depends on a default: room outage")]);
   const rows = rowsIn(inFolder(STUDY_FOLDER, "sweep.arrow")).filter(
     (row) => row.service === "kubernetes-api",
   );

@@ -133,7 +133,7 @@ async function checkPython(code: string): Promise<void> {
       Object.fromEntries(
         rows
           .filter((row) => row.service === "kubernetes-api" && row.scenario === scenario)
-          .map((row) => [row["clusters.prod.platform"], row.downtime_per_year_s]),
+          .map((row) => [row.translate, row.downtime_per_year_s]),
       );
     const expected = ["one-room", "two-rooms", "three-rooms"].map(byPlatform);
     expect(new Set(expected.flatMap(Object.values)).size).toBeGreaterThan(3);

@@ -80,7 +80,7 @@ function regardlessText(data: SweepReportData, some: readonly DesignResult[]): s
     return "";
   const restriction = briefRestrictionTo(data, some);
   const free = pathNamesOfParameters(run.parameters)
-    .map(([first]) => first)
+    .map(([first]) => (first === "translate" ? "platform" : first))
     .filter(
       (_, i) => i !== restriction?.parameter && some.some(({ values }) => values[i] !== some[0].values[i]),
     );
