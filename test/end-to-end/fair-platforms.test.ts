@@ -48,6 +48,26 @@ test.each([
   expect(screen).not.toMatch(/Build |Selected: |does not pay off/);
 });
 
+test("compare measures a missing price against the cheapest rival", async () => {
+  const cheaper = "  cheaper: {translate: proxmox, clusters.prod.cost: 30 kEUR/y}\n";
+  writeFileSync(inFolder("three.yaml"), withVariant("") + cheaper);
+  // Four hosts and that price cost 54 kEUR, and seven hosts 42.
+  expect(await screenOf(`compare three.yaml ${PLAIN}`)).toContain(
+    "costs less than cheaper if that price is under 12 kEUR a year",
+  );
+});
+
+test("a tie that is left to the costs names each missing price", async () => {
+  writeFileSync(inFolder("tie.yaml"), SITE.replace(", downtime: 0.01 EUR/h", ""));
+  const screen = await screenOf(`sweep tie.yaml --set translate=proxmox,nutanix ${PLAIN}`);
+  for (const name of ["proxmox", "nutanix"]) expect(screen).toContain(`translate=${name} has no price`);
+});
+
+test("a selection does not call a translated design the baseline", async () => {
+  const screen = await screenOf(`sweep today.yaml --set translate=proxmox,openstack --select ${PLAIN}`);
+  expect(screen).toContain("design 0 has no price for its licenses");
+});
+
 test.each([
   ["free.yaml", "Build moved"],
   ["dear.yaml", "Build baseline"],
@@ -98,8 +118,10 @@ test.each([
   "run today.yaml --set clusters.prod.platform=openshift",
   "sweep today.yaml --set clusters.prod.platform=vsphere,openshift",
   "sweep today.yaml --designs designs.csv",
+  "run including.yaml",
 ])("the error of %s points to translate", async (command) => {
   writeFileSync(inFolder("designs.csv"), "clusters.prod.platform\nvsphere\nopenshift\n");
+  writeFileSync(inFolder("including.yaml"), "include: today.yaml\nclusters: {prod: {platform: openshift}}\n");
   expect(await screenOf(command)).toContain('"translate: openshift"');
 });
 

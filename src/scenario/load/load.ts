@@ -181,7 +181,7 @@ export function readScenario(
     ...file,
     variant,
     writtenAt: variantPathMapper(variant ?? "", changes, base),
-    hintAt: (path: KeyPath) => translationHint(base, all, path),
+    hintAt: (path: KeyPath) => translationHint(base, all, path, included),
   };
   const {
     written: edited,

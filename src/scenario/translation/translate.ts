@@ -64,12 +64,20 @@ export function translateAndApplyChanges(
 
 /**
  * Returns a hint that suggests `translate`, or undefined if the hint does not apply. It applies if `changes`
- * switch a cluster's platform and the invalid setting at `path` was inherited from `base`.
+ * switch a cluster's platform and the invalid setting at `path` was inherited from `base`. It also applies if
+ * `base` has another platform than the file that it includes.
  */
-export function translationHint(base: RawMap, changes: Readonly<RawMap>, path: KeyPath): string | undefined {
+export function translationHint(
+  base: RawMap,
+  changes: Readonly<RawMap>,
+  path: KeyPath,
+  included = base,
+): string | undefined {
   const key = [...path.slice(0, 2), "platform"];
-  const platform = choiceName(changes[formatKeyPath(key)]);
-  const isMoved = Object.hasOwn(PRODUCTION_SETUPS, platform) && choiceName(valueAt(base, key)) !== platform;
+  const platform = choiceName(changes[formatKeyPath(key)] ?? valueAt(base, key));
+  const isMoved =
+    Object.hasOwn(PRODUCTION_SETUPS, platform) &&
+    [base, included].some((before) => choiceName(valueAt(before, key) ?? platform) !== platform);
   const isInherited = !Object.hasOwn(changes, formatKeyPath(path));
   return isMoved && isInherited && /^(recovery|rebalancing|storage|instances)$/.test(String(path.at(-1)))
     ? `To convert every setting, replace the change of platform with "${TRANSLATE_KEY}: ${platform}"`

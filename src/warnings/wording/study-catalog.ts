@@ -45,8 +45,10 @@ export const STUDY_WARNINGS = {
       services: Names,
       { cost, currency, design }: { cost: number; currency: string; design: string },
     ) =>
-      `Only some designs have ${names(services)}, so the total costs leave out those outages. ` +
-      `They cost most in ${design}, at ${formatRoughValue(cost, moneyScale(currency), 3)}.`,
+      `Only some designs have ${names(services)}, so the total costs leave out those outages.` +
+      (cost > 0
+        ? ` They cost most in ${design}, at ${formatRoughValue(cost, moneyScale(currency), 3)}.`
+        : ""),
   },
   "inputs-without-column": {
     description: "The designs differ in more inputs than `designs.arrow` has columns.",

@@ -118,22 +118,34 @@ export function breakEvenLines(
     name: result.run.scenario.name,
     price: priceOf(result),
     missing: result.run.diagnostics.filter(isMissingPriceWarning),
+    isMissed: result.run.objectives.some(({ verdict }) => verdict === "missed"),
   }));
-  return others.flatMap(({ name, price, missing }) => {
+  const excessOf = ({ name, price }: typeof baseline): number =>
+    differences.find(
+      ({ variant, than, metric }) => variant === name && than === baseline.name && metric === "cost_in_all",
+    )?.estimate ?? price - baseline.price;
+  // A variant without a price must beat the cheapest one that has all its prices, and could replace it.
+  const [rival] = [baseline, ...others]
+    .filter(({ missing }) => missing.length === 0)
+    .sort((a, b) => Number(a.isMissed) - Number(b.isMissed) || excessOf(a) - excessOf(b));
+  const conditionOn = (unpriced: typeof baseline, other?: typeof baseline): string =>
+    missingPriceSentences(
+      unpriced.name,
+      unpriced.missing,
+      other && {
+        rival: other.name,
+        amount: excessOf(other) - excessOf(unpriced),
+        currency: cost.currency,
+        period: cost.period_s,
+      },
+    );
+  return others.flatMap((other) => {
+    const { name, price, missing } = other;
+    if (missing.length > 0) return conditionOn(other, rival);
+    if (baseline.missing.length > 0) return conditionOn(baseline, other);
     const pair = differences.filter(({ variant, than }) => variant === name && than === baseline.name);
     const total = pair.find(({ metric }) => metric === "cost_in_all");
     const change = total ?? pair.find((row) => row.service === service && row.metric === "downtime_per_year");
-    if (baseline.missing.length > 0 && missing.length > 0) return missingPriceSentences(name, missing);
-    const margin = { currency: cost.currency, period: cost.period_s };
-    const excess = total?.estimate ?? price - baseline.price;
-    if (missing.length > 0)
-      return missingPriceSentences(name, missing, { ...margin, rival: baseline.name, amount: -excess });
-    if (baseline.missing.length > 0)
-      return missingPriceSentences(baseline.name, baseline.missing, {
-        ...margin,
-        rival: name,
-        amount: excess,
-      });
     const sign = Math.sign(price - baseline.price);
     if (sign === 0 || change === undefined) return [];
     const extra = Math.abs(price - baseline.price);

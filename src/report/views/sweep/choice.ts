@@ -28,7 +28,7 @@ import { YEAR } from "../../../text/units.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { mapEstimate } from "../compare/change.ts";
 import { AT_ASSUMED_RATES_SUFFIX } from "../verdict.ts";
-import { priceConditionsOf } from "./missing-prices.ts";
+import { isRankedByCost, priceConditionsOf } from "./missing-prices.ts";
 import { choiceName, conditionClause, parameterNames, scenarioPhrase, valuesText } from "./names.ts";
 import { costText, totalCostCell } from "./period.ts";
 import {
@@ -55,7 +55,8 @@ export function choiceParagraph(data: SweepReportData, recommendation: SweepReco
   const conditions = priceConditionsOf(data, leaders);
   const choice = (cases.length === 1 ? singleChoice : conditionalChoice)(data, recommendation);
   const sentences = [
-    ...(conditions.length > 0 ? ["The choice depends on a missing price.", ...conditions] : choice),
+    ...(conditions.length > 0 && isRankedByCost(data) ? ["The choice depends on a missing price."] : choice),
+    ...conditions,
     referenceSentence(data, recommendation),
     open.length > 0 &&
       `The choice may change if design ${designNumbersText(open, "or")} proves to meet the SLOs.`,

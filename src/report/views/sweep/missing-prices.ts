@@ -1,5 +1,7 @@
 /** Makes the choice of a design conditional while it lacks a price that a translation has dropped. */
+
 import { designVerdictOf, isReferenceDesign } from "../../../analysis/sweep/conclusions/recommendation.ts";
+import { isScenarioParameter } from "../../../analysis/sweep/parameters/scenarios.ts";
 import { YEAR } from "../../../text/units.ts";
 import type { Warning } from "../../../warnings/warning.ts";
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
@@ -11,6 +13,18 @@ const SENTENCES_MAX = 3;
 
 export function isRankedByCost({ run: { recommendation, selection } }: SweepReportData): boolean {
   return selection ? selection.goal === "cheapest" : recommendation?.criterion !== "downtime";
+}
+
+/** A tie in downtime also leaves the choice to the costs. */
+export function isDecidedByCost(data: SweepReportData, leaders: number): boolean {
+  return isRankedByCost(data) || leaders > 1;
+}
+
+/** A selection may skip the designs from which the settings of `design` would set it apart. */
+function nameOf(data: SweepReportData, design: DesignResult): string {
+  const isNamedByScenario = data.run.parameters.length === 1 && isScenarioParameter(data.run.parameters[0]);
+  const isBrief = data.run.parameters.length === 1 && data.designs.length > 1;
+  return isNamedByScenario || isBrief ? choiceName(data, design) : `design ${design.number}`;
 }
 
 function missingPricesOf({ run }: SweepReportData, number: number): Warning[] {
@@ -31,7 +45,7 @@ function rivalOf(data: SweepReportData, leader: DesignResult): { name: string; p
   const simulated = designs
     .filter((other) => conditions.every((i) => other.values[i] === leader.values[i]))
     .filter((other) => designVerdictOf(other) !== "missed" && !isReferenceDesign(other, run.recommendation))
-    .map((other) => ({ number: other.number, name: choiceName(data, other), price: priceOf(data, other) }));
+    .map((other) => ({ number: other.number, name: nameOf(data, other), price: priceOf(data, other) }));
   // A selection does not simulate the designs that cost more than one that qualifies.
   const skipped = (run.selection?.points ?? [])
     .filter(({ replications }) => replications === 0)
@@ -44,7 +58,7 @@ function rivalOf(data: SweepReportData, leader: DesignResult): { name: string; p
 
 /** Returns the condition under which each of `leaders` that lacks a price is the cheapest. */
 export function priceConditionsOf(data: SweepReportData, leaders: readonly DesignResult[]): string[] {
-  if (!isRankedByCost(data)) return [];
+  if (!isDecidedByCost(data, leaders.length)) return [];
   const sentences = leaders.flatMap((leader) => {
     const missing = missingPricesOf(data, leader.number);
     if (missing.length === 0) return [];
@@ -55,7 +69,7 @@ export function priceConditionsOf(data: SweepReportData, leaders: readonly Desig
       currency: data.currency,
       period: data.run.cost?.period_s ?? YEAR,
     };
-    return missingPriceSentences(choiceName(data, leader), missing, margin);
+    return missingPriceSentences(nameOf(data, leader), missing, isRankedByCost(data) ? margin : undefined);
   });
   return [...new Set(sentences)].slice(0, SENTENCES_MAX);
 }

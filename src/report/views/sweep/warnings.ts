@@ -11,7 +11,7 @@ import { quietLine, type TextLine, warningToneLine } from "../../document/docume
 import type { DesignResult, SweepReportData } from "../../read/sweep.ts";
 import { isImportGapWarning } from "../import-gaps.ts";
 import { isAssumedRecoveryWarning, isSinglePointWarning, urgencyOf } from "../warnings.ts";
-import { isRankedByCost } from "./missing-prices.ts";
+import { isDecidedByCost } from "./missing-prices.ts";
 import { designNumbered, designQualifierOf, hasSlightDowntime } from "./ranking.ts";
 
 interface SortedWarnings {
@@ -78,7 +78,8 @@ function stakeOf(
   const isOnLeader = designs?.some((design) => leaders.has(design)) ?? true;
   if (UNFAIR.includes(code)) return "comparison";
   // The answer itself states the condition under which a leader without a price is the cheapest.
-  if (code === "translation-lacks-price") return isOnLeader && isRankedByCost(data) ? undefined : "estimate";
+  if (code === "translation-lacks-price")
+    return isOnLeader && isDecidedByCost(data, leaders.size) ? undefined : "estimate";
   if (figures.verdict_of !== undefined) return isOnLeader ? "choice" : "verdict";
   if (isAssumedRecoveryWarning(warning)) {
     const own = data.designs.filter(({ number }) => leaders.has(number) && designs?.includes(number));
