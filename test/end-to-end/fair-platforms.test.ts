@@ -63,6 +63,11 @@ test("a tie that is left to the costs names each missing price", async () => {
   for (const name of ["proxmox", "nutanix"]) expect(screen).toContain(`translate=${name} has no price`);
 });
 
+test("an empty cell does not show the price that its translation dropped", async () => {
+  writeFileSync(inFolder("d.csv"), "translate,clusters.prod.cost\nproxmox,3 kEUR/y\nnutanix,\n");
+  expect(await screenOf(`sweep today.yaml --designs d.csv ${PLAIN}`)).not.toContain("100 kEUR/y");
+});
+
 test("a selection does not call a translated design the baseline", async () => {
   const screen = await screenOf(`sweep today.yaml --set translate=proxmox,openstack --select ${PLAIN}`);
   expect(screen).toContain("design 0 has no price for its licenses");

@@ -3,6 +3,7 @@
 import { SWEEP_DESIGNS_MAX } from "../../runner/checkpoints/limits.ts";
 import { describeScenarioForRun } from "../../runner/stored/scenario.ts";
 import { compile, compileAtMedians } from "../../scenario/compile/compile.ts";
+import { TRANSLATE_KEY } from "../../scenario/translation/translate.ts";
 import { formatCount } from "../../text/format/format.ts";
 import { UsageError } from "../../usage-error.ts";
 import { judgedServiceNames } from "./designs/candidates.ts";
@@ -79,6 +80,7 @@ export function buildSweep(given: readonly SweptScenario[], asked: SweepRequest)
   checkDesignsComparable(candidates, judgedServiceNames(candidates));
   if (selects) checkNonzeroErrorBudgets(candidates);
   const [{ horizon, warmUp }] = models;
+  const translating = parameters.findIndex(({ paths }) => paths.includes(TRANSLATE_KEY));
   const stored = scenarios.map(({ resolved, file }, i) => describeScenarioForRun(resolved, models[i], file));
   return {
     scenarios: stored,
@@ -87,9 +89,14 @@ export function buildSweep(given: readonly SweptScenario[], asked: SweepRequest)
     table: request.table,
     parameters,
     design,
-    values: design.points.map((point) =>
-      point.map((value, i) => value ?? baselines[scenarioIndexOf(names, point)][i]),
-    ),
+    values: design.points.map((point, number) => {
+      // A translation drops or replaces values that the design leaves unchanged.
+      const isTranslated = point.includes(undefined) && point[translating] !== undefined;
+      const kept = isTranslated
+        ? baselineValuesOf(parameters, scenarioOf(number))
+        : baselines[scenarioIndexOf(names, point)];
+      return point.map((value, i) => value ?? kept[i]);
+    }),
     candidates,
     structures,
     inputs,
