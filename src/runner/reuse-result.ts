@@ -13,6 +13,7 @@ import {
   DATA_LOSSES_TABLE,
   FAILED_COMPONENTS_TABLE,
   OUTAGES_TABLE,
+  QUORUM_EVENTS_TABLE,
 } from "../tables/tables.ts";
 import type { CheckpointStore } from "./checkpoints/checkpoint-store.ts";
 import { resultStorageSpecFor } from "./run-tables.ts";
@@ -60,14 +61,17 @@ function duplicateFlags(names: readonly string[]): boolean[] {
 
 /**
  * Returns the failed components named in stored results, as arrays of indexes into a list of component names.
- * The first array holds the component that started each causal chain of failures. The others are the `part`
- * (component) columns of the `OUTAGES_TABLE`, `FAILED_COMPONENTS_TABLE` and `DATA_LOSSES_TABLE` tables.
+ * The first array holds the component that started each causal chain of failures. The others are the
+ * members of quorums, and the `part` (component) columns of the tables that have one.
  */
 function failedParts(batches: readonly ColumnBatch[]): Int32Array[] {
   const { part, step } = taskRowsForTable(batches, CAUSAL_CHAINS_TABLE).columns;
   const roots = part.filter((_, row) => step[row] === 0);
-  const tables = [OUTAGES_TABLE, FAILED_COMPONENTS_TABLE, DATA_LOSSES_TABLE].filter(({ name }) =>
-    batches.some(({ table }) => table === name),
+  const tables = [OUTAGES_TABLE, FAILED_COMPONENTS_TABLE, DATA_LOSSES_TABLE, QUORUM_EVENTS_TABLE].filter(
+    ({ name }) => batches.some(({ table }) => table === name),
   );
-  return [roots, ...tables.map((table) => taskRowsForTable(batches, table).columns.part)];
+  const members = batches.some(({ table }) => table === QUORUM_EVENTS_TABLE.name)
+    ? [taskRowsForTable(batches, QUORUM_EVENTS_TABLE).columns.member]
+    : [];
+  return [roots, ...members, ...tables.map((table) => taskRowsForTable(batches, table).columns.part)];
 }

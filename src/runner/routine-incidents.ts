@@ -7,13 +7,18 @@ import type { Model } from "../model/model.ts";
 import { builtInCauseIndex } from "../model/parts.ts";
 import { columnBatchForTable, taskRowsForTable } from "../tables/batch-rows.ts";
 import type { ColumnBatch } from "../tables/table.ts";
-import { CAUSAL_CHAINS_TABLE, INCIDENTS_TABLE, RULE_VIOLATIONS_TABLE } from "../tables/tables.ts";
+import {
+  CAUSAL_CHAINS_TABLE,
+  INCIDENTS_TABLE,
+  QUORUM_EVENTS_TABLE,
+  RULE_VIOLATIONS_TABLE,
+} from "../tables/tables.ts";
 
 const ROUTINE_CAUSES = ["rebalancing", "maintenance", "rollout", "peak load"] as const;
 
 /**
  * Returns the incident rows in `batches`. A routine incident (rebalancing, planned work or peak load) is kept
- * only if it took something down, or if a causal chain or rule violation refers to it.
+ * only if it took something down, or if a causal chain, rule violation or quorum event refers to it.
  */
 export function nonRoutineIncidentRows(batches: readonly ColumnBatch[], model: Model): ColumnBatch {
   const routine = ROUTINE_CAUSES.map((cause) => builtInCauseIndex(model, cause));
@@ -24,6 +29,7 @@ export function nonRoutineIncidentRows(batches: readonly ColumnBatch[], model: M
   for (const { rows, columns } of [
     taskRowsForTable(batches, CAUSAL_CHAINS_TABLE),
     taskRowsForTable(batches, RULE_VIOLATIONS_TABLE),
+    ...(model.quorums.length > 0 ? [taskRowsForTable(batches, QUORUM_EVENTS_TABLE)] : []),
   ]) {
     const { cause, replication, incident } = columns;
     for (let row = 0; row < rows; row++) {

@@ -21,6 +21,7 @@ import {
   INCIDENTS_TABLE,
   LIVE_MIGRATIONS_TABLE,
   OUTAGES_TABLE,
+  QUORUM_EVENTS_TABLE,
   QUORUMS_TABLE,
   REPLICATIONS_TABLE,
   RULE_VIOLATIONS_TABLE,
@@ -51,7 +52,7 @@ export function resultStorageSpecFor(
     UNFORCED_OUTAGES_TABLE,
     SAMPLES_TABLE,
   ];
-  if (model.quorums.length > 0) tables.push(QUORUMS_TABLE);
+  if (model.quorums.length > 0) tables.push(QUORUMS_TABLE, QUORUM_EVENTS_TABLE);
   if (simulatesDataLoss(model.services)) tables.push(DATA_LOSSES_TABLE);
   // The incidents table normally omits routine activity such as rebalancing. If the migrations table is
   // written, keep those rows, because it refers to them.

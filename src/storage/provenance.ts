@@ -6,14 +6,14 @@ import { ResultsError } from "./results-error.ts";
  * The version of the results folder's layout. Increment it when a table gains a column or a stored file
  * changes its structure, and add a migration to table-migrations.ts.
  */
-export const STORED_FORMAT = 17;
+export const STORED_FORMAT = 18;
 
 /**
  * The version of the simulation's behavior. Increment it in every commit that changes the results for any
  * scenario and seed, and update the stored answers (docs/contributing/testing.md). Replications from
  * different engine versions are never mixed.
  */
-export const ENGINE_VERSION = 160;
+export const ENGINE_VERSION = 161;
 
 /** The last engine version whose replications always began new and healthy. */
 const LAST_ENGINE_STARTING_NEW = 137;

@@ -2,19 +2,28 @@
 
 import { tableFromFormat1 } from "../compat/storage/format-1-tables.ts";
 import {
+  ACTIVITY_COLUMNS_OF_FORMAT_18,
   MAINTENANCE_DELAY_COLUMNS,
   REBALANCING_EVICTIONS_COLUMN,
   STUN_TIME_COLUMN,
 } from "../tables/schemas/activity.ts";
 import { VARIANT_COLUMN } from "../tables/schemas/columns.ts";
 import { DIFFERENCES_TABLE, RANKING_HOLDS_CHANCE_COLUMN } from "../tables/schemas/differences.ts";
+import { MIGRATION_IMPACT_COLUMNS } from "../tables/schemas/migrations.ts";
 import {
   DISPLACED_BY_COLUMN,
   PLANNED_TIME_COLUMNS,
   PREVIOUS_OUTAGE_COLUMN,
 } from "../tables/schemas/outages.ts";
 import { DEGRADED_TIME_COLUMN } from "../tables/schemas/replications.ts";
-import { ACTIVITY_TABLE, OUTAGES_TABLE, REPLICATIONS_TABLE, SLO_VERDICTS_TABLE } from "../tables/tables.ts";
+import type { ColumnDefinition } from "../tables/table.ts";
+import {
+  ACTIVITY_TABLE,
+  LIVE_MIGRATIONS_TABLE,
+  OUTAGES_TABLE,
+  REPLICATIONS_TABLE,
+  SLO_VERDICTS_TABLE,
+} from "../tables/tables.ts";
 import { ArrowFileReader } from "./arrow-table-file.ts";
 import { PROVENANCE_SCHEMA, requireSupportedProvenance, STORED_FORMAT } from "./provenance.ts";
 import { damagedFileError } from "./results-error.ts";
@@ -83,6 +92,14 @@ const MIGRATIONS: Readonly<Record<number, Migration>> = {
   15: (source) => source,
   // Format 17 only adds samples.arrow, quorums.arrow, a column of sweep.arrow and optional fields.
   16: (source) => source,
+  17: (source, table) => {
+    const added: Readonly<Record<string, readonly ColumnDefinition[]>> = {
+      [ACTIVITY_TABLE.name]: ACTIVITY_COLUMNS_OF_FORMAT_18,
+      [LIVE_MIGRATIONS_TABLE.name]: MIGRATION_IMPACT_COLUMNS,
+    };
+    const columns = Object.hasOwn(added, table) ? added[table] : [];
+    return columns.reduce((view, column) => withConstantColumn(view, column), source);
+  },
 };
 
 /**

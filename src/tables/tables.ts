@@ -24,6 +24,7 @@ import { LIVE_MIGRATIONS_TABLE } from "./schemas/migrations.ts";
 import { OBSERVATIONS_TABLE } from "./schemas/observations.ts";
 import { OUTAGES_TABLE } from "./schemas/outages.ts";
 import { FAILED_COMPONENTS_TABLE } from "./schemas/parts.ts";
+import { QUORUM_EVENTS_TABLE } from "./schemas/quorum-events.ts";
 import { QUORUMS_TABLE } from "./schemas/quorums.ts";
 import { DISASTER_RECOVERIES_TABLE } from "./schemas/recoveries.ts";
 import { REPLICATIONS_TABLE } from "./schemas/replications.ts";
@@ -58,6 +59,7 @@ export {
   OBSERVATIONS_TABLE,
   OUTAGES_TABLE,
   PARAMETER_SAMPLES_TABLE,
+  QUORUM_EVENTS_TABLE,
   QUORUMS_TABLE,
   REPLICATIONS_TABLE,
   RISKS_TABLE,
@@ -86,6 +88,7 @@ export const RESULT_TABLES: readonly TableDefinition[] = [
   PARAMETER_SAMPLES_TABLE,
   ACTIVITY_TABLE,
   QUORUMS_TABLE,
+  QUORUM_EVENTS_TABLE,
   OUTAGES_TABLE,
   DATA_LOSSES_TABLE,
   DEGRADED_TIME_TABLE,

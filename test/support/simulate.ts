@@ -17,6 +17,7 @@ import {
   INCIDENTS_TABLE,
   LIVE_MIGRATIONS_TABLE,
   OUTAGES_TABLE,
+  QUORUM_EVENTS_TABLE,
   REPLICATIONS_TABLE,
   RULE_VIOLATIONS_TABLE,
 } from "../../src/tables/tables.ts";
@@ -39,6 +40,8 @@ export interface Simulated {
   readonly violations: ColumnsOf<typeof RULE_VIOLATIONS_TABLE>;
   readonly incidents: ColumnsOf<typeof INCIDENTS_TABLE>;
   readonly migrations: ColumnsOf<typeof LIVE_MIGRATIONS_TABLE>;
+  /** The columns are empty if the model has no quorum. */
+  readonly quorumEvents: ColumnsOf<typeof QUORUM_EVENTS_TABLE>;
   readonly events: number;
 }
 
@@ -88,7 +91,10 @@ export function modelFor(
 export function rowsOf(
   simulation: Pick<Simulation, "take">,
 ): Omit<Simulated, "count" | "warmUp" | "horizon" | "events"> {
-  const batches = [...simulation.take(), new TableRowCollector(DATA_LOSSES_TABLE).take()];
+  const batches = [
+    ...simulation.take(),
+    ...[DATA_LOSSES_TABLE, QUORUM_EVENTS_TABLE].map((table) => new TableRowCollector(table).take()),
+  ];
   const columns = <T extends TableDefinition>(table: T): ColumnsOf<T> => {
     const batch = batches.find((candidate) => candidate.table === table.name);
     if (batch === undefined) throw new Error(`no rows of ${table.name}`);
@@ -105,6 +111,7 @@ export function rowsOf(
     violations: columns(RULE_VIOLATIONS_TABLE),
     incidents: columns(INCIDENTS_TABLE),
     migrations: columns(LIVE_MIGRATIONS_TABLE),
+    quorumEvents: columns(QUORUM_EVENTS_TABLE),
   };
 }
 

@@ -158,6 +158,11 @@ export const COMPARED_PLATFORM_METRICS = {
   unmet_cpu_share: { label: "share of CPU demand not served", unit: "1", values: unmetShares },
   migrations_per_year: { label: "live migrations per year", unit: "1/year", values: perYear("migrations") },
   stun_per_year: { label: "stun time per year", unit: "s/year", values: perYear("stun_s") },
+  migration_interruption_per_year: {
+    label: "interruption by live migrations per year",
+    unit: "s/year",
+    values: perYear("interruption_s"),
+  },
 } satisfies Record<string, PlatformComparand>;
 
 /**

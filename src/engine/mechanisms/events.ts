@@ -297,7 +297,7 @@ export class Events extends SiteEvents {
   rebalancerEvicting(_instance: number): void {}
   /**
    * A migration that had started has ended, successfully or not. Times are in seconds, and `transferred` is
-   * in bytes.
+   * in bytes. `_downtime` is the guest's pause, and `_gap` the network gap that follows it.
    */
   migrationEnded(
     _instance: number,
@@ -309,6 +309,7 @@ export class Events extends SiteEvents {
     _downtime: number,
     _rounds: number,
     _transferred: number,
+    _gap: number,
   ): void {}
   /**
    * A queued or running migration has ended without moving its instance, so another migration may be
@@ -348,6 +349,8 @@ export class Events extends SiteEvents {
    */
   redundancyRestored(_cluster: number): void {}
 
+  /** A quorum group is about to lose its leader, the component `_leader`, which may still resume. */
+  leaderLost(_quorum: number, _leader: number): void {}
   /** A quorum group has elected a new leader after an interruption. */
   leaderElected(_quorum: number): void {}
   /** A quorum group is about to stop serving, because a member still runs but does not respond. */
@@ -374,8 +377,11 @@ export class Events extends SiteEvents {
   defragmentationBegan(_part: number, _seconds: number): void {}
   /** A quorum group has lost its majority. */
   quorumLost(_quorum: number): void {}
-  /** A quorum group has too few members to elect a leader, possibly from the start, or has enough again. */
-  majorityChanged(_quorum: number, _hasMajority: boolean): void {}
+  /**
+   * A quorum group has too few members to elect a leader, possibly from the start, or has enough again.
+   * `_member` is the component whose departure ended the majority, or -1.
+   */
+  majorityChanged(_quorum: number, _hasMajority: boolean, _member: number): void {}
   /**
    * A quorum group that is down has changed what it waits for: a responder (`_forResponder`), the return of
    * all its members before a cold start (`_forAllMembers`), both, or neither.

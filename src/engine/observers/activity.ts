@@ -6,8 +6,10 @@
 import type { Engine } from "../../kernel/engine.ts";
 import type { JournaledTimes } from "../../kernel/times.ts";
 import type { Model } from "../../model/model.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
 import { sum } from "../../statistics/sum.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
+import { WEIGHTED_COUNTERS } from "../../tables/schemas/activity.ts";
 import { ACTIVITY_TABLE } from "../../tables/tables.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -17,6 +19,7 @@ import {
   type MigrationReason,
   REBALANCING_MIGRATION,
 } from "../mechanisms/migration/outcomes.ts";
+import type { CurrentSamplePath } from "../state/path.ts";
 import { observedNow, Stopwatches } from "./stopwatches.ts";
 
 type Counter = Exclude<
@@ -42,7 +45,12 @@ export class ActivityObserver extends Listener {
   readonly rows = new TableRowCollector(ACTIVITY_TABLE);
   private readonly model: Model;
   private readonly engine: Engine;
+  private readonly parts: ComponentNumbering;
+  private readonly path: CurrentSamplePath;
   private readonly counts: Float64Array;
+  /** The weighted sums of the counters and of the stranded time, which outlast the branches. */
+  private readonly weighted: Float64Array;
+  private readonly weightedStranded: Float64Array;
   private readonly strandedSince: JournaledTimes;
   private readonly strandedSeconds: Float64Array;
   /** The time in seconds up to which each cluster's CPU demand has been accumulated. */
@@ -61,14 +69,20 @@ export class ActivityObserver extends Listener {
   /** The total time for which drains have been blocked, with one stopwatch per host. */
   private readonly blockedTime: Stopwatches;
   private readonly stunnedSeconds: Float64Array;
+  private readonly interruptedSeconds: Float64Array;
   /** The total time for which rollouts have been waiting, with one stopwatch per change. */
   private readonly waitingTime: Stopwatches;
 
-  constructor({ model, engine }: MechanismContext) {
+  constructor({ model, engine, parts, path }: MechanismContext) {
     super();
     this.model = model;
     this.engine = engine;
+    this.parts = parts;
+    this.path = path;
     const { arrays } = engine;
+    this.weighted = engine.counts.float64(ACTIVITY_COUNTERS.length);
+    this.weightedStranded = engine.counts.float64(1);
+    this.interruptedSeconds = arrays.float64(1);
     this.counts = arrays.float64(ACTIVITY_COUNTERS.length);
     this.strandedSince = arrays.times(model.instances.length, NOT_STRANDED);
     this.strandedSeconds = arrays.float64(1);
@@ -86,32 +100,38 @@ export class ActivityObserver extends Listener {
   }
 
   /** This handler and the following ones each increment one counter column of the activity table. */
-  override readonly hostLost = () => this.count(COUNTER.host_failures);
-  override readonly instanceLost = () => this.count(COUNTER.instance_failures);
-  override readonly restartFailed = () => this.count(COUNTER.restarts_failed);
-  override readonly instanceRunning = () => this.count(COUNTER.restarts);
+  override readonly hostLost = (host: number) => this.countAt(COUNTER.host_failures, host);
+  override readonly instanceLost = (instance: number) => this.countFor(COUNTER.instance_failures, instance);
+  override readonly restartFailed = (instance: number) => this.countFor(COUNTER.restarts_failed, instance);
+  override readonly instanceRunning = (instance: number) => this.countFor(COUNTER.restarts, instance);
   override readonly drainBegan = () => this.count(COUNTER.maintenance_hosts);
   override readonly leaderElected = () => this.count(COUNTER.elections);
   override readonly quorumLost = () => this.count(COUNTER.quorum_losses);
-  override readonly dataLost = () => this.count(COUNTER.data_losses);
-  override readonly hostFenced = () => this.count(COUNTER.fencings);
-  override readonly volumeDown = () => this.count(COUNTER.volume_outages);
-  override readonly volumeLost = () => this.count(COUNTER.volumes_lost);
-  override readonly replicaRebuilt = () => this.count(COUNTER.rebuilds);
+  override readonly dataLost = (quorum: number) =>
+    this.countAt(COUNTER.data_losses, this.parts.firstQuorum + quorum);
+  override readonly hostFenced = (host: number) => this.countAt(COUNTER.fencings, host);
+  override readonly volumeDown = (instance: number) => this.countFor(COUNTER.volume_outages, instance);
+  override readonly volumeLost = (instance: number) => this.countFor(COUNTER.volumes_lost, instance);
+  override readonly replicaRebuilt = (_store: number, _instance: number, host: number) =>
+    this.countAt(COUNTER.rebuilds, host);
 
   override migrationEnded(
-    _instance: number,
+    instance: number,
     _source: number,
     _target: number,
     reason: MigrationReason,
     outcome: MigrationOutcome,
     started: number,
     downtime: number,
+    _rounds: number,
+    _transferred: number,
+    gap: number,
   ): void {
     if (started < 0) return;
     this.stunnedSeconds[0] += downtime;
-    this.count(COUNTER.migrations);
-    if (outcome !== MIGRATION_COMPLETED) this.count(COUNTER.migrations_failed);
+    this.interruptedSeconds[0] += downtime + gap;
+    this.countFor(COUNTER.migrations, instance);
+    if (outcome !== MIGRATION_COMPLETED) this.countFor(COUNTER.migrations_failed, instance);
     if (reason === REBALANCING_MIGRATION) this.count(COUNTER.rebalancing_moves);
   }
 
@@ -149,7 +169,9 @@ export class ActivityObserver extends Listener {
 
   override instanceStarting(instance: number): void {
     if (this.strandedSince.of(instance) === NOT_STRANDED) return;
-    this.strandedSeconds[0] += observedNow(this.engine) - this.strandedSince.of(instance);
+    const seconds = observedNow(this.engine) - this.strandedSince.of(instance);
+    this.strandedSeconds[0] += seconds;
+    this.weightedStranded[0] += seconds * this.weightAt(this.parts.firstInstance + instance);
     this.strandedSince.set(instance, NOT_STRANDED);
   }
 
@@ -159,9 +181,14 @@ export class ActivityObserver extends Listener {
     this.unmetNow[cluster] = unmet;
   }
 
-  end(events: number, incidents: number): void {
+  /** Ends the waits for a host that last until the horizon. */
+  cutOff(): void {
     for (let instance = 0; instance < this.model.instances.length; instance++)
       this.instanceStarting(instance);
+  }
+
+  end(events: number, incidents: number): void {
+    this.cutOff();
     for (let cluster = 0; cluster < this.demandSince.length; cluster++)
       this.accumulateDemand(cluster, this.engine.queue.now);
     const row = this.rows.add();
@@ -171,6 +198,10 @@ export class ActivityObserver extends Listener {
     columns.incidents[row] = incidents;
     for (const counter of ACTIVITY_COUNTERS) columns[counter][row] = this.counts[COUNTER[counter]];
     columns.stranded_instance_s[row] = this.strandedSeconds[0];
+    for (const counter of WEIGHTED_COUNTERS)
+      columns[`weighted_${counter}`][row] = this.weighted[COUNTER[counter]];
+    columns.weighted_stranded_instance_s[row] = this.weightedStranded[0];
+    columns.interruption_s[row] = this.interruptedSeconds[0];
     columns.stun_s[row] = this.stunnedSeconds[0];
     columns.unmet_cpu_core_s[row] = sum(this.unmet);
     columns.demanded_cpu_core_s[row] = sum(this.demanded);
@@ -188,6 +219,20 @@ export class ActivityObserver extends Listener {
   /** Increments a counter. `counter` is a value of `COUNTER`. */
   private count(counter: number): void {
     if (this.isObserving) this.counts[counter]++;
+  }
+
+  /** Increments a counter and its weighted sum for an event of the component `part`. */
+  private countAt(counter: number, part: number): void {
+    this.count(counter);
+    if (this.isObserving) this.weighted[counter] += this.weightAt(part);
+  }
+
+  private countFor(counter: number, instance: number): void {
+    this.countAt(counter, this.parts.firstInstance + instance);
+  }
+
+  private weightAt(part: number): number {
+    return this.path.weightIn(this.path.homeOf(part));
   }
 
   private accumulateDemand(cluster: number, until: number): void {

@@ -1,7 +1,11 @@
 /** Records one table row for each live migration that started from time 0 on, whether or not it succeeded. */
+
 import type { Engine } from "../../kernel/engine.ts";
+import { NONE } from "../../kernel/none.ts";
 import { TableRowCollector } from "../../tables/column-log.ts";
-import { LIVE_MIGRATIONS_TABLE } from "../../tables/tables.ts";
+import { QUORUM_EVENT_KINDS } from "../../tables/schemas/quorum-events.ts";
+import { LIVE_MIGRATIONS_TABLE, type QUORUM_EVENTS_TABLE } from "../../tables/tables.ts";
+import { groupByKey } from "../../text/format/grouped.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
 import type { MigrationOutcome, MigrationReason } from "../mechanisms/migration/outcomes.ts";
@@ -25,6 +29,7 @@ export class MigrationObserver extends Listener {
     downtime: number,
     rounds: number,
     transferred: number,
+    gap: number,
   ): void {
     if (started < 0) return;
     const { now, incident } = this.engine.queue;
@@ -41,5 +46,26 @@ export class MigrationObserver extends Listener {
     columns.rounds[row] = rounds;
     columns.transferred_bytes[row] = transferred;
     columns.outcome[row] = outcome;
+    columns.interruption_s[row] = downtime + gap;
+    columns.elections[row] = 0;
+  }
+
+  /** Counts each migration's elections. The replication's rows begin at `first` and `firstEvent`. */
+  countElections(
+    first: number,
+    events: TableRowCollector<typeof QUORUM_EVENTS_TABLE>,
+    firstEvent: number,
+  ): void {
+    const { instance, start_s, elections } = this.rows.columns;
+    const own = Array.from({ length: this.rows.length - first }, (_, i) => first + i);
+    const rowsOf = new Map(groupByKey(own, (row) => instance[row]));
+    const { columns } = events;
+    for (let event = firstEvent; event < events.length; event++) {
+      if (columns.branch[event] !== NONE || QUORUM_EVENT_KINDS[columns.kind[event]] !== "election") continue;
+      const row = rowsOf
+        .get(columns.instance[event])
+        ?.findLast((each) => start_s[each] < columns.start_s[event]);
+      if (row !== undefined) elections[row]++;
+    }
   }
 }

@@ -19,8 +19,8 @@ import { AvailabilityObserver } from "./availability.ts";
 import { DataLossObserver } from "./data-losses.ts";
 import { DegradedTimeObserver } from "./degraded-time.ts";
 import { IncidentObserver } from "./incidents.ts";
-import { MajorityLossObserver } from "./majority-losses.ts";
 import { MigrationObserver } from "./migration-rows.ts";
+import { QuorumEventObserver } from "./quorum-events.ts";
 import { RuleViolationObserver } from "./rule-violations.ts";
 import { dropWarmUpIncidents, INCIDENT_REFERENCES } from "./warm-up-incidents.ts";
 
@@ -48,7 +48,8 @@ export class Observers {
   private readonly availability: AvailabilityObserver;
   private readonly degradedTime: DegradedTimeObserver;
   private readonly activity: ActivityObserver;
-  private readonly majorities: MajorityLossObserver;
+  private readonly quorums: QuorumEventObserver;
+  private readonly migrations: MigrationObserver | undefined;
   private readonly violations: RuleViolationObserver;
   private readonly logs: readonly TableRowCollector<TableDefinition>[];
   /**
@@ -86,8 +87,10 @@ export class Observers {
     this.availability = new AvailabilityObserver(context, this.incidents, this.attribution, this.violations);
     this.degradedTime = new DegradedTimeObserver(context, this.incidents, this.availability.degraded);
     this.activity = new ActivityObserver(context);
-    this.majorities = new MajorityLossObserver(context);
+    this.quorums = new QuorumEventObserver(context, this.incidents);
+    const hasQuorums = context.model.quorums.length > 0;
     const migrations = options.migrations ? [new MigrationObserver(context)] : [];
+    [this.migrations] = migrations;
     const losses = simulatesDataLoss(context.model.services)
       ? [
           new DataLossObserver(
@@ -113,7 +116,7 @@ export class Observers {
       this.availability,
       this.degradedTime,
       this.activity,
-      this.majorities,
+      ...(hasQuorums ? [this.quorums] : []),
       this.violations,
       ...migrations,
       ...losses,
@@ -133,7 +136,7 @@ export class Observers {
       this.degradedTime.rows,
       this.availability.unforced.rows,
       this.samples,
-      ...(context.model.quorums.length > 0 ? [this.majorities.rows] : []),
+      ...(hasQuorums ? [this.quorums.totals, this.quorums.rows] : []),
       ...migrations.map(({ rows }) => rows),
       ...losses.map(({ rows }) => rows),
     ] as readonly TableRowCollector<TableDefinition>[];
@@ -238,7 +241,8 @@ export class Observers {
   cutOff(): void {
     this.attribution.settle();
     this.availability.cutOff();
-    this.majorities.cutOff();
+    this.quorums.cutOff();
+    this.activity.cutOff();
     this.degradedTime.settle();
     this.incidents.cutOff();
     this.partTimes.cutOff();
@@ -254,7 +258,9 @@ export class Observers {
     this.degradedTime.end();
     this.attribution.end();
     this.violations.end();
-    this.majorities.end();
+    this.quorums.end();
+    const { migrations, quorums } = this;
+    migrations?.countElections(this.firstRowOf(migrations.rows), quorums.rows, this.firstRowOf(quorums.rows));
     this.activity.end(events, this.incidents.count);
     for (const log of this.discarded) log.truncate(0);
     this.incidents.end();
@@ -263,6 +269,10 @@ export class Observers {
       columns.variant.fill(0, this.firstRows[index], length);
       columns.replication.fill(this.replication, this.firstRows[index], length);
     });
+  }
+
+  private firstRowOf({ table }: { readonly table: TableDefinition }): number {
+    return this.firstRows[this.logs.findIndex((log) => log.table === table)] ?? 0;
   }
 
   private dropWarmUpIncidents(): void {

@@ -10,6 +10,7 @@ import { allComponentNames, causeNames } from "../../model/parts.ts";
 import { distinctQuorumNames } from "../../model/quorums.ts";
 import { LOSSY_RECOVERIES } from "../../model/service-data.ts";
 import { replicationColumn } from "../../tables/batch-rows.ts";
+import { QUORUM_EVENT_KINDS, QUORUM_EVENT_TRIGGERS } from "../../tables/schemas/quorum-events.ts";
 import type { ColumnBatch, ColumnDefinition, TableDefinition } from "../../tables/table.ts";
 import {
   ACTIVITY_TABLE,
@@ -39,6 +40,8 @@ export function nameDictionariesOf(model: Model): Record<string, readonly string
     recoveries: LOSSY_RECOVERIES,
     resources: OVERLOAD_RESOURCES,
     outcomes: MIGRATION_OUTCOMES,
+    quorum_event_kinds: QUORUM_EVENT_KINDS,
+    quorum_event_triggers: QUORUM_EVENT_TRIGGERS,
   };
   DICTIONARIES.set(model, known);
   return known;
@@ -101,6 +104,11 @@ function boundsOf(
     (table === OUTAGES_TABLE || table === UNFORCED_OUTAGES_TABLE) &&
     (name === "start_s" || name === "duration_s");
   if (isTimed || (table === DATA_LOSSES_TABLE && name === "time_s")) return [0, horizon];
-  const isAmount = name === "weight" || name === "degraded_s" || name === "lost_s" || name === "losses";
+  const isAmount =
+    name === "weight" ||
+    name === "degraded_s" ||
+    name === "lost_s" ||
+    name === "losses" ||
+    name.startsWith("weighted_");
   return [table === REPLICATIONS_TABLE || isAmount ? 0 : -LARGEST, LARGEST];
 }

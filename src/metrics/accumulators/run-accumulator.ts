@@ -34,6 +34,7 @@ import {
 } from "../../statistics/uncertainty/parameter-uncertainty.ts";
 import type { DowntimeFormula, DowntimeTerm } from "../../statistics/uncertainty/plausible-range.ts";
 import { rowRangesByReplication, type TableRows, taskRowsForTable } from "../../tables/batch-rows.ts";
+import { ACTIVITY_COLUMNS_OF_FORMAT_18 } from "../../tables/schemas/activity.ts";
 import type { ColumnBatch, ColumnsOf } from "../../tables/table.ts";
 import {
   ACTIVITY_TABLE,
@@ -78,6 +79,7 @@ export const ACTIVITY_COLUMNS = [
   "rollout_waiting_s",
   "stun_s",
   "rebalancing_evictions",
+  ...ACTIVITY_COLUMNS_OF_FORMAT_18.map(({ name }) => name),
 ] as const;
 export type ActivityColumn = (typeof ACTIVITY_COLUMNS)[number];
 

@@ -3,7 +3,8 @@
  * time, including the warm-up.
  */
 
-import { scaleInterval } from "../../statistics/interval.ts";
+import { type Interval, scaleInterval } from "../../statistics/interval.ts";
+import type { WeightedCounter } from "../../tables/schemas/activity.ts";
 import { ACTIVITY_TABLE } from "../../tables/tables.ts";
 import {
   formatDurationInterval,
@@ -19,33 +20,36 @@ import {
   estimateShareOfTotal,
 } from "./estimators.ts";
 import type { MetricCatalog, MetricDefinition } from "./metric.ts";
+import { type QuorumRateSource, quorumEventRate } from "./quorum.ts";
 
 interface PlatformSource extends ConfidenceIntervalOptions {
   readonly accumulator: Pick<RunAccumulator, "model" | "activity" | "replications">;
+  /** The events of all quorums together. It is absent if the model has none. */
+  readonly quorums?: QuorumRateSource;
 }
 
 export const PLATFORM_METRICS = {
   incidents_per_year: counterRate("incidents"),
-  host_failures_per_year: counterRate("host_failures", "host failures per year"),
-  instance_failures_per_year: counterRate("instance_failures"),
-  restarts_per_year: counterRate("restarts", "instance restarts per year"),
-  restarts_failed_per_year: counterRate("restarts_failed", "failed restarts per year", "alone"),
-  migrations_per_year: counterRate("migrations", "live migrations per year"),
-  migrations_failed_per_year: counterRate("migrations_failed", "failed live migrations per year"),
+  host_failures_per_year: weightedRate("host_failures", "host failures per year"),
+  instance_failures_per_year: weightedRate("instance_failures"),
+  restarts_per_year: weightedRate("restarts", "instance restarts per year"),
+  restarts_failed_per_year: weightedRate("restarts_failed", "failed restarts per year", "alone"),
+  migrations_per_year: rateCoveringBranches("migrations", "live migrations per year"),
+  migrations_failed_per_year: rateCoveringBranches("migrations_failed", "failed live migrations per year"),
   rebalancing_moves_per_year: counterRate("rebalancing_moves", "rebalancing migrations per year", "alone"),
   rebalancing_evictions_per_year: counterRate("rebalancing_evictions", "rebalancing evictions per year"),
   stun_per_year: {
-    unit: "s/year",
+    ...migrationTime("stun_s"),
     label: "stun time of live migrations per year",
-    detail: "alone",
+    detail: "page",
     description: "Total time for which live migrations pause their guests. Present if any did.",
-    format: formatDurationInterval,
-    estimate: ({ accumulator: { model, activity }, ...options }) => {
-      const instanceTime = model.instances * model.horizon;
-      const shares = activity.stun_s.values().map((seconds) => seconds / instanceTime);
-      if (!shares.some((share) => share > 0)) return undefined;
-      return scaleInterval(estimateShareOfTime(shares, options), model.instances * YEAR);
-    },
+  },
+  migration_interruption_per_year: {
+    ...migrationTime("interruption_s"),
+    label: "interruption by live migrations per year",
+    detail: "alone",
+    description:
+      "Total time for which live migrations make their guests unreachable: the pauses and the network gaps. Present if any did.",
   },
   maintenance_hosts_per_year: counterRate("maintenance_hosts", "host maintenance attempts per year", "alone"),
   drains_blocked_per_year: ofPlannedWork(counterRate("drains_blocked", "blocked drains per year")),
@@ -64,13 +68,13 @@ export const PLATFORM_METRICS = {
     "hours that rollouts wait per year",
     "Total time that rollouts wait for a repair, the management plane, capacity or replicas.",
   ),
-  elections_per_year: counterRate("elections", "leader elections per year", "alone"),
-  quorum_losses_per_year: counterRate("quorum_losses", "quorum losses per year"),
-  data_losses_per_year: counterRate("data_losses", "quorum data losses per year"),
-  fencings_per_year: counterRate("fencings", "running hosts fenced per year", "alone"),
-  volume_outages_per_year: counterRate("volume_outages", "volume outages per year", "alone"),
-  volumes_lost_per_year: counterRate("volumes_lost", "volumes permanently lost per year"),
-  rebuilds_per_year: counterRate("rebuilds", "replica rebuilds per year", "alone"),
+  elections_per_year: ofQuorums("elections", counterRate("elections", "leader elections per year", "alone")),
+  quorum_losses_per_year: ofQuorums("losses", counterRate("quorum_losses", "quorum losses per year")),
+  data_losses_per_year: weightedRate("data_losses", "quorum data losses per year"),
+  fencings_per_year: weightedRate("fencings", "running hosts fenced per year", "alone"),
+  volume_outages_per_year: weightedRate("volume_outages", "volume outages per year", "alone"),
+  volumes_lost_per_year: weightedRate("volumes_lost", "volumes permanently lost per year"),
+  rebuilds_per_year: weightedRate("rebuilds", "replica rebuilds per year", "alone"),
   stranded_instance_hours_per_year: {
     unit: "h/year",
     label: "stranded instance-hours per year",
@@ -81,7 +85,7 @@ export const PLATFORM_METRICS = {
       // Estimate the time spent waiting for a host as a share of all instance time, which gives an upper
       // confidence bound even if no instance ever waited.
       const instanceTime = model.instances * model.horizon;
-      const stranded = activity.stranded_instance_s.values();
+      const stranded = activity[weightedIfKnown(activity, "stranded_instance_s")].values();
       const shares = stranded.map((seconds) => Math.min(1, seconds / instanceTime));
       return scaleInterval(estimateShareOfTime(shares, options), (model.instances * YEAR) / 3600);
     },
@@ -122,6 +126,67 @@ function counterRate(
       const counts = activity[column].values();
       // A counter that did not exist in an older result format is stored as null, and is read as NaN.
       return counts.some(Number.isNaN) ? undefined : estimateRatePerYear(counts, model.horizon, options);
+    },
+  };
+}
+
+/** Returns the yearly rate of an event that failures cause, from the nominal path and the branches. */
+function weightedRate(
+  counter: WeightedCounter,
+  label?: string,
+  detail?: "alone",
+): MetricDefinition<PlatformSource> {
+  return {
+    ...counterRate(counter, label, detail),
+    estimate: (source) => counterRate(weightedIfKnown(source.accumulator.activity, counter)).estimate(source),
+  };
+}
+
+/** Rows of older formats have no weighted sums. */
+function weightedIfKnown(
+  activity: RunAccumulator["activity"],
+  column: WeightedCounter | "stranded_instance_s",
+): ActivityColumn {
+  return activity[`weighted_${column}`].values().some(Number.isNaN) ? column : `weighted_${column}`;
+}
+
+/**
+ * Returns the yearly rate of a kind of migration. Branches skip load balancing, so their weighted sum can be
+ * too low. It only raises the upper bound, for the migrations that follow rare failures.
+ */
+function rateCoveringBranches(counter: WeightedCounter, label: string): MetricDefinition<PlatformSource> {
+  const nominal = counterRate(counter, label);
+  const estimate = (source: PlatformSource): Interval | undefined => {
+    const [rate, weighted] = [nominal.estimate(source), weightedRate(counter).estimate(source)];
+    if (rate === undefined || weighted === undefined || weighted.upper <= rate.upper) return rate;
+    return { ...rate, upper: weighted.upper, method: `${rate.method}; upper bound from the branches` };
+  };
+  return { ...nominal, estimate };
+}
+
+/** Returns `metric` as the sum of the quorums' own rates. */
+function ofQuorums(
+  events: "losses" | "elections",
+  metric: MetricDefinition<PlatformSource>,
+): MetricDefinition<PlatformSource> {
+  return {
+    ...metric,
+    estimate: (source) =>
+      source.quorums ? quorumEventRate(source.quorums[events], source.quorums) : metric.estimate(source),
+  };
+}
+
+function migrationTime(
+  column: "stun_s" | "interruption_s",
+): Omit<MetricDefinition<PlatformSource>, "description"> {
+  return {
+    unit: "s/year",
+    format: formatDurationInterval,
+    estimate: ({ accumulator: { model, activity }, ...options }) => {
+      const instanceTime = model.instances * model.horizon;
+      const shares = activity[column].values().map((seconds) => seconds / instanceTime);
+      if (!shares.some((share) => share > 0)) return undefined;
+      return scaleInterval(estimateShareOfTime(shares, options), model.instances * YEAR);
     },
   };
 }

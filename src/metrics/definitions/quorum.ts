@@ -1,6 +1,8 @@
-/** Defines the metrics for how often and how long a quorum lacks its majority. */
+/** Defines the metrics for the elections of a quorum and the losses of its majority. */
+
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { momentsOf } from "../../statistics/moments.ts";
+import type { QuorumEventKind } from "../../tables/schemas/quorum-events.ts";
 import { formatDurationInterval, formatNumberInterval } from "../../text/format/format.ts";
 import { YEAR } from "../../text/units.ts";
 import {
@@ -9,7 +11,7 @@ import {
   estimateRatePerYear,
   estimateShareOfTime,
 } from "./estimators.ts";
-import type { MetricCatalog } from "./metric.ts";
+import { type MetricCatalog, type MetricFamily, normalizeInterval } from "./metric.ts";
 import { loweredForOvercounting, widenedByMargins } from "./service/account-margins.ts";
 import { isSignificantWidening } from "./service/open-entries.ts";
 
@@ -19,14 +21,21 @@ export interface MissedLosses {
   readonly seconds: number;
 }
 
-interface QuorumSource extends ConfidenceIntervalOptions {
-  /** The weighted losses of each replication, and their total length. */
+/** What the rates of the events of one or several quorums are estimated from. */
+export interface QuorumRateSource extends ConfidenceIntervalOptions {
+  /** The weighted losses and elections of each replication. */
   readonly losses: Float64Array;
-  readonly seconds: Float64Array;
+  readonly elections: Float64Array;
   readonly observed: number;
   readonly missed: MissedLosses;
   /** See `ServiceAccumulator.overcountedShare`. */
   readonly overcounted: number;
+}
+
+export interface QuorumSource extends QuorumRateSource {
+  /** The weighted length of the losses of each replication. */
+  readonly seconds: Float64Array;
+  readonly byTrigger: Readonly<Record<QuorumEventKind, ReadonlyMap<string, Float64Array>>>;
   /** The lowest upper bound on the unavailability of a service that cannot do without the quorum. */
   readonly shareMax: number;
 }
@@ -37,10 +46,7 @@ export const QUORUM_METRICS = {
     label: "losses per year",
     description: "Times the quorum loses its majority. An election among a majority is not a loss.",
     format: formatNumberInterval,
-    estimate: ({ losses, observed, missed, overcounted, ...options }) => {
-      const sampled = loweredForOvercounting(estimateRatePerYear(losses, observed, options), overcounted);
-      return widened(sampled, 0, (missed.losses * YEAR) / observed);
-    },
+    estimate: (source) => quorumEventRate(source.losses, source),
   },
   time_without_majority_per_year: {
     unit: "s/year",
@@ -75,7 +81,41 @@ export const QUORUM_METRICS = {
       return widened(mean, (mean.lower * missed.losses) / (seen + missed.losses), missed.seconds / seen);
     },
   },
+  leader_elections_per_year: {
+    unit: "1/year",
+    label: "elections per year",
+    description: "Completed elections, including the one after each loss of the majority.",
+    format: formatNumberInterval,
+    estimate: (source) => quorumEventRate(source.elections, source),
+  },
 } satisfies MetricCatalog<QuorumSource>;
+
+export const QUORUM_METRIC_FAMILIES = {
+  majority_losses_per_year: ratesByTrigger("majority loss", "Losses of the majority"),
+  leader_elections_per_year: ratesByTrigger("election", "Elections"),
+};
+
+function ratesByTrigger(kind: QuorumEventKind, noun: string): MetricFamily<QuorumSource> {
+  return {
+    unit: "1/year",
+    each: "TRIGGER",
+    description: `${noun} with that [trigger](#quorum_eventsarrow). Absent if none was seen.`,
+    estimate: (source) =>
+      [...source.byTrigger[kind]].map(([of, counts]) => ({
+        of,
+        value: normalizeInterval(quorumEventRate(counts, source)),
+      })),
+  };
+}
+
+/** Returns the yearly rate of weighted `counts`. Each loss that the run may have missed could be one more. */
+export function quorumEventRate(
+  counts: Float64Array,
+  { observed, missed, overcounted, confidence, uncertainty }: QuorumRateSource,
+): Interval {
+  const rate = estimateRatePerYear(counts, observed, { confidence, uncertainty });
+  return widened(loweredForOvercounting(rate, overcounted), 0, (missed.losses * YEAR) / observed);
+}
 
 function widened(interval: Interval, below: number, above: number): Interval {
   const { estimate, lower, upper } = interval;

@@ -31,7 +31,7 @@ import { SERVICE_SET_METRICS } from "../definitions/service-set.ts";
 import { rootCauseRowsOf } from "./causes.ts";
 import { cutSetsFor } from "./cut-sets.ts";
 import { componentImportanceRows } from "./importance.ts";
-import { estimateQuorums } from "./quorums.ts";
+import { estimateQuorums, sourceOfAllQuorums } from "./quorums.ts";
 import type { RunEstimates, ServiceEstimates, ServiceResult, ServiceSetResult } from "./result.ts";
 import { rootCauseRiskRows } from "./risks.ts";
 import { identicalServiceSets } from "./sets.ts";
@@ -57,7 +57,12 @@ export function estimateRun(accumulator: RunAccumulator, confidence: number): Ru
       : accumulator.attributed.flatMap((attributed, service) =>
           rootCauseRowsOf(model, service, attributed, { confidence, uncertainty }),
         ),
-    platform: estimateCatalogMetrics(PLATFORM_METRICS, { accumulator, confidence, uncertainty }),
+    platform: estimateCatalogMetrics(PLATFORM_METRICS, {
+      accumulator,
+      quorums: sourceOfAllQuorums(accumulator, confidence, unavailabilities),
+      confidence,
+      uncertainty,
+    }),
     quorums: estimateQuorums(accumulator, confidence, unavailabilities),
     rules: rules.map(({ name, must }, rule) => {
       const source = { accumulator: accumulator.rules[rule], observed, confidence, uncertainty };

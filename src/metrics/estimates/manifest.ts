@@ -200,7 +200,9 @@ export const RUN_MANIFEST_SCHEMA = z.object({
    * The installed hardware of the physical hosts, and the part of it that instances can use. Releases before
    * 0.7.0 did not store this field.
    */
-  capacity: z.object({ installed: HARDWARE, usable: HARDWARE }).optional(),
+  capacity: z
+    .object({ installed: HARDWARE, usable: HARDWARE, is_roomy: z.literal(true).optional() })
+    .optional(),
   /** Whether each cluster restarts its VMs automatically. Releases before 0.8.0 did not store this field. */
   automatic_recovery: z.record(z.string(), z.boolean()).optional(),
   /** The first outages of replication 0. Present only if all failures are scripted. */

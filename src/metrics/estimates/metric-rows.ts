@@ -13,7 +13,7 @@ import {
 } from "../definitions/cost.ts";
 import type { MetricCatalog, MetricFamilyValue } from "../definitions/metric.ts";
 import { PLATFORM_METRICS } from "../definitions/platform.ts";
-import { QUORUM_METRICS } from "../definitions/quorum.ts";
+import { QUORUM_METRIC_FAMILIES, QUORUM_METRICS } from "../definitions/quorum.ts";
 import { PLACEMENT_RULE_METRICS } from "../definitions/rule.ts";
 import { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import { DOWNTIME_SHARE_METRIC_FAMILIES } from "../definitions/service/shares.ts";
@@ -92,7 +92,12 @@ export function metricRows(
       rows(name, DOWNTIME_COST_METRICS, { cost_downtime_period: costOfDowntime }),
     ),
     ...rows(variant, DOWNTIME_COST_METRICS, costs),
-    ...quorums.flatMap(({ name, metrics }) => rows(name, QUORUM_METRICS, metrics)),
+    ...quorums.flatMap(({ name, metrics, each }) => [
+      ...rows(name, QUORUM_METRICS, metrics),
+      ...Object.entries(QUORUM_METRIC_FAMILIES).flatMap(([family, { unit }]) =>
+        familyRows(name, family, unit, each?.[family as keyof typeof each] ?? []),
+      ),
+    ]),
   ];
 }
 

@@ -7,7 +7,7 @@ import type { Interval } from "../../statistics/interval.ts";
 import type { COST_TOTAL_METRICS, DOWNTIME_COST_METRICS } from "../definitions/cost.ts";
 import type { MetricFamilyValuesOf, MetricValuesOf } from "../definitions/metric.ts";
 import type { PLATFORM_METRICS } from "../definitions/platform.ts";
-import type { QUORUM_METRICS } from "../definitions/quorum.ts";
+import type { QUORUM_METRIC_FAMILIES, QUORUM_METRICS } from "../definitions/quorum.ts";
 import type { PLACEMENT_RULE_METRICS } from "../definitions/rule.ts";
 import type { SERVICE_METRIC_FAMILIES, SERVICE_METRICS } from "../definitions/service/index.ts";
 import type { AvailabilitySloWithVerdict } from "../definitions/service/objective.ts";
@@ -111,4 +111,6 @@ export interface PlacementRuleResult {
 export interface QuorumResult {
   readonly name: string;
   readonly metrics: MetricValuesOf<typeof QUORUM_METRICS>;
+  /** The losses and elections by trigger. The lists are empty for results of releases before 0.10.0. */
+  readonly each?: MetricFamilyValuesOf<typeof QUORUM_METRIC_FAMILIES>;
 }

@@ -1,9 +1,10 @@
-/** The table of how often and how long each quorum lacks its majority. */
+/** The tables of the elections of each quorum and the losses of its majority. */
 
 import type { StoredEstimate } from "../../analysis/designs/figures.ts";
 import { labeledMetrics } from "../../metrics/definitions/metric.ts";
 import { QUORUM_METRICS } from "../../metrics/definitions/quorum.ts";
-import type { Result } from "../../metrics/estimates/result.ts";
+import type { QuorumResult, Result } from "../../metrics/estimates/result.ts";
+import { QUORUM_EVENT_TRIGGERS } from "../../tables/schemas/quorum-events.ts";
 import { formatCountWithNoun, formatDuration } from "../../text/format/format.ts";
 import { groupByKey } from "../../text/format/grouped.ts";
 import {
@@ -31,9 +32,10 @@ export interface QuorumOfDesign {
   readonly design?: string;
   readonly name: string;
   readonly metrics: Readonly<Record<string, StoredEstimate | undefined>>;
+  readonly each?: QuorumResult["each"];
 }
 
-const TITLE = "Quorum losses";
+const TITLE = "Quorum losses and elections";
 const ROWS_MAX = 200;
 
 export function quorumsSection(
@@ -50,7 +52,7 @@ export function quorumsSection(
       id: `${prefix}quorums`,
       title: TITLE,
       label: "Quorums",
-      summary: withConfidenceLevel("Time without a majority", run),
+      summary: withConfidenceLevel("Time without a majority, and elections", run),
       fold: "screen",
     },
     groupedTable(
@@ -68,6 +70,35 @@ export function quorumsSection(
       ],
     ),
     omittedRowsText(quorums.length),
+    triggersTable(byName.slice(0, ROWS_MAX)),
+  );
+}
+
+function triggersTable(quorums: readonly QuorumOfDesign[]): ReturnType<typeof groupedTable> {
+  const groups = quorums.map(({ design, name, each }) => {
+    const rateOf = (family: keyof NonNullable<typeof each>, trigger: string): StoredEstimate | undefined =>
+      each?.[family].find(({ of }) => of === trigger)?.value;
+    const rows = QUORUM_EVENT_TRIGGERS.map((trigger) => ({
+      trigger,
+      losses: rateOf("majority_losses_per_year", trigger),
+      elections: rateOf("leader_elections_per_year", trigger),
+    }));
+    return {
+      title: design === undefined ? name : `${name} in ${design}`,
+      rows: rows.filter(({ losses, elections }) => losses ?? elections),
+    };
+  });
+  return groupedTable(
+    "Quorum losses and elections by cause",
+    groups.filter(({ rows }) => rows.length > 0),
+    [
+      ["cause", ({ trigger }) => trigger],
+      [numericColumn("losses per year"), ({ losses }) => boundedCell(losses, UNITLESS_SCALE) ?? "none seen"],
+      [
+        numericColumn("elections per year"),
+        ({ elections }) => boundedCell(elections, UNITLESS_SCALE) ?? "none seen",
+      ],
+    ],
   );
 }
 
@@ -79,6 +110,7 @@ function quorumsOfDrillsSection(runs: readonly Result[], prefix: string): Sectio
       return {
         name: runs.length > 1 ? `${run.scenario.name}: ${name}` : name,
         losses: (metrics.majority_losses_per_year?.estimate ?? 0) * years,
+        elections: metrics.leader_elections_per_year && metrics.leader_elections_per_year.estimate * years,
         seconds: (metrics.time_without_majority_per_year?.estimate ?? 0) * years,
       };
     }),
@@ -99,6 +131,10 @@ function quorumsOfDrillsSection(runs: readonly Result[], prefix: string): Sectio
         ["quorum", ({ name }) => name],
         [numericColumn("losses"), ({ losses }) => formatRoughValue(losses, UNITLESS_SCALE, 3)],
         [numericColumn("time without a majority"), ({ seconds }) => formatDuration(seconds)],
+        [
+          numericColumn("elections"),
+          ({ elections }) => elections !== undefined && formatRoughValue(elections, UNITLESS_SCALE, 3),
+        ],
       ],
     ),
     omittedRowsText(rows.length),

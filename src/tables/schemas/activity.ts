@@ -47,10 +47,51 @@ export const REBALANCING_EVICTIONS_COLUMN = {
   description: "Instances that a rebalancer evicted and restarted instead of migrating them live.",
 } as const satisfies ColumnDefinition;
 
+/** The counters that also have a sum over the nominal path and all branches. */
+export const WEIGHTED_COUNTERS = [
+  "host_failures",
+  "instance_failures",
+  "restarts",
+  "restarts_failed",
+  "migrations",
+  "migrations_failed",
+  "data_losses",
+  "fencings",
+  "volume_outages",
+  "volumes_lost",
+  "rebuilds",
+] as const;
+
+export type WeightedCounter = (typeof WEIGHTED_COUNTERS)[number];
+
+function weightedColumn<const Name extends string>(name: Name) {
+  return {
+    name: `weighted_${name}`,
+    type: "float64",
+    nullable: true,
+    description: `Weighted sum of \`${name}\`.`,
+  } as const satisfies ColumnDefinition;
+}
+
+/** The columns that format 18 added. They are null in older runs. */
+export const ACTIVITY_COLUMNS_OF_FORMAT_18 = [
+  {
+    name: "interruption_s",
+    type: "float64",
+    unit: "s",
+    nullable: true,
+    description:
+      "Instance-seconds for which live migrations made their guests unreachable: pauses and network gaps.",
+  },
+  ...WEIGHTED_COUNTERS.map(weightedColumn),
+  { ...weightedColumn("stranded_instance_s"), unit: "s" },
+] as const;
+
 export const ACTIVITY_TABLE = defineTable({
   name: "activity",
   file: "activity.arrow",
-  description: "Event counts of one replication, from time 0 on.",
+  description:
+    "Event counts of one replication, from time 0 on. They cover its nominal path, and the weighted sums its branches too.",
   columns: [
     VARIANT_COLUMN,
     REPLICATION_COLUMN,
@@ -137,5 +178,6 @@ export const ACTIVITY_TABLE = defineTable({
     ...MAINTENANCE_DELAY_COLUMNS,
     STUN_TIME_COLUMN,
     REBALANCING_EVICTIONS_COLUMN,
+    ...ACTIVITY_COLUMNS_OF_FORMAT_18,
   ],
 });

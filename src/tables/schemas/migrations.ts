@@ -1,6 +1,23 @@
 /** Defines migrations.arrow, which has one row per live migration and is written only on request. */
-import { defineTable } from "../table.ts";
+import { type ColumnDefinition, defineTable } from "../table.ts";
 import { REPLICATION_COLUMN, VARIANT_COLUMN } from "./columns.ts";
+
+/** The columns that format 18 added. They are null in older runs. */
+export const MIGRATION_IMPACT_COLUMNS = [
+  {
+    name: "interruption_s",
+    type: "float64",
+    unit: "s",
+    nullable: true,
+    description: "Time for which the instance was unreachable: its pause and the network gap.",
+  },
+  {
+    name: "elections",
+    type: "float64",
+    nullable: true,
+    description: "Leaders that the interruption deposed. Each has a row in `quorum_events.arrow`.",
+  },
+] as const satisfies readonly ColumnDefinition[];
 
 export const LIVE_MIGRATIONS_TABLE = defineTable({
   name: "migrations",
@@ -56,5 +73,6 @@ export const LIVE_MIGRATIONS_TABLE = defineTable({
       description:
         "Outcome: completed, not converging, timed out, switch-over too long, source lost (with the guest), target lost (or the network to it), or guest lost (in post-copy).",
     },
+    ...MIGRATION_IMPACT_COLUMNS,
   ],
 });

@@ -136,8 +136,8 @@ describe("the Python notebook", () => {
     });
 
     it("reports the same numbers for the comparison as the TypeScript notebook", () => {
-      expect(markdownOf(shownIn(executed)).slice(0, -2)).toEqual(markdownOf([...shown.values()].flat()));
-      expect(figuresOf(shownIn(executed)).length).toBe(FIGURES.length + 2);
+      expect(markdownOf(shownIn(executed)).slice(0, -3)).toEqual(markdownOf([...shown.values()].flat()));
+      expect(figuresOf(shownIn(executed)).length).toBe(FIGURES.length + 3);
     });
 
     // docs:check compares only tables, because the markup of figures depends on the version of matplotlib.
@@ -150,7 +150,7 @@ describe("the Python notebook", () => {
       const committed = shownIn(readNotebook(pathOf(IN_PYTHON)));
       if (docsMode() === "check")
         expect(markdownOf(shownIn(executed)), UPDATE).toEqual(markdownOf(committed));
-      expect(figuresOf(committed).slice(-2, -1), UPDATE).toEqual([readFileSync(image, "utf8")]);
+      expect(figuresOf(committed).slice(-3, -2), UPDATE).toEqual([readFileSync(image, "utf8")]);
     });
 
     it("plots the grid by platform and racks in at most ten lines", () => {
@@ -164,6 +164,19 @@ describe("the Python notebook", () => {
       const hours = rowsOf(markdownOf(shownBy("designs-run"))[0]).map(([, value]) => Number(value));
       // The hall with two members fails once a year, and its repair takes 1, 2, 4 or 8 h.
       expect(hours.map((value) => value - hours[0])).toEqual([0, 1, 3, 7].map((h) => expect.closeTo(h, 0)));
+    });
+
+    it("finds that only a long network gap limits patching", () => {
+      const rows = rowsOf(markdownOf(shownBy("patching-table"))[0]);
+      expect(rows).toHaveLength(6);
+      for (const [variant, migrations, interruption, elections, , most] of rows) {
+        const isSlow = variant.endsWith("3s");
+        expect(most === "more than 365", variant).toBe(!isSlow);
+        if (!isSlow) continue;
+        // Each migration has the gap, and a rollout moves every member, so it deposes the leader.
+        expect(secondsOf(interruption) / Number(migrations)).toBeCloseTo(3.1, 0);
+        expect(Number(elections)).toBeGreaterThanOrEqual(1);
+      }
     });
 
     it("runs thirty scenarios whose results and verdicts agree with the exact solution", async () => {

@@ -67,6 +67,7 @@ test("the columns of the tables do not change without a new format number", () =
     15: "af098233",
     16: "1b985f18",
     17: "bc04a2ad",
+    18: "cd482221",
   };
   expect(hashOf(layout)).toBe(layouts[STORED_FORMAT]);
 });

@@ -1,5 +1,7 @@
 /** Compares the quorum model with the recordings of a real etcd. */
+
 import { describe, expect, test } from "vitest";
+import { QUORUM_EVENT_KINDS } from "../../../src/tables/schemas/quorum-events.ts";
 import { cases } from "../../support/cases.ts";
 import { mean, type Simulated, simulate, totals } from "../../support/simulate.ts";
 import { DEFRAGMENTATIONS, DISTURBANCES, KEYS_KEPT, SURVIVES_NEXT_LOSS } from "./recordings.ts";
@@ -52,6 +54,9 @@ describe.each(Object.entries(DISTURBANCES))("%s", (name, { seconds, elections, w
       );
       expectLostSeconds(result, lost);
       expect(Math.round(mean([...result.activity.elections]))).toBe(elections);
+      const kinds = [...result.quorumEvents.kind].map((kind) => QUORUM_EVENT_KINDS[kind]);
+      expect(Math.round(kinds.length / result.count)).toBe(elections);
+      expect(kinds).not.toContain("majority loss");
     });
 });
 
@@ -91,9 +96,13 @@ describe("the next loss, which lasts 600 s,", () => {
   };
 
   test.each(Object.entries(SURVIVES_NEXT_LOSS))("has the recorded outcome after %s", (story, survives) => {
-    const longest = totals(stories[story as keyof typeof stories](), "longest_outage_s");
+    const result = stories[story as keyof typeof stories]();
+    const longest = totals(result, "longest_outage_s");
     if (survives) expect(Math.max(...longest)).toBeLessThan(10);
     else for (const seconds of longest) expect(Math.abs(seconds - 605)).toBeLessThanOrEqual(5);
+    const { kind } = result.quorumEvents;
+    const losses = kind.filter((each) => QUORUM_EVENT_KINDS[each] === "majority loss");
+    expect(losses.length).toBe(survives ? 0 : result.count);
   });
 });
 

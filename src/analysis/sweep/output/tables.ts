@@ -11,9 +11,10 @@ import { hasDataLossOrRecoverySlo } from "../../../metrics/estimates/result.ts";
 import { roundOffFloatNoise } from "../../../runner/manifest.ts";
 import { SWEEP_FILE } from "../../../storage/run-folder.ts";
 import type { CellValue } from "../../../storage/write-rows.ts";
-import { SERVICE_COLUMN } from "../../../tables/schemas/columns.ts";
+import { SERVICE_COLUMN, VARIANT_COLUMN } from "../../../tables/schemas/columns.ts";
 import type { ColumnDefinition, TableDefinition } from "../../../tables/table.ts";
 import { totalCostsOf } from "../conclusions/ranking.ts";
+import { designVariantName } from "../parameters/names.ts";
 import type { ParameterValue, SweepParameter } from "../parameters/parameter.ts";
 import { isScenarioParameter, SCENARIO_PARAMETER_NAME } from "../parameters/scenarios.ts";
 import type { SimulatedDesign } from "../simulation/point-record.ts";
@@ -84,6 +85,7 @@ export function sweepTableSchema(
       ...sloColumns(sloCount(points)),
       ...recoveryMetricsOf(points).flatMap(metricColumns),
       ...decisionColumns(currency),
+      VARIANT_COLUMN,
     ],
   };
 }
@@ -176,6 +178,7 @@ export function sweepRows(
       cost_period: candidate.cost?.total ?? null,
       ...Object.fromEntries(sloCells(slos, thresholds)),
       ...decisionCells(points[at], services[index], totals[at]),
+      variant: designVariantName({ number }),
     })),
   );
 }

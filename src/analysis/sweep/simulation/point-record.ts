@@ -26,7 +26,7 @@ import type { Slo } from "../../../metrics/definitions/service/thresholds.ts";
 import { unavailabilitiesOfRun } from "../../../metrics/definitions/service/unavailability.ts";
 import { rootCauseRowsOf, type ServiceRootCauseRow } from "../../../metrics/estimates/causes.ts";
 import { costOfDowntime, estimateCost, estimateService } from "../../../metrics/estimates/estimate.ts";
-import { estimateQuorums } from "../../../metrics/estimates/quorums.ts";
+import { estimateQuorums, sourceOfAllQuorums } from "../../../metrics/estimates/quorums.ts";
 import type { RunEstimates, ServiceEstimates } from "../../../metrics/estimates/result.ts";
 import {
   describeWorstUnseenFailure,
@@ -55,6 +55,7 @@ import {
   CAUSAL_CHAINS_TABLE,
   INCIDENTS_TABLE,
   OUTAGES_TABLE,
+  QUORUM_EVENTS_TABLE,
   QUORUMS_TABLE,
   REPLICATIONS_TABLE,
   RULE_VIOLATIONS_TABLE,
@@ -176,7 +177,7 @@ export function checkpointedTablesOf(model: Model): Pick<CheckpointedDesign, "ta
     SAMPLES_TABLE,
     ACTIVITY_TABLE,
     RULE_VIOLATIONS_TABLE,
-    ...(model.quorums.length > 0 ? [QUORUMS_TABLE] : []),
+    ...(model.quorums.length > 0 ? [QUORUMS_TABLE, QUORUM_EVENTS_TABLE] : []),
   ];
   if (model.assumptions === undefined && model.assumedRecoveries === undefined) return { tables };
   return {
@@ -307,6 +308,7 @@ export class DesignAccumulator implements DesignObservations, ServiceRecords {
       groupCounts,
       platform: estimateCatalogMetrics(PLATFORM_METRICS, {
         accumulator: this,
+        quorums: sourceOfAllQuorums(this, confidence, unavailability),
         confidence,
         uncertainty: this.uncertainty,
       }),

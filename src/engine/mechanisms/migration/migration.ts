@@ -450,6 +450,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
   private reportEnd(instance: number, outcome: MigrationOutcome, pause: number): void {
     const { events } = this.context;
     const isCopied = this.stage[instance] >= COPYING;
+    const hasSwitched = outcome === MIGRATION_COMPLETED || this.stage[instance] === FETCHING;
     events.migrationEnded(
       instance,
       this.source[instance],
@@ -460,6 +461,7 @@ export class Migrations implements Mechanism, MemoryCopyListener {
       pause,
       isCopied ? this.preCopy.roundsOf(instance) : 0,
       isCopied ? this.preCopy.transferredBy(instance) : 0,
+      hasSwitched ? this.switchovers.gapOf(instance) : 0,
     );
   }
 

@@ -78,6 +78,11 @@ export class MigrationSwitchovers {
     return this.isCounted[instance] === 1 ? 0 : pause + this.gap.of(instance);
   }
 
+  /** Returns the network gap of the latest switchover of `instance`, in seconds. */
+  gapOf(instance: number): number {
+    return this.gap.of(instance);
+  }
+
   private setPaused(instance: number, paused: 0 | 1): void {
     const { state, events } = this.context;
     if (state.paused[instance] === paused) return;

@@ -99,7 +99,7 @@ export class QuorumGroups implements Mechanism {
   /** Gives every group that has a majority at time 0 a leader, without an election. */
   begin(): void {
     for (let group = 0; group < this.leader.length; group++) {
-      this.context.events.majorityChanged(group, this.hasMajority(group));
+      this.context.events.majorityChanged(group, this.hasMajority(group), NONE);
       if (!this.hasMajority(group)) continue;
       this.context.engine.queue.cancel(this.electedTimer + group);
       this.elections.winner[group] = this.elections.chooseLeader(group, NONE);
@@ -302,7 +302,7 @@ export class QuorumGroups implements Mechanism {
           : electionTimeout * (1 + this.elections.uniform(group));
       this.suspendLeader(group, tenure);
       this.stepDown(group);
-      this.loseMajority(group);
+      this.loseMajority(group, member);
     } else if (this.leader[group] === member || this.isAwaited(member)) {
       this.leader[group] = member;
       this.loseLeader(group, member);
@@ -365,7 +365,7 @@ export class QuorumGroups implements Mechanism {
     const tenure = incumbent === NONE ? 0 : this.deposedAt[group] - queue.now;
     const resumes = tenure > 0 && this.canVote(incumbent) && this.hasMajority(group);
     if (!resumes && (queue.isPending(this.electedTimer + group) || !this.canElect(group))) return;
-    this.context.events.majorityChanged(group, true);
+    this.context.events.majorityChanged(group, true, NONE);
     this.rebuilds.majorityRegained(group);
     this.isCold[group] = 0;
     if (resumes) {
@@ -387,7 +387,7 @@ export class QuorumGroups implements Mechanism {
     if (!engine.queue.isPending(this.electedTimer + group)) return;
     if (!this.hasMajority(group)) {
       engine.queue.cancel(this.electedTimer + group);
-      this.loseMajority(group);
+      this.loseMajority(group, lost);
     } else if (this.elections.winner[group] === lost || this.isAwaited(lost)) {
       const { electionTimeout } = model.quorums[group];
       this.elect(group, this.elections.draw(group, electionTimeout, electionTimeout, lost));
@@ -420,6 +420,7 @@ export class QuorumGroups implements Mechanism {
   }
 
   private stepDown(group: number): void {
+    this.context.events.leaderLost(group, this.leadingPartOf(group));
     this.leader[group] = NONE;
     this.missedWrites.writesStopped(group);
     this.publish(group);
@@ -468,8 +469,8 @@ export class QuorumGroups implements Mechanism {
     events.dataLost(group);
   }
 
-  private loseMajority(group: number): void {
-    this.context.events.majorityChanged(group, false);
+  private loseMajority(group: number, member: number): void {
+    this.context.events.majorityChanged(group, false, this.members.memberPart[member]);
     this.context.events.quorumLost(group);
     this.rebuilds.majorityLost(group);
   }

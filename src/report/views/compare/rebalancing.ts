@@ -32,6 +32,9 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
   if (differencesInMetric(differences, ALL_SERVICES, "migrations_per_year").length === 0) return undefined;
   const perYear = isScript ? "" : " per year";
   const hasStun = runs.some(({ platform }) => platform.stun_per_year !== undefined);
+  // Results of releases before 0.10.0 have only the stun time.
+  const hasGaps = runs.some(({ platform }) => platform.migration_interruption_per_year !== undefined);
+  const interruption = hasGaps ? "migration_interruption_per_year" : "stun_per_year";
   const total = (rate: Estimate | undefined, { run }: Result, scale: UnitScale) =>
     amountCell(
       rate && mapEstimate(rate, (value) => (isScript ? (value * run.horizon_s) / YEAR : value)),
@@ -54,9 +57,9 @@ export function rebalancingBlocks(compared: ComparedRuns, isScript: boolean): Bl
           hasEvictions(runs) && total(result.platform.rebalancing_evictions_per_year, result, UNITLESS_SCALE),
       ],
       [
-        numericColumn(`stun time${perYear}`),
+        numericColumn(`${hasGaps ? "interruption" : "stun time"}${perYear}`),
         (result) =>
-          total(result.platform.stun_per_year, result, DURATION_UNIT_SCALE)?.estimate ??
+          total(result.platform[interruption], result, DURATION_UNIT_SCALE)?.estimate ??
           (hasStun && "none seen"),
       ],
     ]),

@@ -49,7 +49,7 @@ describe("the observers' results", () => {
     expect(second).not.toEqual(first);
     // The tables must have enough rows for the comparison to be meaningful.
     const many = first.filter(({ columns: [column] }) => column.length > 5).map(({ table }) => table);
-    expect(many).toEqual(["outages", "chains", "parts", "incidents", "migrations"]);
+    expect(many).toEqual(["outages", "chains", "parts", "incidents", "quorum_events", "migrations"]);
   });
 
   it("of one replication are the same whether they are taken alone or after another's", () => {

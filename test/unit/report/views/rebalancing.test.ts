@@ -86,7 +86,7 @@ describe("variants that differ in rebalancing", () => {
     const variant = "other: {clusters.site.rebalancing: drs, clusters.site.hosts.host.count: 3}";
     const result = await compared(inFolder(), site(6, variant), 12);
     expect(rebalancingRecommendations(result)).toEqual([]);
-    expect(result.text).toContain("stun time");
+    expect(result.text).toContain("interruption");
   });
 });
 

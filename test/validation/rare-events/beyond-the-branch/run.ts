@@ -25,6 +25,7 @@ export async function runModel(text: string, options = {}) {
     run: result.run,
     services: result.services,
     quorums: result.quorums,
+    platform: result.platform,
     metric: (name: string) => rows.find(({ metric }) => metric.split("/")[0] === name)!,
   };
 }
