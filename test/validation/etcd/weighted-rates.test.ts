@@ -54,5 +54,5 @@ services: {app: {needs: 1 of vm}}`,
     { confidence: 0.99 },
   );
   expectCovered(platform.volume_outages_per_year, 30 / 500);
-  expectCovered(platform.instance_failures_per_year, 30 / 500);
+  expectCovered(platform.host_failures_per_year, 3 / 500);
 });
