@@ -117,3 +117,10 @@ services: {api: {quorum: {etcd: cp}}}`,
   expect(migrations.elections.reduce((sum, count) => sum + count)).toBe(byMigration);
   expect(Math.min(losses.length, byMigration, elections.length - byMigration)).toBeGreaterThan(2);
 });
+
+test("a migration in the warm-up does not claim to have deposed nobody", () => {
+  const { events, migrations } = tablesOf(
+    `warmUp: 2h${site("{at: 1h, maintain: esx-01, for: 23h}", "networkGap: 5s")}`,
+  );
+  expect([events, migrations[0].elections]).toEqual([[], Number.NaN]);
+});

@@ -14,8 +14,11 @@ export class MigrationObserver extends Listener {
   readonly rows = new TableRowCollector(LIVE_MIGRATIONS_TABLE);
   private readonly engine: Engine;
 
-  constructor({ engine }: MechanismContext) {
+  private readonly warmUp: number;
+
+  constructor({ model, engine }: MechanismContext) {
     super();
+    this.warmUp = model.warmUp;
     this.engine = engine;
   }
 
@@ -47,7 +50,7 @@ export class MigrationObserver extends Listener {
     columns.transferred_bytes[row] = transferred;
     columns.outcome[row] = outcome;
     columns.interruption_s[row] = downtime + gap;
-    columns.elections[row] = 0;
+    if (now > this.warmUp) columns.elections[row] = 0;
   }
 
   /** Counts each migration's elections. The replication's rows begin at `first` and `firstEvent`. */

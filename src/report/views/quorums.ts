@@ -74,30 +74,34 @@ export function quorumsSection(
   );
 }
 
-function triggersTable(quorums: readonly QuorumOfDesign[]): ReturnType<typeof groupedTable> {
-  const groups = quorums.map(({ design, name, each }) => {
-    const rateOf = (family: keyof NonNullable<typeof each>, trigger: string): StoredEstimate | undefined =>
-      each?.[family].find(({ of }) => of === trigger)?.value;
+/** A quorum with `years` belongs to a drill of that length, and gets means instead of rates. */
+function triggersTable(
+  quorums: readonly (Omit<QuorumOfDesign, "metrics"> & { readonly years?: number })[],
+): ReturnType<typeof groupedTable> {
+  const groups = quorums.map(({ design, name, each, years }) => {
+    const cellOf = (family: keyof NonNullable<typeof each>, trigger: string): Cell | string | undefined => {
+      const rate = each?.[family].find(({ of }) => of === trigger)?.value;
+      if (years === undefined) return boundedCell(rate, UNITLESS_SCALE);
+      return rate && formatRoughValue(rate.estimate * years, UNITLESS_SCALE, 3);
+    };
     const rows = QUORUM_EVENT_TRIGGERS.map((trigger) => ({
       trigger,
-      losses: rateOf("majority_losses_per_year", trigger),
-      elections: rateOf("leader_elections_per_year", trigger),
+      losses: cellOf("majority_losses_per_year", trigger),
+      elections: cellOf("leader_elections_per_year", trigger),
     }));
     return {
       title: design === undefined ? name : `${name} in ${design}`,
       rows: rows.filter(({ losses, elections }) => losses ?? elections),
     };
   });
+  const perYear = quorums[0].years === undefined ? " per year" : "";
   return groupedTable(
     "Quorum losses and elections by cause",
     groups.filter(({ rows }) => rows.length > 0),
     [
       ["cause", ({ trigger }) => trigger],
-      [numericColumn("losses per year"), ({ losses }) => boundedCell(losses, UNITLESS_SCALE) ?? "none seen"],
-      [
-        numericColumn("elections per year"),
-        ({ elections }) => boundedCell(elections, UNITLESS_SCALE) ?? "none seen",
-      ],
+      [numericColumn(`losses${perYear}`), ({ losses }) => losses ?? "none seen"],
+      [numericColumn(`elections${perYear}`), ({ elections }) => elections ?? "none seen"],
     ],
   );
 }
@@ -105,10 +109,12 @@ function triggersTable(quorums: readonly QuorumOfDesign[]): ReturnType<typeof gr
 /** Gives the means of one replication, because a drill has no yearly figures. */
 function quorumsOfDrillsSection(runs: readonly Result[], prefix: string): Section | undefined {
   const rows = runs.flatMap(({ run, quorums = [] }) =>
-    quorums.map(({ name, metrics }) => {
+    quorums.map(({ name, metrics, each }) => {
       const years = (run.horizon_s - run.warm_up_s) / YEAR;
       return {
         name: runs.length > 1 ? `${run.scenario.name}: ${name}` : name,
+        each,
+        years,
         losses: (metrics.majority_losses_per_year?.estimate ?? 0) * years,
         elections: metrics.leader_elections_per_year && metrics.leader_elections_per_year.estimate * years,
         seconds: (metrics.time_without_majority_per_year?.estimate ?? 0) * years,
@@ -138,6 +144,7 @@ function quorumsOfDrillsSection(runs: readonly Result[], prefix: string): Sectio
       ],
     ),
     omittedRowsText(rows.length),
+    triggersTable(rows.slice(0, ROWS_MAX)),
   );
 }
 

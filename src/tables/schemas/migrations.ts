@@ -15,7 +15,8 @@ export const MIGRATION_IMPACT_COLUMNS = [
     name: "elections",
     type: "float64",
     nullable: true,
-    description: "Leaders that the interruption deposed. Each has a row in `quorum_events.arrow`.",
+    description:
+      "Leaders that the interruption deposed. Each has a row in `quorum_events.arrow`. Null during an explicit `warmUp`.",
   },
 ] as const satisfies readonly ColumnDefinition[];
 
