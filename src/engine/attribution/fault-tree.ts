@@ -5,11 +5,12 @@
  */
 import { NONE } from "../../kernel/none.ts";
 import type { PackedLists } from "../../model/lists.ts";
-import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
-import type { ClusterState } from "../state/state.ts";
-import type { DownMemberTracker } from "./members.ts";
+import { INCIDENT, INCIDENT_AT, MEMBERS, NODE } from "./blocker-stack.ts";
+import type { BlockerLists } from "./blockers.ts";
+import { type DownMemberTracker, MULTI_CAUSE } from "./members.ts";
 import type { DownReasonRecords } from "./reasons.ts";
+import type { AttributionSources, SoleCauseFinder } from "./sole-causes.ts";
 import type { ServiceRequirementCache } from "./terms.ts";
 
 /**
@@ -27,39 +28,29 @@ export type IncidentVisitor = (incident: number, chain: Int32Array, depth: numbe
 
 /** Walks the dependencies of a service that is down, and reports the incidents that keep it down. */
 export class FaultTreeWalker {
-  private readonly model: Model;
   private readonly parts: ComponentNumbering;
-  private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: ServiceRequirementCache;
+  private readonly blockers: BlockerLists;
+  private readonly soleCauses: SoleCauseFinder;
   private readonly chain = new Int32Array(CAUSAL_CHAIN_LENGTH_MAX);
   /**
-   * For each component, the sequence number (`stamp`) of the last fault tree walk that entered it, so that a
-   * walk enters each component only once.
+   * For each node, the sequence number (`stamp`) of the last fault tree walk that entered it, so that a
+   * walk enters each node only once.
    */
   private readonly entered: Float64Array;
-  private readonly stallEntered: Float64Array;
-  private readonly clusterEntered: Float64Array;
   private stamp = 0;
   private onIncident: IncidentVisitor = () => {};
   private onSoleCause: ((origin: number) => void) | undefined;
   private isDone: (() => boolean) | undefined;
 
-  constructor(
-    model: Model,
-    parts: ComponentNumbering,
-    state: ClusterState,
-    reasons: DownReasonRecords,
-    terms: ServiceRequirementCache,
-  ) {
-    this.model = model;
+  constructor({ parts, reasons, terms, blockers, soleCauses }: AttributionSources) {
     this.parts = parts;
-    this.state = state;
     this.reasons = reasons;
     this.terms = terms;
-    this.entered = new Float64Array(parts.count);
-    this.stallEntered = new Float64Array(model.hosts.length);
-    this.clusterEntered = new Float64Array(model.clusters.length);
+    this.blockers = blockers;
+    this.soleCauses = soleCauses;
+    this.entered = new Float64Array(blockers.nodeCount);
   }
 
   /**
@@ -93,55 +84,34 @@ export class FaultTreeWalker {
     this.enter(this.parts.firstService + service, 0);
   }
 
-  private enter(part: number, depth: number): void {
-    if (this.entered[part] === this.stamp || depth === CAUSAL_CHAIN_LENGTH_MAX) return;
-    this.entered[part] = this.stamp;
-    this.chain[depth] = part;
-    const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
-    if (part < firstInstance) this.enterHost(part, depth + 1);
-    else if (part < firstDomain) this.enterInstance(part - firstInstance, depth + 1);
-    else if (part < firstQuorum) this.enterDomain(part - firstDomain, depth + 1);
-    else if (part < firstService) this.enterQuorum(part - firstQuorum, depth + 1);
-    else this.enterService(part - firstService, depth + 1);
-  }
-
-  private enterService(service: number, depth: number): void {
-    const reason = this.reasons.ofService(service);
-    switch (reason) {
-      case "fault":
-        this.reportFailed(this.reasons.processesOfService, service, depth);
-        this.enterTerms(service, depth);
-        break;
-      case "failover":
-        this.enterRole(service, depth);
-        this.reportFailed(this.reasons.processesOfService, service, depth);
-        this.enterTerms(service, depth);
-        break;
-      case "terms":
-        this.enterTerms(service, depth);
-        break;
-      default:
-        reason satisfies never;
+  private enter(node: number, depth: number): void {
+    if (this.entered[node] === this.stamp || depth === CAUSAL_CHAIN_LENGTH_MAX) return;
+    this.entered[node] = this.stamp;
+    const { blockers } = this;
+    const { stack, firstStall, firstCapacity } = blockers;
+    const isShortcut = this.onSoleCause !== undefined && node < this.parts.firstInstance;
+    const cause = isShortcut ? this.soleCauses.of(node) : MULTI_CAUSE;
+    if (cause !== MULTI_CAUSE) {
+      this.report(cause, depth);
+      return;
     }
+    // A chain shows the storage of a host as that host, and leaves out capacity and volumes.
+    if (node < firstCapacity) this.chain[depth] = node < firstStall ? node : node - firstStall;
+    const below = node < firstCapacity ? depth + 1 : depth;
+    const start = blockers.list(node);
+    for (let at = start; at < stack.top; at++) this.enterBlocker(at, below);
+    stack.top = start;
   }
 
-  /**
-   * Reports the incident that took down the primary of `service`, and then visits the down components that
-   * its failover waits for.
-   */
-  private enterRole(service: number, depth: number): void {
-    const { roles } = this.reasons;
-    const primary = roles.primary[service];
-    const incident = roles.incident[service];
-    if (primary >= this.parts.firstDomain || !this.seek(primary, incident, depth))
-      this.report(incident, depth);
-    for (const part of roles.awaitedBy(service)) this.enterIfDown(part, depth);
-  }
-
-  private enterTerms(service: number, depth: number): void {
-    for (const { need, members } of this.terms.of(service)) {
-      if (members.lacking(need) > 0) this.enterMembers(members, depth);
-    }
+  /** A group needs no handling, because its blockers follow it. */
+  private enterBlocker(at: number, depth: number): void {
+    const { stack } = this.blockers;
+    const kind = stack.kind[at];
+    const subject = stack.subject[at];
+    if (kind === NODE) this.enter(subject, depth);
+    else if (kind === MEMBERS) this.enterMembers(this.terms.members[subject], depth);
+    else if (kind === INCIDENT) this.reportThrough(stack.detail[at], subject, depth);
+    else if (kind === INCIDENT_AT) this.reportAt(stack.detail[at], subject, depth);
   }
 
   /** Walks the fault tree of each down component among the `members` of a k-of-n requirement. */
@@ -163,243 +133,20 @@ export class FaultTreeWalker {
     }
   }
 
-  private enterIfDown(part: number, depth: number): void {
-    if (this.reasons.up[part] === 0) this.enter(part, depth);
-  }
-
-  private enterQuorum(quorum: number, depth: number): void {
-    const reason = this.reasons.ofQuorum(quorum);
-    switch (reason) {
-      case "restore":
-        this.report(this.reasons.dataIncident[quorum], depth);
-        if (this.reasons.missingVotes(quorum) > 0) this.enterMissingVoters(quorum, depth);
-        else this.reportElection(quorum, depth);
-        break;
-      case "no-majority":
-        this.enterMissingVoters(quorum, depth);
-        break;
-      case "silent-member": {
-        const member = this.reasons.silentMember[quorum];
-        if (this.reasons.up[member] === 0) this.enter(member, depth);
-        else this.reportAt(member, this.reasons.silencedBy[quorum], depth);
-        break;
-      }
-      case "election":
-        this.reportElection(quorum, depth);
-        break;
-      default:
-        reason satisfies never;
-    }
-  }
-
-  private enterMissingVoters(quorum: number, depth: number): void {
-    const { firstMember, memberPart, diskIncident, severedBy } = this.reasons;
-    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
-      if (this.reasons.isInGroup[member] === 0) continue;
-      if (diskIncident[member] !== NONE) this.reportAt(memberPart[member], diskIncident[member], depth);
-      if (severedBy[member] !== NONE) this.reportAt(memberPart[member], severedBy[member], depth);
-      this.enterIfDown(memberPart[member], depth);
-    }
-  }
-
   /**
-   * Reports the incident that forced a quorum group to elect a new leader. If that incident still keeps a
-   * member of the group down, the member is included in the reported chain of causes.
+   * Passes `incident` to the `onIncident` callback. If that incident still keeps `part` down, or a member of
+   * it if it is a quorum, the reported causal chain includes that component.
    */
-  private reportElection(quorum: number, depth: number): void {
-    const { firstMember, memberPart, downIncident } = this.reasons;
-    const incident = downIncident[this.parts.firstQuorum + quorum];
-    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
-      if (this.seek(memberPart[member], incident, depth)) return;
+  private reportThrough(part: number, incident: number, depth: number): void {
+    if (this.onSoleCause === undefined && part !== NONE) {
+      const { firstMember, memberPart } = this.reasons;
+      const quorum = part - this.parts.firstQuorum;
+      if (quorum >= 0) {
+        for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++)
+          if (this.seek(memberPart[member], incident, depth)) return;
+      } else if (this.seek(part, incident, depth)) return;
     }
     this.report(incident, depth);
-  }
-
-  private enterInstance(instance: number, depth: number): void {
-    this.reportFailed(this.reasons.processesOfInstance, instance, depth);
-    if (this.reasons.isLostInIncident(instance)) this.enterLostInstance(instance, depth);
-    else this.enterRunningInstance(instance, depth);
-  }
-
-  private enterLostInstance(instance: number, depth: number): void {
-    const host = this.reasons.instanceHost[instance];
-    const reason = this.reasons.ofLostInstance(instance);
-    // Visit the instance's host first if it is down. Only the first causal chain reported for an incident is
-    // kept, and that chain should show that the host's failure keeps the instance down.
-    if (host !== NONE && (reason === "host" || reason === "management-and-host"))
-      this.enterIfDown(host, depth);
-    this.reportThroughHost(host, this.reasons.instanceIncident[instance], depth);
-    switch (reason) {
-      case "restart":
-      case "host":
-        break;
-      case "capacity":
-        this.enterMissingHosts(instance, depth);
-        break;
-      case "volume":
-        this.enterVolume(instance, depth);
-        break;
-      case "dependency":
-        this.enter(this.reasons.startBlocker[instance], depth);
-        break;
-      case "management":
-      case "management-and-host":
-        this.enterManagement(instance, depth);
-        break;
-      case "management-and-capacity":
-        this.enterMissingHosts(instance, depth);
-        this.enterManagement(instance, depth);
-        break;
-      default:
-        reason satisfies never;
-    }
-  }
-
-  private enterRunningInstance(instance: number, depth: number): void {
-    const host = this.reasons.instanceHost[instance];
-    const incident = this.reasons.downIncident[this.parts.firstInstance + instance];
-    const reason = this.reasons.ofRunningInstance(instance);
-    switch (reason) {
-      case "guest":
-        this.enter(this.reasons.stoppedGuest[instance], depth);
-        break;
-      case "fault":
-        break;
-      case "host":
-        this.enter(host, depth);
-        break;
-      case "stall":
-        this.enterStalledHost(host, depth);
-        break;
-      case "overload":
-        this.enterMissingHosts(instance, depth);
-        this.report(this.reasons.starvedBy[instance], depth);
-        break;
-      case "unready":
-      case "pause":
-        this.report(incident, depth);
-        break;
-      case "volume":
-        this.enterVolume(instance, depth);
-        this.report(incident, depth);
-        break;
-      default:
-        reason satisfies never;
-    }
-  }
-
-  /**
-   * Reports the incidents that leave no room for `instance` in its cluster. It finds them by visiting the
-   * cluster's hosts that are down or cannot reach their storage.
-   */
-  private enterMissingHosts(instance: number, depth: number): void {
-    const cluster = this.state.clusterOf(instance);
-    if (this.clusterEntered[cluster] === this.stamp) return;
-    this.clusterEntered[cluster] = this.stamp;
-    if (!this.reasons.isAnyStalled(cluster)) {
-      this.enterMembers(this.terms.hostsOf(cluster), depth);
-      return;
-    }
-    for (const host of this.model.clusters[cluster].hosts) {
-      this.enterIfDown(host, depth);
-      if (this.reasons.isStalled(host)) this.enterStalledHost(host, depth);
-    }
-  }
-
-  /**
-   * Continues the search for an outage's causes in the storage of `instance`. Visits whichever of these are
-   * down: its volume's storage backend and the components that hold the volume's replicas. Also reports the
-   * incidents from which a replica on a working host has not yet recovered.
-   */
-  private enterVolume(instance: number, depth: number): void {
-    const backend = this.reasons.backendOf(instance);
-    if (backend !== NONE) this.enterIfDown(backend, depth);
-    const isForChains = this.onSoleCause === undefined;
-    this.enterAll(
-      isForChains ? this.reasons.holdersDown(instance) : this.terms.distinctHoldersDown(instance),
-      depth,
-    );
-    for (const { part, incident } of this.reasons.holdersLagging(instance))
-      this.reportAt(part, incident, depth);
-  }
-
-  private enterManagement(instance: number, depth: number): void {
-    const { management } = this.model.clusters[this.state.clusterOf(instance)];
-    this.enter(this.parts.firstService + management, depth);
-  }
-
-  private enterHost(host: number, depth: number): void {
-    const { unreachableBy, downIncident } = this.reasons;
-    const { unreachable } = this.reasons.shortfallOf(host);
-    this.reportFailed(unreachableBy, host, depth);
-    this.enterAll(unreachable, depth);
-    const reason = this.reasons.ofHost(host);
-    switch (reason) {
-      case "outer-instance":
-        this.enter(this.reasons.outerOf[host], depth);
-        if (this.reasons.isBootingOrInMaintenance(host)) this.report(downIncident[host], depth);
-        break;
-      case "boot-or-maintenance":
-        this.report(downIncident[host], depth);
-        break;
-      case "failure":
-        if (unreachable.length === 0 && !this.reasons.isAnyFailed(unreachableBy, host))
-          this.report(downIncident[host], depth);
-        break;
-      default:
-        reason satisfies never;
-    }
-  }
-
-  /**
-   * Follows the fault tree from a host that is up but has lost its storage, and reports the incidents that
-   * caused the loss.
-   */
-  private enterStalledHost(host: number, depth: number): void {
-    if (this.stallEntered[host] === this.stamp || depth === CAUSAL_CHAIN_LENGTH_MAX) return;
-    this.stallEntered[host] = this.stamp;
-    this.chain[depth] = host;
-    this.enterAll(this.reasons.shortfallOf(host).stalled, depth + 1);
-    this.reportFailed(this.reasons.stalledBy, host, depth + 1);
-  }
-
-  /**
-   * Passes the incident behind each ongoing failure of the component `owner` to the `onIncident` callback.
-   * The first argument lists the failure modes of each component, indexed by `owner`.
-   */
-  private reportFailed({ start, items }: PackedLists, owner: number, depth: number): void {
-    for (let i = start[owner]; i < start[owner + 1]; i++)
-      this.report(this.reasons.processIncident[items[i]], depth);
-  }
-
-  private enterAll(parts: readonly number[], depth: number): void {
-    for (let i = 0; i < parts.length; i++)
-      if (this.entered[parts[i]] !== this.stamp) this.enter(parts[i], depth);
-  }
-
-  private enterDomain(domain: number, depth: number): void {
-    const part = this.parts.firstDomain + domain;
-    const reason = this.reasons.ofDomain(domain);
-    switch (reason) {
-      case "failure":
-        this.reportFailed(this.reasons.processesOfDomain, domain, depth);
-        this.enterAll(this.reasons.shortfallOf(part).domains, depth);
-        break;
-      case "start":
-        this.report(this.reasons.downIncident[part], depth);
-        break;
-      default:
-        reason satisfies never;
-    }
-  }
-
-  /**
-   * Passes `incident`, which took down an instance on `host`, to the `onIncident` callback. If the same
-   * incident still keeps the host down, the reported causal chain includes the host.
-   */
-  private reportThroughHost(host: number, incident: number, depth: number): void {
-    const isForChains = this.onSoleCause === undefined && host !== NONE;
-    if (!isForChains || !this.seek(host, incident, depth)) this.report(incident, depth);
   }
 
   /**
@@ -414,7 +161,7 @@ export class FaultTreeWalker {
     if (part >= firstDomain) return this.seekAtDomain(part - firstDomain, incident, depth + 1);
     const instance = part - firstInstance;
     if (this.reasons.instanceIncident[instance] !== incident) return false;
-    this.reportThroughHost(this.reasons.instanceHost[instance], incident, depth + 1);
+    this.reportThrough(this.reasons.instanceHost[instance], incident, depth + 1);
     return true;
   }
 

@@ -21,6 +21,7 @@ import {
   DIRECT_DOWNTIME,
   DowntimeByComponent,
 } from "./attributed-times.ts";
+import { BlockerLists } from "./blockers.ts";
 import { CausalChains } from "./causal-chains.ts";
 import { CounterfactualEvaluator } from "./counterfactual.ts";
 import { OutageExplainer } from "./explanations.ts";
@@ -28,7 +29,7 @@ import { FaultTreeWalker, type IncidentVisitor } from "./fault-tree.ts";
 import { servicesDependingOnGroups } from "./group-readers.ts";
 import type { ComponentFailedTimeTracker } from "./part-times.ts";
 import { RecoveryPhaseResolver } from "./phase-resolver.ts";
-import { NO_PHASE, RECOVERY_PHASES } from "./phases.ts";
+import { NO_PHASE, RECOVERY_PHASES, type RecoveryPhase } from "./phases.ts";
 import { PlannedDowntimeTracker } from "./planned-times.ts";
 import type { DownReasonRecords } from "./reasons.ts";
 import { SoleCauseFinder } from "./sole-causes.ts";
@@ -127,21 +128,24 @@ export class OutageAttribution {
     this.incidents = incidents;
     this.partTimes = partTimes;
     const partOf = (incident: number) => incidents.partOf(incident);
-    const soleCauses = new SoleCauseFinder(context, reasons);
+    const phaseOf = (part: number): RecoveryPhase => this.phaseResolver.phaseOfPart(part);
     this.terms = new ServiceRequirementCache(model, parts, reasons, {
       soleCauseOf: (part) => soleCauses.of(part),
-      equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part),
+      equivalenceKeyOf: (part) => soleCauses.equivalenceKeyOf(part, phaseOf),
       originOf: partOf,
       partChanged: (part) => this.forgetReadersOf(part),
-      phaseOf: (part) => this.phaseResolver.phaseOfPart(part),
+      phaseOf,
       clusterPhaseOf: (cluster) =>
         reasons.isAnyHostServing(cluster) ? NO_PHASE : this.phaseResolver.nearestHostPhase(cluster),
     });
-    this.tree = new FaultTreeWalker(model, parts, state, reasons, this.terms);
+    const blockers = new BlockerLists(context, reasons, this.terms);
+    const soleCauses: SoleCauseFinder = new SoleCauseFinder(context, reasons, blockers);
+    const sources = { model, parts, reasons, terms: this.terms, blockers, soleCauses };
+    this.tree = new FaultTreeWalker(sources);
     this.planned = new PlannedDowntimeTracker(context, this.tree, reasons, incidents);
     this.isOn = !model.isMetricsOnly || this.planned.isMeasured.includes(1);
-    this.counterfactual = new CounterfactualEvaluator(model, parts, state, reasons, this.terms, partOf);
-    this.phaseResolver = new RecoveryPhaseResolver(model, parts, state, reasons, this.terms);
+    this.counterfactual = new CounterfactualEvaluator(sources, partOf);
+    this.phaseResolver = new RecoveryPhaseResolver(sources, state);
     const partCount = allComponentNames(model).length;
     const { arrays } = engine;
     const services = model.services.length;

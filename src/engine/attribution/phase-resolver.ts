@@ -9,13 +9,12 @@ import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import { stopsPartitionedInstances } from "../../model/policies/recovery.ts";
 import type { ClusterState } from "../state/state.ts";
+import type { BlockerLists } from "./blockers.ts";
 import type { DownMemberTracker } from "./members.ts";
 import {
   BOOT_PHASE,
-  CAPACITY_PHASE,
   DETECTION_PHASE,
   ELECTION_PHASE,
-  MANAGEMENT_PHASE,
   MIGRATION_PHASE,
   NO_PHASE,
   OPERATOR_PHASE,
@@ -26,6 +25,7 @@ import {
   STORAGE_PHASE,
 } from "./phases.ts";
 import type { DownReasonRecords } from "./reasons.ts";
+import type { AttributionSources } from "./sole-causes.ts";
 import type { ServiceRequirementCache } from "./terms.ts";
 
 export class RecoveryPhaseResolver {
@@ -34,6 +34,7 @@ export class RecoveryPhaseResolver {
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: ServiceRequirementCache;
+  private readonly blockers: BlockerLists;
   /**
    * The cluster for which `nearestHostPhase` last computed its result. That result is cached in `nearest` and
    * reused until the cluster or `moment` changes.
@@ -42,42 +43,62 @@ export class RecoveryPhaseResolver {
   private moment = NONE;
   private nearest = REPAIR_PHASE;
 
-  constructor(
-    model: Model,
-    parts: ComponentNumbering,
-    state: ClusterState,
-    reasons: DownReasonRecords,
-    terms: ServiceRequirementCache,
-  ) {
+  constructor({ model, parts, reasons, terms, blockers }: AttributionSources, state: ClusterState) {
     this.model = model;
     this.state = state;
     this.parts = parts;
     this.reasons = reasons;
     this.terms = terms;
+    this.blockers = blockers;
   }
 
-  /**
-   * Returns the recovery phase of a service that is down: the step that it waits for, such as a boot or a
-   * repair.
-   */
+  /** Returns the recovery phase of a service that is down, which is the farthest of those of its blockers. */
   phaseOf(service: number): RecoveryPhase {
-    const reason = this.reasons.ofService(service);
-    switch (reason) {
-      case "fault":
-        return Math.max(
-          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION_PHASE),
-          this.phaseOfTerms(service),
-        );
-      case "failover":
-        return Math.max(
-          this.phaseOfRole(service),
-          this.reasons.phaseOfFaults(this.reasons.processesOfService, service, ELECTION_PHASE),
-          this.phaseOfTerms(service),
-        );
-      case "terms":
-        return this.phaseOfTerms(service);
-      default:
-        return reason satisfies never;
+    const { stack } = this.blockers;
+    const part = this.parts.firstService + service;
+    const start = this.blockers.list(part);
+    let farthest = ELECTION_PHASE;
+    for (let at = start; at < stack.top; at = stack.end[at])
+      farthest = Math.max(farthest, this.phaseOfBlocker(at, part));
+    stack.top = start;
+    return farthest;
+  }
+
+  /** Returns the recovery phase of a down component of any kind, which is that of its leading blocker. */
+  phaseOfPart(part: number): RecoveryPhase {
+    const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
+    if (part >= firstService) return this.phaseOf(part - firstService);
+    if (part >= firstQuorum && this.reasons.awaitsResponder[part - firstQuorum] === 1) return OPERATOR_PHASE;
+    const ofHosts =
+      part >= firstInstance && part < firstDomain ? this.phaseWithoutHosts(part - firstInstance) : NO_PHASE;
+    if (ofHosts !== NO_PHASE) return ofHosts;
+    const start = this.blockers.list(part);
+    const phase = this.phaseOfBlocker(this.blockers.leading, part);
+    this.blockers.stack.top = start;
+    return phase;
+  }
+
+  private phaseOfBlocker(at: number, part: number): RecoveryPhase {
+    const { phase, subject, detail } = this.blockers.stack;
+    const rule = phase[at];
+    if (typeof rule === "number") return rule;
+    switch (rule) {
+      case "inherited":
+        return this.phaseOfPart(subject[at]);
+      case "members":
+        return this.phaseOfTerm(this.terms.members[subject[at]], detail[at]);
+      case "standby":
+        return this.phaseOfRole(part - this.parts.firstService);
+      case "voters":
+        return this.phaseOfMissingVoters(part - this.parts.firstQuorum);
+      case "silent-member":
+        return this.phaseOfPart(subject[at]) === MIGRATION_PHASE ? MIGRATION_PHASE : STORAGE_PHASE;
+      case "unreachable":
+        return this.phaseOfUnreachable(part - this.parts.firstInstance);
+      case "undetected":
+        return this.phaseOfUndetected(part - this.parts.firstInstance);
+      case "own-host":
+        return this.phaseOnOwnHost(part - this.parts.firstInstance);
     }
   }
 
@@ -93,67 +114,12 @@ export class RecoveryPhaseResolver {
     return down.length === 0 ? roles.phase[service] : Math.min(...down.map((part) => this.phaseOfPart(part)));
   }
 
-  private phaseOfTerms(service: number): RecoveryPhase {
-    let farthest = ELECTION_PHASE;
-    for (const { need, members } of this.terms.of(service)) {
-      const lacking = members.lacking(need);
-      if (lacking > 0) farthest = Math.max(farthest, this.phaseOfTerm(members, lacking));
-    }
-    return farthest;
-  }
-
   private phaseOfTerm({ parts, inPhase, multiCause }: DownMemberTracker, lacking: number): RecoveryPhase {
     const counts = multiCause.length === 0 ? inPhase : inPhase.slice();
     for (const { position, count } of multiCause) counts[this.phaseOfPart(parts[position])] += count;
     let phase = ELECTION_PHASE;
     for (let back = counts[phase]; back < lacking && phase < REPAIR_PHASE; back += counts[phase]) phase++;
     return phase;
-  }
-
-  /** Returns the recovery phase (boot, repair and so on) of a down component of any kind. */
-  phaseOfPart(part: number): RecoveryPhase {
-    const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
-    if (part < firstInstance) return this.phaseOfHost(part);
-    if (part < firstDomain) return this.phaseOfInstance(part - firstInstance);
-    if (part < firstQuorum) return this.phaseOfDomain(part - firstDomain);
-    if (part < firstService) return this.phaseOfQuorum(part - firstQuorum);
-    return this.phaseOf(part - firstService);
-  }
-
-  private phaseOfDomain(domain: number): RecoveryPhase {
-    const reason = this.reasons.ofDomain(domain);
-    switch (reason) {
-      case "failure":
-        return this.reasons.phaseOfFaults(this.reasons.processesOfDomain, domain, REPAIR_PHASE);
-      case "start":
-        return BOOT_PHASE;
-      default:
-        return reason satisfies never;
-    }
-  }
-
-  private phaseOfQuorum(quorum: number): RecoveryPhase {
-    if (this.reasons.awaitsResponder[quorum] === 1) return OPERATOR_PHASE;
-    const reason = this.reasons.ofQuorum(quorum);
-    switch (reason) {
-      case "restore":
-        return RESTORE_PHASE;
-      case "no-majority":
-        return this.phaseOfMissingVoters(quorum);
-      case "silent-member":
-        return this.isMigrating(this.reasons.silentMember[quorum]) ? MIGRATION_PHASE : STORAGE_PHASE;
-      case "election":
-        if (this.reasons.waitsForDisk[quorum] === 1) return STORAGE_PHASE;
-        return this.reasons.awaitsAllMembers[quorum] === 1
-          ? this.phaseOfMissingVoters(quorum)
-          : ELECTION_PHASE;
-      default:
-        return reason satisfies never;
-    }
-  }
-
-  private isMigrating(part: number): boolean {
-    return this.reasons.up[part] === 0 && this.phaseOfPart(part) === MIGRATION_PHASE;
   }
 
   /**
@@ -182,36 +148,6 @@ export class RecoveryPhaseResolver {
     return hasSurvivor ? RESTORE_PHASE : (phases[0] ?? RESTORE_PHASE);
   }
 
-  private phaseOfInstance(instance: number): RecoveryPhase {
-    if (this.reasons.instancePhase[instance] === NO_PHASE) return this.phaseOfRunningInstance(instance);
-    const faultPhase = this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, NO_PHASE);
-    return faultPhase === NO_PHASE ? this.phaseOfLostInstance(instance) : faultPhase;
-  }
-
-  private phaseOfRunningInstance(instance: number): RecoveryPhase {
-    const reason = this.reasons.ofRunningInstance(instance);
-    switch (reason) {
-      case "guest":
-        return this.phaseOfPart(this.reasons.stoppedGuest[instance]);
-      case "fault":
-        return this.reasons.phaseOfFaults(this.reasons.processesOfInstance, instance, REPAIR_PHASE);
-      case "host":
-        return this.phaseOfUnreachable(instance);
-      case "stall":
-        return REPAIR_PHASE;
-      case "overload":
-        return CAPACITY_PHASE;
-      case "unready":
-        return DETECTION_PHASE;
-      case "pause":
-        return MIGRATION_PHASE;
-      case "volume":
-        return STORAGE_PHASE;
-      default:
-        return reason satisfies never;
-    }
-  }
-
   /** Returns the phase of a running instance whose host cannot be reached. */
   private phaseOfUnreachable(instance: number): RecoveryPhase {
     const { reasons } = this;
@@ -223,45 +159,33 @@ export class RecoveryPhaseResolver {
         : OPERATOR_PHASE;
     return reasons.isSuspected[host] === 1 && reasons.isAnyHostServing(cluster)
       ? DETECTION_PHASE
-      : this.phaseOfHost(host);
+      : this.phaseOfPart(host);
   }
 
-  private phaseOfLostInstance(instance: number): RecoveryPhase {
+  /**
+   * While no host of its cluster is in service, a lost instance must also wait for a host. Returns the phase
+   * of the host that is expected back first, if that is farther from recovery than the instance's own.
+   */
+  private phaseWithoutHosts(instance: number): RecoveryPhase {
     const phase = this.reasons.instancePhase[instance];
-    const host = this.reasons.instanceHost[instance];
-    // While no host of the cluster is in service, the instance must also wait for a host. Return the phase of
-    // the host that is expected back first, if that phase is farther from recovery than the instance's own.
-    // For example, waiting for a repair outranks waiting for detection.
+    if (phase <= BOOT_PHASE || phase > DETECTION_PHASE) return NO_PHASE;
     const cluster = this.state.clusterOf(instance);
-    if (phase > BOOT_PHASE && phase <= DETECTION_PHASE && !this.reasons.isAnyHostServing(cluster)) {
-      const nearest = this.nearestHostPhase(cluster);
-      if (nearest > phase) return nearest;
-    }
-    const reason = this.reasons.ofLostInstance(instance);
-    switch (reason) {
-      case "restart":
-        // If the instance's host is already booting while the failure is still undetected, the host may
-        // restart the instance itself. The instance then waits for `BOOT_PHASE` rather than
-        // `DETECTION_PHASE`, so take whichever phase is nearer to recovery.
-        return phase === DETECTION_PHASE && this.reasons.mayResume(instance)
-          ? Math.min(phase, this.phaseOfHost(host))
-          : phase;
-      case "host": {
-        const isDown = host !== NONE && this.reasons.up[host] === 0;
-        if (phase === OPERATOR_PHASE) return isDown ? Math.max(phase, this.phaseOfHost(host)) : phase;
-        return isDown ? this.phaseOfHost(host) : RESTART_PHASE;
-      }
-      case "capacity":
-      case "dependency":
-      case "volume":
-        return phase;
-      case "management":
-      case "management-and-host":
-      case "management-and-capacity":
-        return MANAGEMENT_PHASE;
-      default:
-        return reason satisfies never;
-    }
+    if (this.reasons.isAnyHostServing(cluster) || this.reasons.hasFault(instance)) return NO_PHASE;
+    const nearest = this.nearestHostPhase(cluster);
+    return nearest > phase ? nearest : NO_PHASE;
+  }
+
+  /** A host that boots before its loss is detected may restart the instance itself. */
+  private phaseOfUndetected(instance: number): RecoveryPhase {
+    if (!this.reasons.mayResume(instance)) return DETECTION_PHASE;
+    return Math.min(DETECTION_PHASE, this.phaseOfPart(this.reasons.instanceHost[instance]));
+  }
+
+  private phaseOnOwnHost(instance: number): RecoveryPhase {
+    const host = this.reasons.instanceHost[instance];
+    const isCalled = this.reasons.instancePhase[instance] === OPERATOR_PHASE;
+    if (host === NONE || this.reasons.up[host] === 1) return isCalled ? OPERATOR_PHASE : RESTART_PHASE;
+    return isCalled ? Math.max(OPERATOR_PHASE, this.phaseOfPart(host)) : this.phaseOfPart(host);
   }
 
   /**
@@ -277,23 +201,9 @@ export class RecoveryPhaseResolver {
     // instance's phase farther from recovery. Skip backed hosts, which may themselves wait for the instance.
     for (let i = 0; i < hosts.length && this.nearest > BOOT_PHASE; i++)
       if (!this.reasons.isStalled(hosts[i]) && this.model.hosts[hosts[i]].backedBy === undefined)
-        this.nearest = Math.min(this.nearest, this.phaseOfHost(hosts[i]));
+        this.nearest = Math.min(this.nearest, this.phaseOfPart(hosts[i]));
     this.cluster = cluster;
     this.moment = this.reasons.moment;
     return this.nearest;
-  }
-
-  private phaseOfHost(host: number): RecoveryPhase {
-    const reason = this.reasons.ofHost(host);
-    switch (reason) {
-      case "outer-instance":
-        return this.phaseOfPart(this.reasons.outerOf[host]);
-      case "boot-or-maintenance":
-        return this.reasons.hostPhase[host];
-      case "failure":
-        return this.reasons.phaseOfFaults(this.reasons.unreachableBy, host, REPAIR_PHASE);
-      default:
-        return reason satisfies never;
-    }
   }
 }

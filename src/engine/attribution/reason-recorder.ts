@@ -12,7 +12,6 @@ import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
 import type { PrimaryWaitReason } from "../../model/service-data.ts";
-import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -30,7 +29,7 @@ import {
   type RecoveryPhase,
   STORAGE_PHASE,
 } from "./phases.ts";
-import type { DownReasonRecords } from "./reasons.ts";
+import { type DownReasonRecords, NOT_BLOCKED } from "./reasons.ts";
 
 export class DownReasonRecorder extends Listener {
   private readonly reasons: DownReasonRecords;
@@ -56,11 +55,6 @@ export class DownReasonRecorder extends Listener {
    */
   private readonly firstPhase: Uint8Array;
   /**
-   * For each host, the incident that last put it on the losing side of a network partition. The array is
-   * empty in a model without site links or named voters.
-   */
-  private readonly partitionedBy: Int32Array;
-  /**
    * Maps the component index of a node agent to its cluster. Only agents without which pods cannot start are
    * included.
    */
@@ -78,7 +72,6 @@ export class DownReasonRecorder extends Listener {
     this.firstPhase = Uint8Array.from(model.processes, (_, process) =>
       planned.has(process) ? MAINTENANCE_PHASE : REPAIR_PHASE,
     );
-    this.partitionedBy = engine.arrays.int32(hasSiteLinksOrVoters(model) ? model.hosts.length : 0);
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     this.nestedHostOf = nestedHostByInstance(model);
     this.hostsBehind = dependentHostsByDomain(model);
@@ -181,23 +174,34 @@ export class DownReasonRecorder extends Listener {
 
   override hostReturned(host: number): void {
     this.reasons.hostPhase[host] = NO_PHASE;
-    // If the host returns on the losing side of a partition, attribute its further downtime to the incident
-    // that caused the partition.
-    if (this.state.partitioned[host] === 1 && host < this.partitionedBy.length) {
-      this.reasons.partJournal.changing(host);
-      this.reasons.downIncident[host] = this.partitionedBy[host];
-    }
     this.reasons.changes.add(host);
   }
 
   override effectBegan(host: number, effect: FailureEffect): void {
-    if (effect === "partition" && host < this.partitionedBy.length)
-      this.partitionedBy[host] = this.engine.queue.incident;
     if (effect === "stall") this.setHost(host, this.reasons.up[host], 1);
   }
 
   override effectEnded(host: number, effect: FailureEffect): void {
     if (effect === "stall") this.setHost(host, this.reasons.up[host], 0);
+  }
+
+  override hostSevered(host: number, isSevered: boolean): void {
+    this.reasons.partitionedBy[host] = isSevered ? this.engine.queue.incident : NOT_BLOCKED;
+    this.reasons.changes.add(host);
+  }
+
+  override volumeChanged(instance: number): void {
+    this.setBlocked(this.reasons.volumeStoppedBy, instance, this.state.volumeDown[instance]);
+  }
+
+  override instancePaused(instance: number): void {
+    this.setBlocked(this.reasons.pausedBy, instance, this.state.paused[instance]);
+  }
+
+  private setBlocked(blockedBy: Int32Array, instance: number, isBlocked: number): void {
+    this.reasons.instanceJournal.changing(instance);
+    blockedBy[instance] = isBlocked === 1 ? this.engine.queue.incident : NOT_BLOCKED;
+    this.reasons.changes.add(this.parts.firstInstance + instance);
   }
 
   override instanceStarved(instance: number): void {
@@ -288,7 +292,6 @@ export class DownReasonRecorder extends Listener {
     this.reasons.instanceJournal.changing(instance);
     this.reasons.instancePhase[instance] = NO_PHASE;
     this.reasons.startBlocker[instance] = NONE;
-    this.reasons.isPaused[instance] = 0;
     this.reasons.instanceHost[instance] = this.state.hostOf[instance];
     this.reasons.changes.add(this.parts.firstInstance + instance);
   }
@@ -438,10 +441,7 @@ export class DownReasonRecorder extends Listener {
     if (phase === INSTANCE_OFF || phase === INSTANCE_LOST) {
       this.reasons.instancePhase[instance] = phase === INSTANCE_OFF ? MAINTENANCE_PHASE : DETECTION_PHASE;
       this.reasons.instanceIncident[instance] = this.engine.queue.incident;
-    } else if (phase === INSTANCE_RUNNING) {
-      this.reasons.instancePhase[instance] = NO_PHASE;
-      this.reasons.isPaused[instance] = state.paused[instance];
-    }
+    } else if (phase === INSTANCE_RUNNING) this.reasons.instancePhase[instance] = NO_PHASE;
   }
 
   private memberOf(quorum: number, part: number): number {

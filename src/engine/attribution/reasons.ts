@@ -1,7 +1,6 @@
 /**
- * Records which components are unavailable, which incident took each down, and what each is waiting for. Its
- * methods use these records to say why a component is down. Root causes, causal chains and recovery phases
- * are all derived from the records, which only `DownReasonRecorder` writes.
+ * Records which components are unavailable, which incident took each down, and what each is waiting for. Only
+ * `DownReasonRecorder` writes these records, and `BlockerLists` turns them into the blockers of a component.
  */
 
 import type { UndoJournal } from "../../kernel/journal.ts";
@@ -12,29 +11,18 @@ import { backingVmOf } from "../../model/hosts.ts";
 import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
-import { votersAndLinks } from "../../model/sites.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { DirtyComponentSet } from "./dirty-parts.ts";
-import type {
-  DomainDownReason,
-  HostDownReason,
-  LostInstanceReason,
-  QuorumDownReason,
-  ServiceDownReason,
-  UnavailableWhileRunningReason,
-} from "./down-reasons.ts";
 import {
   BOOT_PHASE,
   CAPACITY_PHASE,
   DETECTION_PHASE,
   MAINTENANCE_PHASE,
   NO_PHASE,
-  OPERATOR_PHASE,
   RESTART_PHASE,
   type RecoveryPhase,
-  STORAGE_PHASE,
 } from "./phases.ts";
 import { PrimaryLossRecords } from "./role-records.ts";
 import {
@@ -44,6 +32,15 @@ import {
   UNREACHABLE_EFFECTS,
 } from "./shortfalls.ts";
 
+/** The value of a record of an incident while it blocks nothing. `NONE` is a blocker without an incident. */
+export const NOT_BLOCKED = -2;
+
+/**
+ * Receives the host or witness domain of a replica that does not serve. The replicas of one `slot` count as
+ * one copy. `laggingSince` is the incident in which the replica fell behind, if that keeps its volume down.
+ */
+export type MissingReplicaVisitor = (part: number, slot: number, laggingSince: number) => void;
+
 /** Looks up which components store an instance's volume. */
 export interface VolumeHolderLookup {
   /**
@@ -51,24 +48,14 @@ export interface VolumeHolderLookup {
    * with the same index have their replicas on the same components.
    */
   dataSetOf(instance: number): number;
-  /**
-   * Calls `visit` for each component that holds a replica or witness of the instance's volume: a host, or a
-   * domain that acts as a witness.
-   */
-  visitHolders(instance: number, visit: (part: number) => void): void;
-  /**
-   * Calls `visit` for each holder whose replica is stale or empty while the instance's volume is unavailable.
-   * `incident` is the one in which the replica fell behind.
-   */
-  visitLaggingHolders(instance: number, visit: (part: number, incident: number) => void): void;
+  /** Returns the number of slots that the instance's volume can lack. */
+  toleranceOf(instance: number): number;
+  /** Returns whether the replicas of the instance's volume have the source and the quorum to catch up. */
+  canCatchUp(instance: number): boolean;
+  /** Calls `visit` for each degraded replica or witness of the instance's volume, in the order of slots. */
+  visitMissingReplicas(instance: number, visit: MissingReplicaVisitor): void;
   /** A callback that runs whenever the host, the state or the reachability of a replica changes. */
   holdersChanged: () => void;
-}
-
-/** A component that is up again, but whose replica has not yet recovered from `incident`. */
-export interface LaggingHolder {
-  readonly part: number;
-  readonly incident: number;
 }
 
 /** Records which components are down, which incident took each down, and what each is waiting for. */
@@ -112,8 +99,12 @@ export class DownReasonRecords {
   readonly instanceHost: Int32Array;
   /** Holds 1 for each host that has lost its storage. */
   readonly stalled: Uint8Array;
-  /** Holds 1 for each instance whose guest was paused when it became unavailable. */
-  readonly isPaused: Uint8Array;
+  /** For each instance, the incident whose live migration interrupts it, or `NOT_BLOCKED`. */
+  readonly pausedBy: Int32Array;
+  /** For each instance, the incident in which its volume stopped, or `NOT_BLOCKED`. */
+  readonly volumeStoppedBy: Int32Array;
+  /** For each host, the incident that put it on the losing side of a partition, or `NOT_BLOCKED`. */
+  readonly partitionedBy: Int32Array;
   /** For each VM that is down only because its nested host has stopped, that host, or else -1. */
   readonly stoppedGuest: Int32Array;
   /** For each running instance, the incident that starved it of CPU or memory, or -1. */
@@ -187,23 +178,12 @@ export class DownReasonRecords {
   moment = 0;
   /** A version number like `moment`, which increases only with changes that may affect every sector. */
   siteMoment = 0;
-  /**
-   * The cached result of the latest `holdersDown` call. `set` is the ID of the volume, and `down` lists the
-   * unavailable components that store its replicas. The entry is valid while its `moment` equals
-   * `this.moment`.
-   */
-  private lastHolders = { set: NONE, moment: NONE, down: [] as readonly number[] };
   /** The number of hosts in each cluster that are up and have their storage. */
   readonly serving: Int32Array;
   /** The number of hosts in each cluster that have lost their storage. */
   readonly stalledIn: Int32Array;
 
-  private readonly holders: VolumeHolderLookup;
-  /**
-   * For each datastore, the component indices of its voters (mirrored arrays, witness or monitors) and of the
-   * site links whose failure can separate them.
-   */
-  private readonly votersOf: readonly (readonly number[])[];
+  readonly holders: VolumeHolderLookup;
   private readonly model: Model;
   private readonly state: ClusterState;
   private readonly parts: ComponentNumbering;
@@ -233,7 +213,9 @@ export class DownReasonRecords {
     this.startBlocker = this.instanceJournal.int32().fill(NONE);
     this.instanceHost = this.instanceJournal.int32().fill(NONE);
     this.stalled = arrays.uint8(model.hosts.length);
-    this.isPaused = this.instanceJournal.uint8();
+    this.pausedBy = this.instanceJournal.int32().fill(NOT_BLOCKED);
+    this.volumeStoppedBy = this.instanceJournal.int32().fill(NOT_BLOCKED);
+    this.partitionedBy = arrays.int32(model.hosts.length).fill(NOT_BLOCKED);
     this.stoppedGuest = this.instanceJournal.int32().fill(NONE);
     this.starvedBy = this.instanceJournal.int32().fill(NONE);
     this.memberPart = Int32Array.from(
@@ -256,7 +238,6 @@ export class DownReasonRecords {
     this.isSuspected = arrays.uint8(model.hosts.length);
     this.isUnready = arrays.uint8(model.hosts.length);
     this.roles = new PrimaryLossRecords(context);
-    this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
     this.shortfalls = new RequirementShortfallCache(context, this.up);
     this.outerOf = Int32Array.from(model.hosts.map(backingVmOf), (vm) =>
       vm === undefined ? NONE : parts.firstInstance + vm,
@@ -274,17 +255,17 @@ export class DownReasonRecords {
 
   /**
    * Returns the recovery phase, such as `BOOT_PHASE` or `REPAIR_PHASE`, of the ongoing failures of the
-   * component `owner`. If their phases differ, returns the one furthest from recovery. Returns `otherwise` if
-   * there is no ongoing failure. The first argument lists each component's failure modes.
+   * component `owner`. If their phases differ, returns the one furthest from recovery. The first
+   * argument lists each component's failure modes.
    */
-  phaseOfFaults({ start, items }: PackedLists, owner: number, otherwise: RecoveryPhase): RecoveryPhase {
+  phaseOfFaults({ start, items }: PackedLists, owner: number): RecoveryPhase {
     let farthest = NONE;
     for (let i = start[owner]; i < start[owner + 1]; i++) {
       const process = items[i];
       if (this.processIncident[process] === NONE) continue;
       farthest = Math.max(farthest, this.processPhase[process]);
     }
-    return farthest === NONE ? otherwise : farthest;
+    return farthest;
   }
 
   /** Returns the number of votes that a quorum group needs, given its current membership. */
@@ -304,30 +285,6 @@ export class DownReasonRecords {
     return hasVote && this.severedBy[member] === NONE && this.up[this.memberPart[member]] === 1;
   }
 
-  /** Returns the components that hold a replica or witness of the instance's volume and are down. */
-  holdersDown(instance: number): readonly number[] {
-    const set = this.volumeOf(instance);
-    const last = this.lastHolders;
-    if (last.set === set && last.moment === this.moment) return last.down;
-    const down: number[] = [];
-    this.holders.visitHolders(instance, (part) => {
-      if (this.up[part] === 0) down.push(part);
-    });
-    for (const part of this.votersOf[this.state.storeOf(instance)] ?? [])
-      if (this.up[part] === 0 && !down.includes(part)) down.push(part);
-    this.lastHolders = { set, moment: this.moment, down };
-    return down;
-  }
-
-  /** Returns the components that are up, but keep the instance's volume unavailable until they catch up. */
-  holdersLagging(instance: number): readonly LaggingHolder[] {
-    const lagging: LaggingHolder[] = [];
-    this.holders.visitLaggingHolders(instance, (part, incident) => {
-      if (this.up[part] === 1) lagging.push({ part, incident });
-    });
-    return lagging;
-  }
-
   /**
    * Returns an ID for the instance's volume, or -1 if the instance's disk is not on a datastore. Volumes that
    * always go up and down together have the same ID.
@@ -337,80 +294,23 @@ export class DownReasonRecords {
     return set === NONE ? this.state.storeOf(instance) : this.model.stores.length + set;
   }
 
-  /**
-   * Returns the component index of the external storage domain on which the instance's volume depends, or -1
-   * if there is none.
-   */
-  backendOf(instance: number): number {
-    const store = this.state.storeOf(instance);
-    const datastore = store < 0 ? undefined : this.model.stores[store];
-    return datastore?.kind === "external" ? this.parts.firstDomain + datastore.domain : NONE;
-  }
-
   /** Returns whether a host is out of service because it is booting or in maintenance, rather than failed. */
   isBootingOrInMaintenance(host: number): boolean {
     return this.hostPhase[host] === BOOT_PHASE || this.hostPhase[host] === MAINTENANCE_PHASE;
   }
 
-  /** Returns why a running instance is unavailable. */
-  ofRunningInstance(instance: number): UnavailableWhileRunningReason {
-    if (this.stoppedGuest[instance] !== NONE) return "guest";
-    if (this.hasFault(instance)) return "fault";
-    const host = this.instanceHost[instance];
-    if (host !== NONE && this.up[host] === 0) return "host";
-    if (host !== NONE && this.stalled[host] === 1 && this.state.groupOf(instance).hangsWithHost)
-      return "stall";
-    if (this.starvedBy[instance] !== NONE) return "overload";
-    if (this.isUnready[host] === 1) return "unready";
-    return this.isPaused[instance] === 1 ? "pause" : "volume";
-  }
-
-  /** Returns what prevents a lost or stopped instance from running again. */
-  ofLostInstance(instance: number): LostInstanceReason {
-    const phase = this.instancePhase[instance];
-    if (phase === STORAGE_PHASE) return "volume";
-    const blocker = this.startBlocker[instance];
-    if (phase === RESTART_PHASE && blocker !== NONE && this.up[blocker] === 0) return "dependency";
-    const needsManagement = this.waitsForManagement(instance);
-    if (phase === CAPACITY_PHASE) return needsManagement ? "management-and-capacity" : "capacity";
-    if (this.waitsForItsHost(instance)) return needsManagement ? "management-and-host" : "host";
-    return needsManagement ? "management" : "restart";
-  }
-
-  /** Returns why a host is down. */
-  ofHost(host: number): HostDownReason {
+  /** Returns whether `host` is nested in a VM that is down for a reason of its own. */
+  needsOuterVm(host: number): boolean {
     const outer = this.outerOf[host];
-    if (
-      outer !== NONE &&
-      this.up[outer] === 0 &&
-      this.stoppedGuest[outer - this.parts.firstInstance] !== host
-    )
-      return "outer-instance";
-    return this.isBootingOrInMaintenance(host) ? "boot-or-maintenance" : "failure";
+    return (
+      outer !== NONE && this.up[outer] === 0 && this.stoppedGuest[outer - this.parts.firstInstance] !== host
+    );
   }
 
-  /** Returns why a domain is down. */
-  ofDomain(domain: number): DomainDownReason {
-    if (this.isAnyFailed(this.processesOfDomain, domain)) return "failure";
-    return this.shortfallOf(this.parts.firstDomain + domain).domains.length === 0 ? "start" : "failure";
-  }
-
-  /** Returns why a quorum group is down. */
-  ofQuorum(quorum: number): QuorumDownReason {
-    if (this.silentMember[quorum] !== NONE) return "silent-member";
-    if (this.dataIncident[quorum] !== NONE) return "restore";
-    return this.missingVotes(quorum) > 0 ? "no-majority" : "election";
-  }
-
-  /** Returns why a service is down. */
-  ofService(service: number): ServiceDownReason {
-    if (this.roles.isWaiting(service)) return "failover";
-    return this.isAnyFailed(this.processesOfService, service) ? "fault" : "terms";
-  }
-
-  /** Returns whether `instance` is down and it is known which incident stopped it. */
-  isLostInIncident(instance: number): boolean {
-    return this.instancePhase[instance] !== NO_PHASE && this.instanceIncident[instance] !== NONE;
+  /** Returns the incident in which a lost instance was lost, or else that in which it became unavailable. */
+  lossOf(instance: number): number {
+    const incident = this.instanceIncident[instance];
+    return incident === NONE ? this.downIncident[this.parts.firstInstance + instance] : incident;
   }
 
   /**
@@ -452,7 +352,7 @@ export class DownReasonRecords {
   }
 
   /** Returns whether a lost instance cannot recover until its cluster's management plane is back. */
-  private waitsForManagement(instance: number): boolean {
+  waitsForManagement(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION_PHASE && phase !== RESTART_PHASE && phase !== CAPACITY_PHASE) return false;
     const { management, recovery } = this.model.clusters[this.state.clusterOf(instance)];
@@ -463,9 +363,7 @@ export class DownReasonRecords {
   /**
    * Returns whether a lost instance must wait for its original host, because nothing restarts it elsewhere.
    */
-  private waitsForItsHost(instance: number): boolean {
-    const phase = this.instancePhase[instance];
-    if (phase !== DETECTION_PHASE && phase !== OPERATOR_PHASE) return false;
+  isBoundToItsHost(instance: number): boolean {
     return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
   }
 

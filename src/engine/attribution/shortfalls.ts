@@ -25,16 +25,9 @@ export interface RequirementShortfall {
   readonly requirements: readonly DomainRequirement[];
   /** The component indexes of the failure domains that are down and leave one of `requirements` unmet. */
   readonly domains: readonly number[];
-  /**
-   * The subset of `domains` whose outage shuts down the dependent component or cuts it off from the network,
-   * rather than only stalling or slowing it.
-   */
-  readonly unreachable: readonly number[];
-  /** The subset of `domains` whose outage cuts a host off from its storage. */
-  readonly stalled: readonly number[];
 }
 
-const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [], unreachable: [], stalled: [] };
+const NO_SHORTFALL: RequirementShortfall = { requirements: [], domains: [] };
 
 /** The cache entry shared by all hosts and domains that have identical requirements. */
 interface RequirementGroup {
@@ -115,8 +108,6 @@ export class RequirementShortfallCache {
   private compute({ requirements: allRequirements, first }: RequirementGroup): RequirementShortfall {
     const requirements: DomainRequirement[] = [];
     const domains: number[] = [];
-    const unreachable: number[] = [];
-    const stalled: number[] = [];
     for (let position = 0; position < allRequirements.length; position++) {
       const requirement = allRequirements[position];
       if (this.isMet(requirement)) continue;
@@ -124,13 +115,10 @@ export class RequirementShortfallCache {
       requirements.push(requirement);
       for (const domain of requirement.domains) {
         const part = this.firstDomain + domain;
-        if (this.up[part] === 1) continue;
-        domains.push(part);
-        if (UNREACHABLE_EFFECTS.has(requirement.effect)) unreachable.push(part);
-        if (STORAGE_STALL_EFFECTS.has(requirement.effect)) stalled.push(part);
+        if (this.up[part] === 0) domains.push(part);
       }
     }
-    return requirements.length === 0 ? NO_SHORTFALL : { requirements, domains, unreachable, stalled };
+    return requirements.length === 0 ? NO_SHORTFALL : { requirements, domains };
   }
 
   private isMet({ need, domains }: DomainRequirement): boolean {

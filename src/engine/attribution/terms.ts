@@ -57,7 +57,7 @@ export class ServiceRequirementCache {
   private readonly explainer: DownReasonCallbacks;
   private readonly ofService: readonly (readonly ServiceRequirementState[])[];
   private readonly ofCluster: readonly ServiceRequirementState[];
-  private readonly members: DownMemberTracker[] = [];
+  readonly members: DownMemberTracker[] = [];
   /**
    * For each tracker in `members`, 1 if the tracker is updated on every change, or 0 if it is stale and will
    * be rebuilt on its next use. A tracker records which components of one set are down, such as a service's
@@ -91,9 +91,6 @@ export class ServiceRequirementCache {
    * computed.
    */
   private readonly clusterPhases: Uint8Array;
-  /** The list from which `distinctHoldersDown` last computed its result, `distinctHolders`. */
-  private holders: readonly number[] = [];
-  private distinctHolders: readonly number[] = [];
 
   constructor(
     model: Model,
@@ -174,30 +171,10 @@ export class ServiceRequirementCache {
    * Returns the cached record of which hosts of `cluster` are down and why, as of the latest call to
    * `update`.
    */
-  hostsOf(cluster: number): DownMemberTracker {
-    const { members, index } = this.ofCluster[cluster];
-    if (this.isCurrent[index] === 0) this.explainAll(index);
-    return members;
-  }
-
-  /**
-   * Returns the down components that hold the volume of `instance`. Of those that are down solely because of
-   * the same incident, only the first is listed. A host with a fault of its own is always listed.
-   */
-  distinctHoldersDown(instance: number): readonly number[] {
-    const { reasons } = this;
-    const down = reasons.holdersDown(instance);
-    if (down.length < 2) return down;
-    if (down !== this.holders) {
-      const causes = new Set<number>();
-      this.holders = down;
-      this.distinctHolders = down.filter((part) => {
-        const cause = this.explainer.soleCauseOf(part);
-        if (cause === MULTI_CAUSE || reasons.isAnyFailed(reasons.processesOfHost, part)) return true;
-        return causes.size < causes.add(cause).size;
-      });
-    }
-    return this.distinctHolders;
+  hostsOf(cluster: number): ServiceRequirementState {
+    const hosts = this.ofCluster[cluster];
+    if (this.isCurrent[hosts.index] === 0) this.explainAll(hosts.index);
+    return hosts;
   }
 
   private explainAll(index: number): void {

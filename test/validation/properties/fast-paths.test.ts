@@ -6,7 +6,6 @@ import { DirtyComponentSet } from "../../../src/engine/attribution/dirty-parts.t
 import { FaultTreeWalker } from "../../../src/engine/attribution/fault-tree.ts";
 import { DownMemberTracker, MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
-import { ServiceRequirementCache } from "../../../src/engine/attribution/terms.ts";
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { FailedSearches } from "../../../src/engine/mechanisms/placement/failed-searches.ts";
 import { HostSelector } from "../../../src/engine/mechanisms/placement/placement.ts";
@@ -198,10 +197,8 @@ const SHORTCUTS: Record<string, (used: () => void) => void> = {
     ),
   "skipping the repair of a rule that allows no host": (used) =>
     override(RuleRepairPlanner, "allowsNoHost", used, () => false),
-  "visiting one holder of a volume for each cause": (used) =>
-    override(ServiceRequirementCache, "distinctHoldersDown", used, ({ reasons }, instance) =>
-      reasons.holdersDown(instance),
-    ),
+  "looking no further at a host or instance with a sole cause": (used) =>
+    override(SoleCauseFinder, "of", used, () => MULTI_CAUSE),
   "tracing one VM of those with the same causes": (used) =>
     override(
       DownMemberTracker,

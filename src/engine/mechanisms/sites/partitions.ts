@@ -126,11 +126,13 @@ export class PartitionResolver implements Mechanism {
     for (const host of hosts) {
       if (map.isSevered[host] === 0 || isOutside(host)) continue;
       map.isSevered[host] = 0;
+      this.context.events.hostSevered(host, false);
       this.deps.dependencies.hostReleased(host, "partition");
     }
     for (const host of hosts) {
       if (map.isSevered[host] === 1 || !isOutside(host)) continue;
       map.isSevered[host] = 1;
+      this.context.events.hostSevered(host, true);
       this.deps.dependencies.hostAffected(host, "partition");
     }
   }

@@ -298,28 +298,34 @@ export class Volumes implements Mechanism {
     return this.setOfInstance[instance];
   }
 
-  /**
-   * Calls `visit` with each host or domain that holds a replica or witness of the volume of `instance`. Does
-   * nothing if the volume is not on a replicated datastore.
-   */
-  visitHolders(instance: number, visit: (part: number) => void): void {
+  canCatchUp(instance: number): boolean {
     const set = this.setOfInstance[instance];
-    if (set === NONE) return;
-    const { firstReplica } = this.sets;
-    for (let replica = firstReplica[set]; replica < firstReplica[set + 1]; replica++)
-      if (this.replicas.state[replica] !== REPLICA_ABSENT) visit(this.holderOf(replica));
+    return this.replicas.hasSource(set) && this.replicas.hasQuorum(set);
+  }
+
+  toleranceOf(instance: number): number {
+    return this.sets.tolerance[this.setOfInstance[instance]];
   }
 
   /**
-   * Calls `visit` for each stale or empty replica that keeps the volume of `instance` unavailable. A lost
-   * volume has none, because it waits only for its restore.
+   * Calls `visit` for each degraded replica or witness of the volume of `instance`. The replicas of a lost
+   * volume do not count as lagging, because it waits only for its restore.
    */
-  visitLaggingHolders(instance: number, visit: (part: number, incident: number) => void): void {
+  visitMissingReplicas(
+    instance: number,
+    visit: (part: number, slot: number, laggingSince: number) => void,
+  ): void {
     const { replicas } = this;
     const set = this.setOfInstance[instance];
-    if (set === NONE || this.isUp[set] === 1 || this.restores.lost.has(set)) return;
+    if (set === NONE) return;
+    const mayLag = this.isUp[set] === 0 && !this.restores.lost.has(set);
     for (let at = replicas.nextDegraded(set); at !== NONE; at = replicas.nextDegraded(set, at + 1))
-      if (replicas.isLagging(at)) visit(this.holderOf(at), this.incident[at]);
+      if (replicas.state[at] !== REPLICA_ABSENT)
+        visit(
+          this.holderOf(at),
+          this.sets.slotOf[at],
+          mayLag && replicas.isLagging(at) ? this.incident[at] : NONE,
+        );
   }
 
   /** Returns the component index of the host or witness domain that holds `replica`. */

@@ -15,8 +15,9 @@ export function attributionOf(context: MechanismContext) {
   const { partTimes, incidents } = incidentsOf(context);
   const reasons = new DownReasonRecords(context, {
     dataSetOf: () => -1,
-    visitHolders: () => undefined,
-    visitLaggingHolders: () => undefined,
+    canCatchUp: () => true,
+    toleranceOf: () => 0,
+    visitMissingReplicas: () => undefined,
   });
   return { incidents, blame: new OutageAttribution(context, reasons, incidents, partTimes) };
 }

@@ -1,0 +1,297 @@
+/**
+ * Lists all that keeps a component down. The fault tree, the counterfactual, the sole cause and the recovery
+ * phase are derived from these lists, so a new reason for being down is added only here.
+ */
+import { NONE } from "../../kernel/none.ts";
+import type { FailureEffect } from "../../model/effects.ts";
+import type { PackedLists } from "../../model/lists.ts";
+import type { Model } from "../../model/model.ts";
+import type { ComponentNumbering } from "../../model/parts.ts";
+import type { MechanismContext } from "../mechanisms/context.ts";
+import type { ClusterState } from "../state/state.ts";
+import { type BlockerPhase, BlockerStack, INCIDENT, INCIDENT_AT, MEMBERS, NODE } from "./blocker-stack.ts";
+import {
+  BOOT_PHASE,
+  CAPACITY_PHASE,
+  DETECTION_PHASE,
+  ELECTION_PHASE,
+  MAINTENANCE_PHASE,
+  MANAGEMENT_PHASE,
+  MIGRATION_PHASE,
+  NO_PHASE,
+  OPERATOR_PHASE,
+  REPAIR_PHASE,
+  RESTART_PHASE,
+  RESTORE_PHASE,
+  type RecoveryPhase,
+  STORAGE_PHASE,
+} from "./phases.ts";
+import { type DownReasonRecords, NOT_BLOCKED } from "./reasons.ts";
+import { STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
+import type { ServiceRequirementCache } from "./terms.ts";
+import { VolumeBlockers } from "./volume-blockers.ts";
+
+/**
+ * A node is a component, or a condition that many instances can share: the storage of a host, the spare
+ * capacity of a cluster, or a volume. Their numbers follow those of the components, in that order.
+ */
+export class BlockerLists {
+  readonly stack = new BlockerStack();
+  readonly firstStall: number;
+  readonly firstCapacity: number;
+  readonly nodeCount: number;
+  /** The position of the blocker whose phase is that of the node which was listed last. */
+  leading = 0;
+  private readonly firstVolume: number;
+  private readonly model: Model;
+  private readonly parts: ComponentNumbering;
+  private readonly state: ClusterState;
+  private readonly reasons: DownReasonRecords;
+  private readonly terms: ServiceRequirementCache;
+  private readonly volumes: VolumeBlockers;
+  /** For each volume, the instance that last named it. */
+  private readonly clientOf: Int32Array;
+
+  constructor(context: MechanismContext, reasons: DownReasonRecords, terms: ServiceRequirementCache) {
+    const { model, parts, state } = context;
+    this.model = model;
+    this.parts = parts;
+    this.state = state;
+    this.reasons = reasons;
+    this.terms = terms;
+    this.volumes = new VolumeBlockers(context, reasons, this.stack);
+    this.clientOf = new Int32Array(model.stores.length + model.instances.length);
+    this.firstStall = parts.count;
+    this.firstCapacity = this.firstStall + model.hosts.length;
+    this.firstVolume = this.firstCapacity + model.clusters.length;
+    this.nodeCount = this.firstVolume + this.clientOf.length;
+  }
+
+  /** Pushes the blockers of `node`, which must be down, and returns the position of the first. */
+  list(node: number): number {
+    const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
+    const start = this.stack.top;
+    this.leading = start;
+    if (node < firstInstance) this.listHost(node);
+    else if (node < firstDomain) this.listInstance(node - firstInstance);
+    else if (node < firstQuorum) this.listDomain(node);
+    else if (node < firstService) this.listQuorum(node - firstQuorum);
+    else if (node < this.firstStall) this.listService(node - firstService);
+    else if (node < this.firstCapacity) this.listStall(node - this.firstStall);
+    else if (node < this.firstVolume) this.listCapacity(node - this.firstCapacity);
+    else this.volumes.list(this.clientOf[node - this.firstVolume]);
+    return start;
+  }
+
+  private listService(service: number): void {
+    const { stack, reasons } = this;
+    const { roles } = reasons;
+    if (roles.isWaiting(service)) {
+      const primary = roles.primary[service];
+      const either = stack.open("standby");
+      stack.add(INCIDENT, roles.incident[service], primary < this.parts.firstDomain ? primary : NONE);
+      for (const part of roles.awaitedBy(service)) this.addIfDown(part);
+      stack.close(either, 1);
+    }
+    this.addFailures(reasons.processesOfService, service);
+    for (const { need, members, index } of this.terms.of(service))
+      if (members.lacking(need) > 0) stack.add(MEMBERS, index, members.lacking(need), "members");
+  }
+
+  private listQuorum(quorum: number): void {
+    const { stack, reasons } = this;
+    const part = this.parts.firstQuorum + quorum;
+    const silent = reasons.silentMember[quorum];
+    if (silent !== NONE) {
+      if (reasons.up[silent] === 0) stack.add(NODE, silent, NONE, "silent-member");
+      else stack.add(INCIDENT_AT, reasons.silencedBy[quorum], silent, STORAGE_PHASE);
+      return;
+    }
+    if (reasons.dataIncident[quorum] !== NONE)
+      stack.add(INCIDENT, reasons.dataIncident[quorum], NONE, RESTORE_PHASE);
+    if (reasons.missingVotes(quorum) > 0) this.addMissingVoters(quorum);
+    else stack.add(INCIDENT, reasons.downIncident[part], part, this.phaseOfElection(quorum));
+  }
+
+  private phaseOfElection(quorum: number): BlockerPhase {
+    if (this.reasons.waitsForDisk[quorum] === 1) return STORAGE_PHASE;
+    return this.reasons.awaitsAllMembers[quorum] === 1 ? "voters" : ELECTION_PHASE;
+  }
+
+  private addMissingVoters(quorum: number): void {
+    const { stack, reasons } = this;
+    const { firstMember, memberPart, diskIncident, severedBy } = reasons;
+    const voters = stack.open("voters");
+    for (let member = firstMember[quorum]; member < firstMember[quorum + 1]; member++) {
+      if (reasons.isInGroup[member] === 0) continue;
+      const all = stack.open();
+      if (diskIncident[member] !== NONE) stack.add(INCIDENT_AT, diskIncident[member], memberPart[member]);
+      if (severedBy[member] !== NONE) stack.add(INCIDENT_AT, severedBy[member], memberPart[member]);
+      this.addIfDown(memberPart[member]);
+      stack.close(all);
+    }
+    stack.close(voters, reasons.missingVotes(quorum));
+  }
+
+  private listInstance(instance: number): void {
+    const start = this.stack.top;
+    const isRunning = this.reasons.instancePhase[instance] === NO_PHASE;
+    this.addFailures(this.reasons.processesOfInstance, instance);
+    if (isRunning) this.listRunningInstance(instance, start);
+    else this.listLostInstance(instance);
+  }
+
+  private listRunningInstance(instance: number, start: number): void {
+    const { stack, reasons } = this;
+    const host = reasons.instanceHost[instance];
+    const incident = reasons.downIncident[this.parts.firstInstance + instance];
+    // The guest of a nested host that has stopped has no other blocker.
+    if (reasons.stoppedGuest[instance] !== NONE) {
+      this.leading = stack.add(NODE, reasons.stoppedGuest[instance]);
+      return;
+    }
+    if (host !== NONE) this.addIfDown(host, "unreachable");
+    this.addStallOf(instance);
+    if (reasons.starvedBy[instance] !== NONE) {
+      const either = stack.open(CAPACITY_PHASE);
+      stack.add(NODE, this.firstCapacity + this.state.clusterOf(instance));
+      stack.add(INCIDENT, reasons.starvedBy[instance]);
+      stack.close(either, 1);
+    }
+    // A node stays NotReady for a while after the fault that caused it, and is no blocker before.
+    if (stack.top === start && reasons.isUnready[host] === 1)
+      stack.add(INCIDENT, incident, NONE, DETECTION_PHASE);
+    if (reasons.pausedBy[instance] !== NOT_BLOCKED)
+      stack.add(INCIDENT, reasons.pausedBy[instance], NONE, MIGRATION_PHASE);
+    this.addVolumeOf(instance);
+    // The guest waits to be resumed after its disk has returned.
+    if (stack.top === start) stack.add(INCIDENT, incident, NONE, STORAGE_PHASE);
+  }
+
+  /** A lost instance would be up if it had not been lost and could run, or if its restart need not wait. */
+  private listLostInstance(instance: number): void {
+    const { stack, reasons } = this;
+    const phase = reasons.instancePhase[instance];
+    const host = reasons.instanceHost[instance];
+    const dependency = phase === RESTART_PHASE ? reasons.startBlocker[instance] : NONE;
+    const needsDependency = dependency !== NONE && reasons.up[dependency] === 0;
+    const needsManagement = !needsDependency && reasons.waitsForManagement(instance);
+    const isQueued = phase > BOOT_PHASE && phase <= DETECTION_PHASE;
+    const needsHost = isQueued && reasons.isBoundToItsHost(instance);
+    const either = stack.open(
+      needsManagement ? MANAGEMENT_PHASE : phaseOfLoss(phase, needsHost),
+      reasons.lossOf(instance),
+    );
+
+    const unharmed = stack.open();
+    if (needsHost && host !== NONE) this.addIfDown(host);
+    stack.add(INCIDENT, reasons.lossOf(instance), host);
+    // An instance that can move would have left its host before maintenance.
+    if (!needsHost && host !== NONE && reasons.hostPhase[host] !== MAINTENANCE_PHASE) this.addIfDown(host);
+    this.addStallOf(instance);
+    this.addVolumeOf(instance);
+    stack.close(unharmed);
+
+    const restarted = stack.open();
+    const cluster = this.state.clusterOf(instance);
+    if (needsHost && host !== NONE) this.addIfDown(host);
+    if (needsDependency) stack.add(NODE, dependency);
+    if (phase === CAPACITY_PHASE || (isQueued && !needsHost && !reasons.isAnyHostServing(cluster)))
+      stack.add(NODE, this.firstCapacity + cluster);
+    if (needsManagement) stack.add(NODE, this.parts.firstService + this.model.clusters[cluster].management);
+    if (needsHost) this.addStallOf(instance);
+    if (needsHost || phase === STORAGE_PHASE || stack.top > restarted + 1) this.addVolumeOf(instance);
+    stack.close(restarted);
+    stack.close(either, 1);
+  }
+
+  private addStallOf(instance: number): void {
+    const host = this.reasons.instanceHost[instance];
+    if (host !== NONE && this.reasons.isStalled(host) && this.state.groupOf(instance).hangsWithHost)
+      this.stack.add(NODE, this.firstStall + host, NONE, REPAIR_PHASE);
+  }
+
+  private addVolumeOf(instance: number): void {
+    if (this.reasons.volumeStoppedBy[instance] === NOT_BLOCKED) return;
+    const volume = this.reasons.volumeOf(instance);
+    this.clientOf[volume] = instance;
+    this.stack.add(NODE, this.firstVolume + volume, NONE, STORAGE_PHASE);
+  }
+
+  /** One more host that is up and has its storage is assumed to have room. */
+  private listCapacity(cluster: number): void {
+    const { stack, reasons } = this;
+    if (!reasons.isAnyStalled(cluster)) {
+      stack.add(MEMBERS, this.terms.hostsOf(cluster).index, 1);
+      return;
+    }
+    const any = stack.open();
+    for (const host of this.model.clusters[cluster].hosts) {
+      const all = stack.open();
+      this.addIfDown(host);
+      if (reasons.isStalled(host)) stack.add(NODE, this.firstStall + host);
+      stack.close(all);
+    }
+    stack.close(any, 1);
+  }
+
+  private listHost(host: number): void {
+    const { stack, reasons } = this;
+    const start = stack.top;
+    const incident = reasons.downIncident[host];
+    this.addFailures(reasons.unreachableBy, host);
+    this.addRequirements(host, UNREACHABLE_EFFECTS);
+    if (reasons.partitionedBy[host] !== NOT_BLOCKED)
+      stack.add(INCIDENT, reasons.partitionedBy[host], NONE, REPAIR_PHASE);
+    const outer = reasons.needsOuterVm(host) ? stack.add(NODE, reasons.outerOf[host]) : NONE;
+    if (reasons.isBootingOrInMaintenance(host))
+      this.leading = stack.add(INCIDENT, incident, NONE, reasons.hostPhase[host]);
+    if (outer !== NONE) this.leading = outer;
+    // The host was fenced, or waits to be switched on.
+    if (stack.top === start) stack.add(INCIDENT, incident, NONE, REPAIR_PHASE);
+  }
+
+  private listStall(host: number): void {
+    this.addRequirements(host, STORAGE_STALL_EFFECTS);
+    this.addFailures(this.reasons.stalledBy, host);
+  }
+
+  private listDomain(part: number): void {
+    const { stack, reasons } = this;
+    const start = stack.top;
+    this.addFailures(reasons.processesOfDomain, part - this.parts.firstDomain);
+    this.addRequirements(part, undefined);
+    if (stack.top === start) stack.add(INCIDENT, reasons.downIncident[part], NONE, BOOT_PHASE);
+  }
+
+  /** Adds the unmet requirements of a host or domain that have one of `effects`, or else all. */
+  private addRequirements(part: number, effects: ReadonlySet<FailureEffect> | undefined): void {
+    const { stack } = this;
+    for (const { need, domains, effect } of this.reasons.shortfallOf(part).requirements) {
+      if (effects?.has(effect) === false) continue;
+      const some = stack.open(REPAIR_PHASE);
+      for (const domain of domains) this.addIfDown(this.parts.firstDomain + domain);
+      stack.close(some, need - domains.length + stack.sizeOf(some));
+    }
+  }
+
+  /** Adds the ongoing failures of `owner`. They all take the phase that is farthest from recovery. */
+  private addFailures(processes: PackedLists, owner: number): void {
+    const { start, items } = processes;
+    const { reasons } = this;
+    for (let i = start[owner]; i < start[owner + 1]; i++) {
+      const incident = reasons.processIncident[items[i]];
+      if (incident !== NONE)
+        this.stack.add(INCIDENT, incident, NONE, reasons.phaseOfFaults(processes, owner));
+    }
+  }
+
+  private addIfDown(part: number, phase?: BlockerPhase): void {
+    if (this.reasons.up[part] === 0) this.stack.add(NODE, part, NONE, phase);
+  }
+}
+
+function phaseOfLoss(phase: RecoveryPhase, needsHost: boolean): BlockerPhase {
+  if (needsHost && (phase === DETECTION_PHASE || phase === OPERATOR_PHASE)) return "own-host";
+  return phase === DETECTION_PHASE ? "undetected" : phase;
+}

@@ -1,0 +1,192 @@
+/**
+ * Compares the downtime that attribution credits to a fault with what a rerun without that fault saves. Each
+ * case has two or three overlapping scripted faults.
+ */
+import seedrandom from "seedrandom";
+import { expect, test } from "vitest";
+import { fixed } from "../../../src/kernel/distributions.ts";
+import { allComponentNames } from "../../../src/model/parts.ts";
+import { cases } from "../../support/cases.ts";
+import { modelFor, simulate } from "../../support/simulate.ts";
+
+const HOUR = 3600;
+const STORAGES = {
+  array: "array",
+  replicas: "{replicated: {copies: 3, pause: 0s, rebuildDelay: never}}",
+  ceph: "{ceph: {hosts: [h-2, h-3, h-4], monitors: [h-1, h-2, h-3], pause: 0s, rebuildDelay: never}}",
+};
+const SITES = [
+  ["vsphere", "array"],
+  ["vsphere", "replicas"],
+  ["openstack", "array"],
+  ["openstack", "ceph"],
+  ["proxmox", "array"],
+  ["proxmox", "ceph"],
+  ["kubevirt", "array"],
+];
+/** Each fault names its component, and any effect. The VM runs on h-1 in rack-1. */
+const FAULTS = [
+  ["h-1"],
+  ["h-1", "cut-off"],
+  ["h-1", "hanging"],
+  ["h-2"],
+  ["h-3", "cut-off"],
+  ["h-4"],
+  ["vm"],
+  ["rack-1"],
+  ["rack-2"],
+  ["switch-1"],
+  ["switch-2"],
+  ["array"],
+  ["manager"],
+];
+
+function scenarioOf([platform, storage], faults, recovery) {
+  const script = faults.map(
+    ({ part, effect, from, to }) =>
+      `{at: ${from}h, fail: ${part}, ${effect ? `effect: ${effect}, ` : ""}for: ${to - from}h}`,
+  );
+  return `
+horizon: 1d
+only: script
+domains: {rack: {count: 2, needs: switch}, switch: {per: rack}, array: {}, uplink: {}}
+clusters:
+  c:
+    platform: ${platform}
+    management: manager
+    spare: 0
+    diskTimeout: never
+    ${recovery}
+    storage: ${STORAGES[storage]}
+    hosts: {h: {count: 4, in: {rack-1: 2, rack-2: 2}}}
+    instances: {vm: {in: {h-1: 1}}}
+services: {app: {needs: vm}, manager: {needs: uplink}}
+script: [${script.join(", ")}]`;
+}
+
+/** A start that gets stuck would be a further fault, which a rerun draws anew. */
+function withoutStuckStarts(model) {
+  return { ...model, groups: model.groups.map((group) => ({ ...group, startFailures: [] })) };
+}
+
+/** Lets every machine start at once, so that an outage ends with its faults. */
+function withInstantStarts(model) {
+  const none = fixed(0);
+  const recovery = {
+    by: "nobody",
+    restartOnReturn: true,
+    resumedWithin: 0,
+    handling: none,
+    preparation: none,
+    managementBackAfter: none,
+    podRemoval: none,
+    enabling: none,
+    operator: none,
+    whenSilent: "leave",
+    attempts: [],
+  };
+  return {
+    ...model,
+    hosts: model.hosts.map((host) => ({ ...host, boot: none })),
+    groups: model.groups.map((group) => ({ ...group, start: none })),
+    domains: model.domains.map((domain) => ({ ...domain, start: undefined })),
+    clusters: model.clusters.map((cluster) => ({
+      ...cluster,
+      recovery: { ...cluster.recovery, ...recovery },
+    })),
+    stores: model.stores.map((store) => ({ ...store, resync: none, peering: none, backfillAfter: Infinity })),
+  };
+}
+
+/** Returns the outages of app as pairs of times, their total, and the credit of each fault. */
+function outcomeOf(site, faults, isRecovered) {
+  const text = scenarioOf(site, faults, isRecovered ? "" : "recovery: none");
+  const model = withoutStuckStarts(modelFor(text, isRecovered ? {} : { change: withInstantStarts }));
+  const { outages, parts } = simulate(model, 1);
+  const names = allComponentNames(model).map((name) =>
+    name.replace(/^c\//, "").replace("h-0", "h-").replace("vm-1", "vm"),
+  );
+  const spans = [...outages.service.keys()]
+    .filter((row) => outages.service[row] === 0)
+    .map((row) => [outages.start_s[row], outages.start_s[row] + outages.duration_s[row]]);
+  const creditOf = ({ part }) =>
+    parts.critical_s.find((_, row) => parts.service[row] === 0 && names[parts.part[row]] === part) ?? 0;
+  return {
+    spans,
+    downtime: spans.reduce((sum, [from, to]) => sum + to - from, 0),
+    credits: faults.map(creditOf),
+  };
+}
+
+/** Draws sets of faults on different components. No two begin or end at the same time. */
+function faultSets(site) {
+  const random = seedrandom(`${site}`);
+  const shuffled = (items) =>
+    items
+      .map((item) => [random(), item])
+      .sort(([a], [b]) => a - b)
+      .map(([, item]) => item);
+  return Array.from({ length: cases(80) }, (_, i) => {
+    const distinct = shuffled(FAULTS).filter(
+      ([part], at, all) => all.findIndex(([other]) => other === part) === at,
+    );
+    const [starts, ends] = [shuffled([1, 2, 3]), shuffled([5, 6, 7])];
+    return distinct
+      .slice(0, 2 + (i % 2))
+      .map(([part, effect], at) => ({ part, effect, from: starts[at], to: ends[at] }));
+  });
+}
+
+/** The restart after the end of `faults` does not count as covered, because it depends on what crashed. */
+function withoutRestarts(spans, faults) {
+  const last = Math.max(...faults.map(({ to }) => to * HOUR));
+  return spans.map(([start, end]) => {
+    const ends = faults.map(({ to }) => to * HOUR).filter((time) => time > start && time <= end);
+    return [start, ends.length > 0 ? Math.max(...ends) : Math.min(end, last)];
+  });
+}
+
+function overlapOf(some, others) {
+  const lengths = some.flatMap(([a, b]) =>
+    others.map(([c, d]) => Math.max(0, Math.min(b, d) - Math.max(a, c))),
+  );
+  return lengths.reduce((sum, length) => sum + length, 0);
+}
+
+const textOf = (faults) =>
+  faults.map(({ part, effect = "", from, to }) => `${part} ${effect} ${from}-${to}`).join(", ");
+
+test.each(SITES)("on %s with %s and no recovery, each credit is what a rerun saves", (...site) => {
+  const wrong = [];
+  let credited = 0;
+  for (const faults of faultSets(site)) {
+    const { downtime, credits } = outcomeOf(site, faults, false);
+    for (const [i, credit] of credits.entries()) {
+      const saved = downtime - outcomeOf(site, faults.toSpliced(i, 1), false).downtime;
+      if (saved > 0) credited++;
+      if (Math.abs(credit - saved) > 1e-6)
+        wrong.push(`${textOf(faults)}: ${faults[i].part} has ${credit} for ${saved}`);
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect(credited).toBeGreaterThan(25);
+});
+
+test.each(SITES)("on %s with %s and recovery, a fault that another covers gets no credit", (...site) => {
+  const wrong = [];
+  let covered = 0;
+  for (const faults of faultSets(site)) {
+    const { credits, spans: all, downtime } = outcomeOf(site, faults, true);
+    for (const [i, { part, from, to }] of faults.entries()) {
+      const others = faults.toSpliced(i, 1);
+      const { spans } = outcomeOf(site, others, true);
+      if (!spans.some(([start, end]) => start < from * HOUR && end > to * HOUR)) continue;
+      const uncovered = downtime - overlapOf(all, withoutRestarts(spans, others));
+      if (uncovered < 1e-6) covered++;
+      if (credits[i] > uncovered + 1e-6)
+        wrong.push(`${textOf(faults)}: ${part} has ${credits[i]} for ${uncovered}`);
+    }
+  }
+  expect(wrong).toEqual([]);
+  expect(covered).toBeGreaterThan(2);
+});
