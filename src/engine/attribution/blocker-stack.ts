@@ -15,7 +15,7 @@ export const NODE = 2;
 export const MEMBERS = 3;
 /**
  * `detail` of the blockers that follow, up to `end`. A group with an incident as its `subject` is a choice:
- * its first blocker applies without that incident, and otherwise its second, which never goes if it is absent.
+ * its first blocker applies without that incident, and otherwise its second. An absent one never goes.
  */
 export const GROUP = 4;
 

@@ -32,7 +32,7 @@ export class SoleCauseFinder {
   private readonly blockers: BlockerLists;
   /** Holds 1 for each host whose cluster contains a nested host, that is, a host that is itself a VM. */
   private readonly isNested: Uint8Array;
-  /** The cached cause of each host, domain and stall, and the `DownReasonRecords.moment` for which it holds. */
+  /** The cached cause of each host, domain and stall, and the `DownReasonRecords.moment` of that answer. */
   private readonly answer: Int32Array;
   private readonly moment: Float64Array;
 
