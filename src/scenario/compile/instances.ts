@@ -132,8 +132,14 @@ function addFailures(
     failures: Object.fromEntries(modes),
     ...(spec.recovery === undefined && !isStartedByHand(spec) && { resetsAfter }),
   };
+  const hasNamesake = Object.values(compilation.scenario.clusters).some(
+    (other) =>
+      other !== cluster &&
+      modes.some(([failure]) => Object.hasOwn(other.instances?.[key]?.failures ?? {}, failure)),
+  );
+  const kind = hasNamesake ? `${path[1]}/${key}` : key;
   for (const member of members)
-    addFailureProcesses(compilation, "instance", member, key, failureSettings, path);
+    addFailureProcesses(compilation, "instance", member, kind, failureSettings, path);
   const [crash] = modes.find(([, { repair }]) => repair === undefined) ?? [];
   if (
     crash !== undefined &&
