@@ -104,7 +104,9 @@ const SCENARIO = {
     ) =>
       `The instances of ${cluster} request ${(requested_bytes / capacity_bytes).toPrecision(2)} times the ` +
       "memory of their hosts, and all are started." +
-      (overcommit === undefined ? "" : ` If that is intended, write overcommit: {memory: ${overcommit}}.`),
+      (overcommit === undefined
+        ? ""
+        : ` If that is intended, write overcommit: {memory: ${overcommit}}. That limit also applies to restarts, which can raise the downtime.`),
   },
   "no-failover-memory": {
     description: "One failure leaves too little memory.",
@@ -132,7 +134,7 @@ const SCENARIO = {
     message: ([group]) =>
       `After a failure, ${group} can restart only by violating its placement rule. The results assume that ` +
       "vSphere HA allows this, but vSphere 7 and 8 reportedly do not by default. Check " +
-      "das.respectVmVmAntiAffinityRules, and write recovery: {ha: {keepApart: true}} or false.",
+      "das.respectVmVmAntiAffinityRules, and write recovery: {ha: {keepApart: true}} or false. With true, the VM waits for a host, which can raise the downtime.",
   },
   "apart-without-rule": {
     description:

@@ -2,6 +2,7 @@
  * Warns if a two-site scenario omits something that determines whether it survives the loss of a site: array
  * mirroring, the link between the sites, Ceph monitors or fencing.
  */
+import { mean } from "../kernel/distributions.ts";
 import type { Datastore } from "../model/datastores.ts";
 import type { DomainRequirement } from "../model/domains.ts";
 import { hasRandomFaults } from "../model/injection/without-random-faults.ts";
@@ -98,9 +99,13 @@ function unstatedMonitors(scenario: Scenario, model: Model): ScenarioFinding[] {
 }
 
 /** Finds Ceph datastores that can write with one copy, and are small enough to be left with one host. */
+/** The seconds for which writes stall if too few hosts can report a failure (mon_osd_report_timeout). */
+const UNREPORTED_FAILURE_STALL = 900;
+
 function lastCephHosts(scenario: Scenario, model: Model): ScenarioFinding[] {
   return declaredDatastores(scenario, model).flatMap(({ spec, store }): ScenarioFinding[] => {
     if (!spec.store?.voting.hasMonitors || store.kind !== "replicated") return [];
+    if (mean(store.pause) >= UNREPORTED_FAILURE_STALL) return [];
     const { length } = holdersOf(model, store);
     const isSmall = store.arbitration?.needsBothSides
       ? store.arbitration.sides.some(({ hosts }) => hosts.length <= 2)

@@ -46,6 +46,7 @@ import {
   unplacedGroupWarnings,
 } from "./placement.ts";
 import { platformShortfallWarnings } from "./platform-needs.ts";
+import { impossiblePreferenceWarnings } from "./preferences.ts";
 import { unstretchedReplicaWarnings } from "./stretched-storage.ts";
 import { twoMemberQuorumWarnings } from "./two-member-quorums.ts";
 import { twoSiteOmissionWarnings } from "./two-sites.ts";
@@ -114,6 +115,7 @@ function findingsIn(
     ...structural.capacity,
     ...platformShortfallWarnings(resolved, model),
     ...restartBlockingRuleWarnings(resolved, model),
+    ...impossiblePreferenceWarnings(resolved.scenario, model),
     ...missingAntiAffinityWarnings(resolved.scenario, model),
     ...selfHostedManagementWarnings(model),
     ...longRepairWarnings(resolved.scenario),

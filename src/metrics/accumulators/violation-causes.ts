@@ -11,6 +11,7 @@ import type { BrokenRuleFigures, ViolationCause } from "../../warnings/wording/c
 
 export interface ViolatedRule {
   readonly group: string;
+  readonly platform: string;
   readonly kind: BrokenRuleFigures["kind"];
   readonly seconds: Map<ViolationCause, number>;
 }
@@ -28,8 +29,10 @@ export class ViolationCauseAccumulator {
   constructor(model: Model) {
     for (const rule of [...rulesOfRedundantServices(model), ...preferencesOfServices(model)]) {
       const { instances } = model.rules[rule];
+      const { name, cluster } = model.groups[model.instances[instances[0]].group];
       this.rules.set(rule, {
-        group: model.groups[model.instances[instances[0]].group].name,
+        group: name,
+        platform: model.clusters[cluster].platform,
         kind: kindOfViolation(model.rules[rule]),
         seconds: new Map(),
       });

@@ -13,20 +13,25 @@ export function brokenRuleWarnings({
   replications,
 }: Pick<RunAccumulator, "model" | "violationCauses" | "replications">): Warning[] {
   const observed = replications * (model.horizon - model.warmUp);
-  const broken = [...(violationCauses?.rules.values() ?? [])].flatMap(({ group, kind, seconds }) => {
-    const causes = [...seconds].sort(([, a], [, b]) => b - a);
-    const share = causes.reduce((total, [, each]) => total + each, 0) / observed;
-    return share >= SHARE_MIN ? ({ group, figures: { share, cause: causes[0][0], kind } } as const) : [];
-  });
+  const broken = [...(violationCauses?.rules.values() ?? [])].flatMap(
+    ({ group, platform, kind, seconds }) => {
+      const causes = [...seconds].sort(([, a], [, b]) => b - a);
+      const share = causes.reduce((total, [, each]) => total + each, 0) / observed;
+      return share >= SHARE_MIN
+        ? ({ group, figures: { share, cause: causes[0][0], kind, platform } } as const)
+        : [];
+    },
+  );
   broken.sort(
     ({ figures: a }, { figures: b }) =>
       GRAVEST_FIRST.indexOf(a.kind) - GRAVEST_FIRST.indexOf(b.kind) || b.share - a.share,
   );
-  return groupByKey(broken, ({ figures }) => `${figures.kind} ${figures.cause}`).map(([, alike]) =>
-    toWarning({
-      code: "broken-rule",
-      parts: [...new Set(alike.map(({ group }) => group))],
-      figures: alike[0].figures,
-    }),
+  return groupByKey(broken, ({ figures }) => `${figures.kind} ${figures.cause} ${figures.platform}`).map(
+    ([, alike]) =>
+      toWarning({
+        code: "broken-rule",
+        parts: [...new Set(alike.map(({ group }) => group))],
+        figures: alike[0].figures,
+      }),
   );
 }

@@ -37,11 +37,32 @@ const VIOLATIONS = {
 const PREFERENCE_REMEDY =
   "Check that those hosts have room, that no other rule forbids them, and that a rebalancer moves VMs back.";
 
+/** What returns a VM to its preferred hosts, for each platform on which anything does. */
+const WAYS_HOME: Readonly<Record<string, string>> = {
+  vsphere: ", and use `rebalancing: drs`",
+  proxmox: "",
+  ...Object.fromEntries(
+    ["kubevirt", "harvester", "kubermatic"].map((name) => [
+      name,
+      ", and use `rebalancing: {descheduler: {nodeAffinity: true}}`",
+    ]),
+  ),
+};
+
+const PINNING =
+  "`spread.pinned` prevents this, but each member then waits out any outage of its domain, which can raise the downtime.";
+
+function homesOrPinning(platform = ""): string {
+  return Object.hasOwn(WAYS_HOME, platform)
+    ? `Replace that rule with a domain for each in \`prefer\`${WAYS_HOME[platform]}. ${PINNING}`
+    : PINNING;
+}
+
 const VIOLATION_REMEDIES = {
-  rebalancing: "Pin them with `spread.pinned`, or turn rebalancing off.",
-  maintenance: "Pin them with `spread.pinned`, and keep a spare host in each domain.",
-  restarts: "Move them back with a rebalancer that restores rules, or pin them with `spread.pinned`.",
-  "initial placement": "Check their `in`, and the free capacity of each domain.",
+  rebalancing: () => `Turn rebalancing off. ${PINNING}`,
+  maintenance: (platform?: string) => `Keep a spare host in each domain. ${homesOrPinning(platform)}`,
+  restarts: homesOrPinning,
+  "initial placement": () => "Check their `in`, and the free capacity of each domain.",
 };
 
 /** What began a violation of a placement rule. */
@@ -52,16 +73,17 @@ export interface BrokenRuleFigures {
   readonly share: number;
   readonly cause: ViolationCause;
   readonly kind: keyof typeof VIOLATIONS;
+  readonly platform?: string;
 }
 
 export const DOWNTIME_CAUSE_WARNINGS = {
   "broken-rule": {
     description:
       "A preference, or a placement rule of a redundant service, is violated for at least 2 % of the time.",
-    message: (groups: readonly string[], { share, cause, kind }: BrokenRuleFigures): string =>
+    message: (groups: readonly string[], { share, cause, kind, platform }: BrokenRuleFigures): string =>
       `Members of ${formatAbridgedNameList(groups, NAMES_MAX, " and ")} ${VIOLATIONS[kind]} ` +
       `for ${groups.length > 1 ? "up to" : "about"} ${formatWholePercent(share)} of the time, ` +
-      `mainly because of ${cause}. ${kind === "away" ? PREFERENCE_REMEDY : VIOLATION_REMEDIES[cause]}`,
+      `mainly because of ${cause}. ${kind === "away" ? PREFERENCE_REMEDY : VIOLATION_REMEDIES[cause](platform)}`,
   },
   "rebalancer-downtime": {
     description: "A rebalancer causes most of a service's downtime.",

@@ -1,6 +1,7 @@
 /** Defines the wording of the warnings that a setting may not mean what it seems to. See catalog.ts. */
 
 import type { FewerCopiesFigures, IgnoredPreferenceFigures } from "../../scenario/compile/doubts.ts";
+import { formatCountWithNoun } from "../../text/format/format.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
 import { START_WARNINGS } from "./start-catalog.ts";
 
@@ -36,6 +37,15 @@ export const CAVEAT_WARNINGS = {
         }[reason]
       }`,
   },
+  "impossible-preference": {
+    description:
+      "A hard rule, or the memory of the preferred hosts, keeps some instances from ever being there.",
+    message: (
+      groups: Names,
+      { reason, instances, most }: { reason: "rule" | "memory"; instances: number; most: number },
+    ) =>
+      `The preferred hosts of ${formatAbridgedNameList(groups, 3, " and ")} can hold at most ${most} of the ${formatCountWithNoun(instances, "instance")} that prefer them, because of ${reason === "rule" ? "a hard placement rule" : "their memory"}. Name more hosts in "prefer".`,
+  },
   "fewer-default-copies": {
     description: "A datastore keeps fewer copies than its default, because the cluster is too small.",
     message: (
@@ -62,7 +72,7 @@ export const CAVEAT_WARNINGS = {
     description: "Nothing triggers a `chance` or `start`.",
     message: ([component]: Names, { setting }: { setting: string }) =>
       `The "${setting}" of ${component} applies when its power returns, but nothing cuts its power, ` +
-      `so the setting has no effect. Move it to equipment that has "needs" or "in", or to a domain with kind: generator.`,
+      `so the setting has no effect. Move it to equipment that has "needs" or "in", or to a domain with kind: generator. It can raise the downtime there.`,
   },
   "assumed-zones": {
     description: "A rule over racks or rooms on OpenStack needs availability zones.",

@@ -50,13 +50,14 @@ export const POD_WARNINGS = {
     ) =>
       `${names(users)} ${users.length === 1 ? "relies" : "rely"} on the node label ${label}, but ${moved_by} ` +
       `can move the VMs of ${vms} to another ${domain_kind}, and their nodes keep the old label. ` +
-      `To prevent this, give each ${domain_kind} its own VM group with an affinity such as in: ${example}.`,
+      `To prevent this, give each ${domain_kind} its own VM group with an affinity such as in: ${example}. ` +
+      `A VM then waits out an outage of its ${domain_kind}, which can raise the downtime.`,
   },
   "budget-blocks-drains": {
     description: "A disruption budget allows no eviction.",
     message: (workloads: Names, { drained_by }: { drained_by: string }) =>
       `The disruption budget of ${names(workloads)} requires every replica, so ${drained_by} can never ` +
-      "drain a node that runs one. To allow evictions, write disruptionBudget: {maxUnavailable: 1}.",
+      "drain a node that runs one. To allow evictions, write disruptionBudget: {maxUnavailable: 1}. The drains can raise the downtime.",
   },
   "update-cannot-proceed": {
     description: "Anti-affinity leaves no node for a surge pod.",

@@ -81,7 +81,7 @@ script:
 const log = (part: string, last: string) =>
   `host,start,end\n${part},2020-01-01T00:00:00Z,2020-01-01T01:00:00Z\n${part},${last}T00:00:00Z,${last}T01:00:00Z\n`;
 
-const FILES = {
+export const FILES = {
   "outages.csv": log("prod/esx-01", "2023-01-01"),
   "short.csv": log("prod/esx-01", "2020-03-01"),
   "strangers.csv": log("NAME", "2023-01-01"),
@@ -101,9 +101,13 @@ const PATHS: Readonly<Record<string, string>> = {
  * to values, and null removes a key.
  */
 export function changed(scenario: RawMap, changes: string): RawMap {
+  return applyOverrides(scenario, overridesOf(changes));
+}
+
+export function overridesOf(changes: string): RawMap {
   const entries = Object.entries(parse(`{${changes}\n}`, { merge: true }) as RawMap);
   const byPath = entries.map(([path, value]) => [path.replace(/^[A-Z]+\b/, (name) => PATHS[name]), value]);
-  return applyOverrides(scenario, Object.fromEntries(byPath));
+  return Object.fromEntries(byPath);
 }
 
 function errorsIn(scenario: RawMap): readonly Problem[] {
@@ -145,6 +149,6 @@ export function warningsOf(scenario: RawMap): readonly Problem[] {
   ];
   return [
     ...scenarioWarnings(resolved, model),
-    ...unlocated.map(({ message }) => ({ ...position, message })),
+    ...unlocated.map(({ code, message }) => ({ ...position, code, message })),
   ];
 }
