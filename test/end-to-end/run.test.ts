@@ -49,6 +49,7 @@ describe("the result files are byte-identical", () => {
       "migrations.arrow",
       "outages.arrow",
       "parts.arrow",
+      "quorum_events.arrow",
       "quorums.arrow",
       "replications.arrow",
       "report.html",
