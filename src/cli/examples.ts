@@ -78,12 +78,7 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   quorate play results/prod-1`,
   quorate: `
   quorate init my-site.yaml --platform vsphere
-  quorate run my-site.yaml
-  quorate compare my-site.yaml
-  quorate init --example
-  quorate platforms vsphere
-  quorate field-data lanl-2005
-  quorate run --help`,
+  quorate run my-site.yaml`,
   replay: `
   quorate init vsphere.yaml --example opencenter-vsphere
   quorate replay vsphere.yaml --replication 17

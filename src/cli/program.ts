@@ -11,6 +11,7 @@ import { addAllowFolderOption } from "./options/scenario.ts";
 import { sanitizeOutputStreams } from "./running/guard-output.ts";
 import { warnOfNewerRuns } from "./running/newer-run.ts";
 import { printError } from "./running/print-error.ts";
+import { COMMAND_SUMMARIES } from "./summaries.ts";
 
 /** The command modules, grouped under the headings that `--help` shows. */
 const COMMANDS = {
@@ -30,13 +31,15 @@ const COMMANDS = {
     import("./play.ts"),
     import("./explain.ts"),
   ],
-  "Use results:": [
+  "Use results and outage logs:": [
     import("./replay.ts"),
     import("./report.ts"),
     import("./export.ts"),
     import("./resume.ts"),
+    import("./calibrate.ts"),
+    import("./fit.ts"),
+    import("./backtest.ts"),
   ],
-  "Use outage logs:": [import("./calibrate.ts"), import("./fit.ts"), import("./backtest.ts")],
   "Reference and setup:": [
     import("./platforms.ts"),
     import("./field-data.ts"),
@@ -52,14 +55,11 @@ export const EXIT_INVALID_INPUT = 2;
 
 const HELP = `
 Exit codes: 0 success, 1 internal error, 2 invalid input or unwritable output,
-99 SLO not met or check failed, 130 interrupted. See docs/reference/cli.md.
-In all input and output, a year is 8,760 h.`;
+99 SLO not met or check failed, 130 interrupted. A year is always 8,760 h.`;
 
 async function createProgram(): Promise<Command> {
   const program = new Command("quorate")
-    .description(
-      "Estimate how often, for how long and why services on virtualized Kubernetes go down, by Monte Carlo simulation of failures and recovery.",
-    )
+    .description("Estimate how often, for how long and why Kubernetes on VMs goes down.")
     .version(version(), "-V, --version", "print the version")
     .helpOption("-h, --help", "print help")
     .addHelpText("after", HELP)
@@ -68,6 +68,8 @@ async function createProgram(): Promise<Command> {
     .exitOverride();
   for (const [heading, modules] of Object.entries(COMMANDS))
     for (const { register } of await Promise.all(modules)) register(program.commandsGroup(heading));
+  for (const command of program.commands) command.summary(COMMAND_SUMMARIES[command.name()] ?? "");
+  program.configureHelp({ subcommandTerm: (command) => command.name() });
   program.helpCommand("help [command]", "print help for a command");
   program.hook("preAction", warnOfNewerRuns);
   addAllowFolderOption(program);

@@ -45,3 +45,9 @@ test("--help loads neither Arrow nor the simulator, so that it and Tab completio
   expect(stderr).toContain("/src/cli/sweep.js");
   expect(stderr).not.toMatch(/apache-arrow|\/yaml\/|\/zod\/|\/src\/(engine|kernel|workers)\//);
 });
+
+test("--help has at most 50 lines, and one for each command", async () => {
+  const lines = (await quorate(["--help"], REPOSITORY)).stdout.trimEnd().split("\n");
+  expect(lines.length).toBeLessThanOrEqual(50);
+  expect(lines.filter((line) => line.startsWith("   "))).toEqual([]);
+});
