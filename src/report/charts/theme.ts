@@ -37,7 +37,7 @@ export const LIGHT_PALETTE: Palette = {
   "series-2": "#b35900",
   "series-3": "#00805d",
   "series-4": "#a8457d",
-  "series-5": "#2f8fc4",
+  "series-5": "#3a2a78",
   "series-6": "#7a6a55",
 };
 
@@ -56,7 +56,7 @@ export const DARK_PALETTE: Palette = {
   "series-2": "#f0a050",
   "series-3": "#35c79b",
   "series-4": "#e29ac4",
-  "series-5": "#a9d8f5",
+  "series-5": "#f4f08a",
   "series-6": "#c9b493",
 };
 
