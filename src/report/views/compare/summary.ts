@@ -82,6 +82,8 @@ function assumptionsLine({ runs, differences }: ComparedRuns): TextLine | false 
   );
   const hasVerdicts = runs.some(({ services }) => services.some(hasReversibleVerdict));
   if (pairs.length === 0) return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
+  if (pairs.every(({ verdict }) => verdict !== "better" && verdict !== "worse") && weak.length === 0)
+    return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
   if (weak.length === 0)
     return {
       text: `The order holds across the plausible range, but the amounts ${hasVerdicts ? "and verdicts " : ""}vary.`,
