@@ -69,7 +69,12 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
   const { scenario, replications, happened } = result.run;
   if (replications.finished === 0) return interruptedRunDocument(scenario.title, folder);
   const { finished } = replications;
-  const title = `${scenario.title} (simulation, ${formatCountWithNoun(finished, "replication")})`;
+  const { variant } = scenario;
+  const subject =
+    variant === undefined || scenario.title.includes(variant)
+      ? scenario.title
+      : `${scenario.title}, variant ${variant}`;
+  const title = `${subject} (simulation, ${formatCountWithNoun(finished, "replication")})`;
   const warnings = warningLinesToPrint(
     [options.full ? result : withoutDefaultRateWarnings(result)],
     { folder },
