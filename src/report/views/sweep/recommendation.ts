@@ -93,8 +93,8 @@ function meetingSentence(data: SweepReportData): string {
     return `No SLO is set, and ${data.run.services[service]} is down for ${downtimeRangeText(data, service)} ${perPeriod(data)}.`;
   const [met, open] = [designsWith(data, "met"), designsWith(data, "undecided")];
   const lacking = data.run.overloaded?.length ?? 0;
-  const none =
-    open.length > 0 || data.run.interrupted ? "No design has been shown to meet" : "No design meets";
+  const subject = data.designs.every(designVerdictOf) ? "No design" : "No design with an SLO";
+  const none = `${subject} ${open.length > 0 || data.run.interrupted ? "has been shown to meet" : "meets"}`;
   const clauses = [
     `${met.length === 0 ? none : clauseAbout(data, met, "meets", "meet")} every SLO${regardlessText(data, met)}${met.some(designQualifierOf) ? AT_ASSUMED_RATES_SUFFIX : ""}`,
     lacking > 0 && `but ${formatCountWithNoun(lacking, "design")} cannot carry the load after a failure`,
