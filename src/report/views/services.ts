@@ -9,6 +9,7 @@ import { isParameterUncertaintyDominant } from "../../metrics/estimates/verdict-
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
+import { sumBy } from "../../statistics/sum.ts";
 import {
   type Estimate,
   formatAvailabilityWithSuffix,
@@ -39,16 +40,30 @@ const ROLES = ["entry", undefined, "internal"];
 /** The number of services in a summary that fits one screen. */
 export const SERVICES_ON_SCREEN = 4;
 
+/** A service that causes this share of the cost of outages is always shown. */
+const COST_SHARE_SHOWN = 0.1;
+
+function outageCostOf({ costOfDowntime }: ServiceResult): number {
+  return costOfDowntime?.estimate || 0;
+}
+
+function errorBudgetShareOf({ metrics: { downtime_per_year, error_budget } }: ServiceResult): number {
+  return error_budget?.estimate ? downtime_per_year.estimate / error_budget.estimate : 0;
+}
+
 /**
- * Returns at most `most` services. A set of identical services is represented by its worst member. The
- * display order is:
- * 1. Services with an SLO, starting with those that miss it.
- * 2. Entry points.
- * 3. The rest, by descending downtime. In a scenario without roles, they keep their original order instead,
+ * Returns the `most` important services, and any further one that causes a tenth of the cost of outages. A
+ * set of identical services is represented by its worst member. The order is:
+ * 1. Services that miss an SLO, and then those with an undecided one.
+ * 2. The cost of their outages.
+ * 3. Services with an SLO, by the share of their error budget that they use.
+ * 4. Entry points.
+ * 5. The rest, by descending downtime. In a scenario without roles, they keep their original order instead,
  *    unless no service has an SLO and there are too many for one screen.
  */
 export function servicesInDisplayOrder({ services, sets, run }: Result, most = Infinity): ServiceResult[] {
   const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));
+  const doubt = (service: ServiceResult): number => Math.min(urgency(service), URGENCY.indexOf("met"));
   const worstFirst = (a: ServiceResult, b: ServiceResult): number =>
     urgency(a) - urgency(b) || a.metrics.availability.estimate - b.metrics.availability.estimate;
   const represented = new Set(sets.flatMap((set) => set.services.toSorted(worstFirst).slice(1)));
@@ -57,12 +72,17 @@ export function servicesInDisplayOrder({ services, sets, run }: Result, most = I
   const hasNoSlo = ({ thresholds }: ServiceResult): boolean => overallVerdict(thresholds) === undefined;
   const isRanked = roles.size > 0 || (shown.length > SERVICES_ON_SCREEN && shown.every(hasNoSlo));
   const rank = ({ name }: ServiceResult): number => ROLES.indexOf(roles.get(name));
+  const costShown = COST_SHARE_SHOWN * sumBy(services, outageCostOf);
   return shown
     .sort(
       (a, b) =>
-        urgency(a) - urgency(b) || (isRanked && hasNoSlo(a) ? rank(a) - rank(b) || worstFirst(a, b) : 0),
+        doubt(a) - doubt(b) ||
+        outageCostOf(b) - outageCostOf(a) ||
+        urgency(a) - urgency(b) ||
+        errorBudgetShareOf(b) - errorBudgetShareOf(a) ||
+        (isRanked && hasNoSlo(a) ? rank(a) - rank(b) || worstFirst(a, b) : 0),
     )
-    .slice(0, most);
+    .filter((service, i) => i < most || (costShown > 0 && outageCostOf(service) >= costShown));
 }
 
 /** Returns a cell with the name of `service` and the number of identical services that it represents. */

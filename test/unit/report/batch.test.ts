@@ -68,7 +68,7 @@ describe("the terminal output", () => {
       /^7 scenarios\nOf 4 SLOs, 2 are not met and 2 are met\.\n! 4 scenarios have not finished: late-1 to late-4\./,
     );
     expect(text).toMatch(
-      /SLO not met\n +strict +shop +99\.9 % .*\n +strict +mail .*\nSLO met\n +lax +shop .*\n.*\nNo SLO\n +lax +wiki/,
+      /SLO not met\n +strict +mail +99\.99 % .*\n +strict +shop .*\nSLO met\n +lax +shop .*\n.*\nNo SLO\n +lax +wiki/,
     );
     expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
   });
@@ -87,7 +87,7 @@ describe("the terminal output", () => {
 
   test("keeps every scenario and every missed SLO when the table is shortened", () => {
     const runs = batch.finished.map(({ result }) => result);
-    expect(batchRows(runs, 3).map(({ service }) => service.name)).toEqual(["shop", MARKUP, "shop", "mail"]);
+    expect(batchRows(runs, 3).map(({ service }) => service.name)).toEqual(["shop", MARKUP, "mail", "shop"]);
   });
 });
 
