@@ -37,7 +37,9 @@ test.each([
   ["initial placement", 1, "shared", pair([], "1 of db", { in: { a: 2 } })],
   ["restarts", 0.5, "uneven", pair([{ at: "6h", fail: "a" }], "1 of db", { count: 4, in: { a: 2, b: 2 } })],
 ])("a rule is broken by %s for %d of the time (%s)", (cause, share, kind, scenario) => {
-  expect(ruleWarningsOf(scenario)).toEqual([{ cause, kind, share: expect.closeTo(share, 2) }]);
+  expect(ruleWarningsOf(scenario)).toEqual([
+    { cause, kind, platform: "vsphere", share: expect.closeTo(share, 2) },
+  ]);
 });
 
 test("a brief violation, or one without redundancy, gets no warning", () => {
