@@ -35,7 +35,7 @@ const VIOLATIONS = {
 };
 
 const PREFERENCE_REMEDY =
-  "Check that those hosts have room, that no other rule forbids them, and that a rebalancer moves VMs back.";
+  "This includes outages of those hosts. Otherwise check that they have room, that no other rule forbids them, and that a rebalancer moves VMs back.";
 
 /** What returns a VM to its preferred hosts, for each platform on which anything does. */
 const WAYS_HOME: Readonly<Record<string, string>> = {
