@@ -1,4 +1,4 @@
-/** Warns of a `prefer` that the hard rules or the memory of the preferred hosts make impossible. */
+/** Warns of a `prefer` that the hard rules or the capacity of the preferred hosts make impossible. */
 import type { Model } from "../model/model.ts";
 import { isPreference, type PlacementRule } from "../model/rules.ts";
 import type { Scenario } from "../scenario/index.ts";
@@ -6,6 +6,16 @@ import { sumBy } from "../statistics/sum.ts";
 import { groupByKey } from "../text/format/grouped.ts";
 import { instanceGroupPaths } from "./placement.ts";
 import type { ScenarioFinding } from "./warning.ts";
+
+/** Reservations are quotients, so those that fill a host exactly can add up to slightly more. */
+const ROUNDING_MARGIN = 1 + 1e-9;
+
+/** Instances of which at most `most` can be on the hosts that they prefer. */
+interface Conflict {
+  readonly reason: "rule" | "memory" | "cpu";
+  readonly instances: readonly number[];
+  readonly most: number;
+}
 
 export function impossiblePreferenceWarnings(scenario: Scenario, model: Model): ScenarioFinding[] {
   const preferences = model.rules.filter(isPreference);
@@ -16,43 +26,71 @@ export function impossiblePreferenceWarnings(scenario: Scenario, model: Model): 
     .flatMap((rule) => rule.instances.map((instance) => ({ instance, rule })));
   const usesOf = new Map(groupByKey(uses, ({ instance }) => instance));
   // Preferences for the same hosts share their mask.
-  return groupByKey(preferences, ({ allowed }) => allowed).flatMap(([allowed, rules]): ScenarioFinding[] => {
+  const conflicts = groupByKey(preferences, ({ allowed }) => allowed).flatMap(([allowed, rules]) => {
     const hosts = [...allowed.keys()].filter((host) => allowed[host] === 1);
     const instances = rules.flatMap((rule) => rule.instances);
-    const groupOf = (instance: number): number => model.instances[instance].group;
-    const findingFor = (
-      some: readonly number[],
-      reason: "rule" | "memory",
-      most: number,
-    ): ScenarioFinding => {
-      const groups = [...new Set(some.map(groupOf))];
-      return {
-        code: "impossible-preference",
-        parts: groups.map((group) => model.groups[group].name),
-        figures: { reason, instances: some.length, most },
-        path: [...paths[groups[0]], "prefer"],
-      };
-    };
     const bound = instances.flatMap((instance) => usesOf.get(instance) ?? []);
-    for (const [rule, members] of groupByKey(bound, ({ rule }) => rule)) {
-      const most = mostAllowedOn(rule, hosts);
-      if (members.length > most)
-        return [
-          findingFor(
-            members.map(({ instance }) => instance),
-            "rule",
-            most,
-          ),
-        ];
-    }
-    const { name } = model.clusters[model.hosts[hosts[0]].cluster];
-    const ratio = scenario.clusters[name].overcommit.memory;
-    const sizes = instances.map((instance) => model.groups[groupOf(instance)].memory);
-    const most = mostFitting(
-      sizes,
-      hosts.map((host) => ratio * model.hosts[host].memory),
+    const byRules = groupByKey(bound, ({ rule }) => rule).map(
+      ([rule, members]): Conflict => ({
+        reason: "rule",
+        instances: members.map(({ instance }) => instance),
+        most: mostAllowedOn(rule, hosts),
+      }),
     );
-    return most < instances.length ? [findingFor(instances, "memory", most)] : [];
+    return [...byRules, ...capacityLimits(scenario, model, instances, hosts)];
+  });
+  const named = new Set<number>();
+  return [...conflicts, ...affinityLimits(model, preferences)].flatMap(({ reason, instances, most }) => {
+    const groups = [...new Set(instances.map((instance) => model.instances[instance].group))];
+    if (instances.length <= most || groups.every((group) => named.has(group))) return [];
+    for (const group of groups) named.add(group);
+    return {
+      code: "impossible-preference",
+      parts: groups.map((group) => model.groups[group].name),
+      figures: { reason, instances: instances.length, most },
+      path: [...paths[groups[0]], "prefer"],
+    };
+  });
+}
+
+function capacityLimits(
+  scenario: Scenario,
+  model: Model,
+  instances: number[],
+  indexes: number[],
+): Conflict[] {
+  const hosts = indexes.map((host) => model.hosts[host]);
+  const groups = instances.map((instance) => model.groups[model.instances[instance].group]);
+  const ratio = scenario.clusters[model.clusters[hosts[0].cluster].name].overcommit.memory;
+  const byMemory = mostFitting(
+    groups.map(({ memory }) => memory),
+    hosts.map(({ memory }) => ratio * memory),
+  );
+  const byReservation = mostFitting(
+    groups.map(({ reservedMemory }) => reservedMemory),
+    hosts.map(({ memory }) => memory * ROUNDING_MARGIN),
+  );
+  const byCpu = mostFitting(
+    groups.map(({ reservedCpu }) => reservedCpu),
+    hosts.map(({ cores }) => cores * ROUNDING_MARGIN),
+  );
+  return [
+    { reason: "memory", instances, most: Math.min(byMemory, byReservation) },
+    { reason: "cpu", instances, most: byCpu },
+  ];
+}
+
+/** Instances that must run together satisfy only the preferences that name one host. */
+function affinityLimits({ affinityGroups = [], hosts }: Model, preferences: PlacementRule[]): Conflict[] {
+  const allowedFor = new Map(
+    preferences.flatMap(({ instances, allowed }) =>
+      instances.map((instance) => [instance, allowed] as const),
+    ),
+  );
+  return affinityGroups.map((group) => {
+    const instances = group.instances.filter((instance) => allowedFor.has(instance));
+    const satisfied = hosts.map((_, host) => sumBy(instances, (each) => allowedFor.get(each)![host]));
+    return { reason: "rule", instances, most: satisfied.reduce((a, b) => Math.max(a, b), 0) };
   });
 }
 

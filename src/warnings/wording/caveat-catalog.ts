@@ -7,6 +7,8 @@ import { START_WARNINGS } from "./start-catalog.ts";
 
 type Names = readonly string[];
 
+const PREFERENCE_OBSTACLES = { rule: "a hard placement rule", memory: "their memory", cpu: "their cores" };
+
 export const CAVEAT_WARNINGS = {
   ...START_WARNINGS,
   "several-locations": {
@@ -39,12 +41,16 @@ export const CAVEAT_WARNINGS = {
   },
   "impossible-preference": {
     description:
-      "A hard rule, or the memory of the preferred hosts, keeps some instances from ever being there.",
+      "A hard rule, or the capacity of the preferred hosts, keeps some instances from ever being there.",
     message: (
       groups: Names,
-      { reason, instances, most }: { reason: "rule" | "memory"; instances: number; most: number },
+      {
+        reason,
+        instances,
+        most,
+      }: { reason: keyof typeof PREFERENCE_OBSTACLES; instances: number; most: number },
     ) =>
-      `The preferred hosts of ${formatAbridgedNameList(groups, 3, " and ")} can hold at most ${most} of the ${formatCountWithNoun(instances, "instance")} that prefer them, because of ${reason === "rule" ? "a hard placement rule" : "their memory"}. Name more hosts in "prefer".`,
+      `The preferred hosts of ${formatAbridgedNameList(groups, 3, " and ")} can hold at most ${most} of the ${formatCountWithNoun(instances, "instance")} that prefer them, because of ${PREFERENCE_OBSTACLES[reason]}. Name more hosts in "prefer".`,
   },
   "fewer-default-copies": {
     description: "A datastore keeps fewer copies than its default, because the cluster is too small.",

@@ -12,6 +12,14 @@ test.each([
   ["db: {count: 3, memory: 40GiB, prefer: rack-1}", { reason: "memory", most: 2 }],
   ["db: {count: 2, memory: 30GiB, prefer: esx-01}", undefined],
   ["a: {memory: 40GiB, prefer: esx-01}, b: {memory: 40GiB, prefer: esx-01}", { reason: "memory", most: 1 }],
+  ["db: {count: 3, cpu: 8, reserved: {cpu: 8}, prefer: esx-01}", { reason: "cpu", most: 2 }],
+  ["db: {count: 2, cpu: 8, reserved: {cpu: 8}, prefer: esx-01}", undefined],
+  ["a: {together: x, prefer: rack-1}, b: {together: x, prefer: rack-2}", { reason: "rule", most: 1 }],
+  ["a: {together: x, prefer: rack-1}, b: {together: x, prefer: esx-01}", undefined],
+  [
+    "a: {count: 2, apart: rack, prefer: rack-1}, b: {count: 3, apart: host, prefer: rack-1}",
+    [{ most: 1 }, { most: 2 }],
+  ],
 ])("%s gives the warning %o", (instances, figures) => {
   const text = `domains: {rack: 2}
 clusters:
@@ -23,5 +31,5 @@ clusters:
     instances: {${instances}}`;
   const resolved = parseScenario(text, "site.yaml");
   const found = impossiblePreferenceWarnings(resolved.scenario, compile(resolved));
-  expect(found).toMatchObject(figures ? [{ figures }] : []);
+  expect(found).toMatchObject([figures ?? []].flat().map((figures) => ({ figures })));
 });
