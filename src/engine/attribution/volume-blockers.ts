@@ -7,6 +7,7 @@ import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { type BlockerStack, INCIDENT, INCIDENT_AT, NODE } from "./blocker-stack.ts";
 import type { DownReasonRecords, MissingReplicaVisitor } from "./reasons.ts";
+import { VoteBlockers } from "./vote-blockers.ts";
 
 export class VolumeBlockers {
   private readonly model: Model;
@@ -14,6 +15,7 @@ export class VolumeBlockers {
   private readonly firstDomain: number;
   private readonly reasons: DownReasonRecords;
   private readonly stack: BlockerStack;
+  private readonly votes: VoteBlockers;
   /**
    * For each datastore, the component indices of its voters (mirrored arrays, witness or monitors) and of the
    * site links whose failure can separate them.
@@ -28,7 +30,9 @@ export class VolumeBlockers {
   /** The incident in which the volume that is being listed has stopped. */
   private incident = NONE;
 
-  constructor({ model, state, parts }: MechanismContext, reasons: DownReasonRecords, stack: BlockerStack) {
+  constructor(context: MechanismContext, reasons: DownReasonRecords, stack: BlockerStack) {
+    const { model, state, parts } = context;
+    this.votes = new VoteBlockers(context, reasons.up, stack);
     this.model = model;
     this.state = state;
     this.firstDomain = parts.firstDomain;
@@ -53,7 +57,7 @@ export class VolumeBlockers {
     this.incident = reasons.volumeStoppedBy[instance];
     if (datastore.kind === "external") this.addHolder(this.firstDomain + datastore.domain, NONE, NONE);
     else if (this.isCounted[store]) this.addShortages(instance, this.votersOf[store]);
-    else this.addAnyReturn(instance, this.votersOf[store]);
+    else if (!this.votes.add(store)) this.addAnyReturn(instance, this.votersOf[store]);
     // The volume only pauses, or waits for its restore.
     if (stack.top === start) reasons.holders.visitMissingReplicas(instance, this.addIfTrigger);
     if (stack.top === start) stack.add(INCIDENT, this.incident);
@@ -97,7 +101,7 @@ export class VolumeBlockers {
     else this.stack.top = group;
   }
 
-  /** The votes of a stretched or nested layout are not counted. Any one return is assumed to be enough. */
+  /** For a nested layout, or a stretched one that has its votes, any one return is assumed to be enough. */
   private addAnyReturn(instance: number, voters: readonly number[]): void {
     const any = this.stack.open();
     this.reasons.holders.visitMissingReplicas(instance, this.addHolder);

@@ -190,3 +190,46 @@ test.each(SITES)("on %s with %s and recovery, a fault that another covers gets n
   expect(wrong).toEqual([]);
   expect(covered).toBeGreaterThan(2);
 });
+
+const STRETCHED = {
+  vsan: "{vsan: {apart: site, witness: third, preferred: site-2}}",
+  mirror: "{mirrored: {arrays: array, witness: third, preferred: site-1, pause: 0s, takeover: never}}",
+};
+
+// The witness is down throughout. The site fails at 12 h, and the link at 15 h.
+test.each([
+  ["vsan", 7, 9, [12, 3, 5]],
+  ["vsan", 10, 4, [10, 6, 0]],
+  ["mirror", 10, 4, [10, 6, 0]],
+])("a stretched %s without a site for %d h and a link for %d h credits %j", (kind, site, link, hours) => {
+  const model = modelFor(
+    `
+horizon: 3d
+only: script
+domains:
+  site: 2
+  array: {per: site}
+  third: {kind: site}
+  metro: {between: site}
+  wan: {between: [site, third]}
+clusters:
+  c:
+    platform: vsphere
+    management: none
+    recovery: none
+    storage: ${STRETCHED[kind]}
+    hosts: {h: {count: 4, in: site}}
+    instances: {vm: {in: site-2, diskTimeout: never}}
+services: {app: {needs: vm}}
+script:
+  - {at: 10h, fail: third, for: 20h}
+  - {at: 12h, fail: site-1, for: ${site}h}
+  - {at: 15h, fail: metro, for: ${link}h}`,
+    { change: withInstantStarts },
+  );
+  const { parts } = simulate(withoutStuckStarts(model), 1);
+  const names = allComponentNames(model);
+  const hoursOf = (name) =>
+    parts.critical_s.find((_, row) => parts.service[row] === 0 && names[parts.part[row]] === name) / HOUR;
+  expect(["third", "site-1", "metro"].map(hoursOf)).toEqual(hours);
+});
