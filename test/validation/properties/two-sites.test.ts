@@ -130,7 +130,9 @@ test("branches keep the invariants, and leave the nominal path unchanged", () =>
     const { outages, activity } = rowsOf(simulation);
     branches += outages.branch.filter((branch) => branch >= 0).length;
     const { events: _, ...plain } = simulate(model, 1, { hostOrder: "random" }).activity;
-    expect(activity).toMatchObject(plain);
+    // The weighted columns include the branches, and so describe more than the nominal path.
+    const nominal = Object.entries(plain).filter(([name]) => !name.startsWith("weighted_"));
+    expect(activity).toMatchObject(Object.fromEntries(nominal));
   });
   fc.assert(property, settings(1));
   expect(branches).toBeGreaterThan(0);
