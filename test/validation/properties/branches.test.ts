@@ -5,6 +5,7 @@ import { BranchingSimulation } from "../../../src/engine/rare-events/branching/b
 import { ScenarioError } from "../../../src/scenario/index.ts";
 import { modelOf } from "../../behaviour/timelines/scenario-builders.ts";
 import { cases } from "../../support/cases.ts";
+import { nominalColumnsOf } from "../../support/nominal-columns.ts";
 import { rowsOf, simulate } from "../../support/simulate.ts";
 import { type Site, withAllCauses } from "./scenarios.ts";
 
@@ -34,13 +35,7 @@ test("branches leave the nominal path unchanged", () => {
       const plain = simulate(modelOf(site), 1, { hostOrder: "random" });
       branches += result.outages.branch.filter((branch) => branch >= 0).length;
       for (const table of ["activity", "violations", "migrations"] as const) {
-        // Incident numbers and event counts include the branches, so they are not compared.
-        const {
-          events: _events,
-          incident: _incident,
-          ...columns
-        } = { events: 0, incident: 0, ...plain[table] };
-        expect(result[table]).toMatchObject(columns);
+        expect(result[table]).toMatchObject(nominalColumnsOf(plain[table]));
       }
     }),
     SETTINGS,

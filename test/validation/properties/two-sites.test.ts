@@ -9,6 +9,7 @@ import { Simulation } from "../../../src/engine/simulation.ts";
 import { cases, nightlyTest } from "../../support/cases.ts";
 import { DAY } from "../../support/drill.ts";
 import { reportMeasurement } from "../../support/measurements.ts";
+import { nominalColumnsOf } from "../../support/nominal-columns.ts";
 import { mean, modelFor, rowsOf, simulate, standardError, totals } from "../../support/simulate.ts";
 
 const CLUSTERS = [
@@ -129,10 +130,8 @@ test("branches keep the invariants, and leave the nominal path unchanged", () =>
     simulation.run("test", 0);
     const { outages, activity } = rowsOf(simulation);
     branches += outages.branch.filter((branch) => branch >= 0).length;
-    const { events: _, ...plain } = simulate(model, 1, { hostOrder: "random" }).activity;
-    // The weighted columns include the branches, and so describe more than the nominal path.
-    const nominal = Object.entries(plain).filter(([name]) => !name.startsWith("weighted_"));
-    expect(activity).toMatchObject(Object.fromEntries(nominal));
+    const plain = simulate(model, 1, { hostOrder: "random" });
+    expect(activity).toMatchObject(nominalColumnsOf(plain.activity));
   });
   fc.assert(property, settings(1));
   expect(branches).toBeGreaterThan(0);

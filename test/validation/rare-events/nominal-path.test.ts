@@ -6,6 +6,7 @@ import { describe, expect, test } from "vitest";
 import { BranchingSimulation } from "../../../src/engine/rare-events/branching/branching-simulation.ts";
 import { compile } from "../../../src/scenario/compile/compile.ts";
 import { loadScenario } from "../../../src/scenario/index.ts";
+import { nominalColumnsOf } from "../../support/nominal-columns.ts";
 import { rowsOf, simulate } from "../../support/simulate.ts";
 
 const model = compile(loadScenario("scenarios/harvester-three-nodes.yaml"));
@@ -28,9 +29,7 @@ describe("the nominal path", () => {
   test.each(["activity", "violations", "migrations"] as const)(
     "has the same %s table as a replication without branches",
     (table) => {
-      // Incident numbers and event counts include the branches, so they are not compared.
-      const { events: _, incident: _incident, ...columns } = { events: 0, incident: 0, ...plain[table] };
-      expect(alone[table]).toMatchObject(columns);
+      expect(alone[table]).toMatchObject(nominalColumnsOf(plain[table]));
     },
   );
 
