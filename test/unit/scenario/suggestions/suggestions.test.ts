@@ -85,11 +85,24 @@ test.each(AFTER_SIMULATION)("the setting in $message is valid", ({ message }) =>
   expect(() => parseScenario(text, "site.yaml")).not.toThrow();
 });
 
+/** The warnings about a drifting spread, on the platforms whose remedy names a rebalancer. */
+const DRIFTING = ["vsphere", "kubevirt", "harvester", "kubermatic"].map((platform) => {
+  const figures = { share: 0.5, cause: "restarts", kind: "uneven", platform };
+  return { platform, ...toWarning({ code: "broken-rule", parts: ["db"], figures }) };
+});
+
+test.each(DRIFTING)("the rebalancer that is suggested for $platform is valid", ({ platform, message }) => {
+  const [, setting] = /`(rebalancing: [^`]+)`/.exec(message);
+  const text = `clusters: {prod: {platform: ${platform}, hosts: {h: 4}, ${setting}}}`;
+  expect(() => parseScenario(text, "site.yaml")).not.toThrow();
+});
+
 ciTest("every message in the source that suggests something has a case in advice.ts", () => {
   const problems = [
     ...ERRORS.flatMap((advice) => covered(advice, errorsOf)),
     ...WARNINGS.flatMap((advice) => covered(advice, warningsOf)),
     ...AFTER_SIMULATION,
+    ...DRIFTING,
     // study-answers.test.ts follows this remedy, which concerns the command line.
     toWarning({ code: "skipped-baseline", parts: ["today.yaml"] }),
   ];
