@@ -81,8 +81,8 @@ function assumptionsLine({ runs, differences }: ComparedRuns): TextLine | false 
     ({ order_chance, confidence }) => !isDesignRankingRobust(order_chance, confidence),
   );
   const hasVerdicts = runs.some(({ services }) => services.some(hasReversibleVerdict));
-  if (pairs.length === 0) return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
-  if (pairs.every(({ verdict }) => verdict !== "better" && verdict !== "worse") && weak.length === 0)
+  const hasOrder = pairs.some(({ verdict }) => verdict === "better" || verdict === "worse");
+  if (!hasOrder && weak.length === 0)
     return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
   if (weak.length === 0)
     return {
