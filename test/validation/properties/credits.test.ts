@@ -64,7 +64,7 @@ services: {app: {needs: vm}, manager: {needs: uplink}}
 script: [${script.join(", ")}]`;
 }
 
-/** A start that gets stuck would be a further fault, which a rerun draws anew. */
+/** Removes random start failures, which each rerun would sample differently. */
 function withoutStuckStarts(model) {
   return { ...model, groups: model.groups.map((group) => ({ ...group, startFailures: [] })) };
 }
