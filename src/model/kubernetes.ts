@@ -271,3 +271,9 @@ export interface PodQuota {
    */
   readonly users: ReadonlyMap<number, { readonly exported: number; readonly later: number }>;
 }
+
+/** Returns whether the controllers alone replace a pod of `workload` whose node has failed. */
+export function isReplacedAfterEviction(workload: Workload): boolean {
+  if (workload.isStatic || workload.isDaemon || workload.boundTo === "node") return false;
+  return workload.toleration < Infinity && (workload.kind === "Deployment" || workload.isReleased === true);
+}

@@ -67,6 +67,13 @@ export class BlockerStack {
     if (this.top === group + 1) this.top = group;
   }
 
+  /** Ends a group of whose blockers `tolerance` may remain. A group that has no more is removed. */
+  closeBeyond(group: number, tolerance: number): void {
+    const excess = this.sizeOf(group) - tolerance;
+    if (excess > 0) this.close(group, excess);
+    else this.top = group;
+  }
+
   /** Returns the number of blockers that are directly in the open `group`. */
   sizeOf(group: number): number {
     let size = 0;

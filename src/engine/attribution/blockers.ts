@@ -30,10 +30,12 @@ import { type DownReasonRecords, NOT_BLOCKED } from "./reasons.ts";
 import { STORAGE_STALL_EFFECTS, UNREACHABLE_EFFECTS } from "./shortfalls.ts";
 import type { ServiceRequirementCache } from "./terms.ts";
 import { VolumeBlockers } from "./volume-blockers.ts";
+import { VoteBlockers } from "./vote-blockers.ts";
 
 /**
  * A node is a component, or a condition that many instances can share: the storage of a host, the spare
- * capacity of a cluster, or a volume. Their numbers follow those of the components, in that order.
+ * capacity of a cluster, or a volume. Their numbers follow those of the components, in that order. A volume
+ * has two nodes, of which the second is for its clients on the losing side of a partition.
  */
 export class BlockerLists {
   readonly stack = new BlockerStack();
@@ -48,8 +50,9 @@ export class BlockerLists {
   private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: ServiceRequirementCache;
+  private readonly votes: VoteBlockers;
   private readonly volumes: VolumeBlockers;
-  /** For each volume, the instance that last named it. */
+  /** For each volume node, the instance that last named it. */
   private readonly clientOf: Int32Array;
 
   constructor(context: MechanismContext, reasons: DownReasonRecords, terms: ServiceRequirementCache) {
@@ -59,8 +62,9 @@ export class BlockerLists {
     this.state = state;
     this.reasons = reasons;
     this.terms = terms;
-    this.volumes = new VolumeBlockers(context, reasons, this.stack);
-    this.clientOf = new Int32Array(model.stores.length + model.instances.length);
+    this.votes = new VoteBlockers(context, reasons, this.stack);
+    this.volumes = new VolumeBlockers(context, reasons, this.stack, this.votes);
+    this.clientOf = new Int32Array(2 * (model.stores.length + model.instances.length));
     this.firstStall = parts.count;
     this.firstCapacity = this.firstStall + model.hosts.length;
     this.firstVolume = this.firstCapacity + model.clusters.length;
@@ -79,8 +83,13 @@ export class BlockerLists {
     else if (node < this.firstStall) this.listService(node - firstService);
     else if (node < this.firstCapacity) this.listStall(node - this.firstStall);
     else if (node < this.firstVolume) this.listCapacity(node - this.firstCapacity);
-    else this.volumes.list(this.clientOf[node - this.firstVolume]);
+    else this.listVolume(node - this.firstVolume);
     return start;
+  }
+
+  private listVolume(volume: number): void {
+    const client = this.clientOf[volume];
+    this.volumes.list(client, volume % 2 === 1 ? this.reasons.instanceHost[client] : NONE);
   }
 
   private listService(service: number): void {
@@ -137,8 +146,26 @@ export class BlockerLists {
     const start = this.stack.top;
     const isRunning = this.reasons.instancePhase[instance] === NO_PHASE;
     this.addFailures(this.reasons.processesOfInstance, instance);
-    if (isRunning) this.listRunningInstance(instance, start);
-    else this.listLostInstance(instance);
+    if (!isRunning) this.listLostInstance(instance);
+    else if (this.reasons.awaitsEviction(instance)) this.listUnevictedPod(instance);
+    else this.listRunningInstance(instance, start);
+  }
+
+  /** A pod on a failed node would be up if it could run there, or if the Kubernetes API could replace it. */
+  private listUnevictedPod(pod: number): void {
+    const { stack } = this;
+    const cluster = this.state.clusterOf(pod);
+    const either = stack.open();
+    const unharmed = stack.open();
+    this.listRunningInstance(pod, stack.top);
+    stack.close(unharmed);
+    if (this.leading === either) this.leading = unharmed + 1;
+    const replaced = stack.open();
+    stack.add(NODE, this.parts.firstService + this.model.clusters[cluster].management);
+    if (!this.reasons.isAnyHostServing(cluster)) stack.add(NODE, this.firstCapacity + cluster);
+    this.addVolumeOf(pod, false);
+    stack.close(replaced);
+    stack.close(either, 1);
   }
 
   private listRunningInstance(instance: number, start: number): void {
@@ -163,7 +190,7 @@ export class BlockerLists {
       stack.add(INCIDENT, incident, NONE, DETECTION_PHASE);
     if (reasons.pausedBy[instance] !== NOT_BLOCKED)
       stack.add(INCIDENT, reasons.pausedBy[instance], NONE, MIGRATION_PHASE);
-    this.addVolumeOf(instance);
+    this.addVolumeOf(instance, true);
     // The guest waits to be resumed after its disk has returned.
     if (stack.top === start) stack.add(INCIDENT, incident, NONE, STORAGE_PHASE);
   }
@@ -189,7 +216,7 @@ export class BlockerLists {
     // An instance that can move would have left its host before maintenance.
     if (!needsHost && host !== NONE && reasons.hostPhase[host] !== MAINTENANCE_PHASE) this.addIfDown(host);
     this.addStallOf(instance);
-    this.addVolumeOf(instance);
+    this.addVolumeOf(instance, true);
     stack.close(unharmed);
 
     const restarted = stack.open();
@@ -200,7 +227,8 @@ export class BlockerLists {
       stack.add(NODE, this.firstCapacity + cluster);
     if (needsManagement) stack.add(NODE, this.parts.firstService + this.model.clusters[cluster].management);
     if (needsHost) this.addStallOf(instance);
-    if (needsHost || phase === STORAGE_PHASE || stack.top > restarted + 1) this.addVolumeOf(instance);
+    if (needsHost || phase === STORAGE_PHASE || stack.top > restarted + 1)
+      this.addVolumeOf(instance, needsHost);
     stack.close(restarted);
     stack.close(either, 1);
   }
@@ -211,9 +239,12 @@ export class BlockerLists {
       this.stack.add(NODE, this.firstStall + host, NONE, REPAIR_PHASE);
   }
 
-  private addVolumeOf(instance: number): void {
-    if (this.reasons.volumeStoppedBy[instance] === NOT_BLOCKED) return;
-    const volume = this.reasons.volumeOf(instance);
+  private addVolumeOf(instance: number, staysOnHost: boolean): void {
+    const { volumeStoppedBy, instanceHost, partitionedBy } = this.reasons;
+    if (volumeStoppedBy[instance] === NOT_BLOCKED) return;
+    const host = instanceHost[instance];
+    const isCutOff = staysOnHost && host !== NONE && partitionedBy[host] !== NOT_BLOCKED;
+    const volume = 2 * this.reasons.volumeOf(instance) + (isCutOff ? 1 : 0);
     this.clientOf[volume] = instance;
     this.stack.add(NODE, this.firstVolume + volume, NONE, STORAGE_PHASE);
   }
@@ -241,8 +272,7 @@ export class BlockerLists {
     const incident = reasons.downIncident[host];
     this.addFailures(reasons.unreachableBy, host);
     this.addRequirements(host, UNREACHABLE_EFFECTS);
-    if (reasons.partitionedBy[host] !== NOT_BLOCKED)
-      stack.add(INCIDENT, reasons.partitionedBy[host], NONE, REPAIR_PHASE);
+    if (reasons.partitionedBy[host] !== NOT_BLOCKED) this.votes.addPartition(host);
     const outer = reasons.needsOuterVm(host) ? stack.add(NODE, reasons.outerOf[host]) : NONE;
     if (reasons.isBootingOrInMaintenance(host))
       this.leading = stack.add(INCIDENT, incident, NONE, reasons.hostPhase[host]);

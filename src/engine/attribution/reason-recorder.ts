@@ -12,6 +12,7 @@ import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import type { UnresponsiveMemberRole } from "../../model/quorums.ts";
 import type { PrimaryWaitReason } from "../../model/service-data.ts";
+import { linkAndVoterDomains } from "../../model/sites.ts";
 import { nestedHostByInstance } from "../../model/structure/nesting.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { Listener } from "../mechanisms/dispatcher.ts";
@@ -60,6 +61,7 @@ export class DownReasonRecorder extends Listener {
    */
   private readonly clusterOfAgent = new Map<number, number>();
   private readonly nestedHostOf: Int32Array;
+  private readonly linksAndVoters: ReadonlySet<number>;
 
   constructor({ model, engine, state, parts }: MechanismContext, reasons: DownReasonRecords) {
     super();
@@ -74,6 +76,7 @@ export class DownReasonRecorder extends Listener {
     );
     this.ownerOf = Int32Array.from(model.processes, (process) => parts.ownerOf(process));
     this.nestedHostOf = nestedHostByInstance(model);
+    this.linksAndVoters = new Set(linkAndVoterDomains(model));
     this.hostsBehind = dependentHostsByDomain(model);
     this.gatedClusters = model.services.map(() => new Set());
     for (const [cluster, { management }] of model.clusters.entries())
@@ -185,9 +188,36 @@ export class DownReasonRecorder extends Listener {
     if (effect === "stall") this.setHost(host, this.reasons.up[host], 0);
   }
 
-  override hostSevered(host: number, isSevered: boolean): void {
+  override hostSevered(host: number, isSevered: boolean, hasChangedSides: boolean): void {
+    if (isSevered) this.recordEarlierFailures(host);
+    else this.reasons.tieLostIn[this.model.hosts[host].cluster] = NONE;
+    this.reasons.isOusted[host] = isSevered && hasChangedSides ? 1 : 0;
     this.reasons.partitionedBy[host] = isSevered ? this.engine.queue.incident : NOT_BLOCKED;
     this.reasons.changes.add(host);
+  }
+
+  private recordEarlierFailures(host: number): void {
+    const { up, downIncident, downBeforePartition, tieLostIn } = this.reasons;
+    const { cluster } = this.model.hosts[host];
+    downBeforePartition[host] = up[host] === 1 ? NONE : downIncident[host];
+    if (up[host] === 0) tieLostIn[cluster] = downIncident[host];
+    for (const domain of this.linksAndVoters) {
+      const part = this.parts.firstDomain + domain;
+      const isEarlier = up[part] === 0 && downIncident[part] !== this.engine.queue.incident;
+      if (isEarlier && tieLostIn[cluster] === NONE) tieLostIn[cluster] = downIncident[part];
+    }
+  }
+
+  override dataOwnerChanged(store: number, side: number): void {
+    this.reasons.dataOwner[store] = side;
+    this.reasons.ownerIncident[store] = this.engine.queue.incident;
+    this.reasons.changes.addAll();
+  }
+
+  override sidesChosen(): void {
+    const { partitionedBy, changes } = this.reasons;
+    for (let host = 0; host < partitionedBy.length; host++)
+      if (partitionedBy[host] !== NOT_BLOCKED) changes.add(host);
   }
 
   override volumeChanged(instance: number): void {
@@ -409,13 +439,13 @@ export class DownReasonRecorder extends Listener {
   }
 
   /**
-   * Marks the hosts that depend on `domain` as changed. If more than half of all hosts depend on it, marks
-   * every component instead.
+   * Marks the hosts that depend on `domain` as changed. If more than half of all hosts depend on it, or it
+   * may decide a partition, marks every component instead.
    */
   private markDomainChanged(domain: number): void {
     const { changes } = this.reasons;
     const hosts = this.hostsBehind[domain];
-    if (2 * hosts.length > this.model.hosts.length) changes.addAll();
+    if (2 * hosts.length > this.model.hosts.length || this.linksAndVoters.has(domain)) changes.addAll();
     else for (const host of hosts) changes.add(host);
   }
 

@@ -8,9 +8,11 @@ import { NONE } from "../../kernel/none.ts";
 import type { FailureEffect } from "../../model/effects.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import { backingVmOf } from "../../model/hosts.ts";
+import { isReplacedAfterEviction } from "../../model/kubernetes.ts";
 import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
+import type { ReplicatedDataSets } from "../../model/structure/data-sets.ts";
 import { majoritySize } from "../../model/structure/terms.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
@@ -35,25 +37,27 @@ import {
 /** The value of a record of an incident while it blocks nothing. `NONE` is a blocker without an incident. */
 export const NOT_BLOCKED = -2;
 
-/**
- * Receives the host or witness domain of a replica that does not serve. The replicas of one `slot` count as
- * one copy. `laggingSince` is the incident in which the replica fell behind, if that keeps its volume down.
- */
-export type MissingReplicaVisitor = (part: number, slot: number, laggingSince: number) => void;
+/** A replica or witness that does not serve. */
+export interface MissingReplica {
+  readonly replica: number;
+  /** The component index of its host or witness domain. */
+  readonly part: number;
+  /** The incident in which the replica fell behind, if that keeps its volume down. */
+  readonly laggingSince: number;
+}
 
 /** Looks up which components store an instance's volume. */
 export interface VolumeHolderLookup {
+  readonly sets: ReplicatedDataSets;
   /**
    * Returns the index of the data set (unit of replication) that contains the instance's volume. Instances
    * with the same index have their replicas on the same components.
    */
   dataSetOf(instance: number): number;
-  /** Returns the number of slots that the instance's volume can lack. */
-  toleranceOf(instance: number): number;
   /** Returns whether the replicas of the instance's volume have the source and the quorum to catch up. */
   canCatchUp(instance: number): boolean;
-  /** Calls `visit` for each degraded replica or witness of the instance's volume, in the order of slots. */
-  visitMissingReplicas(instance: number, visit: MissingReplicaVisitor): void;
+  /** Returns the degraded replicas and witnesses of the instance's volume, in the order of slots. */
+  missingReplicasOf(instance: number): MissingReplica[];
   /** A callback that runs whenever the host, the state or the reachability of a replica changes. */
   holdersChanged: () => void;
 }
@@ -105,6 +109,15 @@ export class DownReasonRecords {
   readonly volumeStoppedBy: Int32Array;
   /** For each host, the incident that put it on the losing side of a partition, or `NOT_BLOCKED`. */
   readonly partitionedBy: Int32Array;
+  /** For each cut-off host that was already down when it was cut off, that earlier incident, or else -1. */
+  readonly downBeforePartition: Int32Array;
+  /** For each cluster, an earlier failure of a host, link or voter that weakened the losing side, or -1. */
+  readonly tieLostIn: Int32Array;
+  /** Holds 1 for each cut-off host on whose side the cluster had continued earlier in the partition. */
+  readonly isOusted: Uint8Array;
+  /** For each stretched datastore, the side that owns its data, or -1, and the incident that made it so. */
+  readonly dataOwner: Int32Array;
+  readonly ownerIncident: Int32Array;
   /** For each VM that is down only because its nested host has stopped, that host, or else -1. */
   readonly stoppedGuest: Int32Array;
   /** For each running instance, the incident that starved it of CPU or memory, or -1. */
@@ -216,6 +229,11 @@ export class DownReasonRecords {
     this.pausedBy = this.instanceJournal.int32().fill(NOT_BLOCKED);
     this.volumeStoppedBy = this.instanceJournal.int32().fill(NOT_BLOCKED);
     this.partitionedBy = arrays.int32(model.hosts.length).fill(NOT_BLOCKED);
+    this.downBeforePartition = arrays.int32(model.hosts.length);
+    this.tieLostIn = arrays.int32(model.clusters.length).fill(NONE);
+    this.isOusted = arrays.uint8(model.hosts.length);
+    this.dataOwner = arrays.int32(model.stores.length).fill(NONE);
+    this.ownerIncident = arrays.int32(model.stores.length);
     this.stoppedGuest = this.instanceJournal.int32().fill(NONE);
     this.starvedBy = this.instanceJournal.int32().fill(NONE);
     this.memberPart = Int32Array.from(
@@ -299,6 +317,12 @@ export class DownReasonRecords {
     return this.hostPhase[host] === BOOT_PHASE || this.hostPhase[host] === MAINTENANCE_PHASE;
   }
 
+  /** Returns whether `part` is a running host on the losing side of a partition. */
+  isOnlyPartitioned(part: number): boolean {
+    if (part >= this.parts.firstInstance) return false;
+    return this.partitionedBy[part] !== NOT_BLOCKED && this.hostPhase[part] === NO_PHASE;
+  }
+
   /** Returns whether `host` is nested in a VM that is down for a reason of its own. */
   needsOuterVm(host: number): boolean {
     const outer = this.outerOf[host];
@@ -358,6 +382,16 @@ export class DownReasonRecords {
     const { management, recovery } = this.model.clusters[this.state.clusterOf(instance)];
     if (management < 0 || this.up[this.parts.firstService + management] === 1) return false;
     return recovery.needsManagement || recovery.detection === "management";
+  }
+
+  /** Returns whether a pod on a failed node would be replaced if its Kubernetes API were up. */
+  awaitsEviction(instance: number): boolean {
+    const { workload, cluster } = this.state.groupOf(instance);
+    if (workload === undefined || !isReplacedAfterEviction(workload)) return false;
+    const { management } = this.model.clusters[cluster];
+    const node = this.instanceHost[instance];
+    if (management === NONE || node === NONE) return false;
+    return this.up[node] === 0 && this.up[this.parts.firstService + management] === 0;
   }
 
   /**

@@ -97,6 +97,8 @@ export class SoleCauseFinder {
     if (!isPlainHost && !isDomain && (node < firstStall || node >= firstCapacity)) return MULTI_CAUSE;
     if (this.moment[node] !== this.reasons.moment) {
       this.moment[node] = this.reasons.moment;
+      // The blockers of partitioned hosts can form a cycle.
+      this.answer[node] = MULTI_CAUSE;
       this.answer[node] = this.causeOf(node);
     }
     return this.answer[node];

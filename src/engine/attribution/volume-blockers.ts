@@ -1,13 +1,11 @@
 /** Lists all that keeps a volume down: its array, its missing replicas, or the voters of its datastore. */
 import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
-import { votersAndLinks } from "../../model/sites.ts";
-import { majoritySize } from "../../model/structure/terms.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import type { ClusterState } from "../state/state.ts";
 import { type BlockerStack, INCIDENT, INCIDENT_AT, NODE } from "./blocker-stack.ts";
-import type { DownReasonRecords, MissingReplicaVisitor } from "./reasons.ts";
-import { VoteBlockers } from "./vote-blockers.ts";
+import type { DownReasonRecords, MissingReplica } from "./reasons.ts";
+import type { VoteBlockers } from "./vote-blockers.ts";
 
 export class VolumeBlockers {
   private readonly model: Model;
@@ -16,117 +14,120 @@ export class VolumeBlockers {
   private readonly reasons: DownReasonRecords;
   private readonly stack: BlockerStack;
   private readonly votes: VoteBlockers;
-  /**
-   * For each datastore, the component indices of its voters (mirrored arrays, witness or monitors) and of the
-   * site links whose failure can separate them.
-   */
-  private readonly votersOf: readonly (readonly number[])[];
-  /** For each datastore, whether it stops only for too few replicas or monitors, or for a pause. */
-  private readonly isCounted: readonly boolean[];
-  /** The slot of the latest missing replica, and the position of its open group. */
-  private slot = NONE;
-  private group = NONE;
-  private countsLagging = true;
-  /** The incident in which the volume that is being listed has stopped. */
-  private incident = NONE;
 
-  constructor(context: MechanismContext, reasons: DownReasonRecords, stack: BlockerStack) {
-    const { model, state, parts } = context;
-    this.votes = new VoteBlockers(context, reasons.up, stack);
+  constructor(
+    { model, state, parts }: MechanismContext,
+    reasons: DownReasonRecords,
+    stack: BlockerStack,
+    votes: VoteBlockers,
+  ) {
     this.model = model;
     this.state = state;
     this.firstDomain = parts.firstDomain;
     this.reasons = reasons;
     this.stack = stack;
-    this.votersOf = model.stores.map((store) => votersAndLinks(model, store).map((part) => parts.of(part)));
-    this.isCounted = model.stores.map(
-      (store, index) =>
-        store.kind === "replicated" &&
-        (store.copiesPerPlace ?? 1) === 1 &&
-        store.localProtection === undefined &&
-        (store.arbitration?.sides.length ?? 0) === 0 &&
-        this.votersOf[index].length === (store.arbitration?.monitors.length ?? 0),
-    );
+    this.votes = votes;
   }
 
-  list(instance: number): void {
+  /** `cutOffHost` is the host of `instance` if it is on the losing side of a partition, or else -1. */
+  list(instance: number, cutOffHost: number): void {
     const { stack, reasons } = this;
     const store = this.state.storeOf(instance);
     const datastore = this.model.stores[store];
     const start = stack.top;
-    this.incident = reasons.volumeStoppedBy[instance];
-    if (datastore.kind === "external") this.addHolder(this.firstDomain + datastore.domain, NONE, NONE);
-    else if (this.isCounted[store]) this.addShortages(instance, this.votersOf[store]);
-    else if (!this.votes.add(store)) this.addAnyReturn(instance, this.votersOf[store]);
+    const incident = reasons.volumeStoppedBy[instance];
+    const missing = reasons.holders.missingReplicasOf(instance);
+    if (datastore.kind === "external") this.addHolder(this.firstDomain + datastore.domain, NONE);
+    else this.votes.add(store, cutOffHost);
+    if (missing.length > 0) this.addShortages(instance, missing, stack.top > start);
+    if (stack.top > start) return;
     // The volume only pauses, or waits for its restore.
-    if (stack.top === start) reasons.holders.visitMissingReplicas(instance, this.addIfTrigger);
-    if (stack.top === start) stack.add(INCIDENT, this.incident);
+    for (const { part, laggingSince } of missing)
+      if ((reasons.up[part] === 0 ? reasons.downIncident[part] : laggingSince) === incident)
+        this.addHolder(part, laggingSince);
+    if (stack.top === start) stack.add(INCIDENT, incident);
   }
 
-  private addShortages(instance: number, monitors: readonly number[]): void {
+  private addShortages(instance: number, missing: readonly MissingReplica[], lacksVotes: boolean): void {
     const { stack } = this;
-    const { holders } = this.reasons;
-    const tolerance = holders.toleranceOf(instance);
-    const voters = stack.open();
-    for (const monitor of monitors) this.addHolder(monitor, NONE, NONE);
-    this.closeBeyond(voters, monitors.length - majoritySize(monitors.length));
-    // A replica that cannot catch up waits for the monitors or for another replica, and not for itself.
-    if (stack.top > voters) {
-      this.closeBeyond(this.openSlots(instance, false), tolerance);
+    const { holders, dataOwner } = this.reasons;
+    const set = holders.dataSetOf(instance);
+    const { firstReplica, firstWitness, fatalLosses, storeIndex, store } = holders.sets;
+    const copies = missing.filter(({ replica }) => replica < firstWitness[set]);
+    const hasOwner = dataOwner[storeIndex[set]] !== NONE;
+    const counted = hasOwner ? copies : missing;
+    const tolerance = hasOwner ? fatalLosses[set] - 1 : holders.sets.tolerance[set];
+    const needsWitness =
+      !hasOwner && copies.length === missing.length && firstWitness[set] < firstReplica[set + 1];
+    const openLosses = (countsLagging: boolean): number => {
+      const losses = this.openLosses(set, counted, countsLagging);
+      if (needsWitness) this.votes.addLinksOfWitness(storeIndex[set]);
+      return losses;
+    };
+    if (!hasOwner && store[set].arbitration?.needsBothSides) this.addEmptySides(set, copies);
+    // A replica that cannot catch up waits for the votes or for another replica, and not for itself.
+    if (lacksVotes) {
+      stack.closeBeyond(openLosses(false), tolerance);
+      stack.closeBeyond(this.openLosses(set, copies, true), fatalLosses[set] - 1);
       return;
     }
     const either = stack.open();
-    this.closeBeyond(this.openSlots(instance, true), tolerance);
+    stack.closeBeyond(openLosses(true), tolerance);
     if (stack.top > either + 1 && !holders.canCatchUp(instance)) {
-      const down = this.openSlots(instance, false);
-      stack.close(down, Math.max(1, stack.sizeOf(down) - tolerance));
+      const losses = openLosses(false);
+      stack.close(losses, Math.max(1, stack.sizeOf(losses) - tolerance));
     }
     stack.close(either, 1);
   }
 
-  /** Opens a group with a blocker for each slot that lacks a replica. */
-  private openSlots(instance: number, countsLagging: boolean): number {
-    const slots = this.stack.open();
-    this.slot = NONE;
-    this.countsLagging = countsLagging;
-    this.reasons.holders.visitMissingReplicas(instance, this.addToSlot);
-    if (this.slot !== NONE) this.stack.close(this.group);
-    return slots;
+  /** In Ceph's stretch mode, a side that has lost its copies stops all I/O, unless it is lost entirely. */
+  private addEmptySides(set: number, missing: readonly MissingReplica[]): void {
+    const { slotOf, copiesPerSlot, store } = this.reasons.holders.sets;
+    for (const slot of runsOf(missing, slotOf)) {
+      const side = store[set].arbitration?.sides.find(({ hosts }) => hosts.includes(slot[0].part));
+      if (side?.hosts.some((host) => this.reasons.up[host] === 1))
+        this.stack.closeBeyond(this.openSlot(slot, true), copiesPerSlot[set] - 1);
+    }
   }
 
-  /** Closes `group` if it has more than `tolerance` blockers, and otherwise removes it. */
-  private closeBeyond(group: number, tolerance: number): void {
-    const excess = this.stack.sizeOf(group) - tolerance;
-    if (excess > 0) this.stack.close(group, excess);
-    else this.stack.top = group;
+  /** Opens a group with a blocker for each copy or witness that the `missing` replicas cost the data set. */
+  private openLosses(set: number, missing: readonly MissingReplica[], countsLagging: boolean): number {
+    const { stack } = this;
+    const { slotOf, firstWitness, sparesPerSlot, copiesPerSlot } = this.reasons.holders.sets;
+    const losses = stack.open();
+    for (const slot of runsOf(missing, slotOf)) {
+      const spares = slot[0].replica < firstWitness[set] ? sparesPerSlot[set] : 0;
+      for (let copy = 0; copy < copiesPerSlot[set]; copy++)
+        stack.closeBeyond(this.openSlot(slot, countsLagging), spares + copy);
+    }
+    return losses;
   }
 
-  /** For a nested layout, or a stretched one that has its votes, any one return is assumed to be enough. */
-  private addAnyReturn(instance: number, voters: readonly number[]): void {
-    const any = this.stack.open();
-    this.reasons.holders.visitMissingReplicas(instance, this.addHolder);
-    for (const voter of voters) this.addHolder(voter, NONE, NONE);
-    this.stack.add(INCIDENT, this.incident);
-    this.stack.close(any, 1);
+  /** Opens a group with a blocker for each inner domain of a slot that lacks a replica. */
+  private openSlot(missing: readonly MissingReplica[], countsLagging: boolean): number {
+    const { stack } = this;
+    const slot = stack.open();
+    for (const inner of runsOf(missing, this.reasons.holders.sets.innerSlotOf)) {
+      const all = stack.open();
+      for (const { part, laggingSince } of inner) this.addHolder(part, countsLagging ? laggingSince : NONE);
+      stack.close(all);
+    }
+    return slot;
   }
 
-  private readonly addHolder: MissingReplicaVisitor = (part, _slot, laggingSince) => {
+  private addHolder(part: number, laggingSince: number): void {
     if (this.reasons.up[part] === 0) this.stack.add(NODE, part);
     else if (laggingSince !== NONE) this.stack.add(INCIDENT_AT, laggingSince, part);
-  };
+  }
+}
 
-  private readonly addToSlot: MissingReplicaVisitor = (part, slot, laggingSince) => {
-    if (slot !== this.slot) {
-      if (this.slot !== NONE) this.stack.close(this.group);
-      this.group = this.stack.open();
-      this.slot = slot;
-    }
-    this.addHolder(part, slot, this.countsLagging ? laggingSince : NONE);
-  };
-
-  private readonly addIfTrigger: MissingReplicaVisitor = (part, slot, laggingSince) => {
-    const isDown = this.reasons.up[part] === 0;
-    if ((isDown ? this.reasons.downIncident[part] : laggingSince) === this.incident)
-      this.addHolder(part, slot, laggingSince);
-  };
+/** Splits `replicas` into runs with the same key. */
+function runsOf(replicas: readonly MissingReplica[], keyOf: Int32Array): MissingReplica[][] {
+  const runs: MissingReplica[][] = [];
+  for (const each of replicas) {
+    const run = runs.at(-1);
+    if (run !== undefined && keyOf[run[0].replica] === keyOf[each.replica]) run.push(each);
+    else runs.push([each]);
+  }
+  return runs;
 }

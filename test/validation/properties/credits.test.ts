@@ -14,6 +14,14 @@ const STORAGES = {
   array: "array",
   replicas: "{replicated: {copies: 3, pause: 0s, rebuildDelay: never}}",
   ceph: "{ceph: {hosts: [h-2, h-3, h-4], monitors: [h-1, h-2, h-3], pause: 0s, rebuildDelay: never}}",
+  "nested ceph":
+    "{ceph: {erasure: 2+2, apart: rack, within: {apart: host}, monitors: [h-1], pause: 0s, rebuildDelay: never}}",
+  "stretched vsan":
+    "{vsan: {apart: site, witness: third, adaptiveQuorum: false, pause: 0s, rebuildDelay: never}}",
+  "nested vsan":
+    "{vsan: {apart: site, witness: third, within: {copies: 2}, adaptiveQuorum: false, pause: 0s, rebuildDelay: never}}",
+  "stretched ceph": "{ceph: {apart: site, witness: third, pause: 0s, rebuildDelay: never}}",
+  mirror: "{mirrored: {arrays: array, witness: third, preferred: site-1, pause: 0s, takeover: never}}",
 };
 const SITES = [
   ["vsphere", "array"],
@@ -23,9 +31,16 @@ const SITES = [
   ["proxmox", "array"],
   ["proxmox", "ceph"],
   ["kubevirt", "array"],
+  ["openstack", "nested ceph"],
+];
+const STRETCHED_SITES = [
+  ["vsphere", "stretched vsan", "two sites"],
+  ["vsphere", "nested vsan", "two sites"],
+  ["vsphere", "mirror", "two sites"],
+  ["proxmox", "stretched ceph", "two sites"],
 ];
 /** Each fault names its component, and any effect. The VM runs on h-1 in rack-1. */
-const FAULTS = [
+const FAULTS_IN_RACKS = [
   ["h-1"],
   ["h-1", "cut-off"],
   ["h-1", "hanging"],
@@ -40,8 +55,37 @@ const FAULTS = [
   ["array"],
   ["manager"],
 ];
+const LAYOUTS = {
+  racks: {
+    domains: "rack: {count: 2, needs: switch}, switch: {per: rack}, array: {}",
+    hosts: "count: 4, in: {rack-1: 2, rack-2: 2}",
+    faults: FAULTS_IN_RACKS,
+    sizes: [2, 3],
+  },
+  // Without one of three faults, another side may own the data. Attribution does not follow that other history.
+  "two sites": {
+    sizes: [2],
+    domains:
+      "site: 2, array: {per: site}, third: {kind: site}, metro: {between: site}, wan: {between: [site, third]}",
+    hosts: "count: 6, in: {site-1: 3, site-2: 3}",
+    faults: [
+      "h-1",
+      "h-2",
+      "h-3",
+      "h-4",
+      "site-1",
+      "site-2",
+      "third",
+      "metro",
+      "wan-1",
+      "wan-2",
+      "array-1",
+      "array-2",
+    ].map((part) => [part]),
+  },
+};
 
-function scenarioOf([platform, storage], faults, recovery) {
+function scenarioOf([platform, storage, layout = "racks"], faults, recovery) {
   const script = faults.map(
     ({ part, effect, from, to }) =>
       `{at: ${from}h, fail: ${part}, ${effect ? `effect: ${effect}, ` : ""}for: ${to - from}h}`,
@@ -49,7 +93,7 @@ function scenarioOf([platform, storage], faults, recovery) {
   return `
 horizon: 1d
 only: script
-domains: {rack: {count: 2, needs: switch}, switch: {per: rack}, array: {}, uplink: {}}
+domains: {${LAYOUTS[layout].domains}, uplink: {}}
 clusters:
   c:
     platform: ${platform}
@@ -58,7 +102,7 @@ clusters:
     diskTimeout: never
     ${recovery}
     storage: ${STORAGES[storage]}
-    hosts: {h: {count: 4, in: {rack-1: 2, rack-2: 2}}}
+    hosts: {h: {${LAYOUTS[layout].hosts}}}
     instances: {vm: {in: {h-1: 1}}}
 services: {app: {needs: vm}, manager: {needs: uplink}}
 script: [${script.join(", ")}]`;
@@ -120,6 +164,7 @@ function outcomeOf(site, faults, isRecovered) {
 
 /** Draws sets of faults on different components. No two begin or end at the same time. */
 function faultSets(site) {
+  const { faults, sizes } = LAYOUTS[site[2] ?? "racks"];
   const random = seedrandom(`${site}`);
   const shuffled = (items) =>
     items
@@ -127,12 +172,12 @@ function faultSets(site) {
       .sort(([a], [b]) => a - b)
       .map(([, item]) => item);
   return Array.from({ length: cases(80) }, (_, i) => {
-    const distinct = shuffled(FAULTS).filter(
+    const distinct = shuffled(faults).filter(
       ([part], at, all) => all.findIndex(([other]) => other === part) === at,
     );
     const [starts, ends] = [shuffled([1, 2, 3]), shuffled([5, 6, 7])];
     return distinct
-      .slice(0, 2 + (i % 2))
+      .slice(0, sizes[i % sizes.length])
       .map(([part, effect], at) => ({ part, effect, from: starts[at], to: ends[at] }));
   });
 }
@@ -156,21 +201,24 @@ function overlapOf(some, others) {
 const textOf = (faults) =>
   faults.map(({ part, effect = "", from, to }) => `${part} ${effect} ${from}-${to}`).join(", ");
 
-test.each(SITES)("on %s with %s and no recovery, each credit is what a rerun saves", (...site) => {
-  const wrong = [];
-  let credited = 0;
-  for (const faults of faultSets(site)) {
-    const { downtime, credits } = outcomeOf(site, faults, false);
-    for (const [i, credit] of credits.entries()) {
-      const saved = downtime - outcomeOf(site, faults.toSpliced(i, 1), false).downtime;
-      if (saved > 0) credited++;
-      if (Math.abs(credit - saved) > 1e-6)
-        wrong.push(`${textOf(faults)}: ${faults[i].part} has ${credit} for ${saved}`);
+test.each([...SITES, ...STRETCHED_SITES])(
+  "on %s with %s and no recovery, each credit is what a rerun saves",
+  (...site) => {
+    const wrong = [];
+    let credited = 0;
+    for (const faults of faultSets(site)) {
+      const { downtime, credits } = outcomeOf(site, faults, false);
+      for (const [i, credit] of credits.entries()) {
+        const saved = downtime - outcomeOf(site, faults.toSpliced(i, 1), false).downtime;
+        if (saved > 0) credited++;
+        if (Math.abs(credit - saved) > 1e-6)
+          wrong.push(`${textOf(faults)}: ${faults[i].part} has ${credit} for ${saved}`);
+      }
     }
-  }
-  expect(wrong).toEqual([]);
-  expect(credited).toBeGreaterThan(25);
-});
+    expect(wrong).toEqual([]);
+    expect(credited).toBeGreaterThan(25);
+  },
+);
 
 test.each(SITES)("on %s with %s and recovery, a fault that another covers gets no credit", (...site) => {
   const wrong = [];
@@ -196,13 +244,8 @@ const STRETCHED = {
   mirror: "{mirrored: {arrays: array, witness: third, preferred: site-1, pause: 0s, takeover: never}}",
 };
 
-// The witness is down throughout. The site fails at 12 h, and the link at 15 h.
-test.each([
-  ["vsan", 7, 9, [12, 3, 5]],
-  ["vsan", 10, 4, [10, 6, 0]],
-  ["mirror", 10, 4, [10, 6, 0]],
-])("a stretched %s without a site for %d h and a link for %d h credits %j", (kind, site, link, hours) => {
-  const model = modelFor(
+function stretchedModel(kind, home, script) {
+  return modelFor(
     `
 horizon: 3d
 only: script
@@ -219,17 +262,61 @@ clusters:
     recovery: none
     storage: ${STRETCHED[kind]}
     hosts: {h: {count: 4, in: site}}
-    instances: {vm: {in: site-2, diskTimeout: never}}
+    instances: {vm: {in: ${home}, diskTimeout: never}}
 services: {app: {needs: vm}}
-script:
-  - {at: 10h, fail: third, for: 20h}
-  - {at: 12h, fail: site-1, for: ${site}h}
-  - {at: 15h, fail: metro, for: ${link}h}`,
+script: [${script.join(", ")}]`,
     { change: withInstantStarts },
   );
+}
+
+function creditedHours(model, names) {
   const { parts } = simulate(withoutStuckStarts(model), 1);
-  const names = allComponentNames(model);
-  const hoursOf = (name) =>
-    parts.critical_s.find((_, row) => parts.service[row] === 0 && names[parts.part[row]] === name) / HOUR;
-  expect(["third", "site-1", "metro"].map(hoursOf)).toEqual(hours);
+  const all = allComponentNames(model);
+  const rowOf = (name) => parts.part.findIndex((part, row) => parts.service[row] === 0 && all[part] === name);
+  return names.map((name) => (parts.critical_s[rowOf(name)] ?? 0) / HOUR);
+}
+
+// The witness is down throughout. The site fails at 12 h, and the link at 15 h.
+test.each([
+  ["vsan", 7, 9, [12, 3, 5]],
+  ["vsan", 10, 4, [10, 6, 0]],
+  ["mirror", 7, 9, [12, 3, 5]],
+  ["mirror", 10, 4, [10, 6, 0]],
+])("a stretched %s without a site for %d h and a link for %d h credits %j", (kind, site, link, hours) => {
+  const model = stretchedModel(kind, "site-2", [
+    "{at: 10h, fail: third, for: 20h}",
+    `{at: 12h, fail: site-1, for: ${site}h}`,
+    `{at: 15h, fail: metro, for: ${link}h}`,
+  ]);
+  expect(creditedHours(model, ["third", "site-1", "metro"])).toEqual(hours);
+});
+
+// Site 1 misses writes from 10 h, and returns at 14 h. Site 2, which has the only current data, fails at 12 h.
+test.each(["vsan", "mirror"])("a stale side of a stretched %s shares the credit with the owner", (kind) => {
+  const script = ["{at: 10h, fail: site-1, for: 4h}", "{at: 12h, fail: site-2, for: 8h}"];
+  const model = stretchedModel(kind, "site-1", script);
+  expect(creditedHours(model, ["site-1", "site-2"])).toEqual([10, 6]);
+});
+
+// The node fails from 2 h to 12 h, and the API from 1 h to 10 h.
+test.each([
+  ["Deployment", 8],
+  ["StatefulSet", 0],
+])("a %s's pod that cannot be evicted credits the Kubernetes API with %d h", (kind, hours) => {
+  const model = modelFor(
+    `
+horizon: 1d
+only: script
+domains: {masters: {kind: software}}
+clusters:
+  k8s:
+    platform: kubernetes
+    management: api
+    hosts: {node: {count: 3}}
+    instances: {web: {kind: ${kind}, in: {node-01: 1}}}
+services: {app: {needs: web}, api: {needs: masters}}
+script: [{at: 1h, fail: masters, for: 9h}, {at: 2h, fail: node-01, for: 10h}]`,
+    {},
+  );
+  expect(creditedHours(model, ["masters"])).toEqual([hours]);
 });

@@ -166,6 +166,8 @@ export class DatastoreArbiter {
 
   /** Makes `side` the owner of the data, as responders do when they force it into service. */
   setOwner(side: number): void {
+    if (this.state.owner[this.store] === side) return;
+    this.context.events.dataOwnerChanged(this.store, side);
     this.state.owner[this.store] = side;
   }
 

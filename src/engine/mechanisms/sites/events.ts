@@ -10,8 +10,13 @@ export class SiteEvents extends KubernetesEvents {
   sidesChosen(): void {}
   /** A member of a quorum group has lost or regained contact with the side on which the group continues. */
   memberSevered(_quorum: number, _member: number, _isSevered: boolean): void {}
-  /** A host is about to be on the losing side of a partition between sites, or to leave it. */
-  hostSevered(_host: number, _isSevered: boolean): void {}
+  /**
+   * A host is about to be on the losing side of a partition between sites, or to leave it. `hasChangedSides`
+   * is true if its cluster was already partitioned, and has moved to another side.
+   */
+  hostSevered(_host: number, _isSevered: boolean, _hasChangedSides: boolean): void {}
+  /** A side of a stretched datastore has become the owner of its data, or none is, if `side` is -1. */
+  dataOwnerChanged(_store: number, _side: number): void {}
   /**
    * The timer that stops the ghost VMs of `cluster` has started or ended. Ghost VMs are instances that still
    * run on the losing side of a partition.

@@ -123,16 +123,17 @@ export class PartitionResolver implements Mechanism {
     // running and reachable.
     const isOutside = (host: number): boolean =>
       !map.isOn(side, host) && (model.hosts[host].nestedIn === undefined || map.isReachable(host));
+    const hasChangedSides = hosts.some((host) => map.isSevered[host] === 1 && !isOutside(host));
     for (const host of hosts) {
       if (map.isSevered[host] === 0 || isOutside(host)) continue;
       map.isSevered[host] = 0;
-      this.context.events.hostSevered(host, false);
+      this.context.events.hostSevered(host, false, hasChangedSides);
       this.deps.dependencies.hostReleased(host, "partition");
     }
     for (const host of hosts) {
       if (map.isSevered[host] === 1 || !isOutside(host)) continue;
       map.isSevered[host] = 1;
-      this.context.events.hostSevered(host, true);
+      this.context.events.hostSevered(host, true, hasChangedSides);
       this.deps.dependencies.hostAffected(host, "partition");
     }
   }

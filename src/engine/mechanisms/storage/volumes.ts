@@ -50,7 +50,7 @@ export class Volumes implements Mechanism {
   private readonly isPaused: Uint8Array;
   private readonly context: MechanismContext;
   private readonly external: ExternalVolumes;
-  private readonly sets: ReplicatedDataSets;
+  readonly sets: ReplicatedDataSets;
   private readonly setOfInstance: Int32Array;
   private readonly delays: RebuildDelays;
   /**
@@ -303,29 +303,23 @@ export class Volumes implements Mechanism {
     return this.replicas.hasSource(set) && this.replicas.hasQuorum(set);
   }
 
-  toleranceOf(instance: number): number {
-    return this.sets.tolerance[this.setOfInstance[instance]];
-  }
-
   /**
-   * Calls `visit` for each degraded replica or witness of the volume of `instance`. The replicas of a lost
-   * volume do not count as lagging, because it waits only for its restore.
+   * Returns the degraded replicas and witnesses of the volume of `instance`. The replicas of a lost volume do
+   * not count as lagging, because it waits only for its restore.
    */
-  visitMissingReplicas(
-    instance: number,
-    visit: (part: number, slot: number, laggingSince: number) => void,
-  ): void {
+  missingReplicasOf(instance: number): { replica: number; part: number; laggingSince: number }[] {
     const { replicas } = this;
     const set = this.setOfInstance[instance];
-    if (set === NONE) return;
+    if (set === NONE) return [];
     const mayLag = this.isUp[set] === 0 && !this.restores.lost.has(set);
-    for (let at = replicas.nextDegraded(set); at !== NONE; at = replicas.nextDegraded(set, at + 1))
-      if (replicas.state[at] !== REPLICA_ABSENT)
-        visit(
-          this.holderOf(at),
-          this.sets.slotOf[at],
-          mayLag && replicas.isLagging(at) ? this.incident[at] : NONE,
-        );
+    return replicas.degraded
+      .between(this.sets.firstReplica[set], this.sets.firstReplica[set + 1])
+      .filter((replica) => replicas.state[replica] !== REPLICA_ABSENT)
+      .map((replica) => ({
+        replica,
+        part: this.holderOf(replica),
+        laggingSince: mayLag && replicas.isLagging(replica) ? this.incident[replica] : NONE,
+      }));
   }
 
   /** Returns the component index of the host or witness domain that holds `replica`. */
