@@ -41,7 +41,7 @@ export class BlockerStack {
   readonly phase: BlockerPhase[] = [];
   /** The position after each blocker and all that it contains. */
   readonly end: number[] = [];
-  /** The position after the last blocker. Whoever asks for a list resets it to the start of that list. */
+  /** The position after the last blocker. */
   top = 0;
 
   /** Adds a blocker, and returns its position. */

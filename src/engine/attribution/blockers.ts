@@ -8,7 +8,6 @@ import type { PackedLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
-import type { ClusterState } from "../state/state.ts";
 import { type BlockerPhase, BlockerStack, INCIDENT, INCIDENT_AT, MEMBERS, NODE } from "./blocker-stack.ts";
 import {
   BOOT_PHASE,
@@ -42,12 +41,14 @@ export class BlockerLists {
   readonly firstStall: number;
   readonly firstCapacity: number;
   readonly nodeCount: number;
-  /** The position of the blocker whose phase is that of the node which was listed last. */
-  leading = 0;
+  private leading = 0;
+  /** For each node, the position of its list, which is valid if `listedIn` equals `generation`. */
+  private readonly listOf: Int32Array;
+  private readonly listedIn: Float64Array;
+  private generation = 1;
   private readonly firstVolume: number;
   private readonly model: Model;
   private readonly parts: ComponentNumbering;
-  private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: ServiceRequirementCache;
   private readonly votes: VoteBlockers;
@@ -56,10 +57,9 @@ export class BlockerLists {
   private readonly clientOf: Int32Array;
 
   constructor(context: MechanismContext, reasons: DownReasonRecords, terms: ServiceRequirementCache) {
-    const { model, parts, state } = context;
+    const { model, parts } = context;
     this.model = model;
     this.parts = parts;
-    this.state = state;
     this.reasons = reasons;
     this.terms = terms;
     this.votes = new VoteBlockers(context, reasons, this.stack);
@@ -69,13 +69,40 @@ export class BlockerLists {
     this.firstCapacity = this.firstStall + model.hosts.length;
     this.firstVolume = this.firstCapacity + model.clusters.length;
     this.nodeCount = this.firstVolume + this.clientOf.length;
+    this.listOf = new Int32Array(this.nodeCount);
+    this.listedIn = new Float64Array(this.nodeCount);
   }
 
-  /** Pushes the blockers of `node`, which must be down, and returns the position of the first. */
+  /** Discards all lists. Call this whenever the records may have changed. */
+  clear(): void {
+    this.stack.top = 0;
+    this.generation++;
+  }
+
+  /**
+   * Returns the position of a group with the blockers of `node`, which must be down. The group's `detail` is
+   * the position of the blocker whose phase is that of the node.
+   */
   list(node: number): number {
+    if (this.listedIn[node] === this.generation) return this.listOf[node];
+    const { stack } = this;
+    const { firstService } = this.parts;
+    // These calls may list other nodes, which must not end up inside this list.
+    if (node >= firstService && node < this.firstStall) this.terms.of(node - firstService);
+    else if (node >= this.firstCapacity && node < this.firstVolume)
+      this.terms.hostsOf(node - this.firstCapacity);
+    const list = stack.open();
+    this.leading = stack.top;
+    this.addBlockersOf(node);
+    stack.detail[list] = this.leading;
+    stack.end[list] = stack.top;
+    this.listedIn[node] = this.generation;
+    this.listOf[node] = list;
+    return list;
+  }
+
+  private addBlockersOf(node: number): void {
     const { firstInstance, firstDomain, firstQuorum, firstService } = this.parts;
-    const start = this.stack.top;
-    this.leading = start;
     if (node < firstInstance) this.listHost(node);
     else if (node < firstDomain) this.listInstance(node - firstInstance);
     else if (node < firstQuorum) this.listDomain(node);
@@ -84,7 +111,6 @@ export class BlockerLists {
     else if (node < this.firstCapacity) this.listStall(node - this.firstStall);
     else if (node < this.firstVolume) this.listCapacity(node - this.firstCapacity);
     else this.listVolume(node - this.firstVolume);
-    return start;
   }
 
   private listVolume(volume: number): void {
@@ -154,14 +180,14 @@ export class BlockerLists {
   /** A pod on a failed node would be up if it could run there, or if the Kubernetes API could replace it. */
   private listUnevictedPod(pod: number): void {
     const { stack } = this;
-    const cluster = this.state.clusterOf(pod);
+    const cluster = this.reasons.needs.cluster[pod];
     const either = stack.open();
     const unharmed = stack.open();
     this.listRunningInstance(pod, stack.top);
     stack.close(unharmed);
     if (this.leading === either) this.leading = unharmed + 1;
     const replaced = stack.open();
-    stack.add(NODE, this.parts.firstService + this.model.clusters[cluster].management);
+    stack.add(NODE, this.reasons.needs.evictor[pod]);
     if (!this.reasons.isAnyHostServing(cluster)) stack.add(NODE, this.firstCapacity + cluster);
     this.addVolumeOf(pod, false);
     stack.close(replaced);
@@ -181,7 +207,7 @@ export class BlockerLists {
     this.addStallOf(instance);
     if (reasons.starvedBy[instance] !== NONE) {
       const either = stack.open(CAPACITY_PHASE);
-      stack.add(NODE, this.firstCapacity + this.state.clusterOf(instance));
+      stack.add(NODE, this.firstCapacity + reasons.needs.cluster[instance]);
       stack.add(INCIDENT, reasons.starvedBy[instance]);
       stack.close(either, 1);
     }
@@ -204,7 +230,7 @@ export class BlockerLists {
     const needsDependency = dependency !== NONE && reasons.up[dependency] === 0;
     const needsManagement = !needsDependency && reasons.waitsForManagement(instance);
     const isQueued = phase > BOOT_PHASE && phase <= DETECTION_PHASE;
-    const needsHost = isQueued && reasons.isBoundToItsHost(instance);
+    const needsHost = isQueued && reasons.needs.isBoundToHost[instance] === 1;
     const either = stack.open(
       needsManagement ? MANAGEMENT_PHASE : phaseOfLoss(phase, needsHost),
       reasons.lossOf(instance),
@@ -220,12 +246,12 @@ export class BlockerLists {
     stack.close(unharmed);
 
     const restarted = stack.open();
-    const cluster = this.state.clusterOf(instance);
+    const cluster = reasons.needs.cluster[instance];
     if (needsHost && host !== NONE) this.addIfDown(host);
     if (needsDependency) stack.add(NODE, dependency);
     if (phase === CAPACITY_PHASE || (isQueued && !needsHost && !reasons.isAnyHostServing(cluster)))
       stack.add(NODE, this.firstCapacity + cluster);
-    if (needsManagement) stack.add(NODE, this.parts.firstService + this.model.clusters[cluster].management);
+    if (needsManagement) stack.add(NODE, reasons.needs.management[instance]);
     if (needsHost) this.addStallOf(instance);
     if (needsHost || phase === STORAGE_PHASE || stack.top > restarted + 1)
       this.addVolumeOf(instance, needsHost);
@@ -235,7 +261,7 @@ export class BlockerLists {
 
   private addStallOf(instance: number): void {
     const host = this.reasons.instanceHost[instance];
-    if (host !== NONE && this.reasons.isStalled(host) && this.state.groupOf(instance).hangsWithHost)
+    if (host !== NONE && this.reasons.isStalled(host) && this.reasons.needs.hangsWithHost[instance] === 1)
       this.stack.add(NODE, this.firstStall + host, NONE, REPAIR_PHASE);
   }
 

@@ -134,13 +134,11 @@ export class CounterfactualEvaluator {
   private wouldBeUp(node: number): boolean {
     const cause = node < this.parts.firstInstance ? this.soleCauses.of(node) : MULTI_CAUSE;
     if (cause !== MULTI_CAUSE) return this.isExcluded(cause);
-    const { stack } = this.blockers;
-    const start = this.blockers.list(node);
-    let at = start;
-    while (at < stack.top && this.isGone(at)) at = stack.end[at];
-    const isUp = at === stack.top;
-    stack.top = start;
-    return isUp;
+    const { end } = this.blockers.stack;
+    const list = this.blockers.list(node);
+    let at = list + 1;
+    while (at < end[list] && this.isGone(at)) at = end[at];
+    return at === end[list];
   }
 
   private isGone(at: number): boolean {

@@ -98,9 +98,8 @@ export class FaultTreeWalker {
     // A chain shows the storage of a host as that host, and leaves out capacity and volumes.
     if (node < firstCapacity) this.chain[depth] = node < firstStall ? node : node - firstStall;
     const below = node < firstCapacity ? depth + 1 : depth;
-    const start = blockers.list(node);
-    for (let at = start; at < stack.top; at++) this.enterBlocker(at, below);
-    stack.top = start;
+    const list = blockers.list(node);
+    for (let at = list + 1; at < stack.end[list]; at++) this.enterBlocker(at, below);
   }
 
   /** A group needs no handling, because its blockers follow it. */

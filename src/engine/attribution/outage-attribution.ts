@@ -52,6 +52,7 @@ export class OutageAttribution {
   private readonly numbering: ComponentNumbering;
   private readonly incidents: IncidentObserver;
   private readonly partTimes: ComponentFailedTimeTracker;
+  private readonly blockers: BlockerLists;
   private readonly terms: ServiceRequirementCache;
   private readonly tree: FaultTreeWalker;
   private readonly counterfactual: CounterfactualEvaluator;
@@ -120,7 +121,7 @@ export class OutageAttribution {
     incidents: IncidentObserver,
     partTimes: ComponentFailedTimeTracker,
   ) {
-    const { model, engine, state, parts } = context;
+    const { model, engine, parts } = context;
     this.model = model;
     this.engine = engine;
     this.numbering = parts;
@@ -139,13 +140,14 @@ export class OutageAttribution {
         reasons.isAnyHostServing(cluster) ? NO_PHASE : this.phaseResolver.nearestHostPhase(cluster),
     });
     const blockers = new BlockerLists(context, reasons, this.terms);
+    this.blockers = blockers;
     const soleCauses: SoleCauseFinder = new SoleCauseFinder(context, reasons, blockers);
     const sources = { model, parts, reasons, terms: this.terms, blockers, soleCauses };
     this.tree = new FaultTreeWalker(sources);
     this.planned = new PlannedDowntimeTracker(context, this.tree, reasons, incidents);
     this.isOn = !model.isMetricsOnly || this.planned.isMeasured.includes(1);
     this.counterfactual = new CounterfactualEvaluator(sources, partOf);
-    this.phaseResolver = new RecoveryPhaseResolver(sources, state);
+    this.phaseResolver = new RecoveryPhaseResolver(sources);
     const partCount = allComponentNames(model).length;
     const { arrays } = engine;
     const services = model.services.length;
@@ -211,7 +213,7 @@ export class OutageAttribution {
       for (let i = 0; i < readers.length; i++) {
         if (this.isDown[readers[i]] === 0 || this.attributedUntil[readers[i]] === this.engine.queue.now)
           continue;
-        this.terms.update();
+        this.update();
         this.settleService(readers[i]);
       }
       return;
@@ -225,9 +227,14 @@ export class OutageAttribution {
     const { now } = this.engine.queue;
     if (this.down.first(list) === NONE || this.settledAt[list] === now) return;
     this.settledAt[list] = now;
-    this.terms.update();
+    this.update();
     for (let service = this.down.first(list); service !== NONE; service = this.down.next(service))
       if (now > this.attributedUntil[service]) this.settleService(service);
+  }
+
+  private update(): void {
+    this.blockers.clear();
+    this.terms.update();
   }
 
   private listOf(service: number): number {

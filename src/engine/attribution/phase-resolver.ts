@@ -8,7 +8,6 @@ import { NONE } from "../../kernel/none.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
 import { stopsPartitionedInstances } from "../../model/policies/recovery.ts";
-import type { ClusterState } from "../state/state.ts";
 import type { BlockerLists } from "./blockers.ts";
 import type { DownMemberTracker } from "./members.ts";
 import {
@@ -31,7 +30,6 @@ import type { ServiceRequirementCache } from "./terms.ts";
 export class RecoveryPhaseResolver {
   private readonly model: Model;
   private readonly parts: ComponentNumbering;
-  private readonly state: ClusterState;
   private readonly reasons: DownReasonRecords;
   private readonly terms: ServiceRequirementCache;
   private readonly blockers: BlockerLists;
@@ -43,9 +41,8 @@ export class RecoveryPhaseResolver {
   private moment = NONE;
   private nearest = REPAIR_PHASE;
 
-  constructor({ model, parts, reasons, terms, blockers }: AttributionSources, state: ClusterState) {
+  constructor({ model, parts, reasons, terms, blockers }: AttributionSources) {
     this.model = model;
-    this.state = state;
     this.parts = parts;
     this.reasons = reasons;
     this.terms = terms;
@@ -56,11 +53,10 @@ export class RecoveryPhaseResolver {
   phaseOf(service: number): RecoveryPhase {
     const { stack } = this.blockers;
     const part = this.parts.firstService + service;
-    const start = this.blockers.list(part);
+    const list = this.blockers.list(part);
     let farthest = ELECTION_PHASE;
-    for (let at = start; at < stack.top; at = stack.end[at])
+    for (let at = list + 1; at < stack.end[list]; at = stack.end[at])
       farthest = Math.max(farthest, this.phaseOfBlocker(at, part));
-    stack.top = start;
     return farthest;
   }
 
@@ -72,10 +68,8 @@ export class RecoveryPhaseResolver {
     const ofHosts =
       part >= firstInstance && part < firstDomain ? this.phaseWithoutHosts(part - firstInstance) : NO_PHASE;
     if (ofHosts !== NO_PHASE) return ofHosts;
-    const start = this.blockers.list(part);
-    const phase = this.phaseOfBlocker(this.blockers.leading, part);
-    this.blockers.stack.top = start;
-    return phase;
+    const list = this.blockers.list(part);
+    return this.phaseOfBlocker(this.blockers.stack.detail[list], part);
   }
 
   private phaseOfBlocker(at: number, part: number): RecoveryPhase {
@@ -151,7 +145,7 @@ export class RecoveryPhaseResolver {
   /** Returns the phase of a running instance whose host cannot be reached. */
   private phaseOfUnreachable(instance: number): RecoveryPhase {
     const { reasons } = this;
-    const cluster = this.state.clusterOf(instance);
+    const cluster = this.reasons.needs.cluster[instance];
     const host = reasons.instanceHost[instance];
     if (reasons.detectsGhosts[cluster] === 1)
       return stopsPartitionedInstances(this.model.clusters[cluster].recovery)
@@ -169,7 +163,7 @@ export class RecoveryPhaseResolver {
   private phaseWithoutHosts(instance: number): RecoveryPhase {
     const phase = this.reasons.instancePhase[instance];
     if (phase <= BOOT_PHASE || phase > DETECTION_PHASE) return NO_PHASE;
-    const cluster = this.state.clusterOf(instance);
+    const cluster = this.reasons.needs.cluster[instance];
     if (this.reasons.isAnyHostServing(cluster) || this.reasons.hasFault(instance)) return NO_PHASE;
     const nearest = this.nearestHostPhase(cluster);
     return nearest > phase ? nearest : NO_PHASE;

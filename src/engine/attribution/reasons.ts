@@ -8,7 +8,6 @@ import { NONE } from "../../kernel/none.ts";
 import type { FailureEffect } from "../../model/effects.ts";
 import type { FailureProcess } from "../../model/failures.ts";
 import { backingVmOf } from "../../model/hosts.ts";
-import { isReplacedAfterEviction } from "../../model/kubernetes.ts";
 import { type PackedLists, packLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
@@ -26,6 +25,7 @@ import {
   RESTART_PHASE,
   type RecoveryPhase,
 } from "./phases.ts";
+import { type RestartNeeds, restartNeedsOf } from "./restart-needs.ts";
 import { PrimaryLossRecords } from "./role-records.ts";
 import {
   type RequirementShortfall,
@@ -166,6 +166,7 @@ export class DownReasonRecords {
   readonly isSuspected: Uint8Array;
   /** Holds 1 for each Kubernetes node that is NotReady. */
   readonly isUnready: Uint8Array;
+  readonly needs: RestartNeeds;
   readonly roles: PrimaryLossRecords;
   readonly shortfalls: RequirementShortfallCache;
   /** The component index of the VM that backs each nested host, or -1 for a physical host. */
@@ -255,6 +256,7 @@ export class DownReasonRecords {
     this.detectsGhosts = arrays.uint8(model.clusters.length);
     this.isSuspected = arrays.uint8(model.hosts.length);
     this.isUnready = arrays.uint8(model.hosts.length);
+    this.needs = restartNeedsOf(context);
     this.roles = new PrimaryLossRecords(context);
     this.shortfalls = new RequirementShortfallCache(context, this.up);
     this.outerOf = Int32Array.from(model.hosts.map(backingVmOf), (vm) =>
@@ -379,26 +381,15 @@ export class DownReasonRecords {
   waitsForManagement(instance: number): boolean {
     const phase = this.instancePhase[instance];
     if (phase !== DETECTION_PHASE && phase !== RESTART_PHASE && phase !== CAPACITY_PHASE) return false;
-    const { management, recovery } = this.model.clusters[this.state.clusterOf(instance)];
-    if (management < 0 || this.up[this.parts.firstService + management] === 1) return false;
-    return recovery.needsManagement || recovery.detection === "management";
+    const management = this.needs.management[instance];
+    return management !== NONE && this.up[management] === 0;
   }
 
   /** Returns whether a pod on a failed node would be replaced if its Kubernetes API were up. */
   awaitsEviction(instance: number): boolean {
-    const { workload, cluster } = this.state.groupOf(instance);
-    if (workload === undefined || !isReplacedAfterEviction(workload)) return false;
-    const { management } = this.model.clusters[cluster];
+    const api = this.needs.evictor[instance];
     const node = this.instanceHost[instance];
-    if (management === NONE || node === NONE) return false;
-    return this.up[node] === 0 && this.up[this.parts.firstService + management] === 0;
-  }
-
-  /**
-   * Returns whether a lost instance must wait for its original host, because nothing restarts it elsewhere.
-   */
-  isBoundToItsHost(instance: number): boolean {
-    return !this.state.groupOf(instance).restartsElsewhere || this.state.recoveryOf(instance).by === "nobody";
+    return api !== NONE && node !== NONE && this.up[node] === 0 && this.up[api] === 0;
   }
 
   /** Returns whether a host has lost its storage. */

@@ -71,20 +71,19 @@ export class SoleCauseFinder {
     const instance = part - parts.firstInstance;
     if (instance < 0 || part >= parts.firstDomain || reasons.hasFault(instance)) return ~part;
     const { stack } = blockers;
-    const start = blockers.list(part);
-    const phase = stack.phase[blockers.leading];
+    const list = blockers.list(part);
+    const phase = stack.phase[stack.detail[list]];
     // A rule makes the phase depend on the instance's host, and a nested host does not announce its changes.
     const isShared = typeof phase === "number" || this.isNested[reasons.instanceHost[instance]] === 0;
     let high = reasons.instancePhase[instance];
     let low = typeof phase === "number" ? phase : isShared ? phaseOf(part) : NONE;
-    for (let at = start; at < stack.top; at++) {
+    for (let at = list + 1; at < stack.end[list]; at++) {
       const cause = stack.kind[at] === GROUP ? MULTI_CAUSE : this.causeOfBlocker(at);
       const shape = stack.kind[at] === GROUP ? stack.end[at] - at : blockers.nodeCount + stack.subject[at];
       const value = cause === MULTI_CAUSE ? ~shape : cause;
       high = mixed(high, value, 0x9e3779b1);
       low = mixed(low, value, 0x85ebca6b);
     }
-    stack.top = start;
     return isShared ? (high >>> 6) * 2 ** 26 + (low >>> 6) : ~part;
   }
 
@@ -106,11 +105,10 @@ export class SoleCauseFinder {
 
   private causeOf(node: number): number {
     const { stack } = this.blockers;
-    const start = this.blockers.list(node);
+    const list = this.blockers.list(node);
     let cause = NONE;
-    for (let at = start; at < stack.top && cause !== MULTI_CAUSE; at++)
+    for (let at = list + 1; at < stack.end[list] && cause !== MULTI_CAUSE; at++)
       if (stack.kind[at] !== GROUP) cause = mergeCauses(cause, this.causeOfBlocker(at));
-    stack.top = start;
     return orMultiCause(cause);
   }
 
