@@ -13,8 +13,8 @@
  * | --good, --bad, --warn | verdicts: better or met, worse or missed, at risk | 4.5:1 |
  * | --series-1 to --series-6 | variants, in order | 3:1 on paper |
  *
- * The series use the colorblind-safe palette of Okabe and Ito, "Color Universal Design" (2008), darkened for
- * light pages and lightened for dark ones. Color is never the only cue.
+ * The series are adapted from the palette of Okabe and Ito, "Color Universal Design" (2008). With each kind
+ * of color blindness, they differ at least as much as its colors do. Color is never the only cue.
  */
 
 /** The number of series colors. Further series reuse the colors with different dash patterns. */
@@ -33,12 +33,12 @@ export const LIGHT_PALETTE: Palette = {
   good: "#00704f",
   bad: "#c8102e",
   warn: "#8a5200",
-  "series-1": "#0072b2",
+  "series-1": "#0065ab",
   "series-2": "#b35900",
-  "series-3": "#00805d",
-  "series-4": "#a8457d",
+  "series-3": "#1c916e",
+  "series-4": "#a64681",
   "series-5": "#3a2a78",
-  "series-6": "#7a6a55",
+  "series-6": "#725c40",
 };
 
 export const DARK_PALETTE: Palette = {
@@ -52,12 +52,12 @@ export const DARK_PALETTE: Palette = {
   good: "#35c79b",
   bad: "#ff7a8a",
   warn: "#f0b040",
-  "series-1": "#5ab4e8",
+  "series-1": "#4ba7de",
   "series-2": "#f0a050",
-  "series-3": "#35c79b",
-  "series-4": "#e29ac4",
+  "series-3": "#33d59e",
+  "series-4": "#e19ac2",
   "series-5": "#f4f08a",
-  "series-6": "#c9b493",
+  "series-6": "#d8ecd4",
 };
 
 /** Pages up to this width, in pixels, show the narrow drawing of each chart. */
