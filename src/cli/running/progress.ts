@@ -13,7 +13,7 @@ import {
 } from "../../report/terminal/appearance.ts";
 import { flooredAvailability } from "../../report/views/floor.ts";
 import type { Progress } from "../../runner/pool/progress.ts";
-import { formatCount, formatProgressTime } from "../../text/format/format.ts";
+import { formatCount, formatCountWithNoun, formatProgressTime } from "../../text/format/format.ts";
 import { joinEstimateAndInterval } from "../../text/format/rough.ts";
 import { escapeUnsafeCharacters } from "../../text/visible.ts";
 
@@ -169,7 +169,8 @@ export class ProgressPrinter {
         ...lines.slice(0, PROVISIONAL_LINES),
       ];
     const found = this.#provisional.length > 0 ? undefined : current?.();
-    if (found === undefined) return;
+    // An interval that begins at 0 % says nothing yet.
+    if (found === undefined || !(found.availability.lower > 0)) return;
     this.#current = {
       service: found.service,
       availability: joinEstimateAndInterval(flooredAvailability(found.availability)),
@@ -206,7 +207,7 @@ interface RunningEstimate {
 
 /** The text that follows the progress count for each kind of work, in a full and a short form. */
 const COUNTED = {
-  learn: { full: " replications to tune importance sampling", short: " (tuning)" },
+  learn: { full: " to tune importance sampling", short: " (tuning)" },
   pilot: { full: " pilot replications", short: " (pilot)" },
   run: { full: " replications", short: "" },
   sets: { full: " failure combinations", short: " combinations" },
@@ -261,5 +262,10 @@ function workText(
   const left =
     seconds === undefined ? "" : `, ${isPilot ? "roughly " : ""}${formatProgressTime(seconds)} left`;
   const speed = rate >= 1 ? `${formatCount(rate)}/s` : `${formatCount(rate * 60)}/min`;
-  return `${formatCount(done)} of ${formatCount(of)}${counted}, ${speed}${left}`;
+  // Each round of tuning decides whether another follows, so its total is not known.
+  const count =
+    phase === "learn"
+      ? formatCountWithNoun(done, "replication")
+      : `${formatCount(done)} of ${formatCount(of)}`;
+  return `${count}${counted}, ${speed}${left}`;
 }

@@ -57,7 +57,7 @@ test.each(["pilot", "learn"] as const)("gives no remaining time in the phase %s"
     time = done * 1000;
     printer.update({ phase, done, of: 64, elapsed: done, overall: () => done / 100 });
   }
-  expect(out.text).toContain("of 64");
+  expect(out.text).toMatch(/2 (of 64|replications to tune)/);
   expect(out.text).not.toContain("left");
 });
 
@@ -65,7 +65,7 @@ test("prints the first forecast of a long command at once, also during the pilot
   const out = new Output(false);
   const printer = new ProgressPrinter(out, () => 0);
   for (const done of [1, 2]) printer.update({ phase: "learn", done, of: 7, elapsed: 1, secondsLeft: 300 });
-  expect(out.text).toBe("1 of 7 replications to tune importance sampling, 1/s, roughly 5 min left\n");
+  expect(out.text).toBe("1 replication to tune importance sampling, 1/s, roughly 5 min left\n");
 });
 
 test("prints a plain line after every tenth of the run when the output is not a terminal", () => {
