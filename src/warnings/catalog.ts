@@ -103,7 +103,7 @@ const SCENARIO = {
       { requested_bytes, capacity_bytes, overcommit }: MemoryFigures & { overcommit?: number },
     ) =>
       `The instances of ${cluster} request ${(requested_bytes / capacity_bytes).toPrecision(2)} times the ` +
-      "memory of their hosts, and all are started." +
+      "memory of their hosts. The simulation starts all of them anyway." +
       (overcommit === undefined
         ? ""
         : ` If that is intended, write overcommit: {memory: ${overcommit}}. That limit also applies to restarts, which can raise the downtime.`),
@@ -312,7 +312,7 @@ const STATISTICS = {
         share === undefined || size === undefined
           ? ""
           : ` (the largest is ${formatWholePercent(share)} of the downtime; effective sample size ${size.toFixed(0)})`;
-      return `${subject(services, figures)}: A few forced failures dominate the estimate${evidence}. Run more replications.`;
+      return `${subject(services, figures)}: A few of the failures that importance sampling forced dominate the estimate${evidence}. Run more replications.`;
     },
   },
 } satisfies WarningDefinitions;
@@ -367,7 +367,7 @@ const MAINTENANCE = {
   "rollouts-wait": {
     description: "Rollouts wait for 5 % of the time or more.",
     message: (_, figures: { waiting_s: number; horizon_s: number }) =>
-      `Rollouts wait for ${formatDuration(figures.waiting_s)} in ${formatDuration(figures.horizon_s)} on average, so maintenance ` +
+      `Rollouts are held up for ${formatDuration(figures.waiting_s)} out of ${formatDuration(figures.horizon_s)} on average, so maintenance ` +
       "is late or left out. See quorate replay for the reasons.",
   },
 } satisfies WarningDefinitions;

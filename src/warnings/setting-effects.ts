@@ -87,5 +87,5 @@ export function suspectSettingEffectText({
   if (effect === "removes a default") return `removes nothing from ${scenario}, because that is a default.`;
   const action = effect === "adds" ? `adds ${JSON.stringify(entry)} to ${parent} of` : "removes nothing from";
   if (near !== undefined) return `${action} ${scenario}. Did you mean ${JSON.stringify(near)}?`;
-  return `${action} ${scenario}.${existing === undefined ? "" : ` It has ${existing}.`}`;
+  return `${action} ${scenario}.${existing === undefined ? "" : ` The existing names are: ${existing}.`}`;
 }

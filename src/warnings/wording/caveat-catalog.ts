@@ -65,14 +65,14 @@ export const CAVEAT_WARNINGS = {
   "idle-standby": {
     description: "A generator or battery is an alternative to no supply.",
     message: ([standby]: Names) =>
-      `${standby} backs up no supply, so nothing triggers its "chance" or "start". ` +
+      `${standby} is not the standby of any power supply, so nothing triggers its "chance" or "start". ` +
       `Make it an alternative, as in needs: 1 of mains + ${standby}.`,
   },
   "instant-generator": {
     description: "A generator without a start time hides the `chance` or `start` of a feed behind it.",
     message: ([generator]: Names) =>
-      `${generator} starts at once, so the feeds behind it keep their power in a transfer, and their "chance" and ` +
-      `"start" do not apply. Give ${generator} a start time, such as start: 10s.`,
+      `${generator} starts at once, so the feeds behind it never lose power when it takes over. Their "chance" and ` +
+      `"start" then do not apply. Give ${generator} a start time, such as start: 10s.`,
   },
   "untriggered-start": {
     description: "Nothing triggers a `chance` or `start`.",
@@ -89,7 +89,7 @@ export const CAVEAT_WARNINGS = {
   "unenforced-rule": {
     description: "A rule on OpenStack names another level than that of the availability zones.",
     message: (groups: Names, { domain_kind: kind }: { domain_kind: string }) =>
-      `A host has one availability zone, here its ${kind}, so rules at an inner level are not enforced. They separate the ` +
+      `Nova cannot enforce a rule for domains within a ${kind}, because the ${kind} is the availability zone. It separates the ` +
       `servers of ${formatAbridgedNameList(groups, 3, " and ")} only by host. Use one level for all rules of the cluster.`,
   },
 };

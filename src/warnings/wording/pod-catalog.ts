@@ -28,7 +28,7 @@ export const POD_WARNINGS = {
   "start-cycle": {
     description: "A workload needs itself in order to start.",
     message: ([workload]: readonly string[]) =>
-      `What ${workload} needs to start depends on ${workload} itself. Once its pods are gone, it stays down until responders break the cycle.`,
+      `To start, ${workload} needs something that depends on ${workload} itself. Once its pods are gone, it stays down until responders break the cycle.`,
   },
   "replicas-can-converge": {
     description: "Moving VMs can put a workload's nodes on one hypervisor.",

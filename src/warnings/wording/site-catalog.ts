@@ -22,8 +22,8 @@ export const SITE_WARNINGS = {
   "guessed-failure-scope": {
     description: "The name of a failure mode decides how long a failover takes.",
     message: ([mode]: Names, { scope }: { scope: string }) =>
-      `The failure mode ${mode} has no "scope", so it stops the ${scope} (only the name crash implies the machine), which decides how long a ` +
-      'failover takes. Set "scope" to machine or process.',
+      `The failure mode ${mode} has no "scope", so it is assumed to stop the ${scope}. That decides how long a failover ` +
+      'takes. Set "scope" to machine or process.',
   },
   "distant-disks": {
     description: "Redundant VMs can move away from the location of the array that holds their disks.",
@@ -72,7 +72,7 @@ export const SITE_WARNINGS = {
   "last-ceph-host": {
     description: "Ceph is modeled as continuing on one host, which cannot report its peer as down.",
     message: ([datastore]: Names) =>
-      `The result is too hopeful where only one host of ${datastore} is left. Ceph needs two hosts to report a ` +
+      `The result is too optimistic while only one host of ${datastore} is left. Ceph needs two hosts to report a ` +
       "failure, so writes then stall for up to 15 min. Add hosts, or set pause: 15m for a bound.",
   },
   "unfenced-failover": {

@@ -19,10 +19,10 @@ function driftText([first, ...others]: Names, figures: DriftFigures): string {
   const years = figures.warm_up_s / YEAR;
   const [reason, remedy] =
     figures.likely === "placement"
-      ? ["Restarted instances probably stay on worse hosts", "a hard placement rule or a rebalancer"]
+      ? ["Restarts probably leave instances badly spread", "a hard placement rule or a rebalancer"]
       : ["Repairs probably pile up", "responders"];
   return (
-    `The downtime of ${first} rises from ${before} to ${after} a year between the halves of the observed time, ` +
+    `The downtime of ${first} rises from ${before} to ${after} a year from the first half of a replication to the second, ` +
     `mostly through ${figures.cause}. ` +
     (others.length > 0 ? `That of ${formatAbridgedNameList(others, 3, " and ")} rises too. ` : "") +
     `${reason}, so the upper bound continues that trend for ten years. ` +
@@ -45,7 +45,7 @@ export const START_WARNINGS = {
       "Failures that are never repaired, an `afr` by age or hosts that join later have no long run.",
     message: (names: Names) =>
       `The results for ${formatAbridgedNameList(names, 3, " and ")} are those of the first year, because ` +
-      "unrepaired failures, rates by age and growth have no long run. Set a longer horizon to include later years.",
+      "unrepaired failures, rates by age and growth make each year different. Set a longer horizon to include later years.",
   },
   "untypical-rollouts": {
     description: "`first` makes the number of rollouts differ from that of the long run by over a fifth.",

@@ -91,7 +91,7 @@ export const SWEEP_WARNINGS = {
   "unpriced-designs": {
     description: "Only some designs have costs, or a price of downtime.",
     message: (designs: Names) =>
-      `No ranking by cost includes design${designs.length > 1 ? "s" : ""} ${names(designs)}, for lack of the costs or the price of downtime that the others have. Add them.`,
+      `The ranking by cost omits design${designs.length > 1 ? "s" : ""} ${names(designs)}, because only the others have costs or a price of downtime. Add those.`,
   },
   "skipped-baseline": {
     description: "A complete scenario of a folder was left out, because others include it.",
@@ -101,7 +101,7 @@ export const SWEEP_WARNINGS = {
   "unprobed-design": {
     description: "A design was not probed for lasting effects.",
     message: () =>
-      "The downtime may be higher, because the search for rare harm that outlasts a repair was skipped. " +
+      "The downtime may be higher, because the sweep did not search for rare failures whose harm outlasts their repair. " +
       "Check your choice with quorate run.",
   },
   "sweep-without-sensitivity": {

@@ -29,7 +29,7 @@ export const TRANSLATION_WARNINGS = {
   "translation-drops-gap": {
     description: "A translation replaced a measured network gap with a default.",
     message: (clusters: Names, { platform }: { platform: string }) =>
-      `The network gap that was measured for ${names(clusters)} gives way to the default of ${platform}. ` +
+      `The default of ${platform} replaces the network gap of live migrations that was measured for ${names(clusters)}. ` +
       "Measure it there too, and set networkGap.",
   },
   "translation-leaves-vms": {

@@ -21,7 +21,10 @@ test("a mistyped path gets the warning of --set, at its position", () => {
 
 test.each([
   ["clusters.prod.hosts.etdc.count: 5", 'Did you mean "etcd"?'],
-  ["clusters.prod.hosts.nodes.count: 5", 'adds "nodes" to clusters.prod.hosts of site. It has etcd.'],
+  [
+    "clusters.prod.hosts.nodes.count: 5",
+    'adds "nodes" to clusters.prod.hosts of site. The existing names are: etcd.',
+  ],
   ["clusters.prod.hosts.etcd.failures.bord: {mtbf: 2y, mttr: 1h}", 'Did you mean "board"?'],
   ["clusters.prod.hosts.etcd.failures.bord: null", 'removes nothing from site. Did you mean "board"?'],
   ["domains.rooms.count: 3, domains.rooms.kind: room", 'Did you mean "room"?'],

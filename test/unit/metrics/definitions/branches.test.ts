@@ -144,7 +144,7 @@ describe("warnings", () => {
           effective_sample_size: expect.closeTo(96.4, 1),
         },
         message:
-          "api: A few forced failures dominate the estimate (the largest is 9 % of the downtime; effective sample size 96). Run more replications.",
+          "api: A few of the failures that importance sampling forced dominate the estimate (the largest is 9 % of the downtime; effective sample size 96). Run more replications.",
       },
     ]);
   });
