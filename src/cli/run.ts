@@ -2,7 +2,6 @@
 import type { Command } from "commander";
 import { jsonText } from "../report/json/text.ts";
 import type { PrintableRun } from "../report/views/run/output.ts";
-import { quoteForShell } from "../text/shell-word.ts";
 import { startBatch } from "./batch/start.ts";
 import { scenarioFilesIn } from "./input/scenario-files.ts";
 import { type CompiledInputScenario, readScenarios, withMetricsOnly } from "./input/scenarios.ts";
@@ -112,10 +111,10 @@ async function formatRun(
     const { runJson } = await import("../report/json/run.ts");
     return jsonText(runJson(result, folder));
   }
-  const { replayHint, runOutput } = await import("../report/views/run/output.ts");
+  const { nextStepHint, runOutput } = await import("../report/views/run/output.ts");
   const hasVariants = planned.variants.length > 0 && options.variant === undefined;
   const hints = [
-    ...(hasVariants ? [`Next: quorate compare ${quoteForShell(planned.label)}`] : replayHint(run)),
+    ...nextStepHint(run, hasVariants ? planned.label : undefined),
     ...(options.report ? [] : [`Results: ${folder}`]),
   ];
   return renderForStdout(runOutput(run, hints, options), options);

@@ -39,7 +39,7 @@ test("--full and the report name the entry that widens an interval, and resume g
 test("the summary gives only the floor of a downtime below 1 % of the error budget", async () => {
   const text = scenario("mtbf: 1000y", "99.99%");
   const [brief, full] = [await run(text, "-n", "30"), await run(text, "-n", "30", "--full")];
-  expect(brief).toMatch(/s > 99\.9999 % .* s < 32 s /);
+  expect(brief).toMatch(/s > 99\.9999 % +< 32 s /);
   expect(full).not.toContain("< 32 s");
-  expect(await run(scenario("mtbf: 1000y", "99.999%"), "-n", "30")).toMatch(/ s 5\.\d+ s /);
+  expect(await run(scenario("mtbf: 1000y", "99.999%"), "-n", "30")).toMatch(/ 5\.\d+ s /);
 });

@@ -28,7 +28,7 @@ test("the entry point leads the results, followed by the services with most down
   const { stdout } = await run("run scenario.yaml -n 100 --method plain -q -o run");
   const [first, ...next] = stdout
     .split("\n")
-    .slice(2, 5)
+    .slice(4, 7)
     .map((line) => line.split(" ")[0]);
   expect([first, next.sort()]).toEqual(["web-lb", ["users-db", "web"]]);
   expect(stdout).not.toContain("kubernetes-workers");

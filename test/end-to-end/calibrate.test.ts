@@ -43,7 +43,7 @@ test("counts each incident once, and writes a scenario that has the log's downti
     expect.closeTo(1, 1),
   ]);
   expect((await run("run site-calibrated.yaml --variant longer -n 200 -q --no-report")).stdout).toMatch(
-    /^api +(3\.[89]|4(\.0)?) d /m,
+    /^api .* (3\.[89]|4(\.0)?) d /m,
   );
   expect((await calibrated("", "site-calibrated.yaml")).factors).toEqual(factors);
 }, 120_000);

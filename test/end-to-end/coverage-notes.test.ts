@@ -31,7 +31,7 @@ test.each([
     hasDigits,
     !hasDigits,
   ]);
-  expect(text).toContain("omits software faults, failed changes, and site and uplink outages.");
+  expect(text).toContain("omits faults in its own software, failed changes, and site and uplink outages.");
 });
 
 const SWEEP = "sweep --set clusters.c.hosts.h.failures.f.repair=1h,2h";

@@ -63,8 +63,8 @@ clusters: {c: {platform: plain, hosts: {db: 2, store: 1}}}
 services:
   lock: {needs: store, failures: software-default}
   pg: {primary: db, failover: {needs: lock}, objective: 99%}`;
-  const text = await printed("run s.yaml -n 2000 --method plain -q --no-report", site);
-  expect(text).toContain("mean p90 p99 median");
+  const text = await printed("run s.yaml -n 2000 --method plain -q --no-report --markdown", site);
+  expect(text).toMatch(/p90.*p99.*median/);
   expect(text).toContain("The model of pg omits failed changes");
 });
 

@@ -241,7 +241,7 @@ describe("quorate run", () => {
     const { stdout } = await quorate(["run", file, "-n", "3", "-q"], inFolder());
     expect(Math.max(...stdout.split("\n").map((line) => line.length))).toBeLessThanOrEqual(80);
     expect(stdout).not.toContain("\u001b");
-    for (const text of ["availability", "downtime per year", "p99", "root cause", "results/small-1"]) {
+    for (const text of ["availability", "downtime/year", "root cause", "results/small-1"]) {
       expect(stdout).toContain(text);
     }
   });

@@ -119,10 +119,10 @@ test("a sweep, a comparison and a batch say that OpenStack leaves less capacity"
 test("a comparison names the designs whose storage is omitted", async () => {
   writeFileSync(inFolder("vsan.yaml"), "include: base.yaml\nclusters: {prod: {storage: vsan}}\n");
   expect(spaced((await command("compare", "base.yaml", "vsan.yaml")).stdout)).toContain(
-    "It omits storage outages only in base.",
+    "It omits array outages only in base.",
   );
   expect(spaced((await command("sweep", "base.yaml", "vsan.yaml")).stdout)).toContain(
-    "It omits storage outages only with scenario=base.",
+    "It omits array outages only with scenario=base.",
   );
 });
 

@@ -84,7 +84,7 @@ services: {api: {needs: h}}`;
   // A year has 36.5 crashes: 2,190 s in the long ones, and 986 s in the brief ones.
   for (const ratio of [product / 2190, downtime / 2190, brief / 986])
     expect(Math.abs(ratio - 1)).toBeLessThan(0.12);
-  expect(screen).toContain('The time after "+" is in outages under 1 min');
+  expect(screen).toContain('A row with "+" adds outages under 1 min');
 });
 
 /** Without a restore, etcd is down for 4.22 h a year, and misses its SLO. */
@@ -172,7 +172,7 @@ test('"may miss" is kept for a close case, and --full has the margin of a distan
   const using = (share: number) => ASSUMED(`${(100 * (1 - downtime / share / SECONDS.y)).toFixed(6)}%`);
   const close = oneLine(await command("run s.yaml -o r", using(0.5)));
   expect(close).toContain("met (may miss)");
-  expect(close).toContain("Measure the rate of outages of rack, or calibrate.");
+  expect(close).toContain("measure the rate of outages of rack first.");
   expect(oneLine(await command("run s.yaml -o r", using(0.1)))).not.toMatch(/may miss|-fold/);
   expect(oneLine(await command("run s.yaml --full -o r", using(0.1)))).toMatch(
     /misses its SLO if assumed failure rates rise (10|9\.\d)-fold/,

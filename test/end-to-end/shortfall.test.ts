@@ -29,7 +29,7 @@ test("160 imprecise services take one warning, which gives the need and the comm
   expect(lines.length).toBeLessThanOrEqual(27);
   expect(lines.filter(({ length }) => length > 80)).toEqual([]);
   const [, needed] =
-    /team-3-shop and 157 others are imprecise: up to ±[\d.]+ %\. ±5 % needs about (\d+) replications \(\d.*? more\)\. To continue: quorate resume out --precision 5%/.exec(
+    /team-3-shop and 157 others are imprecise: up to ±[\d.]+ %\. ±5 % needs about (\d+) replications \(\d.*? more\)\..* Next: quorate resume out --precision 5%/.exec(
       unwrapped(stdout),
     ) ?? [];
   // The estimate aims at 0.9 of the width, which takes 307 / 0.81 = 379 replications.

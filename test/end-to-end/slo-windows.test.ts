@@ -36,7 +36,8 @@ test("a met SLO states its breach chances in the same sentence, also in the stor
     /s meets its SLO of 99.9 % per calendar 30-day window on average: it uses 1(4|3.9) % of the 43.2 min error budget, and the chance of a breach is 9.\d+ %( \(.*\))? per window and (69|70|71)(.\d)? %( \(.*\))? in a year\./;
   expect(code).toBe(0);
   expect(text).toMatch(sentence);
-  expect(text).toMatch(/Error budget of s used by cause: h(ost)? crash 1(4|3.9) %/);
+  const full = await run(site(`{${MONTHLY}}`, "", RANDOM), "-n", "20", "--full");
+  expect(full.text).toMatch(/share of the error budget.* h(ost)? crash 1(4|3.9) %/);
   await quorate(["report", "out", "--out", "page.html"], inFolder());
   const page = readFileSync(inFolder("page.html"), "utf8").replace(/\s+/g, " ");
   expect(page).toMatch(sentence);
@@ -141,5 +142,5 @@ test("the summary leaves out the maintenance that an SLO excludes", async () => 
   // The maintenance alone is six times the budget, so it would leave no margin.
   expect(text).toMatch(/s misses its SLO if assumed failure rates rise \d[\d.]*-fold/);
   const lenient = await run(site("{availability: 50%, excluding: maintenance}", patches, hosts), "-n", "20");
-  expect(lenient.text).toMatch(/[5-9]\d\s% of the unplanned downtime of s\./);
+  expect(lenient.text).toMatch(/[5-9]\d\s% of the unplanned downtime of s,/);
 });

@@ -40,19 +40,21 @@ async function printed(command: string, text: string, ...options: string[]) {
 
 const unwrapped = (text: string) => text.replace(/\s+/g, " ");
 
-test("run prints one screen with the years, the root causes by cost and the single points of failure", async () => {
+test("run prints one screen with the cost, the root causes by cost and the single points of failure", async () => {
   const text = await printed("run", SITE, "-n", "20");
   expect(text.split("\n").length).toBeLessThan(23);
   expect(text.split("\n").filter(({ length }) => length > 80)).toEqual([]);
-  expect(text).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
+  expect(text).toContain("\nThe SLO is met; outages cost 15 kEUR a year.\n");
   expect(unwrapped(text)).toMatch(
-    /room outage shop 5 y 5 h 60 min 11 kEUR books host disk books 2 y 8 h 4 h 4.0 kEUR/,
+    /room outage shop 5 y 5 h 60 min (9.9|10) kEUR 11 kEUR host disk books 2 y 8 h 4 h 4.0 kEUR/,
   );
+  const full = await printed("run", SITE, "-n", "20", "--full");
+  expect(full).toMatch(/^shop +(59.\d|60(.\d)?) min.* 5.0 h +10 h +18 % +1.[78] %$/m);
   // One hour a year is 11.4 % of the error budget of 8.76 h.
-  expect(text).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
+  expect(full).toMatch(/^shop meets its 99.9 % SLO on average, using 11(.4)? % of the error budget\.$/m);
   expect(text).toContain("! room-1 is a single point of failure: it holds 2 of 2 hosts of shop.");
   const page = unwrapped(readFileSync(inFolder("results/s-1/report.html"), "utf8"));
-  for (const phrase of ["The SLO is met", "also down", "11 kEUR"]) expect(page).toContain(phrase);
+  for (const phrase of ["The SLO is met", "for all services", "11 kEUR"]) expect(page).toContain(phrase);
 });
 
 test("services with an SLO come first, starting with one that misses it", async () => {
@@ -70,11 +72,11 @@ test("services with an SLO come first, starting with one that misses it", async 
   expect(text.match(/^(free|lax|strict)\b/gm)?.slice(0, 3)).toEqual(["strict", "lax", "free"]);
 });
 
-test("an SLO that is undecided for lack of replications says so beside the verdict, and in JSON", async () => {
+test("an SLO that is undecided for lack of replications says so in a warning, and in JSON", async () => {
   const few = ["-n", "10", "--no-report"];
   const site = SITE.replace("99.9%", "50%");
   expect(unwrapped(await printed("run", site, ...few))).toMatch(
-    /50 %: undecided (\(.*?\) )?\(too few replications\)/,
+    /50 %: undecided .* ! The 50 % SLO of shop is undecided because the simulation has too few replications/,
   );
   expect(JSON.parse(await printed("run", site, ...few, "--json")).objectives[0].reason).toBe(
     "The simulation has too few replications (10); use --replications 20 or more.",
@@ -96,7 +98,9 @@ test.each(["run", "compare"])(
     const { document } = parseHTML(readFileSync(inFolder("out/report.html"), "utf8"));
     const inReport = [
       ...document.querySelectorAll("[aria-labelledby=warnings] p, [aria-labelledby=single-points] p"),
-    ].map((line) => line.textContent);
+    ]
+      .map((line) => line.textContent)
+      .filter((line) => !line.startsWith('"Single points of failure" lists'));
     expect(inReport).toHaveLength(messages.length);
     const markdown = (await output("--markdown", "--no-report")).replaceAll("\\", "");
     expect(await output("--no-report")).toMatch(/\(\d more warnings?: --full\)/);

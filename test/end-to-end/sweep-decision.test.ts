@@ -131,7 +131,7 @@ test("a run counts the SLOs of services that its screen omits", async () => {
   const services = [80, 80, 80, 80, 80, 90].map((slo, i) => `  s${i}: {needs: host, objective: ${slo}%}\n`);
   writeFileSync(inFolder("s.yaml"), SITE + services.join(""));
   const { stdout } = await command("run s.yaml --method plain -n 20 -q -w 1 --no-report");
-  expect(stdout).toContain("8 SLOs are met; s5 uses the most");
+  expect(stdout).toContain("All 8 SLOs are met");
 });
 
 test("a recommendation says that it holds only at the median of an uncertain rate", async () => {

@@ -36,6 +36,11 @@ export function colorizerFor(tone: Tone | undefined, colors: Colors): (text: str
   return tone === undefined ? (text) => text : byTone[tone];
 }
 
+/** Returns whether all columns of `table` fit `width` with each cell on one line. */
+export function fitsWithoutWrapping(table: TableBlock, width: number): boolean {
+  return total(measuredColumns(table), "wrappedHeadings") <= width;
+}
+
 export function terminalTableLines(table: TableBlock, style: TerminalAppearance): string[] {
   const allColumns = measuredColumns(table);
   const isFitting = total(allColumns, "wrappedHeadings") <= style.width;

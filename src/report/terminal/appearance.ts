@@ -19,6 +19,9 @@ const WIDTH_UNKNOWN = 80;
 /** The maximum line width in characters, because longer lines are hard to read. */
 const WIDTH_MAX = 110;
 
+/** A summary is fitted to this terminal, so that its content is the same on every other. */
+export const STANDARD_TERMINAL: TerminalAppearance = { colors: pc.createColors(false), width: WIDTH_UNKNOWN };
+
 type Stream = Pick<WriteStream, "isTTY" | "columns">;
 
 /** Returns color functions, which are active on a capable terminal. Honors NO_COLOR and FORCE_COLOR. */

@@ -11,11 +11,11 @@ import type { TextLine } from "../document/document.ts";
  * uplink outages".
  */
 const CAUSE_WORDS: Readonly<Record<CommonOutageCause, readonly [kind: string, noun: string]>> = {
-  software: ["software", "faults"],
+  software: ["faults in its own", "software"],
   changes: ["failed", "changes"],
   site: ["site", "outages"],
   uplink: ["uplink", "outages"],
-  storage: ["storage", "outages"],
+  storage: ["array", "outages"],
 };
 
 const NAMES_MAX = 3;
@@ -62,7 +62,7 @@ export function omittedCausesByDesignLine<Design>(
   return phrases.length > 0 && { text: `The model of ${service} omits ${phrases.join(". It omits ")}.` };
 }
 
-/** Returns a list such as "software faults, failed changes, and site and uplink outages". */
+/** Returns a list such as "failed changes, and site and uplink outages". */
 function causeList(causes: readonly CommonOutageCause[]): string {
   const items = groupByKey(causes, (cause) => CAUSE_WORDS[cause][1]).map(
     ([noun, same]) => `${joined(same.map((cause) => CAUSE_WORDS[cause][0]))} ${noun}`,

@@ -9,7 +9,6 @@ import { isParameterUncertaintyDominant } from "../../metrics/estimates/verdict-
 import { formatPrecision, precisionReached } from "../../runner/precision.ts";
 import { type Interval, scaleInterval } from "../../statistics/interval.ts";
 import { complementInterval } from "../../statistics/nines.ts";
-import { sumBy } from "../../statistics/sum.ts";
 import {
   type Estimate,
   formatAvailabilityWithSuffix,
@@ -18,9 +17,11 @@ import {
 } from "../../text/format/format.ts";
 import {
   DURATION_UNIT_SCALE,
+  formatRoughEstimate,
   formatRoughInterval,
   formatRoughValue,
   joinEstimateAndInterval,
+  moneyScale,
 } from "../../text/format/rough.ts";
 import { YEAR } from "../../text/units.ts";
 import { drawIntervalChart } from "../charts/index.ts";
@@ -32,57 +33,73 @@ import {
   hasSloBelowDowntimeFloor,
   isBelowDowntimeFloor,
 } from "./floor.ts";
+import { byImportance, importancesOf, isAlwaysShown, type ServiceImportance } from "./service-importance.ts";
 import { CHART_TONE_BY_VERDICT } from "./verdict.ts";
 
-const URGENCY = ["missed", "undecided", "met", undefined];
 const ROLES = ["entry", undefined, "internal"];
 
 /** The number of services in a summary that fits one screen. */
 export const SERVICES_ON_SCREEN = 4;
 
-/** A service that causes this share of the cost of outages is always shown. */
-const COST_SHARE_SHOWN = 0.1;
-
-function outageCostOf({ costOfDowntime }: ServiceResult): number {
-  return costOfDowntime?.estimate || 0;
-}
-
-function errorBudgetShareOf({ metrics: { downtime_per_year, error_budget } }: ServiceResult): number {
-  return error_budget?.estimate ? downtime_per_year.estimate / error_budget.estimate : 0;
+/** Rates each service of a run. */
+export function importanceByService({ services }: Result): Map<ServiceResult, ServiceImportance> {
+  const importances = importancesOf(
+    services.map(({ thresholds, costOfDowntime, metrics }) => ({
+      verdict: overallVerdict(thresholds),
+      cost: costOfDowntime?.estimate,
+      downtime: metrics.downtime_per_year,
+      budget: metrics.error_budget?.estimate,
+    })),
+  );
+  return new Map(services.map((service, i) => [service, importances[i]]));
 }
 
 /**
- * Returns the `most` important services, and any further one that causes a tenth of the cost of outages. A
- * set of identical services is represented by its worst member. The order is:
- * 1. Services that miss an SLO, and then those with an undecided one.
- * 2. The cost of their outages.
- * 3. Services with an SLO, by the share of their error budget that they use.
- * 4. Entry points.
- * 5. The rest, by descending downtime. In a scenario without roles, they keep their original order instead,
- *    unless no service has an SLO and there are too many for one screen.
+ * Returns the `most` important services, and any further one that `isAlwaysShown`. A set of identical
+ * services is represented by its worst member. Of equally important services without an SLO, entry points
+ * come first, and the rest by descending downtime. In a scenario without roles, they keep their original
+ * order instead, unless no service has an SLO and there are too many for one screen.
  */
-export function servicesInDisplayOrder({ services, sets, run }: Result, most = Infinity): ServiceResult[] {
-  const urgency = ({ thresholds }: ServiceResult): number => URGENCY.indexOf(overallVerdict(thresholds));
-  const doubt = (service: ServiceResult): number => Math.min(urgency(service), URGENCY.indexOf("met"));
+export function servicesInDisplayOrder(result: Result, most = Infinity): ServiceResult[] {
+  const { services, sets, run } = result;
+  const importances = importanceByService(result);
+  const importanceOf = (service: ServiceResult): ServiceImportance => importances.get(service)!;
   const worstFirst = (a: ServiceResult, b: ServiceResult): number =>
-    urgency(a) - urgency(b) || a.metrics.availability.estimate - b.metrics.availability.estimate;
+    importanceOf(a).urgency - importanceOf(b).urgency ||
+    a.metrics.availability.estimate - b.metrics.availability.estimate;
   const represented = new Set(sets.flatMap((set) => set.services.toSorted(worstFirst).slice(1)));
   const roles = new Map(run.dependencies?.map(({ service, role }) => [service, role]));
   const shown = services.filter((service) => !represented.has(service));
   const hasNoSlo = ({ thresholds }: ServiceResult): boolean => overallVerdict(thresholds) === undefined;
   const isRanked = roles.size > 0 || (shown.length > SERVICES_ON_SCREEN && shown.every(hasNoSlo));
   const rank = ({ name }: ServiceResult): number => ROLES.indexOf(roles.get(name));
-  const costShown = COST_SHARE_SHOWN * sumBy(services, outageCostOf);
   return shown
     .sort(
       (a, b) =>
-        doubt(a) - doubt(b) ||
-        outageCostOf(b) - outageCostOf(a) ||
-        urgency(a) - urgency(b) ||
-        errorBudgetShareOf(b) - errorBudgetShareOf(a) ||
+        byImportance(importanceOf(a), importanceOf(b)) ||
         (isRanked && hasNoSlo(a) ? rank(a) - rank(b) || worstFirst(a, b) : 0),
     )
-    .filter((service, i) => i < most || (costShown > 0 && outageCostOf(service) >= costShown));
+    .filter((service, i) => i < most || isAlwaysShown(importanceOf(service)));
+}
+
+/** Returns those of `services` that get a chart: all but the negligible ones, or else the first. */
+export function servicesToChart<Service extends Pick<ServiceResult, "name">>(
+  result: Result,
+  services: readonly Service[],
+): Service[] {
+  const negligible = new Set(
+    [...importanceByService(result)].flatMap(([{ name }, { isNegligible }]) => (isNegligible ? name : [])),
+  );
+  return services.filter(({ name }, i) => i === 0 || !negligible.has(name));
+}
+
+/** Formats a cost over the scenario's costing period as a cost per year. */
+export function yearlyCostCell({ run }: Result, cost: Interval | undefined): Cell | undefined {
+  if (cost === undefined || run.cost === undefined) return undefined;
+  const yearly = scaleInterval(cost, YEAR / run.cost.period_s);
+  const scale = moneyScale(run.cost.currency);
+  if (yearly.estimate > 0) return { estimate: formatRoughEstimate(yearly, scale), interval: "" };
+  return { estimate: `< ${formatRoughValue(yearly.upper, scale)}`, interval: "" };
 }
 
 /** Returns a cell with the name of `service` and the number of identical services that it represents. */

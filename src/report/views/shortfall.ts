@@ -52,7 +52,7 @@ const WITHOUT_SLO: WarningCode = "imprecise-without-slo";
  * The codes of the warnings that are raised when a run hits its limit before it reaches the target precision.
  * These warnings concern only the services that determine the number of replications.
  */
-const AT_LIMIT: readonly WarningCode[] = ["precision-not-reached", "default-limit-reached"];
+export const AT_LIMIT: readonly WarningCode[] = ["precision-not-reached", "default-limit-reached"];
 const ANY: readonly WarningCode[] = [...AT_LIMIT, WITHOUT_SLO];
 
 /** The largest value of `--replications`. */

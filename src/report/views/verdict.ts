@@ -69,7 +69,7 @@ export function shortSloTargetText({
 }
 
 /** Returns the combined verdict on a service's SLOs, with the target and, if undecided, the reason. */
-export function serviceSloVerdictCell(service: ServiceEstimates): Cell | undefined {
+export function serviceSloVerdictCell(service: ServiceEstimates, hasTarget = true): Cell | undefined {
   const { thresholds } = service;
   const decisive = thresholds.find(({ verdict }) => verdict === overallVerdict(thresholds));
   if (decisive === undefined) return undefined;
@@ -79,7 +79,7 @@ export function serviceSloVerdictCell(service: ServiceEstimates): Cell | undefin
   const tone = isWeak ? "warn" : SLO_VERDICT_CELLS[decisive.verdict].tone;
   const count = thresholds.filter(({ verdict }) => verdict === decisive.verdict).length;
   const short = shortSloTargetText(decisive);
-  const single = short === undefined ? "" : `${short}: `;
+  const single = short === undefined || !hasTarget ? "" : `${short}: `;
   const target = thresholds.length > 1 ? `${count} of ${thresholds.length} ` : single;
   return { estimate: target + estimate, interval: verdictReason(service, decisive).label, tone };
 }
@@ -91,6 +91,12 @@ export function serviceSloVerdictCell(service: ServiceEstimates): Cell | undefin
 export function qualifiedVerdictCell(service: ServiceEstimates): Cell | undefined {
   const cell = serviceSloVerdictCell(service);
   return cell && { ...cell, interval: verdictQualifierOf(service) ?? cell.interval };
+}
+
+/** Returns `qualifiedVerdictCell` without the reason why an SLO is undecided. */
+export function briefVerdictCell(service: ServiceEstimates, hasTarget: boolean): Cell | undefined {
+  const cell = serviceSloVerdictCell(service, hasTarget);
+  return cell && { ...cell, interval: verdictQualifierOf(service) ?? "" };
 }
 
 /**
@@ -208,7 +214,8 @@ function verdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates = 
   };
 }
 
-function plainVerdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates: boolean): TextLine {
+/** Words the verdict on one SLO, with the figures that support it. */
+export function plainVerdictLine(service: ServiceEstimates, slo: SloWithVerdict, hasRates = true): TextLine {
   const { verdict, words, years, reached } = slo;
   const { tone } = SLO_VERDICT_CELLS[verdict];
   if (slo.recovery !== undefined) return { text: recoverySentence(service, slo, slo.recovery), tone };

@@ -10,6 +10,7 @@ import type { WarningCode } from "../../warnings/catalog.ts";
 import { formatWarningLine, isCaveat, type Warning } from "../../warnings/warning.ts";
 import {
   type Blocks,
+  quietLine,
   type Section,
   section,
   type TextBlock,
@@ -163,14 +164,26 @@ export function warningLinesForOneScreen(lines: readonly TextLine[], following =
   return [...lines.slice(0, kept - 1), warningToneLine(`${lines[kept - 1].text} ${rest}`)];
 }
 
+/** Returns the number of warnings that `--full` and the report list, apart from import gaps. */
+export function warningCountOf(runs: readonly Result[]): number {
+  const lines = [
+    multiRunWarningLines(runs),
+    warningLines(runs),
+    precisionShortfallLines(runs, undefined, false),
+  ];
+  return lines.flat().length;
+}
+
 /**
  * Builds a report's sections on warnings and import gaps. `resumed` says how `quorate resume` would continue
- * `runs`: together, as a batch, or not at all if no single results folder holds them.
+ * `runs`: together, as a batch, or not at all if no single results folder holds them. `elsewhere` is the
+ * number of single points of failure that have a section of their own.
  */
 export function warningsSection(
   runs: readonly Result[],
   prefix = "",
   resumed: "together" | "batch" | "none" = "together",
+  elsewhere = 0,
 ): Blocks {
   const target = resumed === "none" ? undefined : { folder: ".", isBatch: resumed === "batch" };
   const lines = [
@@ -181,7 +194,13 @@ export function warningsSection(
   const { length } = lines.filter(({ tone }) => tone === "warn");
   const fold = length > WARNINGS_MAX ? "screen" : undefined;
   return [
-    section({ id: `${prefix}warnings`, title: `Warnings (${length})`, fold }, text(...lines)),
+    section(
+      { id: `${prefix}warnings`, title: `Warnings (${length + elsewhere})`, fold },
+      text(
+        ...lines,
+        length > 0 && elsewhere > 0 && quietLine(`"Single points of failure" lists ${elsewhere} of them.`),
+      ),
+    ),
     importGapsSection(warningsOfRuns(runs), prefix),
   ];
 }

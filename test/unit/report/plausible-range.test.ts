@@ -34,7 +34,7 @@ describe("the summary", () => {
   test("gives the margin, the share of sites and the value to measure, and warns if the range crosses the SLO", async () => {
     const line = plausibleRangeLine(await resultOf(site("99.97%")));
     expect(line?.text).toMatch(
-      /^api uses \d+ % of its error budget, and misses its SLO if .* rise [\d.]+-fold\. About [6-8] in 10 .*the rate of outages of feed, or calibrate\.$/,
+      /^api uses \d+ % of its error budget, and misses its SLO if .* rise [\d.]+-fold\. About [6-8] in 10 .*the rate of outages of feed first, or fit .* calibrate\.$/,
     );
     expect(line?.tone).toBe("warn");
   });

@@ -6,7 +6,7 @@ import { type Conclusion, conclusionsOfRuns, unbeatenVariants, type VariantRanki
 import { servicesLosingMoreData } from "./data-loss.ts";
 import { servicesDegradedLonger } from "./degraded.ts";
 import { rebalancingRecommendations } from "./recommendation.ts";
-import { serviceNamesSloFirst } from "./summary.ts";
+import { serviceNamesByImportance } from "./summary.ts";
 import type { ComparedRuns } from "./variant-pairs.ts";
 
 /** The maximum number of names that are listed. A longer list is replaced by its count. */
@@ -21,7 +21,7 @@ export function comparisonHeadline(compared: ComparedRuns): string {
   const [recommendation] = rebalancingRecommendations(compared);
   if (recommendation?.among.length === names.length)
     return `${subject(recommendation.variant, names)} has the recommended rebalancing setting`;
-  const leading = serviceNamesSloFirst(runs).flatMap(
+  const leading = serviceNamesByImportance(runs).flatMap(
     (name) => conclusions.find(({ service }) => service === name) ?? [],
   );
   const isInfrastructure = (leading[0] ?? conclusions[0]).infrastructure !== undefined;

@@ -10,13 +10,19 @@ import { runSections } from "../run/page.ts";
 import { sloMarginsSection } from "../run/plausible-range.ts";
 import { commandBlocks, REPRODUCE_HEADING } from "../run/reproduce.ts";
 import { YEARLY_DOWNTIME_HEADING, yearlyDowntimeFigure } from "../run/years.ts";
+import { servicesToChart } from "../services.ts";
 import { sloHeadline } from "../verdict.ts";
 import { assumedRecoveryLines, engineVersionMismatchWarning, warningsSection } from "../warnings.ts";
 import { differencesFigure, differencesSection } from "./differences.ts";
 import { comparisonHeadline } from "./headline.ts";
 import { anyRunHasDataLossOrRecoverySlo, comparedRecoverySection } from "./recovery.ts";
 import { sideBySideSection } from "./side-by-side.ts";
-import { areAllScripted, comparisonSummary, serviceNamesSloFirst, servicesThatFitTable } from "./summary.ts";
+import {
+  areAllScripted,
+  comparisonSummary,
+  serviceNamesByImportance,
+  servicesThatFitTable,
+} from "./summary.ts";
 
 /** The maximum number of variant names in the title. With more variants, the title gives only their count. */
 const NAMES_MAX = 3;
@@ -52,7 +58,7 @@ export function comparisonDocument(
     warningsSection(runs, "", differences === undefined ? "none" : "together"),
     comparedRecoverySection(
       data,
-      serviceNamesSloFirst(runs).find((name) => anyRunHasDataLossOrRecoverySlo(runs, name)),
+      serviceNamesByImportance(runs).find((name) => anyRunHasDataLossOrRecoverySlo(runs, name)),
     ),
     hasRates && [
       differencesSection(compared),
@@ -72,7 +78,11 @@ export function comparisonDocument(
 }
 
 function yearsSection(data: readonly RunReportData[]): Section | undefined {
-  const figures = serviceNamesSloFirst(data.map(({ result }) => result))
+  const charted = new Set(
+    data.flatMap(({ result, shown }) => servicesToChart(result, shown)).map(({ name }) => name),
+  );
+  const figures = serviceNamesByImportance(data.map(({ result }) => result))
+    .filter((name) => charted.has(name))
     .map((name) =>
       data.flatMap(({ result, shown }) =>
         shown

@@ -24,7 +24,7 @@ import { labeledServiceMetrics } from "../metrics.ts";
 import { totalCostCell } from "../run/all-metrics.ts";
 import { availabilityFigure, withConfidenceLevel } from "../services.ts";
 import { qualifiedVerdictCell } from "../verdict.ts";
-import { serviceNamesSloFirst } from "./summary.ts";
+import { serviceNamesByImportance } from "./summary.ts";
 
 interface MetricLine {
   readonly label: string;
@@ -32,7 +32,7 @@ interface MetricLine {
 }
 
 export function sideBySideSection(runs: readonly Result[]): Section | undefined {
-  const names = serviceNamesSloFirst(runs);
+  const names = serviceNamesByImportance(runs);
   const serviceIn = ({ services }: Result, name: string): ServiceResult | undefined =>
     services.find((service) => service.name === name);
   const chartRows = names.flatMap((group) =>

@@ -4,10 +4,18 @@ import { isDesignRankingRobust } from "../../../metrics/estimates/plausible-orde
 import type { Result } from "../../../metrics/estimates/result.ts";
 import { hasReversibleVerdict } from "../../../metrics/estimates/verdict-doubts.ts";
 import { formatCountWithNoun } from "../../../text/format/format.ts";
+import { groupByKey } from "../../../text/format/grouped.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { type Blocks, quietLine, type TextLine, text, warningToneLine } from "../../document/document.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import {
+  byImportance,
+  highestImportance,
+  isAlwaysShown,
+  type ServiceImportance,
+} from "../service-importance.ts";
+import {
+  importanceByService,
   intervalUncertaintyKindsNote,
   metricsOnlyFlagNote,
   omittedServicesLine,
@@ -54,7 +62,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
       ...breakEvenLines(runs, differences, names[0]),
       ...missedSloLines(runs, names),
       ...warnings,
-      omittedServicesLine(serviceNamesSloFirst(runs).length - names.length, elsewhere),
+      omittedServicesLine(serviceNamesByImportance(runs).length - names.length, elsewhere),
       metricsOnlyFlagNote(runs[0]),
       infrastructureDowntimeNote(differences, names),
       areAllScripted(runs) ? SCRIPTED_FAULTS_NOTE : intervalUncertaintyKindsNote(runs, shown),
@@ -74,7 +82,7 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
  * assumed values.
  */
 function assumptionsLine({ runs, differences }: ComparedRuns): TextLine | false {
-  const pairs = serviceNamesSloFirst(runs)
+  const pairs = serviceNamesByImportance(runs)
     .flatMap((name) => differencesInMetric(differences, name, leadingMetric(differences, name)))
     .filter(({ order_chance }) => order_chance >= 0);
   const weak = pairs.filter(
@@ -123,25 +131,36 @@ export function areAllScripted(runs: readonly Result[]): boolean {
   return runs.every(({ run }) => run.happened !== undefined);
 }
 
-/** Returns the names of all services. Those with an SLO come first, and further members of sets last. */
-export function serviceNamesSloFirst(runs: readonly Result[]): string[] {
-  const services = runs.flatMap((result) => servicesInDisplayOrder(result));
-  const withSlo = services.filter(({ thresholds }) => thresholds.length > 0);
-  return [
-    ...new Set([...withSlo, ...services, ...runs.flatMap((run) => run.services)].map(({ name }) => name)),
-  ];
+/** Rates each service by name, over all runs that have it. */
+function importanceByName(runs: readonly Result[]): Map<string, ServiceImportance> {
+  const rated = runs.flatMap((result) => [...importanceByService(result)]);
+  return new Map(
+    groupByKey(rated, ([{ name }]) => name).map(([name, same]) => [
+      name,
+      highestImportance(same.map(([, importance]) => importance)),
+    ]),
+  );
 }
 
-/** Returns the names of as many services as fit in a table of `rows` rows, but at least one. */
+/** Returns the names of all services by importance, with the further members of sets last. */
+export function serviceNamesByImportance(runs: readonly Result[]): string[] {
+  const importances = importanceByName(runs);
+  const names = new Set(runs.flatMap((result) => servicesInDisplayOrder(result)).map(({ name }) => name));
+  const sorted = [...names].sort((a, b) => byImportance(importances.get(a)!, importances.get(b)!));
+  return [...new Set([...sorted, ...importances.keys()])];
+}
+
+/** Returns the names of the services that fit in `rows` rows, the first, and those always shown. */
 export function servicesThatFitTable(runs: readonly Result[], rows: number): string[] {
+  const importances = importanceByName(runs);
   let left = rows;
-  return serviceNamesSloFirst(runs).filter((name, i) => {
+  return serviceNamesByImportance(runs).filter((name, i) => {
     const tables =
       1 +
       Number(isDegradedInAnyRun(runs, name)) +
       Number(anyRunHasDataLossOrRecoverySlo(runs, name)) +
       Number(recoverySlosByRun(runs, name).length > 0);
     left -= (runs.length + 1) * (tables + errorBudgetSloRowGroups(runs, name).length);
-    return i === 0 || left >= 0;
+    return i === 0 || left >= 0 || isAlwaysShown(importances.get(name)!);
   });
 }

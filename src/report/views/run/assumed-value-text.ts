@@ -6,6 +6,7 @@ import { shortParameterName } from "./parameter-name.ts";
 /** The built-in failure modes, as plural nouns. */
 const FAILURES: ReadonlyMap<string, string> = new Map([
   ["crash", "crashes"],
+  ["fault", "faults"],
   ["outage", "outages"],
   ["stuck", "stuck starts"],
   ["no-start", "failed starts"],
@@ -43,6 +44,8 @@ export function assumedValueText(path: string): string {
     const quorum = keys[keys.length - 2];
     return last === "restore" ? `the time to restore ${quorum}` : `the time to replace a member of ${quorum}`;
   }
+  if (section === "siteFactors")
+    return `this site's factor on ${last === "rates" ? "failure rates" : "repair times"}`;
   if (inner === "failover") return `the time to complete a failed failover of ${name}`;
   return `"${shortParameterName(path)}"`;
 }

@@ -19,7 +19,7 @@ import {
   text,
 } from "../../document/document.ts";
 import { briefYearlyDowntime, hasExplicitPrecision, hasSloBelowDowntimeFloor } from "../floor.ts";
-import { servicesInDisplayOrder, withConfidenceLevel } from "../services.ts";
+import { servicesInDisplayOrder, servicesToChart, withConfidenceLevel } from "../services.ts";
 import { MINOR_CAUSE_SHARE_MAX, withMinorCausesMerged } from "./minor-causes.ts";
 import { rootCausesTable } from "./root-causes.ts";
 
@@ -85,9 +85,11 @@ interface Breakdown {
   readonly metric: keyof ServiceResult["shares"];
 }
 
-function sharesFigure({ run }: Result, services: readonly ServiceResult[], breakdown: Breakdown): Figure {
+function sharesFigure(result: Result, services: readonly ServiceResult[], breakdown: Breakdown): Figure {
+  const { run } = result;
   const { id, by, metric, isFolded } = breakdown;
   const groups = services.map(({ name, shares, metrics, thresholds }) => ({
+    name,
     title: name,
     rows: (isFolded ? withMinorCausesMerged(shares[metric]) : shares[metric]).map(
       ({ of, value }: MetricFamilyValue) => ({
@@ -100,21 +102,23 @@ function sharesFigure({ run }: Result, services: readonly ServiceResult[], break
       }),
     ),
   }));
-  const bars = groups.slice(0, CHART.services).flatMap(({ title: group, rows }) =>
-    rows
-      .filter(({ share }) => share.estimate >= CHART.leastShare)
-      .slice(0, CHART.bars)
-      .map(({ label, share, downtime }) => ({
-        ...share,
-        label,
-        group,
-        value:
-          share.estimate > 0.99
-            ? formatShareOfTotal(share).estimate
-            : formatRoughEstimate(share, PERCENT_SCALE),
-        detail: `${downtime.estimate} per year`,
-      })),
-  );
+  const bars = servicesToChart(result, groups)
+    .slice(0, CHART.services)
+    .flatMap(({ title: group, rows }) =>
+      rows
+        .filter(({ share }) => share.estimate >= CHART.leastShare)
+        .slice(0, CHART.bars)
+        .map(({ label, share, downtime }) => ({
+          ...share,
+          label,
+          group,
+          value:
+            share.estimate > 0.99
+              ? formatShareOfTotal(share).estimate
+              : formatRoughEstimate(share, PERCENT_SCALE),
+          detail: `${downtime.estimate} per year`,
+        })),
+    );
   const title = `Largest shares of each service's downtime, by ${by}`;
   const description = bars.map(({ group, label, value }) => `${group}, ${label}: ${value}.`).join(" ");
   return figure(

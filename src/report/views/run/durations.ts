@@ -1,4 +1,5 @@
 /** The distribution of outage durations. */
+
 import { BUSINESS_HOURS_METRICS } from "../../../metrics/definitions/service/business-hours.ts";
 import { OUTAGE_DURATION_METRICS } from "../../../metrics/definitions/service/durations.ts";
 import type { ServiceMetricCatalog } from "../../../metrics/definitions/service/source.ts";
@@ -18,6 +19,7 @@ import {
 } from "../../document/document.ts";
 import type { RunReportData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
+import { servicesToChart } from "../services.ts";
 
 /** The maximum number of curves in the chart, because more cannot be distinguished. */
 export const SURVIVAL_CURVES_MAX = 6;
@@ -30,7 +32,7 @@ export function outageDurationsSection(
 ): Section | undefined {
   const services = shown.filter(({ metrics }) => metrics.outage_duration_median !== undefined);
   if (services.length === 0) return undefined;
-  const curves = services
+  const curves = servicesToChart(result, services)
     .filter(({ survival }) => survival.length > 0)
     .slice(0, SURVIVAL_CURVES_MAX)
     .map(({ name, survival }) => ({ label: name, points: survival }));

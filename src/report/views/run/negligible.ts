@@ -26,12 +26,18 @@ function insteadOf(usual: Cell, bound: string): Cell {
   return { estimate: bound, interval: "", exact: usual.exact ?? usual };
 }
 
-export function downtimeOrFloorCell(service: ServiceEstimates): Cell {
-  const [floor, usual] = [floorAbove(service), downtimeCell(service)];
+export function downtimeOrFloorCell(service: ServiceEstimates, usual: Cell = downtimeCell(service)): Cell {
+  const floor = floorAbove(service);
   return floor === undefined ? usual : insteadOf(usual, `< ${formatRoughValue(floor, DURATION_UNIT_SCALE)}`);
 }
 
-export function availabilityOrFloorCell(service: ServiceEstimates): Cell {
-  const [floor, usual] = [floorAbove(service), availabilityCell(service)];
+export function availabilityOrFloorCell(service: ServiceEstimates, hasInterval = true): Cell {
+  const floor = floorAbove(service);
+  const whole = availabilityCell(service);
+  const isBound = service.metrics.availability.estimate === 1;
+  const usual =
+    hasInterval || isBound
+      ? whole
+      : { ...whole, interval: "", exact: whole.exact && { ...whole.exact, interval: "" } };
   return floor === undefined ? usual : insteadOf(usual, `> ${formatExactPercent(1 - floor / YEAR)}`);
 }

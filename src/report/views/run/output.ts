@@ -19,11 +19,11 @@ import { interruptedRunDocument } from "../interrupted-run.ts";
 import { quorumsOfRunsSection } from "../quorums.ts";
 import { servicesInDisplayOrder } from "../services.ts";
 import {
+  AT_LIMIT,
   isPlannedImprecision,
   precisionShortfallLines,
   precisionShortfallOf,
   type ResumeTarget,
-  stoppedBeforeTargetPrecision,
 } from "../shortfall.ts";
 import {
   assumedRecoveryLines,
@@ -46,6 +46,7 @@ import { componentImportanceSection } from "./importance.ts";
 import { plausibleRangeLine, withoutDefaultRateWarnings } from "./plausible-range.ts";
 import { recoverySection } from "./recovery.ts";
 import { samplingMethodBlocks } from "./reproduce.ts";
+import { runScreen } from "./screen.ts";
 import { NO_SUMMARY_LIMITS, ONE_SCREEN_SUMMARY_LIMITS, runSummary } from "./summary.ts";
 import { uncertaintySection } from "./uncertainty.ts";
 
@@ -75,18 +76,18 @@ export function runOutput(run: PrintableRun, hints: readonly string[], options: 
       ? scenario.title
       : `${scenario.title}, variant ${variant}`;
   const title = `${subject} (simulation, ${formatCountWithNoun(finished, "replication")})`;
+  const changes = Object.entries(scenario.changes ?? {}).flatMap(([path, value]) =>
+    path === "horizon" ? [] : `${path}=${JSON.stringify(value)}`,
+  );
+  const overrides = changes.length > 0 ? quietLine(`Overrides: ${changes.join(", ")}`) : undefined;
+  if (!options.full && !options.markdown && happened === undefined)
+    return runScreen(result, { title, overrides, closing: hints.map(quietLine) });
   const warnings = warningLinesToPrint(
     [options.full ? result : withoutDefaultRateWarnings(result)],
     { folder },
     options,
   );
-  const changes = Object.entries(scenario.changes ?? {}).flatMap(([path, value]) =>
-    path === "horizon" ? [] : `${path}=${JSON.stringify(value)}`,
-  );
-  const closing = [
-    ...(changes.length > 0 ? [`Overrides: ${changes.join(", ")}`] : []),
-    ...(options.markdown ? [] : hints),
-  ].map(quietLine);
+  const closing = [...(overrides ? [overrides] : []), ...(options.markdown ? [] : hints.map(quietLine))];
   if (!options.full)
     return {
       title,
@@ -150,15 +151,13 @@ export function warningLinesToPrint(
 }
 
 /**
- * Suggests replaying the worst outage of the most important service that went down, unless the next step is
- * to continue the run.
+ * Suggests one next step: to continue a run that stopped at its limit, to compare the variants in the file
+ * `withVariants`, or to replay the worst outage of the most important service that went down.
  */
-export function replayHint({ result, folder }: PrintableRun): string[] {
-  if (
-    stoppedBeforeTargetPrecision(result.run) &&
-    precisionShortfallOf([result], { folder })?.command !== undefined
-  )
-    return [];
+export function nextStepHint({ result, folder }: PrintableRun, withVariants?: string): string[] {
+  const resume = precisionShortfallOf([result], { folder }, AT_LIMIT)?.command;
+  if (resume) return [`Next: ${resume}`];
+  if (withVariants !== undefined) return [`Next: quorate compare ${quoteForShell(withVariants)}`];
   const service = servicesInDisplayOrder(result).find(({ metrics }) => metrics.outages_per_year.estimate > 0);
   return service
     ? [`Next: quorate replay ${quoteForShell(folder)} --worst ${quoteForShell(service.name)}`]

@@ -7,6 +7,7 @@ import { quorumsOfRunsSection } from "../quorums.ts";
 import {
   isSinglePointWarning,
   singlePointsOfFailureSection,
+  warningCountOf,
   warningsSection,
   withFilteredWarnings,
 } from "../warnings.ts";
@@ -45,6 +46,7 @@ export function runSections(
   const { result, shown, inputs } = run;
   const hasRates = result.run.happened === undefined;
   const isHard = inputs.rules.map(({ must }) => must);
+  const others = withFilteredWarnings(result, (warning) => !isSinglePointWarning(warning));
   const sections = [
     runOverviewSection(result, prefix),
     singlePointsOfFailureSection(result, prefix),
@@ -54,7 +56,7 @@ export function runSections(
     hasRates && downtimeByRootCauseSection(result, shown.length, prefix),
     recoverySection(result, shown, prefix),
     degradedSection(result, prefix),
-    warningsSection([withFilteredWarnings(result, (warning) => !isSinglePointWarning(warning))], prefix),
+    warningsSection([others], prefix, "together", warningCountOf([result]) - warningCountOf([others])),
     hasRates && accountSection(result, shown.length, prefix),
     hasRates && [proseSummarySection(result, prefix), yearlyDowntimeSection(run, prefix)],
     outageDurationsSection(run, prefix),

@@ -11,6 +11,7 @@ import { ANNUAL_DOWNTIME_FLOOR, complementInterval } from "../../../statistics/n
 import { formatExactPercent, formatWholePercent } from "../../../text/format/format.ts";
 import { joined } from "../../../text/format/joined.ts";
 import { YEAR } from "../../../text/units.ts";
+import { roundUpToTwoSignificantDigits } from "../../../warnings/wording/precision-catalog.ts";
 import {
   groupedTable,
   list,
@@ -40,9 +41,7 @@ const NAMED_MAX = 2;
  * values.
  */
 export function plausibleRangeLine(result: Result, isFull = false): Exclude<TextLine, string> | undefined {
-  const services = dependentServices(result).filter(
-    (each) => hasSloBelowDowntimeFloor(each) || countedRangeOf(each).downtime.upper >= ANNUAL_DOWNTIME_FLOOR,
-  );
+  const services = notablyDependentServices(result);
   const crossing = services.filter(isFull ? crossedSlo : closeSlo);
   const [service = services[0], ...others] = crossing;
   if (service === undefined) return undefined;
@@ -61,10 +60,24 @@ export function plausibleRangeLine(result: Result, isFull = false): Exclude<Text
   ];
   const sentences = [
     ...((crossing.length > 0 && marginSentences(service, used)) || range),
-    `Measure ${assumedValueText(each.assumed_share[0].of)}${result.run.unknowns ? " first" : ", or calibrate"}.`,
+    `Measure ${assumedValueText(each.assumed_share[0].of)} first${result.run.unknowns ? "" : ", or fit your incidents with quorate calibrate"}.`,
     ...(others.length === 0 ? [] : [`Assumed values could also reverse the verdict on ${namesOf(others)}.`]),
   ];
   return { text: sentences.join(" "), ...(crossing.some(closeSlo) && { tone: "warn" }) };
+}
+
+/** Returns the gist of `plausibleRangeLine` in one sentence. */
+export function assumedValuesSentence(result: Result): string | undefined {
+  const services = notablyDependentServices(result);
+  const service = services.find(closeSlo) ?? services[0];
+  if (service === undefined) return undefined;
+  const advice = `measure ${assumedValueText(service.each.assumed_share[0].of)} first`;
+  const margin = closeSlo(service) && marginClause(service);
+  if (margin) return `${service.name} ${margin}; ${advice}.`;
+  const { share, downtime, isUnplanned } = countedRangeOf(service);
+  const keepsDigits = downtime.lower >= ANNUAL_DOWNTIME_FLOOR || hasSloBelowDowntimeFloor(service);
+  const range = flooredDowntimeRange(downtime, keepsDigits).estimate;
+  return `Assumed values, which the CI omits, account for ${shareText(share)} of the ${isUnplanned ? "unplanned " : ""}downtime of ${service.name}, and allow ${range} a year${sloClause(service)}; ${advice}.`;
 }
 
 /**
@@ -161,6 +174,12 @@ export function plausibleRangeSection(
   );
 }
 
+function notablyDependentServices(result: Result): ServiceResult[] {
+  return dependentServices(result).filter(
+    (each) => hasSloBelowDowntimeFloor(each) || countedRangeOf(each).downtime.upper >= ANNUAL_DOWNTIME_FLOOR,
+  );
+}
+
 function dependentServices(result: Result): ServiceResult[] {
   if (result.run.happened !== undefined) return [];
   return servicesInDisplayOrder(result).filter(
@@ -212,23 +231,28 @@ function closeSlo(service: ServiceResult): SloWithVerdict | undefined {
  * older results do.
  */
 function marginSentences(service: ServiceResult, used: string | undefined): string[] | undefined {
-  const { name, thresholds } = service;
-  const words = crossedSlo(service)?.words;
-  const [sites, factor] = [marginOf(service, "slo_sites_meeting"), marginOf(service, "slo_rate_factor")];
+  const { name } = service;
+  const [sites, margin] = [marginOf(service, "slo_sites_meeting"), marginClause(service)];
   if (sites === undefined) return undefined;
-  const slo = thresholds.length > 1 ? `its SLO of ${words}` : "its SLO";
   const subject = used === undefined ? name : `${name} uses ${used} of its error budget, and`;
   const tenths = Math.round(10 * sites);
   const share = tenths === 0 ? "Under 1" : tenths === 10 ? "Over 9" : `About ${tenths}`;
-  const bySite = `${share} in 10 plausible sites meet it (a judged spread).`;
-  if (factor === undefined) return [`${subject} depends on assumed repair times for ${slo}.`, bySite];
+  return [`${subject} ${margin}.`, `${share} in 10 plausible sites meet it (a judged spread).`];
+}
+
+/** Says what would reverse the verdict, or returns undefined if the result lacks that figure. */
+function marginClause(service: ServiceResult): string | undefined {
+  if (marginOf(service, "slo_sites_meeting") === undefined) return undefined;
+  const factor = marginOf(service, "slo_rate_factor");
+  const slo = service.thresholds.length > 1 ? `its SLO of ${crossedSlo(service)?.words}` : "its SLO";
+  if (factor === undefined) return `depends on assumed repair times for ${slo}`;
   const ratio = Math.max(factor, 1 / factor);
-  const fold = `${Number(ratio.toPrecision(ratio < 1.1 ? 3 : 2))}-fold`;
-  const change =
-    factor >= 1
-      ? `misses ${slo} if assumed failure rates rise`
-      : `meets ${slo} if assumed failure rates fall`;
-  return [`${subject} ${change} ${fold}.`, bySite];
+  // The factor is rounded up, so that it is enough to reverse the verdict.
+  const rounded = ratio < 1.1 ? Math.ceil(100 * ratio) / 100 : roundUpToTwoSignificantDigits(10 * ratio) / 10;
+  const fold = `${rounded}-fold`;
+  return factor >= 1
+    ? `misses ${slo} if assumed failure rates rise ${fold}`
+    : `meets ${slo} if assumed failure rates fall ${fold}`;
 }
 
 function marginOf(

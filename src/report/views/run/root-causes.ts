@@ -38,27 +38,42 @@ interface CauseRow {
   readonly duration: number;
   /** The downtime of all outages from the cause, in seconds per year. */
   readonly downtime: number;
+  /** The rate of all those outages, including the brief ones. */
+  readonly totalRate: number;
+}
+
+/** The columns that a table has beyond the cause, the service, the rate, the duration and the cost. */
+export interface RootCauseColumns {
+  readonly hasDowntime: boolean;
+  /** Whether to show what a cause does to other services: their cost, or else their names. */
+  readonly hasOthers: boolean;
 }
 
 /**
  * Outages under a minute are shown separately if they account for more than this share of a row's downtime.
  */
 const BRIEF_SHARE_MAX = 0.05;
-const BRIEF_NOTE = 'The time after "+" is in outages under 1 min, which the other columns omit.';
+const BRIEF_NOTE = 'A row with "+" adds outages under 1 min, which its rate and duration omit.';
+/** The cost for all services gets a column if it exceeds that for the row's service by this factor. */
+const SHARED_RATIO = 1.05;
 
 /**
  * Lists at most `most` root causes of the `shown` services, by descending cost. Ties are broken by the
  * affected service (see `rankOf`), and then by descending downtime.
  */
-export function rootCausesTable(result: Result, shown: readonly ServiceResult[], most: number): Blocks {
-  const all = causeRows(result, shown).sort(
-    (a, b) =>
-      (b.risk.cost_per_year || 0) - (a.risk.cost_per_year || 0) ||
-      rankOf(a.service) - rankOf(b.service) ||
-      b.downtime - a.downtime,
-  );
-  const rows = all.slice(0, most);
-  const isPriced = rows.every(({ risk }) => risk.cost_per_year > 0);
+export function rootCausesTable(
+  result: Result,
+  shown: readonly ServiceResult[],
+  most: number,
+  { hasDowntime, hasOthers }: RootCauseColumns = { hasDowntime: true, hasOthers: true },
+): Blocks {
+  const ownCost = ({ service, downtime }: CauseRow): number => downtime * priceOf(result, service);
+  const costOf = (row: CauseRow): number => (hasOthers ? row.risk.cost_per_year || 0 : ownCost(row));
+  const rows = causeRows(result, shown)
+    .sort((a, b) => costOf(b) - costOf(a) || rankOf(a.service) - rankOf(b.service) || b.downtime - a.downtime)
+    .slice(0, most)
+    .map((row) => (hasDowntime ? row : withBriefOutages(row)));
+  const hasSharedCost = hasOthers && rows.some((row) => row.risk.cost_per_year > SHARED_RATIO * ownCost(row));
   const keepsDigits = result.services.some(hasSloBelowDowntimeFloor);
   const causes = table("Root causes, the most costly first", rows, [
     [
@@ -68,17 +83,35 @@ export function rootCausesTable(result: Result, shown: readonly ServiceResult[],
     ["takes down", ({ service }) => service.name],
     [numericColumn("once every"), ({ rate }) => recurrence(rate)],
     [numericColumn("mean duration"), ({ duration }) => formatRoughValue(duration, DURATION_UNIT_SCALE)],
-    [{ ...numericColumn("downtime/year"), isOptional: isPriced }, (row) => downtimeCell(row, keepsDigits)],
+    [numericColumn("downtime/year"), (row) => hasDowntime && downtimeCell(row, keepsDigits)],
+    [numericColumn("cost/year"), (row) => costText(result, row, ownCost(row))],
+    [numericColumn("for all services"), (row) => hasSharedCost && costText(result, row, costOf(row))],
     [
-      numericColumn("downtime cost/year"),
-      ({ risk: { cost_per_year: estimate, cost_lower: lower, cost_upper: upper } }) =>
-        estimate > 0 &&
-        formatRoughEstimate({ estimate, lower, upper }, moneyScale(result.run.cost?.currency ?? "")),
+      { title: "also down", isOptional: true },
+      (row) => hasOthers && ownCost(row) === 0 && otherServices(row, shown),
     ],
-    [{ title: "also down", isOptional: true }, (row) => otherServices(row, shown)],
   ]);
   const isSplit = rows.some((row) => briefDowntime(row) > 0);
   return withNote(causes, isSplit && quietLine(BRIEF_NOTE));
+}
+
+/** Returns the price of a second of the service's downtime, or 0 if it has none. */
+function priceOf({ run }: Result, { costOfDowntime, metrics }: ServiceResult): number {
+  if (costOfDowntime === undefined || run.cost === undefined) return 0;
+  return (costOfDowntime.estimate * YEAR) / run.cost.period_s / metrics.downtime_per_year.estimate || 0;
+}
+
+/** Formats a yearly cost with the digits that the interval of the cause's total cost supports. */
+function costText({ run }: Result, { risk }: CauseRow, cost: number): string | false {
+  const share = cost / risk.cost_per_year;
+  const estimate = { estimate: cost, lower: share * risk.cost_lower, upper: share * risk.cost_upper };
+  return cost > 0 && formatRoughEstimate(estimate, moneyScale(run.cost?.currency ?? ""));
+}
+
+function withBriefOutages(row: CauseRow): CauseRow {
+  return briefDowntime(row) > 0
+    ? { ...row, rate: row.totalRate, duration: row.downtime / row.totalRate }
+    : row;
 }
 
 /** Returns 0 for a service with an SLO, 2 for a management plane without one, and 1 for any other. */
@@ -87,7 +120,8 @@ function rankOf({ name, thresholds }: ServiceResult): number {
   return isManagementPlaneName(name) ? 2 : 1;
 }
 
-function causeRows({ risks, causes, run }: Result, shown: readonly ServiceResult[]): CauseRow[] {
+function causeRows(result: Result, shown: readonly ServiceResult[]): CauseRow[] {
+  const { risks, causes, run } = result;
   const services = new Map(shown.map((service) => [service.name, service]));
   const entries = new Set(
     run.dependencies?.flatMap(({ service, role }) => (role === "entry" ? service : [])),
@@ -101,7 +135,10 @@ function causeRows({ risks, causes, run }: Result, shown: readonly ServiceResult
   // For this ranking, a service without an error budget counts as allowing a whole year of downtime.
   const budgetUsed = ({ service, downtime_s_per_year: downtime }: ServiceRootCauseRow): number =>
     downtime / (services.get(service)!.metrics.error_budget?.estimate || YEAR);
+  const costOf = ({ service, downtime_s_per_year: downtime }: ServiceRootCauseRow): number =>
+    downtime * priceOf(result, services.get(service)!);
   const order = (a: ServiceRootCauseRow, b: ServiceRootCauseRow): number =>
+    costOf(b) - costOf(a) ||
     rankOf(services.get(a.service)!) - rankOf(services.get(b.service)!) ||
     Number(entries.has(b.service)) - Number(entries.has(a.service)) ||
     budgetUsed(b) - budgetUsed(a);
@@ -119,6 +156,7 @@ function storedRow(risk: RootCauseRiskRow, service: ServiceResult): CauseRow {
     risk,
     service,
     rate: risk.per_year,
+    totalRate: risk.per_year,
     duration: risk.duration_s,
     downtime: risk.downtime_s_per_year,
   };
@@ -128,10 +166,11 @@ function storedRow(risk: RootCauseRiskRow, service: ServiceResult): CauseRow {
  * Returns a cause's outage rate, mean duration and total downtime. The rate and duration exclude outages
  * under a minute, such as elections, unless those account for most of the downtime.
  */
-function figuresOf(cause: ServiceRootCauseRow): Pick<CauseRow, "rate" | "duration" | "downtime"> {
+function figuresOf(cause: ServiceRootCauseRow): Omit<CauseRow, "risk" | "service"> {
   const { downtime_s_per_year: downtime, long_per_year: rate, long_duration_s: duration } = cause;
-  if (rate * duration >= downtime / 2) return { rate, duration, downtime };
-  return { rate: cause.per_year, duration: cause.duration_s, downtime };
+  const totalRate = cause.per_year;
+  if (rate * duration >= downtime / 2) return { rate, duration, downtime, totalRate };
+  return { rate: totalRate, duration: cause.duration_s, downtime, totalRate };
 }
 
 /**

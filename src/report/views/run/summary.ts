@@ -29,9 +29,7 @@ import { flooredAvailability, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { importGapsLine, inferredCallsWarningLine } from "../import-gaps.ts";
 import { omittedCausesLine } from "../omissions.ts";
 import {
-  availabilityCell,
   degradedCell,
-  downtimeCell,
   downtimeQuantileCell,
   intervalUncertaintyKindsNote,
   metricsOnlyFlagNote,
@@ -43,6 +41,7 @@ import {
   serviceNameCell,
   servicesInDisplayOrder,
   withConfidenceLevel,
+  yearlyCostCell,
 } from "../services.ts";
 import {
   highestErrorBudgetUseCell,
@@ -167,17 +166,23 @@ export function runOverviewSection(result: Result, prefix: string): Section | un
     const title = "Impact of the scripted faults";
     return section({ ...heading, title }, scriptTables(result, services, IN_REPORT), notes);
   }
+  const cost = yearlyCostCell(result, result.cost.cost_downtime_period);
   return section(
     { ...heading, title: sloHeadline(result.services) },
     table("SLO verdict, availability and error budget of each service", services, [
       ["service", (service) => serviceNameCell(result, service)],
       ["SLO", qualifiedVerdictCell],
-      [numericColumn(withConfidenceLevel("availability", run)), availabilityCell],
-      [numericColumn("downtime per year"), (service) => downtimeCell(service)],
+      [
+        numericColumn(withConfidenceLevel("availability", run)),
+        (service) => availabilityOrFloorCell(service),
+      ],
+      [numericColumn("downtime per year"), (service) => downtimeOrFloorCell(service)],
       [numericColumn("degraded per year"), degradedCell],
       [numericColumn("error budget used"), highestErrorBudgetUseCell],
+      [numericColumn("cost per year"), ({ costOfDowntime }) => yearlyCostCell(result, costOfDowntime)],
     ]),
     text(
+      cost && `Outages cost ${cost.estimate} a year in all.`,
       omittedCausesLine([result], services[0]?.name),
       ...assumedRecoveryLines([result]),
       inferredCallsWarningLine(run.diagnostics, services[0]?.name),
@@ -211,6 +216,7 @@ function availabilityTable(result: Result, services: readonly ServiceResult[]): 
     [numericColumn(withConfidenceLevel("availability", result.run)), availabilityOrFloorCell],
     [numericColumn("infrastructure only"), infrastructureCell],
     ["SLO", qualifiedVerdictCell],
+    [numericColumn("cost/year"), ({ costOfDowntime }) => yearlyCostCell(result, costOfDowntime)],
   ]);
 }
 

@@ -47,7 +47,7 @@ export function intervalCoverageNote(
 }
 
 /** Advises measuring each uncertain parameter that is the main source of a service's uncertainty. */
-function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
+export function uncertainParameterLines({ run }: Result, services: readonly ServiceResult[]): string[] {
   const byParameter = groupByKey(
     services.filter(isParameterUncertaintyDominant),
     ({ each }) => each.doubt_share[0].of,

@@ -23,6 +23,7 @@ import {
 } from "../../document/document.ts";
 import type { RunReportData, ServiceWithChartData } from "../../read/run-data.ts";
 import { metricColumns } from "../metrics.ts";
+import { servicesToChart } from "../services.ts";
 
 /** The yearly downtimes at which the table lists the values of the curves, in seconds. */
 const LANDMARKS = [0, 60, 600, 3600, 4 * 3600, 12 * 3600, 86_400];
@@ -33,7 +34,7 @@ export const YEARLY_DOWNTIME_HEADING = {
   fold: "screen",
 } as const;
 
-export function yearlyDowntimeSection({ shown }: RunReportData, prefix: string): Section | undefined {
+export function yearlyDowntimeSection({ shown, result }: RunReportData, prefix: string): Section | undefined {
   const services = shown.filter(({ years }) => years.length > 0);
   if (services.length === 0) return undefined;
   const [{ hasBranches, years }] = services;
@@ -52,7 +53,7 @@ export function yearlyDowntimeSection({ shown }: RunReportData, prefix: string):
       hasTitle: true,
     }),
     table("Error budget", withSlo, [name, ...metricColumns(SLO_METRICS)], { hasTitle: true }),
-    services.map((service) =>
+    servicesToChart(result, services).map((service) =>
       yearlyDowntimeFigure(`${prefix}years-${service.index}-chart`, [{ label: "", service }]),
     ),
   );

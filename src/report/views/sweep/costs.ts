@@ -41,6 +41,7 @@ import { designColumns, designSloVerdictCell, downtimeCell, overallVerdictCell }
 import { choiceName, conditionsText, designLabel, parameterNames } from "./names.ts";
 import { costDecimalsOf, totalCostCell } from "./period.ts";
 import { conditionIndexes, designNumbered, rankOf, recommendedDesigns } from "./ranking.ts";
+import { serviceIndexesByImportance } from "./service-order.ts";
 
 const SERIES_MAX = 6;
 const BARS_MAX = 24;
@@ -114,16 +115,17 @@ export function totalCostTable(data: SweepReportData, limit: number): Blocks {
   });
 }
 
-/** Splits the outage cost of the recommended design by service, the highest first. */
+/** Splits the outage cost of the recommended design by service. */
 export function outageCostByServiceTable(data: SweepReportData, limit: number): Blocks {
   const [design] = recommendedDesigns(data);
   const costOf = ({ outageCost }: DesignServiceResult): number => outageCost?.estimate ?? 0;
   if (!design?.services.some(costOf) || design.services.length < 2) return undefined;
   const { title, scale } = commonUnit(data);
-  const rest = design.services.length - limit;
+  const shown = serviceIndexesByImportance(data, [design], limit).map((service) => design.services[service]);
+  const rest = design.services.length - shown.length;
   const services = table(
     `Services of design ${designLabel(data, design)}`,
-    design.services.toSorted((a, b) => costOf(b) - costOf(a)).slice(0, limit),
+    shown,
     [
       ["service", ({ name }) => name],
       ["SLO", (service) => designSloVerdictCell(data, design, service)],

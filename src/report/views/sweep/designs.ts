@@ -44,6 +44,7 @@ import {
   rankOf,
   sortedDesigns,
 } from "./ranking.ts";
+import { serviceIndexesByImportance } from "./service-order.ts";
 import { hasNonLongRunSlo, sloTables } from "./slos.ts";
 
 /** How many services a sweep report shows, and how many table rows for each. */
@@ -71,7 +72,7 @@ const STATUS_CELLS: Readonly<Record<SelectionStatus, Cell | string>> = {
 /** Returns the tables of designs for each service. */
 export function designSections(data: SweepReportData, answer: NamedDesign, limits: SweepViewLimits): Blocks {
   if (data.designs.length === 0) return [];
-  const sections = data.run.services.slice(0, limits.services).map((_, service) => {
+  const sections = serviceIndexesByImportance(data, data.designs, limits.services).map((service) => {
     const { shown, note } = shortened(data, answer, service, limits.rows);
     return section(
       { title: serviceHeading(data, service) },
@@ -81,7 +82,7 @@ export function designSections(data: SweepReportData, answer: NamedDesign, limit
       text(note),
     );
   });
-  return [sections, text(skippedLine(data), moreServicesLine(data, limits.services, SWEEP_FILE))];
+  return [sections, text(skippedLine(data), moreServicesLine(data, sections.length, SWEEP_FILE))];
 }
 
 /**
@@ -131,7 +132,7 @@ export function moreServicesLine({ run }: SweepReportData, shown: number, file: 
   return rest > 0 && quietLine(`See ${file} for ${formatCountWithNoun(rest, "more service")}.`);
 }
 
-/** Returns a table of the first `limit` services of one design. */
+/** Returns a table of the `limit` most important services of one design. */
 export function servicesOfDesignTable(
   data: SweepReportData,
   design: DesignResult,
@@ -139,7 +140,7 @@ export function servicesOfDesignTable(
 ): TableBlock | undefined {
   return table(
     `Design ${design.number}`,
-    design.services.slice(0, limit),
+    serviceIndexesByImportance(data, [design], limit).map((service) => design.services[service]),
     [
       ["service", ({ name }) => name],
       [numericColumn("SLO"), sloText],

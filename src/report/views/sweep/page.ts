@@ -43,6 +43,7 @@ import { decidingServiceIndex, equalServiceGroups, outageToExplain, rankOf } fro
 import { choiceCaveats, sweepOmittedCausesLine } from "./remarks.ts";
 import { designCommands, sweepReproductionBlocks } from "./reproduce.ts";
 import { rankSweepParameters, sensitivityFigure, sensitivitySections } from "./sensitivity.ts";
+import { importanceInDesigns } from "./service-order.ts";
 import { sortSweepWarnings, sweepWarningLine } from "./warnings.ts";
 
 const CAUSE_ROWS_MAX = 40;
@@ -60,7 +61,10 @@ export function sweepReport(stored: StoredSweep, layouts: readonly SweepLayout[]
   const { run, designs } = data;
   const answer = sweepAnswerOf(data);
   const first = decidingServiceIndex(data);
-  const groups = equalServiceGroups(data).slice(0, CHARTS_MAX);
+  const importances = importanceInDesigns(data, designs);
+  const groups = equalServiceGroups(data)
+    .filter((group, i) => i === 0 || group.some((service) => !importances[service].isNegligible))
+    .slice(0, CHARTS_MAX);
   const [leading, ...charts] = groups.map((group) => serviceChart(data, answer, group));
   const costs = totalCostFigure(data, REPORT.rows);
   const { pressing, decisive, others, notes } = sortSweepWarnings(data);

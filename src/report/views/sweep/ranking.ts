@@ -8,13 +8,19 @@ import {
 import { ANNUAL_DOWNTIME_FLOOR } from "../../../statistics/nines.ts";
 import type { DesignResult, DesignServiceResult, SweepReportData } from "../../read/sweep.ts";
 import { isBelowDowntimeFloor } from "../floor.ts";
+import { serviceIndexesByImportance } from "./service-order.ts";
 
 /**
  * Returns the index of the service by which designs are ranked. A sweep with a selection uses the selection's
- * first service.
+ * first service. A ranking by total cost needs no service, so the most important one stands in.
  */
-export function decidingServiceIndex({ designs, run }: SweepReportData): number {
+export function decidingServiceIndex(data: SweepReportData): number {
+  const { designs, run } = data;
   if (run.selection !== undefined) return Math.max(0, run.services.indexOf(run.selection.services[0]));
+  if (run.recommendation?.criterion === "total_cost") {
+    const best = recommendedDesigns(data);
+    return serviceIndexesByImportance(data, best.length > 0 ? best : designs)[0];
+  }
   const recommended = run.services.indexOf(run.recommendation?.service ?? "");
   return recommended >= 0 ? recommended : decidingServiceOf(designs, run.services.length);
 }
@@ -104,7 +110,7 @@ const EQUAL_RATIO_MAX = 1.25;
 
 /**
  * Groups the services that come from one `count`, or that have the same SLO and results in every design. The
- * deciding service comes first.
+ * deciding service comes first, and the others follow by importance.
  */
 export function equalServiceGroups(data: SweepReportData): number[][] {
   const { services: names, service_sets: sets = [] } = data.run;
@@ -119,7 +125,7 @@ export function equalServiceGroups(data: SweepReportData): number[][] {
       ({ services }) => reaches(services[a], services[b]) && reaches(services[b], services[a]),
     );
   const groups: number[][] = [];
-  for (const service of new Set([decidingServiceIndex(data), ...names.keys()])) {
+  for (const service of new Set([decidingServiceIndex(data), ...serviceIndexesByImportance(data)])) {
     const equal = groups.find(([first]) => areEqual(first, service));
     if (equal === undefined) groups.push([service]);
     else equal.push(service);
