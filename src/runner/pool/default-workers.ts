@@ -32,8 +32,10 @@ export function defaultWorkerCount(cores = availableParallelism(), root = "/"): 
     return quota > 0 && period > 0 ? Math.ceil(quota / period) : Infinity;
   });
   const fitting = groupFolders("memory", read).map((folder) => {
-    const bytes = Number(read(`${folder}/memory.max`) || read(`${folder}/memory.limit_in_bytes`));
-    return bytes > 0 ? Math.max(1, Math.floor((bytes - MEMORY.main) / MEMORY.perWorker)) : Infinity;
+    // Linux throttles a group above memory.high, and kills it above the other two.
+    const limits = ["high", "max", "limit_in_bytes"].map((name) => Number(read(`${folder}/memory.${name}`)));
+    const bytes = Math.min(...limits.filter((limit) => limit > 0));
+    return Math.max(1, Math.floor((bytes - MEMORY.main) / MEMORY.perWorker));
   });
   return Math.min(cores, ...quotas, ...fitting);
 }

@@ -84,3 +84,12 @@ test.each([
   const files = { "memory/memory.limit_in_bytes": limit };
   expect(workersWith(legacy("/", "memory", "memory"), "4:memory:/\n", files)).toBe(workers);
 });
+
+test.each([
+  [2 ** 30, "max", 4],
+  [2 ** 30, 2 ** 31, 4],
+  [2 ** 31, 2 ** 30, 4],
+  ["max", "max", 16],
+])("memory.high of %s with memory.max of %s allows %i workers", (high, max, workers) => {
+  expect(workersWith(UNIFIED, "0::/\n", { "memory.high": `${high}`, "memory.max": `${max}` })).toBe(workers);
+});
