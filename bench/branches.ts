@@ -102,7 +102,8 @@ const chosen = CASES.filter(([name]) => names.length === 0 || names.includes(nam
 if (chosen.length < names.length)
   throw new Error(`Choose from these scenarios: ${CASES.map(([name]) => `"${name}"`).join(", ")}.`);
 
-const rows = chosen.map(([name, model, precision, target]) => {
+const rows = chosen.map(([name, model, precision, target], i) => {
+  console.error(`${i + 1} of ${chosen.length}: ${name}`);
   const simulation = new BranchingSimulation(model);
   let plan: ReturnType<typeof learn> | undefined;
   const learning = cpuSecondsOf(() => {
