@@ -13,6 +13,7 @@ import { timeToAnswer } from "./answers/time-to-answer.ts";
 const PROGRAMS = [
   "guard",
   "branches",
+  "rare-outages",
   "event-queue",
   "limit",
   "placement",
