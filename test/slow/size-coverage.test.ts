@@ -4,6 +4,7 @@
 import { expect, test } from "vitest";
 import { reportMeasurement } from "../support/measurements.ts";
 import { runModel } from "../validation/rare-events/beyond-the-branch/run.ts";
+import { cephCluster, withInstantCatchUp } from "../validation/rare-events/ceph-clusters.ts";
 import { groupAmongHosts } from "../validation/rare-events/large-clusters.ts";
 
 const GROUPS = [
@@ -36,4 +37,23 @@ test("the size of a cluster does not change the downtime of a small group", asyn
     `${SITES.length - missed.length} of ${SITES.length} intervals cover the exact value; bias ${bias.toFixed(1)} %`,
   );
   expect(missed.length, JSON.stringify(missed)).toBeLessThanOrEqual(0.1 * SITES.length);
+});
+
+test("the intervals of large Ceph clusters cover the exact value, with and without room to rebuild", async () => {
+  const sites = [96, 240, 480, 600].flatMap((hosts) =>
+    [true, false].flatMap((hasRoom) => [5, 20, 80].map((mtbf) => ({ hosts, hasRoom, mtbf }))),
+  );
+  const missed = [];
+  for (const [seed, site] of sites.entries()) {
+    const { text, exact } = cephCluster(site);
+    const { lower, upper } = (await runModel(text, { seed: `${seed}` }, withInstantCatchUp)).metric(
+      "downtime_per_year",
+    );
+    if (exact < lower || upper < exact) missed.push({ ...site, exact, lower, upper });
+    expect.soft(upper, JSON.stringify(site)).toBeGreaterThan(exact / 2);
+  }
+  reportMeasurement(
+    `${sites.length - missed.length} of ${sites.length} intervals of Ceph cover the exact value`,
+  );
+  expect(missed.length, JSON.stringify(missed)).toBeLessThanOrEqual(0.1 * sites.length);
 });

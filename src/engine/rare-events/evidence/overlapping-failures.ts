@@ -1,14 +1,24 @@
 /**
  * Derives the likeliest sequences of overlapping failures that break a redundant group, and bounds all others
- * together. To be cautious, it assumes that a member stays down until the repair.
+ * together. To be cautious, it assumes that a member stays down until the repair, unless a
+ * rebuild is guaranteed to replace it.
  */
 import { NONE } from "../../../kernel/none.ts";
 import type { Model } from "../../../model/model.ts";
+import type { ReplicatedDataSets } from "../../../model/structure/data-sets.ts";
 import { sumBy } from "../../../statistics/sum.ts";
 import { groupByKey } from "../../../text/format/grouped.ts";
 import { relevanceOf, rolesOfMembers, SUPPORTING } from "../branching/relevance/levels.ts";
 import type { Requirement } from "../branching/relevance/requirements.ts";
+import {
+  chanceOfBreaking,
+  chanceOfBreakingDespiteRebuilds,
+  type Threat,
+  unavailabilityOf,
+} from "./overlap-chance.ts";
 import type { PlacedGroup, PlacedGroups } from "./placed-groups.ts";
+import { type RebuildGuarantee, rebuildGuaranteeOf } from "./rebuild-guarantees.ts";
+import { meanBackfillOf } from "./repair-times.ts";
 import {
   type GroupSequence,
   type SequenceStep,
@@ -36,26 +46,28 @@ interface MemberLoss {
   readonly downtime: number;
 }
 
-/** A source of failure that would take members from a group. */
-interface Threat extends TimedSource {
-  readonly victims: readonly number[];
-}
-
 export class OverlapFinder {
   private readonly model: Model;
   private readonly timed: TimedSources;
   private readonly builder: StepBuilder;
   private readonly groups: ReadonlyMap<Requirement, PlacedGroup>;
   private readonly losses = new Map<Requirement, MemberLoss>();
+  private readonly guarantees: ReadonlyMap<Requirement, RebuildGuarantee | undefined>;
+  private readonly sets: ReplicatedDataSets;
   private readonly levels: Int32Array;
   /** For each source, the number of small groups that it weakens. Their members then share the branches. */
   private readonly groupsHit: Int32Array;
 
-  constructor(model: Model, { groups, levels }: PlacedGroups, timed: TimedSources, builder: StepBuilder) {
+  constructor(model: Model, placed: PlacedGroups, timed: TimedSources, builder: StepBuilder) {
+    const { groups, levels } = placed;
     this.model = model;
     this.timed = timed;
     this.builder = builder;
     this.groups = new Map(groups.map((group) => [group.requirement, group]));
+    this.guarantees = new Map(
+      groups.map((group) => [group.requirement, rebuildGuaranteeOf(model, placed, timed, group)]),
+    );
+    this.sets = placed.sets;
     this.levels = levels;
     this.groupsHit = new Int32Array(levels.length);
     for (const { victims, requirement } of groups)
@@ -77,21 +89,13 @@ export class OverlapFinder {
   /** Returns the time per replication for which any overlap of the threats breaks `group`. */
   private downtimeOfAllOverlaps(group: PlacedGroup, byClass: readonly Threat[][]): number {
     const { tolerance } = group.requirement;
-    const byVictims = groupByKey(byClass.flat(), ({ victims }) => victims.join());
-    if (new Set(byVictims.flatMap(([, [{ victims }]]) => victims)).size <= tolerance) return 0;
-    // `chances[k]` is that of k lost members, and the last is that of more than the group can lose. A member
-    // that two different sets of victims share counts twice.
-    const chances = new Float64Array(tolerance + 2);
-    chances[0] = 1;
-    for (const [, alike] of byVictims) {
-      const down = Math.min(1, this.unavailabilityOf(alike));
-      for (let lost = tolerance; lost >= 0; lost--) {
-        chances[Math.min(tolerance + 1, lost + alike[0].victims.length)] += down * chances[lost];
-        chances[lost] *= 1 - down;
-      }
-    }
+    const guarantee = this.guarantees.get(group.requirement);
+    const chance =
+      guarantee === undefined
+        ? chanceOfBreaking(byClass.flat(), tolerance)
+        : chanceOfBreakingDespiteRebuilds(byClass.flat(), tolerance, guarantee);
     const stranded = Math.min(1, (tolerance + 1) * (group.shareOfEachHost ?? 1));
-    return stranded * chances[tolerance + 1] * (this.model.horizon - this.model.warmUp);
+    return stranded * chance * (this.model.horizon - this.model.warmUp);
   }
 
   /** Describes the `downtime` of a group that no short sequence breaks, by the last of many `threats`. */
@@ -126,14 +130,24 @@ export class OverlapFinder {
       const failure = this.timed.of(source);
       return failure === undefined || victims.length > Math.max(1, group.requirement.tolerance)
         ? []
-        : { ...failure, victims };
+        : { ...failure, victims, lasts: this.durationOf(failure, group) };
     });
     return groupByKey(threats, ({ sourceClass }) => sourceClass)
       .map(([sourceClass, alike]) => {
         const clustering = this.timed.clusteringOf(sourceClass, Math.max(2, group.requirement.tolerance + 1));
         return alike.map((threat) => ({ ...threat, rate: clustering * threat.rate }));
       })
-      .sort((a, b) => this.unavailabilityOf(b) - this.unavailabilityOf(a));
+      .sort((a, b) => unavailabilityOf(b) - unavailabilityOf(a));
+  }
+
+  /** A host of a striped datastore that returns late, or without its disks, must first copy its data. */
+  private durationOf(
+    { source, sourceClass }: TimedSource,
+    { requirement: { dataSet } }: PlacedGroup,
+  ): number {
+    const lasts = this.timed.durationOf(sourceClass);
+    if (dataSet === NONE || this.sets.isStriped[dataSet] === 0) return lasts;
+    return lasts + meanBackfillOf(this.sets, dataSet, this.timed.processes[source], lasts);
   }
 
   /** Tries each class for the first failure with each class for the others, and keeps the likeliest. */
@@ -213,19 +227,23 @@ export class OverlapFinder {
     /** The time per replication in which all failures so far overlap. */
     let seconds = earlier?.downtime ?? model.horizon - model.warmUp;
     let repairRate = earlier?.repairRate ?? 0;
+    // While only hosts are lost that get rebuilt, the overlap ends with the first of their rebuilds.
+    let guarantee = earlier === undefined ? this.guarantees.get(requirement) : undefined;
+    let rebuildRate = 0;
     if (earlier === undefined) builder.clear();
     while (lost.size <= requirement.tolerance) {
       const threats =
         lost.size === 0 ? initial : byClass.find((alike) => alike.some(isHarmful))?.filter(isHarmful);
       if (threats === undefined || steps.length === LIKELIEST_SEQUENCES.length) return undefined;
-      const [{ source, sourceClass, victims, cause }] = threats;
+      const [{ source, sourceClass, victims, cause, lasts }] = threats;
       const rate = sumBy(threats, (threat) => threat.rate);
       const before = shareOfEachHost === undefined ? this.levels[source] : builder.usualLevelOf(sourceClass);
       const level = Math.max(before, relevanceOf(rolesOfMembers(requirement, rolesOfOwner, lost.size)));
       const rivals = level > before ? Math.max(1, this.groupsHit[first]) : 1;
-      const lasts = this.timed.durationOf(sourceClass);
       const isLast = new Set([...lost, ...victims]).size > requirement.tolerance;
       repairRate += 1 / lasts;
+      if (!threats.every((threat) => guarantee?.lacking.has(threat.source))) guarantee = undefined;
+      rebuildRate += 1 / Math.min(lasts, guarantee?.lacking.get(source) ?? lasts);
       if (isLast && shareOfEachHost !== undefined) {
         // The last failure hits the host of the needed instance, which then waits for that host's repair.
         const share = Math.min(1, victims.length * shareOfEachHost);
@@ -234,7 +252,7 @@ export class OverlapFinder {
         seconds *= Math.min(1, share * rate * lasts);
       } else {
         steps.push(builder.stepOf(sourceClass, level, seconds, rate, rivals));
-        seconds *= Math.min(1, rate / repairRate);
+        seconds *= Math.min(1, rate / (guarantee === undefined ? repairRate : rebuildRate));
       }
       classes.push(sourceClass);
       shownBy.push(cause);
@@ -252,9 +270,5 @@ export class OverlapFinder {
       repairRate,
       classes,
     };
-  }
-
-  private unavailabilityOf(threats: readonly Threat[]): number {
-    return sumBy(threats, ({ rate, sourceClass }) => rate * this.timed.durationOf(sourceClass));
   }
 }

@@ -44,6 +44,7 @@ export interface PlacedGroups {
   /** Its listener, through which a drill follows the components. */
   readonly listener: PartListener;
   readonly groups: readonly PlacedGroup[];
+  readonly sets: ReplicatedDataSets;
   /** The relevance of each source of failure at the start of a replication. */
   readonly levels: Int32Array;
   /** Returns a component, and the nodes without any one of which it is down. */
@@ -128,7 +129,7 @@ export function placedGroupsOf(model: Model): PlacedGroups {
       inner: requirement.isSmall ? innerGroupsOf(requirement) : [],
     }));
   const levels = nodeOfSource.map((_, source) => tracker.of(source));
-  return { simulation, listener, groups, levels, supportOf, sourcesTakingDown };
+  return { simulation, listener, groups, sets, levels, supportOf, sourcesTakingDown };
 }
 
 /**

@@ -40,6 +40,8 @@ interface TimedClass {
 
 export class TimedSources {
   readonly forcible: readonly FailureClass[];
+  /** The process of each source. That of a common cause has its interval and its joint repair. */
+  readonly processes: readonly FailureProcess[];
   private readonly sources = new Map<number, TimedSource>();
   private readonly classes: TimedClass[] = [];
   private readonly scheduled = new Set<number>();
@@ -48,6 +50,7 @@ export class TimedSources {
   constructor(model: Model) {
     const { horizon } = model;
     const processes = timedFailureProcesses(model);
+    this.processes = processes;
     const add = (members: readonly number[], lasts: number, meanRates?: readonly number[]): void => {
       const sourceClass = this.classes.length;
       const timed = members.filter((source) => source < processes.length);

@@ -8,9 +8,9 @@ import { compile, parseScenario } from "../../../../src/scenario/index.ts";
 export const modelText = (name: string) => readFileSync(new URL(`${name}.yaml`, import.meta.url), "utf8");
 
 /** Runs `text` with seed 2, whose first 30 replications have none of the rare failures by chance. */
-export async function runModel(text: string, options = {}) {
+export async function runModel(text: string, options = {}, change = (model) => model) {
   const resolved = parseScenario(text, "model.yaml");
-  const model = compile(resolved);
+  const model = change(compile(resolved));
   const { result } = await executeRun(describeScenarioForRun(resolved, model), model, {
     seed: "2",
     replications: 30,
