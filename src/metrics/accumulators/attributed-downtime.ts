@@ -31,6 +31,8 @@ export class DowntimeAttributionAccumulator {
   readonly longDowntime = new CategoryTotalsAccumulator();
   /** The weighted seconds of all waits for storage that took less than a minute. */
   briefStorageWaits = 0;
+  /** The same for the longer waits, if the failure of a host began them. */
+  storageStopsByHosts = 0;
   readonly degraded = new DegradedTimeAccumulator();
   /** The indexes of the replications in which the service had an outage. */
   readonly #down = new NumberList();
@@ -117,6 +119,8 @@ export function addAttributedDowntime(
       downtime.addOutage(duration_s[outage], cause[outage], level, weight[outage]);
       if (storage_s[outage] < LONG_OUTAGE_MIN)
         downtime.briefStorageWaits += weight[outage] * storage_s[outage];
+      else if (levels.names[level] === "host")
+        downtime.storageStopsByHosts += weight[outage] * storage_s[outage];
       for (let phase = 0; phase < phases.length; phase++)
         if (phases[phase][outage] > 0) downtime.addPhase(phase, weight[outage] * phases[phase][outage]);
     }

@@ -18,7 +18,7 @@ const REBALANCER_SHARE_MIN = 0.5;
  */
 const SAVED_SHARE_MIN = 0.1;
 
-/** The share of a service's downtime that brief waits for storage must exceed to trigger a warning. */
+/** The share of a service's downtime above which pauses and stops of the storage get a warning. */
 const PAUSE_SHARE_MIN = 1 / 3;
 
 type AttributedRun = Pick<RunAccumulator, "model" | "attributed" | "savings" | "replications">;
@@ -47,17 +47,27 @@ function rebalancerWarnings(run: AttributedRun): Warning[] {
 function assumedPauseWarnings(run: AttributedRun): Warning[] {
   const { model, attributed } = run;
   const paused = servicesByRank(run).flatMap((service) => {
-    const { briefStorageWaits: seconds, downtimes } = attributed[service];
-    const share = Math.min(1, seconds / sum(downtimes.values()));
-    const isLarge = share > PAUSE_SHARE_MIN && isAboveFloor(run, seconds);
-    const pause = isLarge ? model.assumedPauseOf?.(service) : undefined;
-    return pause === undefined ? [] : { name: model.services[service].name, share, pause };
+    const { briefStorageWaits: brief, storageStopsByHosts, downtimes } = attributed[service];
+    const downtime = sum(downtimes.values());
+    const isLarge = (seconds: number): boolean =>
+      seconds > PAUSE_SHARE_MIN * downtime && isAboveFloor(run, seconds);
+    const pause = isLarge(brief + storageStopsByHosts) ? model.assumedPauseOf?.(service) : undefined;
+    const stops = pause?.data_share === undefined ? 0 : storageStopsByHosts;
+    if (pause === undefined || !isLarge(brief + stops)) return [];
+    const [share, stopShare] = [brief, stops].map((seconds) => Math.min(1, seconds / downtime));
+    return { name: model.services[service].name, share, stopShare, pause };
   });
   return groupByKey(paused, ({ pause }) => pause.setting).map(([, same]) =>
     toWarning({
       code: "assumed-pause",
       parts: same.map(({ name }) => name),
-      figures: { ...same[0].pause, share: Math.min(...same.map(({ share }) => share)) },
+      figures: {
+        ...same[0].pause,
+        share: Math.min(...same.map(({ share }) => share)),
+        ...(same[0].pause.data_share !== undefined && {
+          stop_share: Math.max(...same.map(({ stopShare }) => stopShare)),
+        }),
+      },
     }),
   );
 }

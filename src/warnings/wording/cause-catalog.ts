@@ -4,6 +4,7 @@
  */
 import { formatDuration, formatWholePercent } from "../../text/format/format.ts";
 import { formatAbridgedNameList } from "../../text/format/name-list.ts";
+import { formatRoughValue, PERCENT_SCALE } from "../../text/format/rough.ts";
 
 const NAMES_MAX = 3;
 
@@ -26,6 +27,24 @@ export interface AssumedPauseFigures {
   readonly mean_s: number;
   readonly setting: string;
   readonly layout: "striped" | "volumes";
+  /** On a large Ceph cluster, so many lost hosts stop every volume, although they share only `data_share`. */
+  readonly stop_hosts?: number;
+  readonly data_share?: number;
+  /** The largest share of a service's downtime that such stops cause. */
+  readonly stop_share?: number;
+}
+
+/** Stops are named if they cause at least this share of a downtime. */
+const STOP_SHARE_MIN = 0.05;
+
+function stripingText({ layout, stop_hosts, data_share = 1, stop_share = 0 }: AssumedPauseFigures): string {
+  if (layout !== "striped") return "";
+  if (stop_share < STOP_SHARE_MIN)
+    return " Each lost host pauses every volume, which is cautious for large clusters.";
+  return (
+    ` Up to ${formatWholePercent(stop_share)} comes from stopping every volume while ${stop_hosts} hosts are lost. ` +
+    `That is cautious, because they share only ${formatRoughValue(data_share, PERCENT_SCALE)} of the data.`
+  );
 }
 
 const VIOLATIONS = {
@@ -94,17 +113,12 @@ export const DOWNTIME_CAUSE_WARNINGS = {
         : `In ${cluster}, it restarts the instances that it evicts; \`eviction: migrate\` migrates them live.`),
   },
   "assumed-pause": {
-    description: "The default I/O pause of a datastore causes over a third of a service's downtime.",
-    message: (
-      services: readonly string[],
-      { share, datastore, mean_s, setting, layout }: AssumedPauseFigures,
-    ): string =>
-      `The assumed pause of ${datastore}, about ${formatDuration(mean_s)}, causes ${services.length > 1 ? "at least " : ""}` +
-      `${formatWholePercent(share)} of the downtime of ${formatAbridgedNameList(services, NAMES_MAX, " and ")}. ` +
-      (layout === "striped"
-        ? "Each lost host pauses every volume, which is cautious for large clusters. "
-        : "") +
-      `Measure it, and set \`${setting}\`.`,
+    description:
+      "The default I/O pause of a datastore, with the stops of a large Ceph cluster, causes over a third of a service's downtime.",
+    message: (services: readonly string[], figures: AssumedPauseFigures): string =>
+      `The assumed pause of ${figures.datastore}, about ${formatDuration(figures.mean_s)}, causes ${services.length > 1 ? "at least " : ""}` +
+      `${formatWholePercent(figures.share)} of the downtime of ${formatAbridgedNameList(services, NAMES_MAX, " and ")}. ` +
+      `Measure it, and set \`${figures.setting}\`.${stripingText(figures)}`,
   },
   "assumed-recovery": {
     description: "A recovery by responders that the scenario does not ask for shortens a service's downtime.",

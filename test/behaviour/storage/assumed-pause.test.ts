@@ -25,3 +25,11 @@ test.each([
 ])("a pause that %s is not", async (_, storage, script) => {
   expect(await warningsOf(site(storage, 4, script))).toEqual([]);
 });
+
+test("a large cluster's stop for two hosts is named with the data that they share", async () => {
+  // Three copies on 3 of 40 hosts include two given ones with a chance of (3 × 2) / (40 × 39).
+  const [{ message, figures }] = await warningsOf(site("ceph: {}", 40, [down("1h", "h-1", "h-2")]));
+  expect(figures).toMatchObject({ stop_hosts: 2, data_share: expect.closeTo(6 / 1560, 4) });
+  expect(figures.stop_share).toBeGreaterThan(0.9);
+  expect(message).toContain("they share only 0.38 % of the data");
+});

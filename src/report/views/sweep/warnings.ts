@@ -87,6 +87,9 @@ function stakeOf(
       ? "choice"
       : undefined;
   }
+  // Without this cautious assumption, a design that has lost could lead.
+  if (code === "assumed-pause" && designs !== undefined && designs.length < data.designs.length)
+    return "choice";
   if (code === "drains-blocked")
     return isOnLeader && Number(figures.abandoned_share) > 0 ? "choice" : undefined;
   if (code === "unprobed-design" || (code === "broken-rule" && figures.kind !== "shared"))

@@ -122,3 +122,11 @@ test.each([
   }));
   expect(sweepWarningLinesForOneScreen(sweep)[0].text).toBe(first);
 });
+
+test("the assumed pause of a design that has lost comes before doubts about other losers", () => {
+  const sweep = sweepWith(warning("unseen-failure", [2]), warning("assumed-pause", [3]));
+  expect(sortSweepWarnings(sweep).pressing.map(({ code }) => code)).toEqual([
+    "assumed-pause",
+    "unseen-failure",
+  ]);
+});
