@@ -22,7 +22,7 @@ import {
 import { VARIANT_OPTION } from "./options/variant.ts";
 import { claimDefaultFolder } from "./running/default-folder.ts";
 import { installInterruptHandlers, printResumeHint, shouldPrintResult } from "./running/interrupt.ts";
-import { writeHtmlReports } from "./running/pages.ts";
+import { prepareHtmlReport, writeHtmlReports } from "./running/pages.ts";
 import { withProgress } from "./running/progress.ts";
 import { renderForStdout } from "./running/render.ts";
 import { executeRunShard } from "./running/shard.ts";
@@ -83,14 +83,20 @@ export async function runAndReport(planned: ScenarioWithFolder, options: RunArgu
   const { scenario, model, folder } = planned;
   const interrupt = installInterruptHandlers(options);
   const { executeRun } = await import("../runner/run.ts");
+  let preparation: Promise<void> | undefined;
   const outcome = await withProgress(options.quiet, (show) =>
     executeRun(scenario, model, {
       ...runOptionsOf(options, [model]),
       folder,
       signal: interrupt.signal,
-      onProgress: (now) => show(now, ""),
+      onProgress: (now) => {
+        show(now, "");
+        if (options.report && now.phase === "run" && now.done > 0)
+          preparation ??= prepareHtmlReport(model, options.seed);
+      },
     }),
   ).finally(interrupt.finish);
+  await preparation;
   if (shouldPrintResult(interrupt, options)) {
     process.stdout.write(await formatRun(planned, { ...outcome, folder }, options));
     if (options.report && outcome.result.run.replications.finished > 0)

@@ -93,6 +93,7 @@ export class ActiveRun extends Evaluation<RunAccumulator> {
   #tables: RunTableWriter | undefined;
   /** The wall time spent on replications so far, in seconds. */
   #seconds = 0;
+  #scenarioChecks: Promise<void> | undefined;
 
   constructor(run: PreparedRun) {
     const { scenario, model, sampling, options } = run;
@@ -116,8 +117,24 @@ export class ActiveRun extends Evaluation<RunAccumulator> {
     if (options.folder !== undefined)
       this.#tables ??= new RunTableWriter(options.folder, model, options.migrations, this.#layout);
     const started = performance.now();
+    void this.#checkScenario();
     await super.advanceTo(replications, controls);
     this.#seconds += secondsSince(started);
+  }
+
+  /** Prepares the warnings that need no result, once. The work overlaps the replications. */
+  #checkScenario(): Promise<void> {
+    const { scenario, model, options } = this.#run;
+    const check = async (): Promise<void> => {
+      const placements = await this.#onThread(
+        (runner) => runner.placements(examinedPlacementCount(model)),
+        () => [],
+      );
+      cacheSampledPlacements(model, placements);
+      if (!options.signal?.aborted) scenario.warnings();
+    };
+    this.#scenarioChecks ??= markAsHandled(check());
+    return this.#scenarioChecks;
   }
 
   protected override add(batch: ReplicationBatch): void {
@@ -140,19 +157,13 @@ export class ActiveRun extends Evaluation<RunAccumulator> {
     if (finished === 0) this.abort();
     const tables = await this.#tables?.close(finished);
     this.#tables = undefined;
-    // The workers compute the placements and replay the worst outage while this thread estimates the metrics.
-    const placements = markAsHandled(
-      this.#onThread(
-        (runner) => runner.placements(examinedPlacementCount(model)),
-        () => [],
-      ),
-    );
+    // A worker replays the worst outage while this thread estimates the metrics.
     const worst = folder === undefined ? undefined : await this.#startWorstCase(folder);
     const estimates = estimateRun(accumulator, options.confidence);
     const years = () => (model.isMetricsOnly ? [] : yearRows(accumulator, options.confidence));
     const written =
       folder === undefined ? {} : await writeEstimates(estimates, years(), model, folder, this.#layout);
-    cacheSampledPlacements(model, await placements);
+    await this.#checkScenario();
     const run = runManifest(scenario, model, options, estimates, {
       accumulator,
       isForced: sampling.runner.plan !== undefined,

@@ -1,5 +1,6 @@
 /** Writes the HTML reports of finished results. */
 import { join } from "node:path";
+import type { Model } from "../../model/model.ts";
 import { quietLine, text } from "../../report/document/document.ts";
 import { renderBlocksForTerminal } from "../../report/document/terminal.ts";
 import { terminalAppearanceOf } from "../../report/terminal/appearance.ts";
@@ -23,6 +24,20 @@ export async function writeHtmlReports(folders: readonly string[], isQuiet: bool
           terminalAppearanceOf(process.stdout),
         ),
       );
+  }
+}
+
+/**
+ * Loads the report's code and simulates its picture of the topology, so that less remains once the
+ * replications have ended. Any error is left to `writeHtmlReports`, which meets it again.
+ */
+export async function prepareHtmlReport(model: Model, seed: string): Promise<void> {
+  try {
+    await import("../../report/write.ts");
+    const { initialTopologySnapshot } = await import("../../report/topology/snapshot.ts");
+    initialTopologySnapshot(model, seed);
+  } catch {
+    // The run must not be lost to an error in its report.
   }
 }
 

@@ -11,7 +11,7 @@ import { readStoredRunReusingModel } from "../../runner/stored/stored-run.ts";
 import { ScenarioError } from "../../scenario/index.ts";
 import { engineMismatchNotice } from "../../storage/provenance.ts";
 import { mergedEventLines } from "../narrative/event-text.ts";
-import { simulateTopologySnapshot } from "../topology/snapshot.ts";
+import { initialTopologySnapshot } from "../topology/snapshot.ts";
 import type { NarrativeLine, ReportDataFromReplay, RunReportData } from "./run-data.ts";
 
 type CompiledRun = ReturnType<typeof readStoredRunReusingModel>;
@@ -22,8 +22,7 @@ type CompiledRun = ReturnType<typeof readStoredRunReusingModel>;
  */
 export async function replayForReport(run: RunReportData): Promise<ReportDataFromReplay> {
   const compiled = compiledRun(run);
-  const snapshot =
-    compiled && simulateTopologySnapshot(compiled.model, { seed: compiled.seed, replication: 0 }, 0);
+  const snapshot = compiled && initialTopologySnapshot(compiled.model, compiled.seed);
   const stored = readWorstTimeline(run.folder);
   const timeline = stored ?? (compiled && (await simulatedTimeline(compiled, run)));
   return {

@@ -50,6 +50,17 @@ export function simulateTopologySnapshot(
   return { plan, moment: recorder.momentAt(time), blastRadii, drawnFor };
 }
 
+const INITIAL_SNAPSHOTS = new WeakMap<Model, { seed: string; snapshot: TopologySnapshot }>();
+
+/** Returns the snapshot at the start of the first replication. A run prepares it while workers simulate. */
+export function initialTopologySnapshot(model: Model, seed: string): TopologySnapshot {
+  const known = INITIAL_SNAPSHOTS.get(model);
+  if (known?.seed === seed) return known.snapshot;
+  const snapshot = simulateTopologySnapshot(model, { seed, replication: 0 }, 0);
+  INITIAL_SNAPSHOTS.set(model, { seed, snapshot });
+  return snapshot;
+}
+
 /** Returns a caveat if other replications start with other placements, or else an empty string. */
 export function randomPlacementCaveat({ drawnFor }: TopologySnapshot): string {
   if (drawnFor === undefined) return "";
