@@ -39,6 +39,8 @@ export class BlockerStack {
   readonly subject: number[] = [];
   readonly detail: number[] = [];
   readonly phase: BlockerPhase[] = [];
+  /** For each group, how many of its blockers may remain. */
+  readonly spare: number[] = [];
   /** The position after each blocker and all that it contains. */
   readonly end: number[] = [];
   /** The position after the last blocker. */
@@ -51,6 +53,7 @@ export class BlockerStack {
     this.subject[at] = subject;
     this.detail[at] = detail;
     this.phase[at] = phase;
+    this.spare[at] = 0;
     this.end[at] = this.top;
     return at;
   }
@@ -61,8 +64,10 @@ export class BlockerStack {
   }
 
   /** Ends a group, of whose blockers `need` must go, or else all. An empty group is removed. */
-  close(group: number, need = this.sizeOf(group)): void {
-    this.detail[group] = need;
+  close(group: number, need?: number): void {
+    const size = this.sizeOf(group);
+    this.detail[group] = need ?? size;
+    this.spare[group] = size - this.detail[group];
     this.end[group] = this.top;
     if (this.top === group + 1) this.top = group;
   }

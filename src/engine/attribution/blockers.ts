@@ -7,6 +7,7 @@ import type { FailureEffect } from "../../model/effects.ts";
 import type { PackedLists } from "../../model/lists.ts";
 import type { Model } from "../../model/model.ts";
 import type { ComponentNumbering } from "../../model/parts.ts";
+import { hasSiteLinksOrVoters } from "../../model/sites.ts";
 import type { MechanismContext } from "../mechanisms/context.ts";
 import { type BlockerPhase, BlockerStack, INCIDENT, INCIDENT_AT, MEMBERS, NODE } from "./blocker-stack.ts";
 import {
@@ -31,6 +32,9 @@ import type { ServiceRequirementCache } from "./terms.ts";
 import { VolumeBlockers } from "./volume-blockers.ts";
 import { VoteBlockers } from "./vote-blockers.ts";
 
+/** The size of the stack above which no list is kept, so that outdated ones do not pile up. */
+const KEPT_BLOCKERS_MAX = 20_000;
+
 /**
  * A node is a component, or a condition that many instances can share: the storage of a host, the spare
  * capacity of a cluster, or a volume. Their numbers follow those of the components, in that order. A volume
@@ -42,10 +46,15 @@ export class BlockerLists {
   readonly firstCapacity: number;
   readonly nodeCount: number;
   private leading = 0;
-  /** For each node, the position of its list, which is valid if `listedIn` equals `generation`. */
+  /** Whether no datastore has voters, which may be instances. */
+  private readonly hasOnlyPlainVolumes: boolean;
+  /** For each node, the position of its list, and the `generation` in which it was made. */
   private readonly listOf: Int32Array;
   private readonly listedIn: Float64Array;
   private generation = 1;
+  /** The generation and the `DownReasonRecords.moment` in which the stack was last emptied. */
+  private clearedIn = 1;
+  private moment = NONE;
   private readonly firstVolume: number;
   private readonly model: Model;
   private readonly parts: ComponentNumbering;
@@ -69,14 +78,25 @@ export class BlockerLists {
     this.firstCapacity = this.firstStall + model.hosts.length;
     this.firstVolume = this.firstCapacity + model.clusters.length;
     this.nodeCount = this.firstVolume + this.clientOf.length;
+    this.hasOnlyPlainVolumes = !hasSiteLinksOrVoters(model);
     this.listOf = new Int32Array(this.nodeCount);
     this.listedIn = new Float64Array(this.nodeCount);
   }
 
-  /** Discards all lists. Call this whenever the records may have changed. */
+  /** Discards the lists that may be outdated. Call this whenever the records may have changed. */
   clear(): void {
-    this.stack.top = 0;
     this.generation++;
+    if (this.keepsVolumes()) return;
+    this.stack.top = 0;
+    this.clearedIn = this.generation;
+    this.moment = this.reasons.moment;
+  }
+
+  /** While only instances change, as their disks time out one by one, a volume keeps its blockers. */
+  private keepsVolumes(): boolean {
+    return (
+      this.moment === this.reasons.moment && this.stack.top < KEPT_BLOCKERS_MAX && this.hasOnlyPlainVolumes
+    );
   }
 
   /**
@@ -84,7 +104,8 @@ export class BlockerLists {
    * the position of the blocker whose phase is that of the node.
    */
   list(node: number): number {
-    if (this.listedIn[node] === this.generation) return this.listOf[node];
+    const validSince = node < this.firstVolume ? this.generation : this.clearedIn;
+    if (this.listedIn[node] >= validSince) return this.listOf[node];
     const { stack } = this;
     const { firstService } = this.parts;
     // These calls may list other nodes, which must not end up inside this list.

@@ -151,8 +151,10 @@ export class CounterfactualEvaluator {
       return chosen < end[at] && this.isGone(chosen);
     }
     let lacking = detail[at];
-    for (let inner = at + 1; inner < end[at] && lacking > 0; inner = end[inner])
+    let spare = this.blockers.stack.spare[at];
+    for (let inner = at + 1; lacking > 0 && spare >= 0; inner = end[inner])
       if (this.isGone(inner)) lacking--;
+      else spare--;
     return lacking <= 0;
   }
 

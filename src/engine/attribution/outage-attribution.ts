@@ -84,6 +84,8 @@ export class OutageAttribution {
   private readonly attributedUntil: Float64Array;
   /** For each list in `down`, the time up to which the downtime of all its services has been attributed. */
   private readonly settledAt: Float64Array;
+  /** The time of the last call of `settle`. */
+  private readonly allSettledAt: Float64Array;
   /** For each list in `down`, the number of changes so far that may have affected all its services. */
   private readonly changesIn: Float64Array;
   /**
@@ -168,6 +170,7 @@ export class OutageAttribution {
     this.phases = arrays.float64(services * RECOVERY_PHASES.length);
     this.attributedUntil = arrays.float64(services);
     this.settledAt = arrays.float64(this.sectors.count + 1).fill(engine.start);
+    this.allSettledAt = arrays.float64(1).fill(-Infinity);
     this.changesIn = new Float64Array(this.sectors.count + 1);
     const ofGroup = servicesDependingOnGroups(model);
     this.readers = Array.from(
@@ -185,7 +188,14 @@ export class OutageAttribution {
    * this before anything changes which components are down or why.
    */
   settle(): void {
+    // A pause of the storage calls this for each of thousands of VMs, all at one instant.
+    if (this.downCount[0] === 0 || this.isSettled()) return;
+    this.allSettledAt[0] = this.engine.queue.now;
     for (let list = 0; list <= this.sectors.count; list++) this.settleList(list);
+  }
+
+  private isSettled(): boolean {
+    return this.allSettledAt[0] === this.engine.queue.now;
   }
 
   /**
@@ -208,6 +218,7 @@ export class OutageAttribution {
   }
 
   private settleReadersOf(part: number): void {
+    if (this.isSettled()) return;
     const readers = this.readers[part];
     if (readers !== undefined) {
       for (let i = 0; i < readers.length; i++) {

@@ -2,9 +2,11 @@
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { BlockerLists } from "../../../src/engine/attribution/blockers.ts";
 import { DirtyComponentSet } from "../../../src/engine/attribution/dirty-parts.ts";
 import { FaultTreeWalker } from "../../../src/engine/attribution/fault-tree.ts";
 import { DownMemberTracker, MULTI_CAUSE } from "../../../src/engine/attribution/members.ts";
+import { OutageAttribution } from "../../../src/engine/attribution/outage-attribution.ts";
 import { SoleCauseFinder } from "../../../src/engine/attribution/sole-causes.ts";
 import { CpuDemandTracker } from "../../../src/engine/mechanisms/demand/demand.ts";
 import { FailedSearches } from "../../../src/engine/mechanisms/placement/failed-searches.ts";
@@ -15,6 +17,9 @@ import { RuleRepairPlanner } from "../../../src/engine/mechanisms/rebalancing/ru
 import { RestartWaitCache, WAIT_REASON_UNKNOWN } from "../../../src/engine/mechanisms/recovery/shortages.ts";
 import { RestartQueues } from "../../../src/engine/mechanisms/recovery/waiting-list.ts";
 import { StorageReplicaTracker } from "../../../src/engine/mechanisms/storage/replicas.ts";
+import { initialBranchPlan } from "../../../src/engine/rare-events/branching/branch-plan.ts";
+import { BranchingSimulation } from "../../../src/engine/rare-events/branching/branching-simulation.ts";
+import { RelevanceTracker } from "../../../src/engine/rare-events/branching/relevance/tracker.ts";
 import { Simulation } from "../../../src/engine/simulation.ts";
 import { FreeCapacityIndexes } from "../../../src/engine/state/free-capacity.ts";
 import type { Model } from "../../../src/model/model.ts";
@@ -261,4 +266,70 @@ test("in sites with all causes of failure, explaining only what has changed give
   explainEverything(() => void uses++);
   expect(models.map(recordWithDetours)).toEqual(quick);
   expect(uses).toBeGreaterThan(1000);
+});
+
+describe("when a host of a striped datastore is lost", () => {
+  const text = (more) => `
+only: infrastructure
+horizon: 60d
+domains: {room: 3, rack: {count: 6, in: room}}
+clusters:
+  c:
+    platform: openstack
+    recovery: masakari
+    storage: {ceph: {apart: room}}
+    hosts: {h: {count: 72, in: rack, failures: {crash: {mtbf: 1y, repair: 12h}}}}
+    instances: {cp: {count: 3, apart: host}, app: 150}
+services: {api: {quorum: {etcd: cp}}, apps: {needs: 90% of app}}
+${more}`;
+  const model = modelFor(text("changes: {patching: {to: c, every: 30d}}"), {});
+
+  function recordWithBranches() {
+    const simulation = new BranchingSimulation(model);
+    simulation.run("1", 0, initialBranchPlan(simulation.classes, model));
+    return simulation.take().map(({ table, columns }) => ({
+      table,
+      columns: columns.map((column) => createHash("sha256").update(column).digest("hex")),
+    }));
+  }
+
+  test.each([
+    ["passing roles straight to fixed members", RelevanceTracker, "hasFixedTargets"],
+    ["keeping the blockers of a volume", BlockerLists, "keepsVolumes"],
+    ["attributing once for each instant", OutageAttribution, "isSettled"],
+  ])("%s changes no row of a replication or its branches", (_, owner, method) => {
+    const quick = recordWithBranches();
+    let uses = 0;
+    override(
+      owner,
+      method,
+      () => void uses++,
+      () => false,
+    );
+    expect(recordWithBranches()).toEqual(quick);
+    expect(uses).toBeGreaterThan(20);
+  });
+
+  test("a large group that is lost entirely has the roles that following each member gives", () => {
+    const rolesInPause = () => {
+      let tracker: RelevanceTracker;
+      const script = "script: [{at: 1h, fail: h-1, for: 1h}]";
+      const paused = modelFor(text(script).replace("only: infrastructure", "only: script"), {});
+      const simulation = new Simulation(paused, {
+        extension: (context, mechanisms) => {
+          tracker = new RelevanceTracker(context, mechanisms);
+          return { listeners: [tracker], afterEvent: () => tracker.update() };
+        },
+      });
+      simulation.begin("1", 0);
+      tracker.begin();
+      simulation.advance(3601);
+      const { parts, state } = simulation.context;
+      expect(state.available).not.toContain(1);
+      return tracker.roles.slice(parts.firstInstance, parts.firstDomain);
+    };
+    const quick = rolesInPause();
+    vi.spyOn(RelevanceTracker.prototype, "isUniform").mockReturnValue(false);
+    expect(rolesInPause()).toEqual(quick);
+  });
 });

@@ -6,7 +6,11 @@ import type { UndoJournal } from "../../../../kernel/journal.ts";
 import { NONE } from "../../../../kernel/none.ts";
 import { groupPositionsByKey, type PackedLists, packLists } from "../../../../model/lists.ts";
 import { type DependencyGraph, dependencyGraphOf } from "../../../../model/structure/graph/graph.ts";
-import { nodeOfMember, type Placement } from "../../../../model/structure/graph/placement.ts";
+import {
+  dependsOnPlacement,
+  nodeOfMember,
+  type Placement,
+} from "../../../../model/structure/graph/placement.ts";
 import type { Mechanisms } from "../../../mechanisms/all.ts";
 import type { MechanismContext } from "../../../mechanisms/context.ts";
 import { Listener } from "../../../mechanisms/dispatcher.ts";
@@ -25,8 +29,8 @@ import {
 import { nodesByFailureSource, type Requirement, trackedRequirementsOf } from "./requirements.ts";
 
 /**
- * In a group with more members than this, the lost members get the relevance of the others. Telling them
- * apart would take a pass over the group for each change.
+ * In a group with more members than this, the lost members get the relevance of any that still work.
+ * Telling them apart would take a pass over the group for each change.
  */
 const TRACKED_GROUP_MEMBERS_MAX = 64;
 
@@ -48,6 +52,12 @@ export class RelevanceTracker extends Listener {
   private readonly unexplained: readonly number[];
   /** For each component, the redundant groups of which it is a member. */
   private readonly groupsOf: PackedLists;
+  /** For each node, the fixed nodes that it cannot do without. They always get exactly its roles. */
+  private readonly heirsOf: PackedLists;
+  /** For each node, the other requirements that it owns, whose edges must be updated. */
+  private readonly updatedBy: PackedLists;
+  /** For each large group whose members never move, their nodes. Its first edge stands for all. */
+  private readonly sharedTargets: readonly (Int32Array | undefined)[];
   /** The edges of requirement r are numbered from `firstEdge[r]`, in the order of its members. */
   private readonly firstEdge: Int32Array;
   private readonly nodeJournal: UndoJournal;
@@ -84,6 +94,20 @@ export class RelevanceTracker extends Listener {
     this.owned = groupPositionsByKey(
       nodes,
       requirements.map(({ owner }) => owner),
+    );
+    const heirsOf = Array.from({ length: nodes }, (): number[] => []);
+    const updatedBy = Array.from({ length: nodes }, (): number[] => []);
+    for (const [index, requirement] of requirements.entries()) {
+      const { owner, members, tolerance, isDirect } = requirement;
+      if (tolerance > 0 || !isDirect || !this.hasFixedTargets(requirement)) updatedBy[owner].push(index);
+      else for (const member of members) heirsOf[owner].push(member);
+    }
+    this.heirsOf = packLists(heirsOf);
+    this.updatedBy = packLists(updatedBy);
+    this.sharedTargets = requirements.map((requirement) =>
+      this.isUniform(requirement) && this.hasFixedTargets(requirement)
+        ? Int32Array.from(requirement.members, (member) => this.nodeOfMember(requirement, member))
+        : undefined,
     );
     const groupsOf = Array.from({ length: parts.count }, (): number[] => []);
     for (const [group, { isDirect, tolerance, members }] of requirements.entries())
@@ -152,7 +176,7 @@ export class RelevanceTracker extends Listener {
   }
 
   private markOwnedStale(owner: number): void {
-    const { start, items } = this.owned;
+    const { start, items } = this.updatedBy;
     for (let i = start[owner]; i < start[owner + 1]; i++) this.markStale(items[i]);
   }
 
@@ -168,9 +192,17 @@ export class RelevanceTracker extends Listener {
     const first = this.firstEdge[index];
     const isOfReplicas = dataSet !== NONE;
     const lost = isOfReplicas ? this.replicas.missingCount(dataSet) : this.lost[index];
-    const roles = rolesOfMembers(requirement, this.roles[owner], lost);
-    const isUniform = members.length > TRACKED_GROUP_MEMBERS_MAX;
+    const ofWorking = rolesOfMembers(requirement, this.roles[owner], lost);
+    const isUniform = this.isUniform(requirement);
+    // A pause of the storage takes all members of a large group at once, which then changes no edge.
+    const isAllLost = isUniform && !isOfReplicas && lost === members.length;
+    const roles = isAllLost ? rolesOfLostMember(ofWorking) : ofWorking;
     if (isUniform && this.edgeRoles[first] === roles) return;
+    const targets = this.sharedTargets[index];
+    if (targets !== undefined) {
+      this.setSharedEdge(first, targets, roles);
+      return;
+    }
     const checksMembers = !isUniform && tolerance > 0 && lost > 0 && roles !== 0;
     for (let position = 0; position < members.length; position++) {
       const member = members[position];
@@ -181,6 +213,21 @@ export class RelevanceTracker extends Listener {
         isLost ? rolesOfLostMember(roles) : roles,
       );
     }
+  }
+
+  private isUniform({ members }: Requirement): boolean {
+    return members.length > TRACKED_GROUP_MEMBERS_MAX;
+  }
+
+  private hasFixedTargets({ dependency }: Requirement): boolean {
+    return !dependsOnPlacement(this.graph, dependency);
+  }
+
+  private setSharedEdge(edge: number, targets: Int32Array, roles: Roles): void {
+    const oldRoles = this.edgeRoles[edge];
+    this.edgeJournal.changing(edge);
+    this.edgeRoles[edge] = roles;
+    for (let i = 0; i < targets.length; i++) this.replaceRoles(targets[i], oldRoles, roles);
   }
 
   private setEdge(edge: number, target: number, roles: Roles): void {
@@ -209,10 +256,13 @@ export class RelevanceTracker extends Listener {
       counts[node] += (added >> role) & 1 ? 1 : -1;
       if (counts[node] > 0) roles |= 1 << role;
     }
-    if (roles === this.roles[node]) return;
-    const before = relevanceOf(this.roles[node]);
+    const oldRoles = this.roles[node];
+    if (roles === oldRoles) return;
     this.roles[node] = roles;
     this.markOwnedStale(node);
+    const before = relevanceOf(oldRoles);
     if (relevanceOf(roles) !== before) this.changed(node, before, relevanceOf(roles));
+    const { start, items } = this.heirsOf;
+    for (let i = start[node]; i < start[node + 1]; i++) this.replaceRoles(items[i], oldRoles, roles);
   }
 }
