@@ -45,6 +45,11 @@ import { pilotFocusedOn, similarServiceGroups, withServiceGroupMeans } from "./s
  * models that exceed `LARGE_MODEL_EVENTS`, and `usual` to the rest.
  */
 const PILOT_ROUND_REPLICATIONS = { usual: [1, 2, 4], large: [1, 1, 2], deep: [2, 4, 12] } as const;
+/**
+ * With at least `instances`, a mass outage makes a branch slow. The branches of the first round are then
+ * divided among `replications`, so that several workers can share them.
+ */
+const DIVIDED_FIRST_ROUND = { instances: 500, replications: 3 };
 /** The fewest replications after which a pilot may end, which are those of its first two usual rounds. */
 const PILOT_REPLICATIONS_MIN = 3;
 /**
@@ -161,6 +166,9 @@ export class PilotPlanner {
    * `branchFraction` times the full budget.
    */
   plan: BranchPlan;
+  /** The plan for the replications with unlucky placements, which is the undivided one of the first round. */
+  readonly placementPlan: BranchPlan;
+  private roundsDone = 0;
 
   /**
    * Creates a planner that uses rounds of pilot replications to tune how often importance sampling injects
@@ -180,8 +188,14 @@ export class PilotPlanner {
     this.plan = prior?.plan ?? initialBranchPlan(this.sources, model);
     this.destructive = diskDestroyingClassFlags(model, this.sources);
     this.similar = similarServiceGroups(model);
-    const rounds = this.statistics.isDeep ? PILOT_ROUND_REPLICATIONS.deep : PILOT_ROUND_REPLICATIONS.usual;
+    const rounds: readonly number[] = this.statistics.isDeep
+      ? PILOT_ROUND_REPLICATIONS.deep
+      : PILOT_ROUND_REPLICATIONS.usual;
     this.roundsLeft = this.hasPrior ? rounds.slice(-1) : rounds;
+    this.placementPlan = this.plan;
+    if (this.hasPrior || this.statistics.isDeep || !hasSlowBranches(model)) return;
+    this.roundsLeft = rounds.with(0, DIVIDED_FIRST_ROUND.replications);
+    this.plan = scaleBranchPlan(this.plan, 1 / DIVIDED_FIRST_ROUND.replications);
   }
 
   /** A forecast of the variance and cost of plans, based on the pilot rounds so far. */
@@ -253,15 +267,14 @@ export class PilotPlanner {
     const isFirst = this.statistics.replications === 0;
     for (const pilot of round) addPilotStatistics(this.statistics, pilot);
     this.roundsLeft = this.roundsLeft.slice(1);
+    this.roundsDone++;
     const pooled = this.pooled();
     const forecast = this.forecastFrom(pooled);
     const { nominalEvents } = forecast;
     const eventCost = relativeEventCost(this.model);
     const full = fullBranchBudget(this.model, nominalEvents);
-    const rounds =
-      nominalEvents * eventCost > LARGE_MODEL_EVENTS
-        ? PILOT_ROUND_REPLICATIONS.large
-        : PILOT_ROUND_REPLICATIONS.usual;
+    const isLarge = nominalEvents * eventCost > LARGE_MODEL_EVENTS;
+    const rounds = isLarge ? PILOT_ROUND_REPLICATIONS.large : PILOT_ROUND_REPLICATIONS.usual;
     if (isFirst) {
       this.roundEvents = pooled.isDeep ? full : Math.min(full, Math.max(nominalEvents, this.firstEvents()));
       if (!pooled.isDeep && !this.hasPrior) this.roundsLeft = rounds.slice(1);
@@ -282,7 +295,12 @@ export class PilotPlanner {
     const canRepay = (replications: number, events: number): boolean =>
       !this.goal.hasFloors || replications * (nominalEvents + events) < forecast.possibleSaving(final, least);
     if (this.roundsLeft.length > 0) {
-      if (!this.isLastRoundOptional(pooled, least) || canRepay(this.roundsLeft[0], this.roundEvents)) {
+      // In a large model, a round of exploration takes the place of the last one, which has the same size.
+      const isReplaced =
+        isLarge && !pooled.isDeep && this.roundsDone >= rounds.length && !exploresNewStratum(pooled, least);
+      const isWanted =
+        !this.isLastRoundOptional(pooled, least) || canRepay(this.roundsLeft[0], this.roundEvents);
+      if (isWanted && !isReplaced) {
         this.plan = planWith(this.roundEvents, EARLY_SAFEGUARD_BUDGET_SHARES);
         if (this.roundsLeft.length === 1) this.addExploration(pooled, least);
         return;
@@ -364,6 +382,7 @@ export class PilotPlanner {
       this.roundsLeft.length === 1 &&
       plainVarianceOf(this.means, squares) > PLAIN_VARIANCE_MAX &&
       !pooled.isDeep &&
+      this.roundsDone > 1 &&
       this.statistics.replications >= PILOT_REPLICATIONS_MIN &&
       !exploresNewStratum(pooled, least)
     );
@@ -473,4 +492,8 @@ export class PilotPlanner {
 export function fullBranchBudget(model: Model, nominalEvents: number): number {
   const { least, perNominalEvent } = BRANCH_EVENT_BUDGET;
   return Math.max(least / relativeEventCost(model), perNominalEvent * nominalEvents);
+}
+
+export function hasSlowBranches(model: Model): boolean {
+  return model.instances.length >= DIVIDED_FIRST_ROUND.instances;
 }
