@@ -83,15 +83,18 @@ export async function runAndReport(planned: ScenarioWithFolder, options: RunArgu
   const { scenario, model, folder } = planned;
   const interrupt = installInterruptHandlers(options);
   const { executeRun } = await import("../runner/run.ts");
+  const runOptions = runOptionsOf(options, [model]);
+  // The report's simulation would raise the peak memory of a run with one worker by a seventh.
+  const preparesReport = options.report && runOptions.workers > 1;
   let preparation: Promise<void> | undefined;
   const outcome = await withProgress(options.quiet, (show) =>
     executeRun(scenario, model, {
-      ...runOptionsOf(options, [model]),
+      ...runOptions,
       folder,
       signal: interrupt.signal,
       onProgress: (now) => {
         show(now, "");
-        if (options.report && now.phase === "run" && now.done > 0)
+        if (preparesReport && now.phase === "run" && now.done > 0)
           preparation ??= prepareHtmlReport(model, options.seed);
       },
     }),
