@@ -74,14 +74,27 @@ test("a comparison ranks cost before a met SLO, and gives a tenth of the cost a 
   const missed = Object.fromEntries(["a", "b", "c", "d", "e"].map((name) => [name, "objective: 99.99%"]));
   const services = { ...missed, met: "objective: 90%", dear: "downtime: 1 kEUR/h" };
   const screen = await screenOf("compare", services, "variants: {same: {title: Same}}");
-  const names = [...screen.matchAll(/^service (\w+)$/gm)].map(([, name]) => name);
+  const names = [...screen.matchAll(/^service (\w+)/gm)].map(([, name]) => name);
   expect(names.slice(4)).toEqual(["dear"]);
 });
 
-test("a comparison without a significant difference claims no order", async () => {
-  const screen = await screenOf("compare", { shop: "" }, "variants: {same: {title: Same}}");
-  expect(screen).toMatch(/^No significant difference/);
-  expect(screen).not.toContain("order holds");
+test("a comparison claims no order that only a service outside its heading has", async () => {
+  const text = `
+clusters: {c: {platform: plain, hosts: {h: 1, g: {failures: {f: {mtbf: 30d, repair: 1h}}}, k: 1}}}
+services: {shop: {needs: h, objective: 99%}, lab: {needs: [g, k]}}
+variants: {other: {clusters.c.hosts.g.failures.f.mtbf: 3d}}`;
+  writeFileSync(inFolder("site.yaml"), text);
+  const { stdout } = await quorate(["compare", "site.yaml", "-n", "40", "-q", "-o", "out"], inFolder());
+  expect(stdout).toMatch(/^No significant difference/);
+  expect(stdout).toMatch(/^service lab\n.*\n.*other.*\+/m);
+  expect(stdout).not.toContain("order holds");
+});
+
+test("a verdict that would wrap leaves its target to the heading", async () => {
+  const name = "the-variant-with-a-long-name";
+  const more = `variants: {${name}: {services.shop.failures.fault.mtbf: 20d}}`;
+  const screen = await screenOf("compare", { shop: "objective: 99.9999%" }, more);
+  expect(screen).toMatch(/^service shop \(SLO 99.9999 %\)\n.* not met\n/m);
 });
 
 test("a sweep lists a missed SLO before cost", async () => {

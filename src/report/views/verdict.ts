@@ -88,8 +88,8 @@ export function serviceSloVerdictCell(service: ServiceEstimates, hasTarget = tru
  * Returns the combined verdict on a service's SLOs, marked "may miss" or "may meet" if errors in the assumed
  * values could reverse it.
  */
-export function qualifiedVerdictCell(service: ServiceEstimates): Cell | undefined {
-  const cell = serviceSloVerdictCell(service);
+export function qualifiedVerdictCell(service: ServiceEstimates, hasTarget = true): Cell | undefined {
+  const cell = serviceSloVerdictCell(service, hasTarget);
   return cell && { ...cell, interval: verdictQualifierOf(service) ?? cell.interval };
 }
 

@@ -39,6 +39,13 @@ export function comparisonHeadline(compared: ComparedRuns): string {
   return withCaveat(downtime, compared);
 }
 
+/** Returns the names of the services on which the headline is based. */
+export function decidingServiceNames(compared: ComparedRuns): string[] {
+  return deciding(compared, conclusionsOfRuns(compared.runs, compared.differences)).map(
+    ({ service }) => service,
+  );
+}
+
 /**
  * Returns the conclusions on which the headline is based. It prefers services with an SLO, then services
  * other than management planes, and falls back to all services.

@@ -14,9 +14,10 @@ import {
   type TableColumn,
   type TextLine,
 } from "../../document/document.ts";
+import { firstFitting, hasNoWrappedCell } from "../fitting.ts";
 import { downtimeCellOrUnderOneSecond, hasSloBelowDowntimeFloor } from "../floor.ts";
 import { briefDowntimeCell, downtimeCell, scriptDowntimeCell, withConfidenceLevel } from "../services.ts";
-import { qualifiedVerdictCell } from "../verdict.ts";
+import { qualifiedVerdictCell, shortSloTargetText } from "../verdict.ts";
 import {
   baselineDifferenceCell,
   chanceOfBeatingBaselineText,
@@ -60,7 +61,7 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
     ],
   ];
   const isTotal = (name: string): boolean => leadingMetric(differences, name) === "downtime_per_year";
-  const infrastructure = serviceTable(
+  const infrastructure = tableWithVerdicts(
     compared,
     "Infrastructure downtime of each service in each variant",
     names.filter((name) => !isTotal(name)),
@@ -74,16 +75,14 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
         numericColumn(`total downtime${perYear}`),
         ({ service }) => shortTime(service, service.metrics.downtime_per_year, factor(service)),
       ],
-      ["SLO", ({ service }) => qualifiedVerdictCell(service)],
     ],
   );
-  const total = serviceTable(compared, "Each service in each variant", names.filter(isTotal), [
+  const total = tableWithVerdicts(compared, "Each service in each variant", names.filter(isTotal), [
     [
       numericColumn(isScript ? "downtime" : withConfidenceLevel("downtime per year", run)),
       ({ service }) => (isScript ? scriptDowntimeCell(service) : downtimeCell(service)),
     ],
     ...change("downtime_per_year"),
-    ["SLO", ({ service }) => qualifiedVerdictCell(service)],
   ]);
   const degraded = serviceTable(
     compared,
@@ -106,15 +105,39 @@ export function serviceTables(compared: ComparedRuns, names: readonly string[], 
   return [isTotal(names[0]) ? [total, infrastructure] : [infrastructure, total], degraded, recovery];
 }
 
+/** Adds a column of verdicts. If that would wrap, a target that all variants share moves to the heading. */
+function tableWithVerdicts(
+  compared: ComparedRuns,
+  caption: string,
+  names: readonly string[],
+  columns: readonly TableColumn<ServiceVariantRow>[],
+): Blocks {
+  const sharedTargetOf = (name: string): string | undefined => {
+    const slos = compared.runs.flatMap(({ services }) => services.filter((each) => each.name === name));
+    const targets = new Set(slos.flatMap(({ thresholds }) => thresholds.map(shortSloTargetText)));
+    return targets.size === 1 ? [...targets][0] : undefined;
+  };
+  const withTargetsIn = (place: "cell" | "heading"): Blocks => {
+    const movedTargetOf = (name: string) => (place === "heading" ? sharedTargetOf(name) : undefined);
+    const verdicts: TableColumn<ServiceVariantRow> = [
+      "SLO",
+      ({ service }) => qualifiedVerdictCell(service, movedTargetOf(service.name) === undefined),
+    ];
+    return serviceTable(compared, caption, names, [...columns, verdicts], movedTargetOf);
+  };
+  return firstFitting(["cell", "heading"] as const, withTargetsIn, hasNoWrappedCell);
+}
+
 /** Builds a table with a group of rows for each service in `names`, or returns undefined if there is none. */
 function serviceTable(
   { runs, differences }: ComparedRuns,
   caption: string,
   names: readonly string[],
   columns: readonly TableColumn<ServiceVariantRow>[],
+  targetOf: (name: string) => string | undefined = () => undefined,
 ): Blocks {
   const groups = names.map((title) => ({
-    title: `service ${title}`,
+    title: `service ${title}${targetOf(title) === undefined ? "" : ` (SLO ${targetOf(title)})`}`,
     rows: runs.flatMap(({ run, services }) => {
       const service = services.find(({ name }) => name === title);
       return service === undefined ? [] : { variant: run.scenario.name, service };

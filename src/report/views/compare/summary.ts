@@ -26,6 +26,7 @@ import { missedOrUndecidedSloLines } from "../verdict.ts";
 import { wholePercentChanceText } from "./change.ts";
 import { breakEvenLines, costTable, unsharedCostLine } from "./costs.ts";
 import { isDegradedInAnyRun } from "./degraded.ts";
+import { decidingServiceNames } from "./headline.ts";
 import { rebalancingBlocks } from "./rebalancing.ts";
 import { anyRunHasDataLossOrRecoverySlo, recoverySlosByRun, recoverySloTable } from "./recovery.ts";
 import { infrastructureDowntimeNote, serviceTables } from "./service-tables.ts";
@@ -81,7 +82,8 @@ export function comparisonSummary(compared: ComparedRuns, options: SummaryOption
  * Says whether the ranking of the variants and their SLO verdicts hold across the plausible range of the
  * assumed values.
  */
-function assumptionsLine({ runs, differences }: ComparedRuns): TextLine | false {
+function assumptionsLine(compared: ComparedRuns): TextLine | false {
+  const { runs, differences } = compared;
   const pairs = serviceNamesByImportance(runs)
     .flatMap((name) => differencesInMetric(differences, name, leadingMetric(differences, name)))
     .filter(({ order_chance }) => order_chance >= 0);
@@ -89,7 +91,10 @@ function assumptionsLine({ runs, differences }: ComparedRuns): TextLine | false 
     ({ order_chance, confidence }) => !isDesignRankingRobust(order_chance, confidence),
   );
   const hasVerdicts = runs.some(({ services }) => services.some(hasReversibleVerdict));
-  const hasOrder = pairs.some(({ verdict }) => verdict === "better" || verdict === "worse");
+  const deciding = decidingServiceNames(compared);
+  const hasOrder = pairs.some(
+    ({ service, verdict }) => deciding.includes(service) && (verdict === "better" || verdict === "worse"),
+  );
   if (!hasOrder && weak.length === 0)
     return hasVerdicts && { text: "Assumed values could reverse the SLO verdicts." };
   if (weak.length === 0)

@@ -7,7 +7,6 @@ import { formatChanceOrBound } from "../../../text/format/rough.ts";
 import {
   type Blocks,
   type Document,
-  flattenBlocks,
   numericColumn,
   type TextLine,
   table,
@@ -16,8 +15,8 @@ import {
   withNote,
 } from "../../document/document.ts";
 import { renderTerminal } from "../../document/terminal.ts";
-import { fitsWithoutWrapping } from "../../document/terminal-table.ts";
 import { STANDARD_TERMINAL } from "../../terminal/appearance.ts";
+import { firstFitting, hasNoWrappedCell } from "../fitting.ts";
 import { withExactCellsIfRequested } from "../floor.ts";
 import { inferredCallsWarningLine } from "../import-gaps.ts";
 import { omittedCausesLine } from "../omissions.ts";
@@ -98,17 +97,6 @@ export function runScreen(result: Result, frame: ScreenFrame): Document {
   return firstFitting(LIMITS, (limits) => screenWith(result, frame, limits), fits);
 }
 
-/** Builds each of `choices` until one `fits`, and returns that one, or else the last. */
-function firstFitting<Choice, Built>(
-  choices: readonly Choice[],
-  build: (choice: Choice) => Built,
-  fits: (built: Built) => boolean,
-): Built {
-  const [choice, ...others] = choices;
-  const built = build(choice);
-  return others.length === 0 || fits(built) ? built : firstFitting(others, build, fits);
-}
-
 function screenWith(
   result: Result,
   { title, overrides, closing }: ScreenFrame,
@@ -140,12 +128,6 @@ function screenWith(
     ),
   ];
   return { title, blocks };
-}
-
-function hasNoWrappedCell(blocks: Blocks): boolean {
-  return flattenBlocks(blocks).every(
-    (block) => block.kind !== "table" || fitsWithoutWrapping(block, STANDARD_TERMINAL.width),
-  );
 }
 
 /** States the verdict on all SLOs, and the yearly cost of outages. */
